@@ -1,6 +1,6 @@
 /* The inside of the kernels:
  *
- *   calls.def         the list of calls
+ *   calls.def   the list of calls
  *   kernel.c    descriptors, lives and steps
  *   paths.c     the calls that follow a path (file_system.h)
  *   files.c     the data of open files, and the disk

@@ -1,6 +1,6 @@
 Mechanical mutants: `raftsim hunt --draw` and `--only`.
 
-  $ hunter=../tools/commands/hunt
+  $ hunter=../tools/command/subcommands/hunt
   $ unset CC CFLAGS
 
 ## Each kind of change is made, but not in comments, assertions or declarations

@@ -3,7 +3,7 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
 `changes FILE` prints each change of a file, and the line that it leads to.
 
   $ changes() {
-  >   PYTHONPATH=../tools/commands/hunt python3 -B - "$1" <<'END'
+  >   PYTHONPATH=../tools/command/subcommands/hunt python3 -B - "$1" <<'END'
   > import pathlib, programs, sys
   > path = pathlib.Path(sys.argv[1])
   > text = path.read_text("utf-8")
@@ -119,7 +119,7 @@ The first cannot start, the second commits alone, and the third has no effect.
 
   $ copy; mkdir raft/.venv; ln -s nowhere raft/dangling; touch raft/old.py
   $ printf '\xef\xbb\xbf\r\ndef f():\r\n    return True' >raft/odd.py; chmod a-w raft/odd.py
-  $ build() { python3 -B ../tools/commands/hunt/build.py --node raft/threaded.py --source raft/odd.py --draw 1 - raft/mutants >/dev/null; }
+  $ build() { python3 -B ../tools/command/subcommands/hunt/build.py --node raft/threaded.py --source raft/odd.py --draw 1 - raft/mutants >/dev/null; }
   $ build; rm raft/old.py; build; LC_ALL=C ls -A raft/mutants/control
   .raftsim-mutant
   odd.py

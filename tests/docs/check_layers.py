@@ -16,7 +16,11 @@ MAP = "sim/README.md"
 # The rest of the simulator does not depend on which Raft it runs.
 USERS = {
     "raft": ("sim/builtin", "tools/benchmark", "tools/server"),
-    "sim/builtin": ("tools/benchmark", "tools/load", "tools/view/playground"),
+    "sim/builtin": (
+        "tools/benchmark",
+        "tools/command/load",
+        "tools/command/view/playground",
+    ),
 }
 
 # The headers directly in sim/, which programs and adapters include, belong to
@@ -29,7 +33,7 @@ PUBLIC = {
 }
 
 # Only these may read the field `program` of a node's type; the last one sets it.
-KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/load/program.c")
+KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/load/program.c")
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 

@@ -10,8 +10,8 @@
 #include "sim/base/memory.h"
 #include "sim/explain/why.h"
 #include "sim/simulation.h"
-#include "tools/load/program.h"
-#include "tools/load/program_child.h"
+#include "tools/command/load/program.h"
+#include "tools/command/load/program_child.h"
 
 #define EVENTS 2000u
 

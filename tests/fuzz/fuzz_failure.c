@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/builtin/raft_node.h"
-#include "tools/failure/replay.h"
+#include "tools/command/failure/replay.h"
 
 #define EVENTS 500u
 

@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
-#include "tools/commands/history/verdict.h"
+#include "tools/command/subcommands/history/verdict.h"
 
 /* Enough for most inputs to get a verdict, and few enough to go on quickly. */
 #define STEPS 2000u

@@ -12,8 +12,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "tools/commands/help/pages.h"
-#include "tools/commands/sweep/report.h"
+#include "tools/command/subcommands/help/pages.h"
+#include "tools/command/subcommands/sweep/report.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 

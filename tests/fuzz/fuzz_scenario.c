@@ -8,7 +8,7 @@
 #include "sim/builtin/raft_node.h"
 #include "sim/scenario/expand.h"
 #include "sim/simulation.h"
-#include "tools/cli/input.h"
+#include "tools/command/cli/input.h"
 
 #define EVENTS 300u
 

@@ -15,7 +15,7 @@ import time
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-BUILDER = HERE.parents[1] / "tools/commands/hunt/build.py"
+BUILDER = HERE.parents[1] / "tools/command/subcommands/hunt/build.py"
 
 
 def test(raftsim, node, options):

@@ -37,7 +37,7 @@ def save(page, name, part="body"):
     )
     clip = {"x": 0, "y": 0, "width": width, "height": height, "scale": 1}
     picture = page.call("Page.captureScreenshot", clip=clip)["data"]
-    (TOP / "tools/view" / name).write_bytes(base64.b64decode(picture))
+    (TOP / "tools/command/view" / name).write_bytes(base64.b64decode(picture))
 
 
 def show_failure(page, build, folder):
@@ -75,7 +75,7 @@ def show_tutorial(page, build, folder):
 
 def show_playground(page, build):
     """Shows an election after a crash of the leader."""
-    page.open((build / "tools/view/playground/playground.html").as_uri())
+    page.open((build / "tools/command/view/playground/playground.html").as_uri())
     page.wait_for("parseFloat(document.getElementById('now')?.value) > 0.6", 120)
     page.evaluate("document.querySelector('.leads').dispatchEvent(new Event('click'))")
     page.wait_for(CANDIDATE_ASKS, 120)

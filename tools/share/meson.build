@@ -77,21 +77,40 @@ moved = {
     'tools/nodes/etcd/COMPARED'],
   'traces': ['tests/TRACE'],
 }
+links = {}
 foreach page, paths : moved
   foreach path : paths
-    link = 'tools/manual' / page + '.md'
-    foreach folder : fs.parent(path).split('/')
-      link = '..' / link
-    endforeach
-    install_data(
-      configure_file(input: 'moved.md.in', output: path.underscorify(),
-        configuration: {'LINK': link}),
-      rename: path + '.md',
-      install_dir: guide_directory,
-      install_mode: 'rw-r--r--',
-      install_tag: 'runtime',
-    )
+    links += {path: 'tools/manual' / page}
   endforeach
+endforeach
+
+# The same holds for the pages of the command's modules.
+modules = {'run': 'runner', 'commands': 'subcommands'}
+foreach module : ['cli', 'failure', 'jobs', 'load', 'process', 'report', 'view',
+    'view/playground']
+  modules += {module: module}
+endforeach
+foreach name : ['build_go', 'check', 'compare', 'explain', 'help', 'history', 'hunt',
+    'measure', 'merge', 'replay', 'run', 'shrink', 'sweep', 'test']
+  modules += {'commands' / name: 'subcommands' / name}
+endforeach
+foreach old, module : modules
+  links += {'tools' / old / 'README': 'tools/command' / module / 'README'}
+endforeach
+
+foreach path, page : links
+  link = page + '.md'
+  foreach folder : fs.parent(path).split('/')
+    link = '..' / link
+  endforeach
+  install_data(
+    configure_file(input: 'moved.md.in', output: path.underscorify(),
+      configuration: {'LINK': link}),
+    rename: path + '.md',
+    install_dir: guide_directory,
+    install_mode: 'rw-r--r--',
+    install_tag: 'runtime',
+  )
 endforeach
 
 install_symlink('guide',

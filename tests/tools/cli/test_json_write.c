@@ -1,6 +1,6 @@
 /* JSON as text that grows. */
 #include "sim/base/json_write.h"
-#include "tools/cli/json_tree.h"
+#include "tools/command/cli/json_tree.h"
 
 #include <cjson/cJSON.h>
 #include <criterion/criterion.h>

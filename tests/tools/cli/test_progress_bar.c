@@ -3,8 +3,8 @@
 #include <criterion/redirect.h>
 #include <stdio.h>
 
-#include "tools/cli/progress_bar.h"
-#include "tools/cli/wall_clock.h"
+#include "tools/command/cli/progress_bar.h"
+#include "tools/command/cli/wall_clock.h"
 
 #define SECOND UINT64_C(1000000)
 

@@ -6,8 +6,8 @@
 
 #include "sim/base/json_write.h"
 #include "sim/base/text.h"
-#include "tools/cli/json_tree.h"
-#include "tools/diagnosis/internal.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/diagnosis/internal.h"
 
 #define MAX_STEPS 4u
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/scenario/keys.h"
-#include "tools/failure/failure.h"
+#include "tools/command/failure/failure.h"
 
 static struct failure missing(const char *places)
 {

@@ -9,7 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/builtin/raft_node.h"
-#include "tools/jobs/plan.h"
+#include "tools/command/jobs/plan.h"
 
 /* A run takes as many steps as --max-steps allows. The scenario "slow" sleeps,
  * and seed 27 of "dies" ends the process. A job is "SEEDS/N SCENARIO". */

@@ -1,7 +1,7 @@
 /* Where a sweep of a commit begins. */
 #include <criterion/criterion.h>
 
-#include "tools/jobs/start_from.h"
+#include "tools/command/jobs/start_from.h"
 
 Test(start_from, follows_from_the_hash)
 {

@@ -1,7 +1,7 @@
 /* Which lines of a program's standard error state an error. */
 #include <criterion/criterion.h>
 
-#include "tools/load/error_line.h"
+#include "tools/command/load/error_line.h"
 
 Test(error_line, knows_the_forms_of_runtimes)
 {

@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "tools/load/program_child.h"
+#include "tools/command/load/program_child.h"
 
 Test(program_child, is_not_waited_for_without_end)
 {

@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/load/program_internal.h"
+#include "tools/command/load/program_internal.h"
 
 /* Commands are letters. These entries are also the log of the other nodes. */
 #define A "{'term': 1, 'command': '61'}"

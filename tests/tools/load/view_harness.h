@@ -3,7 +3,7 @@
 #ifndef TESTS_VIEW_HARNESS_H
 #define TESTS_VIEW_HARNESS_H
 
-#include "tools/load/program_internal.h"
+#include "tools/command/load/program_internal.h"
 
 #define VIEW_SELF 2u
 #define VIEW_MAX_LOGS 64u

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "tools/process/pool.h"
+#include "tools/command/process/pool.h"
 
 #define POOL_TEST_JOBS 32u
 #define POOL_TEST_TRANSCRIPT 4096u

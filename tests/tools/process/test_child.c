@@ -7,8 +7,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tools/failure/failure.h"
-#include "tools/process/child.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/process/child.h"
 
 #define LONG_US UINT64_C(30000000)
 

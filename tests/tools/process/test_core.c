@@ -6,8 +6,8 @@
 #include <sched.h>
 #include <stdlib.h>
 
-#include "tools/process/child.h"
-#include "tools/process/core.h"
+#include "tools/command/process/child.h"
+#include "tools/command/process/core.h"
 
 static cpu_set_t cores_of(pid_t pid)
 {

@@ -1,9 +1,9 @@
 /* The time that a child would have taken on an idle machine. */
 #include <criterion/criterion.h>
 
-#include "tools/cli/wall_clock.h"
-#include "tools/process/child.h"
-#include "tools/process/stopwatch.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/child.h"
+#include "tools/command/process/stopwatch.h"
 
 #define MS UINT64_C(1000)
 

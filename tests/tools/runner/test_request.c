@@ -1,0 +1,85 @@
+/* The rows of a run's request. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "tools/command/runner/request.h"
+#include "tools/command/subcommands/help/pages.h"
+
+static bool takes(const struct help_page *command, const char *name)
+{
+    struct option_table table;
+    options_list(&table, command->options, command->name);
+    for (size_t i = 0; i < table.count; i++) {
+        if (strcmp(table.rows[i].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The compiler cannot see a misspelt name there. */
+Test(request, is_taken_by_the_commands_that_its_rows_name)
+{
+    for (const struct option_row *row = run_request_rows; row->name != NULL;
+         row++) {
+        for (const char *at = row->commands; *at != '\0';) {
+            char name[32];
+            size_t size = strcspn(at, " ");
+            snprintf(name, sizeof name, "%.*s", (int)size, at);
+            const struct help_page *command = help_find(help_pages, name);
+            cr_expect(command != NULL && takes(command, row->name), "--%s: %s",
+                      row->name, name);
+            at += size + (at[size] == ' ');
+        }
+    }
+}
+
+/* Workers are `raftsim run` or, for a corpus, `raftsim replay`. An option that
+ * they do not take would be lost. */
+Test(request, can_pass_on_each_option_that_has_a_reach)
+{
+    for (const struct option_row *row = run_request_rows; row->name != NULL;
+         row++) {
+        if (row->reach != REACH_PROCESS) {
+            bool is_of_replay =
+                row->commands != NULL && strcmp(row->commands, "replay") == 0;
+            cr_expect(
+                takes(help_find(help_pages, is_of_replay ? "replay" : "run"),
+                      row->name),
+                "--%s", row->name);
+            cr_expect(row->type->write != NULL, "--%s", row->name);
+        }
+    }
+}
+
+Test(request, arrives_at_a_worker_as_it_was)
+{
+    const char *file = "-a b.json";
+    const struct run_request sent = {
+        .seed = {.given = true, .value = 0},
+        .node = "python3 my raft.py",
+        .max_steps = {.given = true, .value = 0},
+        .max_time_us = 1000001,
+        .seeds = {.given = true, .range = {0, UINT64_MAX}},
+        .failures = "--f",
+        .strict = true,
+    };
+    struct run_request got = {.node = NULL};
+    struct option_table table;
+    int first = 0;
+    struct arguments words = run_request_argv(&sent, "x", "run", &file, 1);
+    options_list(&table, run_request_rows, "run");
+    cr_assert_eq(options_parse(&table, (int)words.count - 1,
+                               (char **)words.argv + 1, &got, &first),
+                 OPTIONS_GOOD);
+    cr_expect(got.seed.given && got.seed.value == 0);
+    cr_expect_str_eq(got.node, sent.node);
+    cr_expect(got.max_steps.given && got.max_steps.value == 0);
+    cr_expect_eq(got.max_time_us, sent.max_time_us);
+    cr_expect(got.seeds.range.first == 0 && got.seeds.range.last == UINT64_MAX);
+    cr_expect_str_eq(got.failures, sent.failures);
+    cr_expect_eq(got.max_alike, 10);
+    cr_expect(got.json && !got.strict);
+    cr_expect_str_eq(words.argv[1 + first], file);
+    arguments_free(&words);
+}

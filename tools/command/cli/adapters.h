@@ -1,0 +1,21 @@
+/* Finds adapters, the shared objects that hold a Raft library, by name. It
+ * looks in the folders of RAFTSIM_NODES (a list with ':'), in nodes/ beside
+ * this program, and where the shipped adapters were installed. */
+#ifndef TOOLS_ADAPTERS_H
+#define TOOLS_ADAPTERS_H
+
+#include "tools/command/cli/arguments.h"
+
+/* Returns the path of NAME with this suffix in the first of these folders that
+ * has it, to be freed, or NULL. */
+char *adapters_file(const char *name, const char *suffix);
+
+/* Returns the path of NAME.so, or a word with a '/' in it as it is, to be
+ * freed. Returns NULL if there is no such file. */
+char *adapters_find(const char *word);
+
+/* Returns "builtin" and the name of each adapter or kit, folder by folder, so a
+ * name may come twice. The caller frees the list. */
+struct arguments adapters_names(void);
+
+#endif

@@ -1,0 +1,38 @@
+#include "tools/command/cli/arguments.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+void arguments_add(struct arguments *arguments, const char *format, ...)
+{
+    struct sim_text word = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&word, format, list);
+    va_end(list);
+    arguments->argv = sim_grow(arguments->argv, &arguments->capacity,
+                               arguments->count + 2, sizeof(char *));
+    arguments->argv[arguments->count++] = word.bytes;
+    arguments->argv[arguments->count] = NULL;
+}
+
+bool arguments_have(const struct arguments *arguments, const char *word)
+{
+    size_t i = 0;
+    while (i < arguments->count && strcmp(arguments->argv[i], word) != 0) {
+        i++;
+    }
+    return i < arguments->count;
+}
+
+void arguments_free(struct arguments *arguments)
+{
+    for (size_t i = 0; i < arguments->count; i++) {
+        free((char *)arguments->argv[i]);
+    }
+    free((void *)arguments->argv);
+    *arguments = (struct arguments){0};
+}

@@ -1,0 +1,46 @@
+#define _POSIX_C_SOURCE 200809L
+#include "tools/command/cli/folder.h"
+
+#include <dirent.h>
+#include <stdlib.h>
+#include <string.h>
+
+static int compare_names(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+/* Removes the last `cut` bytes from each name. */
+static bool list(const char *folder, const char *suffix, size_t cut,
+                 struct arguments *names)
+{
+    size_t end = strlen(suffix);
+    *names = (struct arguments){0};
+    DIR *stream = opendir(folder);
+    if (stream == NULL) {
+        return false;
+    }
+    for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
+        size_t size = strlen(entry->d_name);
+        if (size > end && strcmp(entry->d_name + size - end, suffix) == 0) {
+            arguments_add(names, "%.*s", (int)(size - cut), entry->d_name);
+        }
+    }
+    closedir(stream);
+    if (names->count > 0) {
+        qsort(names->argv, names->count, sizeof(char *), compare_names);
+    }
+    return true;
+}
+
+bool folder_list(const char *folder, const char *suffix,
+                 struct arguments *names)
+{
+    return list(folder, suffix, 0, names);
+}
+
+bool folder_stems(const char *folder, const char *suffix,
+                  struct arguments *names)
+{
+    return list(folder, suffix, strlen(suffix), names);
+}

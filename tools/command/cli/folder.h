@@ -1,0 +1,18 @@
+/* The names in a folder. */
+#ifndef TOOLS_FOLDER_H
+#define TOOLS_FOLDER_H
+
+#include <stdbool.h>
+
+#include "tools/command/cli/arguments.h"
+
+/* Lists, in order, the names that are longer than `suffix` and end with it.
+ * Returns false and sets errno if the folder cannot be read. */
+bool folder_list(const char *folder, const char *suffix,
+                 struct arguments *names);
+
+/* Does the same, and removes the suffix from each name. */
+bool folder_stems(const char *folder, const char *suffix,
+                  struct arguments *names);
+
+#endif

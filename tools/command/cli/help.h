@@ -1,0 +1,121 @@
+/* Commands and help pages as data, and what prints them.
+ *
+ * A command is a help_page beside its code. Parsing, --help, the man pages and
+ * the completions for shells are all made from it.
+ */
+#ifndef TOOLS_HELP_H
+#define TOOLS_HELP_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/options.h"
+
+/* One of:
+ *   {NULL, "text"}     a paragraph;
+ *   {"term", "text"}   a term and its meaning; a term that begins with spaces
+ *                      belongs to the one above;
+ *   {"code", NULL}     a line that is printed as it is;
+ *   {NULL, NULL}       the end. */
+struct help_line {
+    const char *term;
+    const char *text;
+};
+
+struct help_section {
+    const char *heading; /* NULL ends the list */
+    const struct help_line *lines;
+};
+
+struct help_format;
+
+/* What a command takes after its options; shells complete it. */
+enum help_operands {
+    OPERANDS_NONE,
+    OPERANDS_SCENARIOS, /* JSON files, and the names of shipped scenarios */
+    OPERANDS_FILES,     /* JSON files */
+    OPERANDS_FOLDER,
+    OPERANDS_PAGES,
+};
+
+struct help_page {
+    const char *name; /* "run"; "" for the overview */
+    char chapter;     /* the man section: '1' commands, '5' files, '7' others */
+    const char *purpose; /* "run scenarios and report the results" */
+    /* NULL if the page is not a command's. Then it has no usage or options. */
+    enum exit_code (*run)(const struct command_line *line);
+    /* What follows the name on a command line; the options that it does not
+     * mention are added to it. */
+    const char *usage;
+    const struct option_row *options;
+    size_t size; /* the size of the struct that they fill */
+    enum help_operands operands;
+    /* Ends the error "COMMAND needs ..." for a line without operands; NULL:
+     * that is not an error, or `run` decides. */
+    const char *needs;
+    bool needs_one; /* several operands are that error too */
+    const struct help_section *sections;
+    void (*verbatim)(FILE *out); /* prints in place of a page; or NULL */
+    /* Prints sections made from other tables, after the first one; or NULL. */
+    void (*more)(const struct help_format *format, FILE *out);
+    /* Prints the page's table for the manual; or NULL. */
+    void (*markdown)(FILE *out);
+    /* Prints the table of this name, if the page has several. Returns false,
+     * after printing an error, if there is none. */
+    bool (*table)(const char *name, FILE *out);
+};
+
+/* How a page is printed. */
+struct help_format {
+    void (*begin)(const struct help_page *page, FILE *out);
+    void (*heading)(const char *heading, FILE *out);
+    void (*lines)(const struct help_line *lines, FILE *out);
+    /* Prints a term on a line of its own, and its meaning. */
+    void (*item)(const char *term, const char *text, FILE *out);
+};
+
+extern const struct help_format help_as_text;
+extern const struct help_format help_as_man;
+
+/* Sections that several pages have. */
+extern const struct help_line help_environment[];
+extern const struct help_line help_run_exit[];
+
+/* The two lines of an example that write lost.json, a scenario that fails. */
+extern const char help_failing_scenario[];
+extern const char help_failing_scenario_end[];
+
+void help_print(const struct help_page *page, const struct help_format *format,
+                FILE *out);
+
+#define HELP_TERM_SIZE 96u
+
+/* Writes the option's term, such as "-s, --seed N". */
+void help_option_term(const struct option_row *option,
+                      char term[static HELP_TERM_SIZE]);
+
+/* Puts the option's default, if it has one, before the full stop of `text`. */
+void help_add_preset(struct sim_text *text, const struct option_row *option);
+
+/* Prints the options of `pages`, which NULL ends, as a Markdown table. */
+void help_print_option_table(const struct help_page *const *pages, FILE *out);
+
+/* Returns the parts of a SYNOPSIS that must not be broken, to be freed: the
+ * usage's words, then "[--seed N]" for each option that the usage does not
+ * mention. */
+struct arguments help_usage(const struct help_page *page);
+
+/* Prints what may stand for the last of the words that follow the program's
+ * name, one a line, with a tab and its meaning. A line in angle brackets stands
+ * for files, which a shell completes itself: <file>, <directory>, <json>. */
+void help_complete(const struct help_page *overview,
+                   const struct help_page *const *pages, int count,
+                   char *const *words, FILE *out);
+
+/* Returns the page of this name in `pages`, which NULL ends, or NULL. */
+const struct help_page *help_find(const struct help_page *const *pages,
+                                  const char *name);
+
+#endif

@@ -1,0 +1,193 @@
+/* What may follow on a command line, for the completions of the shells. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
+#include "tools/command/cli/adapters.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/shipped.h"
+
+struct completion {
+    FILE *out;
+    const struct help_page *const *pages;
+    const char *begins; /* what each offered word has to begin with */
+    /* What a shell takes for a part of the word: "--trace-format=". */
+    char before[HELP_TERM_SIZE];
+};
+
+static void offer(const struct completion *at, const char *word,
+                  const char *meaning)
+{
+    if (strncmp(word, at->begins, strlen(at->begins)) == 0) {
+        fprintf(at->out, "%s%s\t%s\n", at->before, word, meaning);
+    }
+}
+
+/* Offers the names, and frees them. */
+static void offer_all(const struct completion *at, struct arguments names,
+                      const char *meaning)
+{
+    for (size_t i = 0; i < names.count; i++) {
+        offer(at, names.argv[i], meaning);
+    }
+    arguments_free(&names);
+}
+
+/* Offers scenario keys, one level at a time: "raft.", "raft.pre_vote=". */
+static void offer_keys(const struct completion *at)
+{
+    const char *dot = strrchr(at->begins, '.');
+    int size = dot != NULL ? (int)(dot - at->begins) : 0;
+    char *above = sim_format("%.*s", size, at->begins);
+    const struct sim_key *key = sim_key_find(above);
+    struct sim_keys keys = {.count = 0};
+    if (key != NULL) {
+        sim_keys_below(key, &keys);
+    }
+    for (size_t i = 0; i < keys.count; i++) {
+        bool goes_on = keys.rows[i]->type->form >= SIM_FORM_LIST;
+        offer(at,
+              sim_words("%s%s%s%c", above, dot != NULL ? "." : "",
+                        keys.names[i], goes_on ? '.' : '=')
+                  .text,
+              "key of a scenario");
+    }
+    free(above);
+}
+
+static void offer_values(struct completion *at, const struct option_row *option)
+{
+    for (const char *const *choice = option->choices;
+         choice != NULL && *choice != NULL; choice++) {
+        offer(at, *choice, "");
+    }
+    switch (option->hint) {
+    case HINT_NONE:
+        break;
+    case HINT_NODE:
+        offer_all(at, adapters_names(), "Raft implementation");
+        fputs("<file>\n", at->out);
+        break;
+    case HINT_KEY:
+        offer_keys(at);
+        break;
+    case HINT_FILE:
+        fputs("<file>\n", at->out);
+        break;
+    case HINT_DIRECTORY:
+        fputs("<directory>\n", at->out);
+        break;
+    }
+}
+
+static void offer_options(const struct completion *at,
+                          const struct option_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        offer(at, sim_words("--%s", table->rows[i].name).text,
+              table->rows[i].help);
+    }
+}
+
+static void offer_pages(const struct completion *at, bool commands_only)
+{
+    for (size_t i = 0; at->pages[i] != NULL; i++) {
+        if (!commands_only || at->pages[i]->run != NULL) {
+            offer(at, at->pages[i]->name, at->pages[i]->purpose);
+        }
+    }
+}
+
+/* Returns the option that `word` names, "-s" or "--seed", if it takes an
+ * argument; `size` bytes of it count. */
+static const struct option_row *find_option(const struct option_table *table,
+                                            const char *word, size_t size)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        const struct option_row *option = &table->rows[i];
+        bool is_short =
+            size == 2 && word[0] == '-' && word[1] == option->letter;
+        bool is_long = size == strlen(option->name) + 2 &&
+                       strncmp(word, "--", 2) == 0 &&
+                       strncmp(word + 2, option->name, size - 2) == 0;
+        if (option->value != NULL && (is_short || is_long)) {
+            return option;
+        }
+    }
+    return NULL;
+}
+
+static void offer_operand(struct completion *at, enum help_operands operands)
+{
+    switch (operands) {
+    case OPERANDS_NONE:
+        break;
+    case OPERANDS_SCENARIOS:
+        fputs("<json>\n", at->out);
+        /* Before the first letter, a hundred names would hide the files. */
+        if (at->begins[0] != '\0') {
+            offer_all(at, shipped_names(), "shipped scenario");
+        }
+        break;
+    case OPERANDS_FILES:
+        fputs("<json>\n", at->out);
+        break;
+    case OPERANDS_FOLDER:
+        fputs("<directory>\n", at->out);
+        break;
+    case OPERANDS_PAGES:
+        offer_pages(at, false);
+        break;
+    }
+}
+
+/* Offers what may follow `before`, the word before the last. For bash, '=' is a
+ * word of its own. */
+static void offer_next(struct completion *at, const struct help_page *command,
+                       const char *before)
+{
+    struct option_table table;
+    const char *word = at->begins;
+    size_t size = strcspn(word, "=");
+    options_list(&table, command->options, command->name);
+    const struct option_row *option =
+        find_option(&table, before, strlen(before));
+    if (option == NULL && word[size] == '=') {
+        option = find_option(&table, word, size);
+        snprintf(at->before, sizeof at->before, "%.*s", (int)size + 1, word);
+        at->begins = word + size + 1;
+    }
+    if (option != NULL) {
+        offer_values(at, option);
+    } else if (word[0] == '-') {
+        offer_options(at, &table);
+    } else {
+        offer_operand(at, command->operands);
+    }
+}
+
+void help_complete(const struct help_page *overview,
+                   const struct help_page *const *pages, int count,
+                   char *const *words, FILE *out)
+{
+    struct completion at = {out, pages, count > 0 ? words[count - 1] : "", ""};
+    if (count <= 1) {
+        struct option_table table;
+        options_list(&table, overview->options, overview->name);
+        offer_pages(&at, true);
+        offer_options(&at, &table);
+        return;
+    }
+    const struct help_page *command = help_find(pages, words[0]);
+    const char *before = words[count - 2];
+    if (strcmp(at.begins, "=") == 0) {
+        at.begins = "";
+    } else if (strcmp(before, "=") == 0 && count > 3) {
+        before = words[count - 3];
+    }
+    if (command != NULL && command->run != NULL) {
+        offer_next(&at, command, before);
+    }
+}

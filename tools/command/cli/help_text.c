@@ -1,0 +1,115 @@
+/* The help pages as text, for a terminal of 80 columns. */
+#include "tools/command/cli/help.h"
+
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+
+#define WIDTH 80u
+#define INDENT 4u
+
+/* A longer term has a line of its own, so that all texts begin in one column.
+ */
+#define MAX_TERM 24u
+
+static void print_heading(const char *heading, FILE *out)
+{
+    fprintf(out, "\n%s\n", heading);
+}
+
+static void begin(const struct help_page *page, FILE *out)
+{
+    const char *gap = page->name[0] != '\0' ? " " : "";
+    fprintf(out, "NAME\n    raftsim%s%s - %s\n", gap, page->name,
+            page->purpose);
+    if (page->usage != NULL) {
+        print_heading("SYNOPSIS", out);
+        struct arguments parts = help_usage(page);
+        int indent = fprintf(out, "    raftsim%s%s", gap, page->name);
+        int column = indent;
+        for (size_t i = 0; i < parts.count; i++) {
+            if (column + 1 + (int)strlen(parts.argv[i]) > (int)WIDTH) {
+                column = fprintf(out, "\n%*s", indent, "") - 1;
+            }
+            column += fprintf(out, " %s", parts.argv[i]);
+        }
+        arguments_free(&parts);
+        fputc('\n', out);
+    }
+}
+
+static bool is_item(const struct help_line *line)
+{
+    return line->term != NULL && line->text != NULL;
+}
+
+/* Returns the column in which the texts of the terms from `line` on begin. */
+static unsigned text_column(const struct help_line *line)
+{
+    unsigned widest = 0;
+    for (; is_item(line); line++) {
+        unsigned size = (unsigned)strlen(line->term);
+        widest = size > widest && size <= MAX_TERM ? size : widest;
+    }
+    return INDENT + (widest > 0 ? widest + 2 : INDENT);
+}
+
+static void print_item(const struct help_line *line, unsigned column, FILE *out)
+{
+    unsigned size = INDENT + (unsigned)strlen(line->term);
+    fprintf(out, "%*s%s", (int)INDENT, "", line->term);
+    if (line->text[0] == '\0') {
+        fputc('\n', out);
+    } else if (size + 2 > column) {
+        fputc('\n', out);
+        terminal_wrap(out, line->text, column, WIDTH);
+    } else {
+        fprintf(out, "%*s", (int)(column - size), "");
+        terminal_hang(out, TERMINAL_PLAIN, line->text, column, WIDTH);
+    }
+}
+
+/* Returns whether an empty line has to come first: the line is of another kind
+ * than the one above, and is not code that a colon has announced. */
+static bool needs_gap(const struct help_line *above,
+                      const struct help_line *line)
+{
+    if (above->term == NULL) {
+        bool is_code = line->term != NULL && line->text == NULL;
+        return !is_code || above->text[strlen(above->text) - 1] != ':';
+    }
+    return line->term == NULL || is_item(above) != is_item(line);
+}
+
+static void print_lines(const struct help_line *lines, FILE *out)
+{
+    unsigned column = 0;
+    for (const struct help_line *line = lines;
+         line->term != NULL || line->text != NULL; line++) {
+        if (line > lines && needs_gap(line - 1, line)) {
+            fputc('\n', out);
+        }
+        if (line->term == NULL) {
+            terminal_wrap(out, line->text, INDENT, WIDTH);
+        } else if (line->text == NULL) {
+            fprintf(out, "%*s%s\n", (int)(2 * INDENT), "", line->term);
+        } else {
+            bool first = line == lines || !is_item(line - 1);
+            column = first ? text_column(line) : column;
+            print_item(line, column, out);
+        }
+    }
+}
+
+static void print_option(const char *term, const char *text, FILE *out)
+{
+    fprintf(out, "%*s%s\n", (int)INDENT, "", term);
+    terminal_wrap(out, text, 2 * INDENT, WIDTH);
+}
+
+const struct help_format help_as_text = {
+    .begin = begin,
+    .heading = print_heading,
+    .lines = print_lines,
+    .item = print_option,
+};

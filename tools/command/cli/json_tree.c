@@ -1,0 +1,124 @@
+#include "tools/command/cli/json_tree.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/options.h"
+#include "tools/command/cli/terminal.h"
+
+cJSON *json_member(const cJSON *object, const char *name)
+{
+    return cJSON_GetObjectItemCaseSensitive(object, name);
+}
+
+const char *json_text(const cJSON *object, const char *name)
+{
+    return cJSON_GetStringValue(json_member(object, name));
+}
+
+const char *json_text_or_empty(const cJSON *object, const char *name)
+{
+    const char *text = json_text(object, name);
+    return text != NULL ? text : "";
+}
+
+bool json_number(const cJSON *item, uint64_t *number)
+{
+    if (!cJSON_IsNumber(item) || item->valuedouble < 0 ||
+        item->valuedouble > 0x1p53) {
+        return false;
+    }
+    *number = (uint64_t)item->valuedouble;
+    return true;
+}
+
+bool json_seed(const cJSON *item, uint64_t *seed)
+{
+    const char *text = cJSON_GetStringValue(item);
+    return text != NULL && options_number(text, seed);
+}
+
+bool json_hash(const cJSON *item, uint64_t *hash)
+{
+    const char *text = cJSON_GetStringValue(item);
+    return text != NULL && strlen(text) == 16 &&
+           options_number(sim_words("0x%s", text).text, hash);
+}
+
+/* Returns the fewest digits that read back as the same number, without an
+ * exponent up to 2^53. */
+static char *digits_of(double number)
+{
+    char digits[40];
+    int precision = 15;
+    double again;
+    if (number > -0x1p53 && number < 0x1p53 &&
+        !((double)(int64_t)number < number) &&
+        !((double)(int64_t)number > number)) {
+        snprintf(digits, sizeof digits, "%" PRId64, (int64_t)number);
+    } else {
+        do {
+            snprintf(digits, sizeof digits, "%.*g", precision, number);
+            again = strtod(digits, NULL);
+        } while ((again < number || again > number) && precision++ < 17);
+    }
+    return sim_strdup(digits);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void spell_numbers(cJSON *item)
+{
+    for (; item != NULL; item = item->next) {
+        if (cJSON_IsNumber(item)) {
+            item->type += cJSON_Raw - cJSON_Number; /* its flags stay */
+            item->valuestring = digits_of(item->valuedouble);
+        }
+        spell_numbers(item->child);
+    }
+}
+
+char *json_print(const cJSON *tree)
+{
+    cJSON *copy = cJSON_Duplicate(tree, 1);
+    spell_numbers(copy);
+    char *text = cJSON_PrintUnformatted(copy);
+    cJSON_Delete(copy);
+    return text;
+}
+
+void json_put_if_any(struct sim_json_writer *json, const char *name,
+                     const char *text)
+{
+    if (text != NULL && text[0] != '\0') {
+        sim_json_put_text(json, name, text);
+    }
+}
+
+char *json_finish(struct sim_json_writer *json)
+{
+    sim_json_close_object(json);
+    sim_json_end_line(json);
+    sim_json_put_end(json);
+    return json->text;
+}
+
+void json_print_line(struct sim_json_writer *json, FILE *out)
+{
+    fputs(json_finish(json), out);
+    sim_json_writer_clear(json);
+}
+
+/* Recurses no deeper than cJSON allows. */
+void json_make_plain(cJSON *item) // NOLINT(misc-no-recursion)
+{
+    for (; item != NULL; item = item->next) {
+        if (cJSON_IsString(item)) {
+            terminal_make_plain(item->valuestring, TERMINAL_LINES);
+        }
+        json_make_plain(item->child);
+    }
+}

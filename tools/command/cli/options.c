@@ -1,0 +1,322 @@
+#undef NDEBUG
+#include "tools/command/cli/options.h"
+
+#include <assert.h>
+#include <getopt.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/json.h"
+
+/* What getopt_long() returns for the long name of row 0: above all letters. */
+#define FIRST_ROW 256
+
+/* --- the table ------------------------------------------------------------ */
+
+static bool is_taken_by(const struct option_row *row, const char *command)
+{
+    for (const char *at = row->commands; at != NULL && *at != '\0';) {
+        size_t size = strcspn(at, " ");
+        if (size == strlen(command) && strncmp(at, command, size) == 0) {
+            return true;
+        }
+        at += size + (at[size] == ' ');
+    }
+    return row->commands == NULL;
+}
+
+static void add_row(struct option_table *table, const struct option_row *row,
+                    size_t base, const char *command)
+{
+    if (!is_taken_by(row, command)) {
+        return;
+    }
+    /* A shared row must not take a name or a letter that a command has. */
+    for (size_t i = 0; i < table->count; i++) {
+        assert(strcmp(table->rows[i].name, row->name) != 0);
+        assert(row->letter == 0 || table->rows[i].letter != row->letter);
+    }
+    assert(table->count < OPTIONS_MAX);
+    table->rows[table->count] = *row;
+    table->rows[table->count++].offset += base;
+}
+
+void options_list(struct option_table *table, const struct option_row *rows,
+                  const char *command)
+{
+    static const struct option_row help = {
+        .name = "help", .letter = 'h', .help = "Print this page."};
+    table->count = 0;
+    for (; rows != NULL && (rows->name != NULL || rows->group != NULL);
+         rows++) {
+        if (rows->group == NULL) {
+            add_row(table, rows, 0, command);
+            continue;
+        }
+        for (const struct option_row *row = rows->group; row->name != NULL;
+             row++) {
+            add_row(table, row, rows->offset, command);
+        }
+    }
+    add_row(table, &help, 0, command);
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+/* Returns the row for a result of getopt_long(), or NULL if there is none. */
+static const struct option_row *find_row(const struct option_table *table,
+                                         int key)
+{
+    if (key >= FIRST_ROW) {
+        return &table->rows[key - FIRST_ROW];
+    }
+    for (size_t i = 0; i < table->count && key != 0; i++) {
+        if (table->rows[i].letter == key) {
+            return &table->rows[i];
+        }
+    }
+    return NULL;
+}
+
+/* Explains a word with "--" that is not an option, or is ambiguous. */
+static void explain_long(const struct option_table *table, const char *word)
+{
+    struct arguments known = {0};
+    char given[64];
+    size_t length = strcspn(word, "=");
+    unsigned begins = 0;
+    snprintf(given, sizeof given, "%.*s", (int)length, word);
+    for (size_t i = 0; i < table->count; i++) {
+        arguments_add(&known, "--%s", table->rows[i].name);
+        begins += strncmp(known.argv[i], word, length) == 0 ? 1 : 0;
+    }
+    if (begins > 1) {
+        fprintf(stderr, "raftsim: option '%s' is ambiguous:", given);
+        for (size_t i = 0; i < known.count; i++) {
+            if (strncmp(known.argv[i], word, length) == 0) {
+                fprintf(stderr, " %s", known.argv[i]);
+            }
+        }
+        fputc('\n', stderr);
+    } else {
+        options_unknown("option", given, known.argv, known.count);
+    }
+    arguments_free(&known);
+}
+
+/* Explains why getopt_long() has returned `key`, '?' or ':', at this word. */
+static void explain(const struct option_table *table, int key, const char *word)
+{
+    const struct option_row *row = find_row(table, optopt);
+    if (key == ':' && row != NULL) {
+        fprintf(stderr, "raftsim: option '--%s' needs an argument: %s\n",
+                row->name, row->value);
+    } else if (row != NULL) {
+        fprintf(stderr, "raftsim: option '--%s' takes no argument\n",
+                row->name);
+    } else if (optopt != 0) {
+        fprintf(stderr, "raftsim: unknown option '-%c'\n", optopt);
+    } else {
+        explain_long(table, word);
+    }
+}
+
+/* The table as getopt_long() wants it. */
+struct syntax {
+    struct option longs[OPTIONS_MAX * (1 + OPTIONS_MAX_ABBREVIATIONS) + 1];
+    char letters[2 * OPTIONS_MAX + 2];
+};
+
+static void describe(const struct option_table *table, struct syntax *syntax)
+{
+    char *end = syntax->letters;
+    struct option *abbreviation = syntax->longs + table->count;
+    *end++ = ':';
+    for (size_t i = 0; i < table->count; i++) {
+        const struct option_row *row = &table->rows[i];
+        syntax->longs[i] = (struct option){
+            .name = row->name,
+            .has_arg = row->value != NULL ? required_argument : no_argument,
+            .val = FIRST_ROW + (int)i,
+        };
+        for (size_t a = 0;
+             a < OPTIONS_MAX_ABBREVIATIONS && row->abbreviations[a] != NULL;
+             a++) {
+            *abbreviation = syntax->longs[i];
+            abbreviation++->name = row->abbreviations[a];
+        }
+        if (row->letter != 0) {
+            *end++ = row->letter;
+        }
+        if (row->letter != 0 && row->value != NULL) {
+            *end++ = ':';
+        }
+    }
+}
+
+static void set_presets(const struct option_table *table, char *values)
+{
+    for (const struct option_row *row = table->rows; row->type != NULL; row++) {
+        if (row->preset != NULL) {
+            bool good = row->type->read(row, row->preset, values + row->offset);
+            assert(good);
+        } else if (row->type->preset != NULL) {
+            row->type->preset(values + row->offset);
+        }
+    }
+}
+
+/* Explains -j where it is a flag, if a number follows it that names no file. */
+static void hint_at_jobs(const struct option_table *table, char *const *argv)
+{
+    const struct option_row *row = find_row(table, 'j');
+    for (; row != NULL && row->value == NULL && *argv != NULL; argv++) {
+        if (strncmp(*argv, "-j", 2) != 0) {
+            continue;
+        }
+        const char *number = (*argv)[2] != '\0' ? *argv + 2 : argv[1];
+        uint64_t jobs;
+        if (number != NULL && options_number(number, &jobs) &&
+            access(number, F_OK) != 0) {
+            fputs("raftsim: in this command, -j means --json and takes no "
+                  "number; it means --jobs in 'raftsim sweep' and 'raftsim "
+                  "test'\n",
+                  stderr);
+        }
+    }
+}
+
+enum options_result options_parse(const struct option_table *table, int argc,
+                                  char **argv, void *values, int *first_operand)
+{
+    struct syntax syntax = {.letters = ""};
+    int key;
+    describe(table, &syntax);
+    set_presets(table, values);
+    hint_at_jobs(table, argv);
+    opterr = 0;
+    while ((key = getopt_long(argc, argv, syntax.letters, syntax.longs,
+                              NULL)) != -1) {
+        const struct option_row *row = find_row(table, key);
+        if (row == NULL) {
+            explain(table, key, argv[optind - 1]);
+            return OPTIONS_WRONG;
+        }
+        if (row->type == NULL) {
+            return OPTIONS_HELP;
+        }
+        if (!row->type->read(row, optarg, (char *)values + row->offset)) {
+            return OPTIONS_WRONG;
+        }
+    }
+    *first_operand = optind;
+    return OPTIONS_GOOD;
+}
+
+void options_release(const struct option_table *table, void *values)
+{
+    for (const struct option_row *row = table->rows; row->type != NULL; row++) {
+        if (row->type->release != NULL) {
+            row->type->release((char *)values + row->offset);
+        }
+    }
+}
+
+/* --- writing -------------------------------------------------------------- */
+
+static void write_option(const struct option_row *row, const char *value,
+                         bool for_worker, struct arguments *arguments)
+{
+    if (row->preset != NULL && strcmp(value, row->preset) == 0) {
+        return;
+    }
+    if (for_worker && row->type->is_joined) {
+        arguments_add(arguments, "--%s=%s", row->name, value);
+        return;
+    }
+    arguments_add(arguments, "--%s", row->name);
+    if (row->value != NULL) {
+        arguments_add(arguments, "%s", value);
+    }
+}
+
+void options_write(const struct option_table *table, const void *values,
+                   enum option_reach reach, struct arguments *arguments)
+{
+    for (const struct option_row *row = table->rows; row->type != NULL; row++) {
+        struct arguments texts = {0};
+        if (row->reach >= reach) {
+            assert(row->type->write != NULL);
+            row->type->write((const char *)values + row->offset, &texts);
+        }
+        for (size_t i = 0; i < texts.count; i++) {
+            write_option(row, texts.argv[i], reach == REACH_WORKERS, arguments);
+        }
+        arguments_free(&texts);
+    }
+}
+
+/* --- for types and commands ----------------------------------------------- */
+
+bool options_number(const char *text, uint64_t *value)
+{
+    static const char digits[] = "0123456789abcdef";
+    bool hexadecimal = text[0] == '0' && (text[1] == 'x' || text[1] == 'X');
+    unsigned base = hexadecimal ? 16 : 10;
+    const char *at = hexadecimal ? text + 2 : text;
+    uint64_t number = 0;
+    if (*at == '\0') {
+        return false;
+    }
+    for (; *at != '\0'; at++) {
+        int letter = *at >= 'A' && *at <= 'F' ? *at - 'A' + 'a' : *at;
+        const char *digit = strchr(digits, letter);
+        if (digit == NULL || digit >= digits + base) {
+            return false;
+        }
+        unsigned add = (unsigned)(digit - digits);
+        if (number > (UINT64_MAX - add) / base) {
+            return false;
+        }
+        number = number * base + add;
+    }
+    *value = number;
+    return true;
+}
+
+bool options_refuse(const char *name, const char *text, const char *format, ...)
+{
+    va_list list;
+    fprintf(stderr, "raftsim: --%s '%s': ", name, text);
+    va_start(list, format);
+    vfprintf(stderr, format, list);
+    va_end(list);
+    fputc('\n', stderr);
+    return false;
+}
+
+void options_unknown(const char *what, const char *given,
+                     const char *const *known, size_t count)
+{
+    const char *nearest = sim_json_nearest(given, known, count);
+    fprintf(stderr, "raftsim: unknown %s '%s'", what, given);
+    if (nearest != NULL) {
+        fprintf(stderr, ", did you mean '%s'?", nearest);
+    }
+    fputc('\n', stderr);
+}
+
+void options_hint(const char *page)
+{
+    fprintf(stderr, "Try 'raftsim help%s%s'.\n", page != NULL ? " " : "",
+            page != NULL ? page : "");
+}
+
+bool options_complain(const char *command, const char *problem)
+{
+    fprintf(stderr, "raftsim: %s\n", problem);
+    options_hint(command);
+    return false;
+}

@@ -1,0 +1,127 @@
+/* Options as rows of a table. A row names a field of the command's struct;
+ * parsing, help, man pages, completions, the manual's table and the command
+ * lines of workers all follow from it.
+ *
+ * The syntax is GNU's: long options may be shortened while they stay
+ * unambiguous, options may follow operands, and `--` ends them. Of an option
+ * that is given twice the last counts, unless it is a list. Built on
+ * getopt_long(), so one command line a process.
+ */
+#ifndef TOOLS_OPTIONS_H
+#define TOOLS_OPTIONS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "tools/command/cli/arguments.h"
+
+#define OPTIONS_MAX_ABBREVIATIONS 2u
+#define OPTIONS_MAX 48u
+
+struct option_row;
+
+/* How a field is read and written. The usual ones are in option_types.h. */
+struct option_type {
+    /* Returns false after options_refuse(). `text` is NULL for a flag, and
+     * outlives the field. */
+    bool (*read)(const struct option_row *row, const char *text, void *field);
+    /* Adds the text of each value that the field holds: none if it is all zero.
+     * May be NULL if no such option leaves this process. */
+    void (*write)(const void *field, struct arguments *values);
+    /* Sets a default that no text can state; or NULL. */
+    void (*preset)(void *field);
+    /* Releases what `read` has allocated; or NULL. */
+    void (*release)(void *field);
+    /* Workers get "--name=value" in one word, which wrapper scripts match. */
+    bool is_joined;
+};
+
+/* What a shell offers as the value, beside the row's choices. */
+enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
+
+/* Which command lines an option is passed on to. Each includes those before. */
+enum option_reach {
+    REACH_PROCESS, /* none */
+    REACH_WORKERS, /* the command lines of workers */
+    REACH_REPEATS, /* those that reproduce a run, because it can change the
+                      result */
+};
+
+/* An option, or a group of them. A row that is all zero ends a list of rows. */
+struct option_row {
+    const char *name;
+    char letter; /* 's'; 0: none */
+    /* Abbreviations that a release took, and that a later option would make
+     * ambiguous. */
+    const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
+    const char *value; /* "N"; NULL: it is a flag */
+    const struct option_type *type;
+    size_t offset;      /* the field's, in the struct that the rows describe */
+    const char *preset; /* the default, as typed; NULL: the field is zero */
+    uint64_t max;       /* the largest number; 0: UINT64_MAX */
+    const char *const *choices; /* words to offer; NULL ends them */
+    enum option_hint hint;
+    enum option_reach reach;
+    const char *commands; /* "run sweep": only they take it; NULL: any */
+    const char *help;     /* one paragraph; the preset is appended */
+    /* Instead of an option: the rows of the struct at `offset`, which several
+     * commands share. They have no groups themselves. */
+    const struct option_row *group;
+};
+
+/* The options of one command. */
+struct option_table {
+    struct option_row rows[OPTIONS_MAX];
+    size_t count;
+};
+
+/* Fills the table with those of `rows` (NULL: none) and of their groups that
+ * `command` takes. The last is --help, which alone has no type and no field. */
+void options_list(struct option_table *table, const struct option_row *rows,
+                  const char *command);
+
+enum options_result {
+    OPTIONS_GOOD,
+    OPTIONS_HELP,  /* --help was given; what follows it is not read */
+    OPTIONS_WRONG, /* the reason is on stderr */
+};
+
+/* Sets the fields of `values`, which are zero, from the presets and then from
+ * argv. Moves the operands to the end of argv, from `*first_operand` on. Call
+ * options_release() whatever it returns. */
+enum options_result options_parse(const struct option_table *table, int argc,
+                                  char **argv, void *values,
+                                  int *first_operand);
+
+/* Does the reverse: adds the options of at least this reach whose fields are
+ * neither zero nor preset, in the order of the rows. */
+void options_write(const struct option_table *table, const void *values,
+                   enum option_reach reach, struct arguments *arguments);
+
+void options_release(const struct option_table *table, void *values);
+
+/* --- for types and commands ----------------------------------------------- */
+
+/* Reads an unsigned number of 64 bits, decimal or 0x hexadecimal, and nothing
+ * else: no sign, no space, no overflow. */
+bool options_number(const char *text, uint64_t *value);
+
+/* Prints "raftsim: --NAME 'TEXT': " and then what to write instead to stderr.
+ * Returns false. */
+bool options_refuse(const char *name, const char *text, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Prints to stderr that `given` is an unknown `what` ("command"), and suggests
+ * the nearest of the `count` words in `known` if one is near. */
+void options_unknown(const char *what, const char *given,
+                     const char *const *known, size_t count);
+
+/* Points to the help page `page` on stderr, after a usage error; NULL: to the
+ * overview. */
+void options_hint(const char *page);
+
+/* Prints a usage error of `command` with that hint. Returns false. */
+bool options_complain(const char *command, const char *problem);
+
+#endif

@@ -1,0 +1,59 @@
+/* Files that a command writes. An existing file is replaced only if it holds an
+ * earlier output of the same kind, because `sweep --json *.json` names a
+ * scenario as the place for a report, and the user may have no copy of it. */
+#ifndef TOOLS_OUTPUT_H
+#define TOOLS_OUTPUT_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "tools/command/cli/file_kind.h"
+
+/* Returns whether the path is "-". It may be NULL. */
+bool output_is_stdout(const char *path);
+
+/* Returns whether `option` ("--json") can write to `path`, and prints why if
+ * not. The file has to be missing, empty, not a regular file, or of this kind
+ * from any version. A NULL path is accepted. From then on, the command goes on
+ * until the file is written, even if the reader of its standard output ends
+ * first, as `head -1` does. */
+bool output_check(const char *option, const char *path, enum file_kind kind);
+
+struct output_file {
+    const char *option;
+    const char *path; /* "-": standard output; NULL: not wanted */
+    enum file_kind kind;
+};
+
+/* Does the same for several files, which also have to differ. */
+bool output_check_all(const struct output_file *files, size_t count);
+
+/* Writes a text to `path` or "-", and frees it. Returns false, after printing
+ * why, if that fails. */
+bool output_put(const char *path, char *text);
+
+/* Opens the file and empties it. A path for an open file of this process, such
+ * as /dev/stdout, is written at its position instead. Returns NULL and sets
+ * errno if that fails. */
+FILE *output_open(const char *path);
+
+/* Checks and opens the file of --trace, or "-". Returns NULL after printing why
+ * not. */
+FILE *output_open_trace(const char *path);
+
+/* Prints that `path` or "-" cannot be written because of this errno. */
+void output_complain(const char *path, int error);
+
+/* Collects what is printed to `file`. It must not be moved meanwhile. */
+struct output_capture {
+    FILE *file;
+    char *text;
+    size_t size;
+};
+
+void output_capture_begin(struct output_capture *capture);
+
+/* Returns the text, to be freed. */
+char *output_capture_end(struct output_capture *capture);
+
+#endif

@@ -1,0 +1,83 @@
+#include "tools/command/cli/quoting.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Nothing in these means anything to a shell. */
+static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
+                            "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                            "0123456789_-./:,+@%=";
+
+/* Appends a word for a shell, in single quotes if it needs them. */
+static void add_quoted(struct sim_text *text, const char *word)
+{
+    if (word[0] != '\0' && word[strspn(word, plain)] == '\0') {
+        sim_text_put(text, word);
+        return;
+    }
+    sim_text_put(text, "'");
+    for (const char *at = word; *at != '\0'; at++) {
+        char character[2] = {*at, '\0'};
+        sim_text_put(text, *at == '\'' ? "'\\''" : character);
+    }
+    sim_text_put(text, "'");
+}
+
+void quoting_add(struct sim_text *line, const char *word)
+{
+    sim_text_put(line, " ");
+    add_quoted(line, word);
+}
+
+char *quoting_command(const char *program, const char *command,
+                      const char *path)
+{
+    struct sim_text line = {0};
+    add_quoted(&line, program);
+    quoting_add(&line, command);
+    if (path != NULL) {
+        /* A name that looks like an option would be read as one. */
+        sim_text_put(&line, path[0] == '-' && path[1] != '\0' ? " ./" : " ");
+        add_quoted(&line, path);
+    }
+    return line.bytes;
+}
+
+/* Moves behind a word as add_quoted() writes it; false if there is none. */
+static bool skip_word(const char **at)
+{
+    const char *begin = *at;
+    for (size_t size = 1; size > 0; *at += size) {
+        const char *end = **at == '\'' ? strchr(*at + 1, '\'') : NULL;
+        size = end != NULL                   ? (size_t)(end + 1 - *at)
+               : strncmp(*at, "\\'", 2) == 0 ? 2
+                                             : strspn(*at, plain);
+    }
+    return *at > begin;
+}
+
+bool quoting_is_repeat(const char *command)
+{
+    const char *at = command;
+    bool good = skip_word(&at) && (strncmp(at, " run ", 5) == 0 ||
+                                   strncmp(at, " replay ", 8) == 0);
+    while (good && *at == ' ') {
+        at++;
+        good = skip_word(&at);
+    }
+    return good && *at == '\0';
+}
+
+char *quoting_with_node(const char *program, const char *command,
+                        const char *path, const char *node)
+{
+    struct sim_text line = {0};
+    char *start = quoting_command(program, command, path);
+    sim_text_put(&line, start);
+    free(start);
+    if (node != NULL) {
+        sim_text_put(&line, " --node");
+        quoting_add(&line, node);
+    }
+    return line.bytes;
+}

@@ -1,0 +1,75 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/cli/scenario_files.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/cli/shipped.h"
+
+bool scenario_files_is_folder(const char *path)
+{
+    struct stat file;
+    return stat(path, &file) == 0 && S_ISDIR(file.st_mode);
+}
+
+bool scenario_files_add_folder(struct arguments *files, const char *folder,
+                               const char *what)
+{
+    size_t first = files->count;
+    size_t size = strlen(folder);
+    const char *between = size > 0 && folder[size - 1] == '/' ? "" : "/";
+    struct arguments names;
+    if (!folder_list(folder, ".json", &names)) {
+        fprintf(stderr, "raftsim: cannot read the folder %s: %s\n", folder,
+                strerror(errno));
+        return false;
+    }
+    for (size_t i = 0; i < names.count; i++) {
+        char *path = sim_format("%s%s%s", folder, between, names.argv[i]);
+        if (names.argv[i][0] != '.' && !scenario_files_is_folder(path)) {
+            arguments_add(files, "%s", path);
+        }
+        free(path);
+    }
+    arguments_free(&names);
+    if (files->count == first) {
+        fprintf(stderr, "raftsim: no %s (*.json) in the folder %s\n", what,
+                folder);
+        return false;
+    }
+    return true;
+}
+
+bool scenario_files_add(struct arguments *files, char **operands, int count)
+{
+    bool good = true;
+    for (int i = 0; i < count; i++) {
+        char *path = shipped_find(operands[i]);
+        if (scenario_files_is_folder(path)) {
+            good = scenario_files_add_folder(files, path, "scenario files") &&
+                   good;
+        } else {
+            arguments_add(files, "%s", path);
+        }
+        free(path);
+    }
+    return good;
+}
+
+/* Counts /dev/stdin and /dev/fd/N even if they are regular files, because each
+ * process has its own. */
+bool scenario_files_is_stream(const char *path)
+{
+    struct stat file;
+    return strcmp(path, "-") == 0 || strcmp(path, "/dev/stdin") == 0 ||
+           strncmp(path, "/dev/fd/", 8) == 0 ||
+           (stat(path, &file) == 0 &&
+            (S_ISFIFO(file.st_mode) || S_ISCHR(file.st_mode)));
+}

@@ -1,0 +1,127 @@
+#define _XOPEN_SOURCE 700
+
+#include "tools/command/cli/shipped.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/json.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/cli/self.h"
+
+static const char folder_name[] = "scenarios";
+static const char ending[] = ".json";
+
+/* Returns true for a dangling link too, because that is the user's as well. */
+static bool exists(const char *path)
+{
+    struct stat file;
+    return lstat(path, &file) == 0;
+}
+
+char *shipped_folder(void)
+{
+    char *link = self_beside("raftsim-scenarios");
+    char *sources = realpath(link, NULL);
+    free(link);
+    return sources != NULL ? sources : self_installed(RAFTSIM_SCENARIOS);
+}
+
+/* Returns the path, or frees it and returns NULL if there is no such file. */
+static char *existing(char *path)
+{
+    if (exists(path)) {
+        return path;
+    }
+    free(path);
+    return NULL;
+}
+
+static char *find_name(const char *folder, const char *name)
+{
+    if (name[0] == '\0' || name[0] == '/' || strcmp(name, "-") == 0 ||
+        strchr(name, '.') != NULL) {
+        return NULL;
+    }
+    char *path = existing(sim_format("%s%s", name, ending));
+    return path != NULL ? path
+                        : existing(sim_format("%s/%s%s", folder, name, ending));
+}
+
+static char *find_below(const char *folder, const char *operand)
+{
+    size_t size = sizeof folder_name - 1;
+    bool is_below = strncmp(operand, folder_name, size) == 0 &&
+                    (operand[size] == '\0' || operand[size] == '/');
+    return is_below && !exists(folder_name)
+               ? existing(sim_format("%s%s", folder, operand + size))
+               : NULL;
+}
+
+char *shipped_find(const char *operand)
+{
+    if (exists(operand)) {
+        return sim_strdup(operand);
+    }
+    char *folder = shipped_folder();
+    char *path = find_name(folder, operand);
+    if (path == NULL) {
+        path = find_below(folder, operand);
+    }
+    free(folder);
+    return path != NULL ? path : sim_strdup(operand);
+}
+
+/* Returns the length of a file's name without the ending ".json". */
+static size_t stem_size(const char *name)
+{
+    size_t size = strlen(name);
+    size_t end = sizeof ending - 1;
+    return size > end && strcmp(name + size - end, ending) == 0 ? size - end
+                                                                : size;
+}
+
+struct arguments shipped_names(void)
+{
+    struct arguments names;
+    char *folder = shipped_folder();
+    folder_stems(folder, ending, &names);
+    free(folder);
+    return names;
+}
+
+struct arguments shipped_swarms(void)
+{
+    static const char prefix[] = "swarm";
+    struct arguments all = shipped_names();
+    struct arguments swarms = {0};
+    for (size_t i = 0; i < all.count; i++) {
+        if (strncmp(all.argv[i], prefix, sizeof prefix - 1) == 0) {
+            arguments_add(&swarms, "%s", all.argv[i]);
+        }
+    }
+    arguments_free(&all);
+    return swarms;
+}
+
+void shipped_suggest(const char *path)
+{
+    if (strchr(path, '/') != NULL) {
+        return;
+    }
+    struct arguments names = shipped_names();
+    char *stem = sim_format("%.*s", (int)stem_size(path), path);
+    const char *nearest = sim_json_nearest(stem, names.argv, names.count);
+    if (nearest != NULL) {
+        fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
+                nearest);
+    }
+    free(stem);
+    arguments_free(&names);
+}

@@ -1,0 +1,33 @@
+/* The scenarios that come with raftsim, which a command line names without a
+ * path: "leader-crash", "etcd/change-torn". */
+#ifndef TOOLS_SHIPPED_H
+#define TOOLS_SHIPPED_H
+
+#include "tools/command/cli/arguments.h"
+
+/* Returns their folder, to be freed: that of the sources for a program in a
+ * build folder, or else the installed one. It need not exist. */
+char *shipped_folder(void);
+
+/* Returns the path that an operand stands for, to be freed. It is the first of
+ * these that exists, or else the operand itself:
+ *
+ *   1. the operand, and for a name, NAME.json: the user's files win;
+ *   2. for a name, the shipped NAME.json;
+ *   3. for "scenarios" and "scenarios/...", as the guides write it, that path
+ *      among the shipped ones, unless there is a "scenarios" here.
+ *
+ * A name is relative, has no "." and is not "-". So a file of the user's that
+ * is missing is an error, and is not replaced by a shipped one. */
+char *shipped_find(const char *operand);
+
+/* Returns the names at the top of their folder, in order, to be freed. */
+struct arguments shipped_names(void);
+
+/* Returns those of the names that are swarms. */
+struct arguments shipped_swarms(void);
+
+/* Suggests on stderr a shipped scenario with nearly the name of `path`. */
+void shipped_suggest(const char *path);
+
+#endif

@@ -1,0 +1,82 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/internal.h"
+
+void *diagnosis__new(struct diagnosis_memory *memory, size_t count, size_t size)
+{
+    memory->blocks = sim_grow(memory->blocks, &memory->capacity,
+                              memory->count + 1, sizeof *memory->blocks);
+    return memory->blocks[memory->count++] = sim_calloc(count, size);
+}
+
+const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text)
+{
+    if (text == NULL) {
+        return NULL;
+    }
+    size_t size = strlen(text) + 1;
+    char *copy = memcpy(diagnosis__new(memory, size, 1), text, size);
+    terminal_make_plain(copy, TERMINAL_LINES);
+    return copy;
+}
+
+void diagnosis__free(struct diagnosis_memory *memory)
+{
+    for (size_t i = 0; i < memory->count; i++) {
+        free(memory->blocks[i]);
+    }
+    free(memory->blocks);
+}
+
+struct diagnosis diagnosis__find(const struct sim_blame *blame,
+                                 const struct watched_steps *watched)
+{
+    struct diagnosis diagnosis = {.node = SIM_NONE};
+    if (!diagnosis__find_crash(&diagnosis, watched)) {
+        diagnosis__find_statement(&diagnosis, blame, watched);
+        diagnosis__find_threads(&diagnosis, blame, watched);
+    }
+    return diagnosis;
+}
+
+struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
+                                const struct runner_options *options,
+                                const struct runner_outcome *outcome)
+{
+    struct watched_steps watched = watch_replay(scenario, options, outcome);
+    struct diagnosis diagnosis = diagnosis__find(&outcome->blame, &watched);
+    watch_free(&watched);
+    return diagnosis;
+}
+
+const struct diagnosis_place *
+diagnosis_first_place(const struct diagnosis *diagnosis)
+{
+    const struct diagnosis_statement *statement = &diagnosis->statement;
+    const struct diagnosis_thread *thread = diagnosis->threads;
+    const struct diagnosis_place *place = NULL;
+    if (diagnosis->led_there && statement->place.text != NULL) {
+        place = statement->write.n_frames > 0 ? &statement->write
+                                              : &statement->place;
+    } else if (diagnosis->n_threads > 0 && thread->is_stuck) {
+        place = thread->holder.n_frames > 0 ? &thread->holder : &thread->place;
+    }
+    return place != NULL && place->n_frames > 0 ? place : NULL;
+}
+
+bool diagnosis_is_same_line(const struct diagnosis_place *a,
+                            const struct diagnosis_place *b, size_t depth)
+{
+    return depth < a->n_frames && depth < b->n_frames &&
+           a->frames[depth].line == b->frames[depth].line &&
+           strcmp(a->frames[depth].file, b->frames[depth].file) == 0;
+}
+
+void diagnosis_clear(struct diagnosis *diagnosis)
+{
+    diagnosis__free(&diagnosis->memory);
+    *diagnosis = (struct diagnosis){.node = SIM_NONE};
+}

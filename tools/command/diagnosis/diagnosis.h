@@ -1,0 +1,108 @@
+/* The diagnosis of a failure: the step that is to blame, the statement in the
+ * user's source that made its change, and where threads are stuck. `test`,
+ * `explain` and `view` all show it, and `raftsim help explain` lists its keys.
+ */
+#ifndef TOOLS_DIAGNOSIS_H
+#define TOOLS_DIAGNOSIS_H
+
+#include "tools/command/runner/runner.h"
+
+struct cJSON;
+struct sim_json_writer;
+
+struct diagnosis_frame {
+    const char *file, *function;
+    uint64_t line;
+    const char **source; /* the lines around it, if they were read */
+    size_t n_source;
+    uint64_t source_from; /* the number of the first of these lines */
+};
+
+/* What happened, and where. A place that was not found is all zero. */
+struct diagnosis_place {
+    const char *text;
+    struct diagnosis_frame *frames; /* the innermost one, then its callers */
+    size_t n_frames;                /* 0: the line is not known */
+};
+
+struct diagnosis_statement {
+    struct diagnosis_place place;
+    enum sim_deed_kind kind;
+    uint64_t step; /* in which it ran */
+    bool was_lost; /* its change was right, but a restart has lost it */
+    struct diagnosis_place decision; /* the last answer that it relied on */
+    /* A reply that it has miscounted, and the answer which that relied on. */
+    struct diagnosis_place reply, reply_decision;
+    /* The way of a lost change to the disk and back. */
+    struct diagnosis_place write, read;
+};
+
+/* The threads that do the same at one line. */
+struct diagnosis_thread {
+    struct diagnosis_place place;
+    struct diagnosis_place holder; /* of the lock for which they wait */
+    struct sim_set nodes;
+    uint64_t count;  /* of waits, or of exceptions */
+    bool catches;    /* They keep catching an exception, and do not wait. */
+    bool is_stuck;   /* They have waited for a lock for too long. */
+    bool is_suspect; /* They are stuck, or the error is not the network's. */
+};
+
+/* Blocks of memory that are freed together. */
+struct diagnosis_memory {
+    void **blocks;
+    size_t count, capacity;
+};
+
+/* All zero is an empty one. Its texts are safe to print. */
+struct diagnosis {
+    uint32_t node; /* SIM_NONE: no step is to blame */
+    uint64_t step;
+    const char *rule, *headline; /* NULL: the step has broken no rule */
+    /* The failure was traced back to the step. If not, the step has broken a
+     * rule, but may have nothing to do with the failure. */
+    bool led_there;
+    struct diagnosis_statement statement;
+    struct diagnosis_thread *threads; /* the most suspect ones first */
+    size_t n_threads;
+    struct diagnosis_memory memory; /* owns all that the fields point to */
+};
+
+/* Returns the diagnosis of a run of runner_explain(), which it may repeat. */
+struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
+                                const struct runner_options *options,
+                                const struct runner_outcome *outcome);
+
+/* Reads the member "diagnosis" of a report's object. It leaves out anything
+ * that is missing or of another type. */
+struct diagnosis diagnosis_read(const struct cJSON *object);
+
+/* Writes that member, unless the diagnosis is empty. */
+void diagnosis_put(struct sim_json_writer *json,
+                   const struct diagnosis *diagnosis);
+
+/* Returns the place that a reader should look at first: that of the statement
+ * which led to the failure, or else where a thread is stuck. Returns NULL if
+ * its line is not known. */
+const struct diagnosis_place *
+diagnosis_first_place(const struct diagnosis *diagnosis);
+
+/* Returns whether both have a frame at that depth, on the same line. */
+bool diagnosis_is_same_line(const struct diagnosis_place *a,
+                            const struct diagnosis_place *b, size_t depth);
+
+/* Prints in one sentence what the step did wrong, if it led there. */
+void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
+                           FILE *out);
+
+/* Prints the guilty statement with the lines around it, and its callers. */
+void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
+
+/* Prints the suspect threads; with `all`, also where the others wait. */
+void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
+                             FILE *out);
+
+/* Frees what it owns, and leaves it empty. */
+void diagnosis_clear(struct diagnosis *diagnosis);
+
+#endif

@@ -1,0 +1,45 @@
+/* What the files of the diagnosis call of each other. */
+#ifndef TOOLS_DIAGNOSIS_INTERNAL_H
+#define TOOLS_DIAGNOSIS_INTERNAL_H
+
+#include "tools/command/diagnosis/watch.h"
+
+/* Return zeroed elements, and a copy that is safe to print. */
+void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
+                     size_t size);
+const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
+void diagnosis__free(struct diagnosis_memory *memory);
+
+/* Appends the object to the place's frames, which have room for it. Returns
+ * false if it lacks a file or a line. */
+bool diagnosis__read_frame(struct diagnosis_memory *memory,
+                           const struct cJSON *object,
+                           struct diagnosis_place *place);
+
+/* Reads up to so many lines before and after the frame's own from its file. */
+void diagnosis__read_source(struct diagnosis_memory *memory,
+                            struct diagnosis_frame *frame, uint32_t before,
+                            uint32_t after);
+
+/* Returns a place with the text, the item's first frames and the lines around
+ * its own. A file below the working folder is named from there. */
+struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
+                                        const struct watched_item *item,
+                                        const char *text, uint32_t before,
+                                        uint32_t after);
+
+/* Returns the diagnosis of what was blamed and watched. */
+struct diagnosis diagnosis__find(const struct sim_blame *blame,
+                                 const struct watched_steps *watched);
+
+/* Its parts. The first returns whether the last watched node has crashed. */
+bool diagnosis__find_crash(struct diagnosis *diagnosis,
+                           const struct watched_steps *watched);
+void diagnosis__find_statement(struct diagnosis *diagnosis,
+                               const struct sim_blame *blame,
+                               const struct watched_steps *watched);
+void diagnosis__find_threads(struct diagnosis *diagnosis,
+                             const struct sim_blame *blame,
+                             const struct watched_steps *watched);
+
+#endif

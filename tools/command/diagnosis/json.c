@@ -1,0 +1,247 @@
+/* A diagnosis as JSON, and read back. */
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/diagnosis/internal.h"
+
+/* --- writing -------------------------------------------------------------- */
+
+static void put_frame(struct sim_json_writer *json,
+                      const struct diagnosis_frame *frame)
+{
+    sim_json_put_text(json, "file", frame->file);
+    sim_json_put_number(json, "line", frame->line);
+    sim_json_put_text(json, "function", frame->function);
+    if (frame->n_source > 0) {
+        sim_json_put_number(json, "source_from", frame->source_from);
+        sim_json_open_list(json, "source");
+        for (size_t i = 0; i < frame->n_source; i++) {
+            sim_json_put_text(json, NULL, frame->source[i]);
+        }
+        sim_json_close_list(json);
+    }
+}
+
+static void put_frames(struct sim_json_writer *json,
+                       const struct diagnosis_place *place)
+{
+    if (place->n_frames > 0) {
+        put_frame(json, place->frames);
+        sim_json_open_list(json, "callers");
+        for (size_t i = 1; i < place->n_frames; i++) {
+            sim_json_open_object(json, NULL);
+            put_frame(json, &place->frames[i]);
+            sim_json_close_object(json);
+        }
+        sim_json_close_list(json);
+    }
+}
+
+/* A decision has no callers, because they are the place that relied on it. */
+static void put_decision(struct sim_json_writer *json,
+                         const struct diagnosis_place *decision)
+{
+    if (decision != NULL && decision->n_frames > 0) {
+        sim_json_open_object(json, "decision");
+        sim_json_put_text(json, "text", decision->text);
+        put_frame(json, decision->frames);
+        sim_json_close_object(json);
+    }
+}
+
+static void put_place(struct sim_json_writer *json, const char *name,
+                      const struct diagnosis_place *place,
+                      const struct diagnosis_place *decision)
+{
+    if (place->text != NULL) {
+        sim_json_open_object(json, name);
+        sim_json_put_text(json, "text", place->text);
+        put_frames(json, place);
+        put_decision(json, decision);
+        sim_json_close_object(json);
+    }
+}
+
+static void put_statement(struct sim_json_writer *json,
+                          const struct diagnosis_statement *statement)
+{
+    sim_json_open_object(json, "statement");
+    if (statement->kind < SIM_DEED_KINDS) {
+        sim_json_put_text(json, "what", sim_deed_name(statement->kind));
+    }
+    sim_json_put_text(json, "text", statement->place.text);
+    sim_json_put_number(json, "step", statement->step);
+    sim_json_put_bool(json, "lost", statement->was_lost);
+    put_frames(json, &statement->place);
+    put_decision(json, &statement->decision);
+    put_place(json, "reply", &statement->reply, &statement->reply_decision);
+    put_place(json, "write", &statement->write, NULL);
+    put_place(json, "read", &statement->read, NULL);
+    sim_json_close_object(json);
+}
+
+static void put_thread(struct sim_json_writer *json,
+                       const struct diagnosis_thread *thread)
+{
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "what", thread->catches ? "catch" : "wait");
+    sim_json_put_text(json, "text", thread->place.text);
+    sim_json_open_list(json, "nodes");
+    SIM_SET_FOR_EACH (node, &thread->nodes) {
+        sim_json_put_number(json, NULL, node);
+    }
+    sim_json_close_list(json);
+    sim_json_put_number(json, "count", thread->count);
+    sim_json_put_bool(json, "stuck", thread->is_stuck);
+    sim_json_put_bool(json, "suspect", thread->is_suspect);
+    put_frames(json, &thread->place);
+    put_place(json, "holder", &thread->holder, NULL);
+    sim_json_close_object(json);
+}
+
+void diagnosis_put(struct sim_json_writer *json,
+                   const struct diagnosis *diagnosis)
+{
+    if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0) {
+        return;
+    }
+    sim_json_open_object(json, "diagnosis");
+    json_put_if_any(json, "headline", diagnosis->headline);
+    json_put_if_any(json, "rule", diagnosis->rule);
+    if (diagnosis->node != SIM_NONE) {
+        sim_json_put_bool(json, "led_there", diagnosis->led_there);
+        sim_json_put_number(json, "node", diagnosis->node);
+        sim_json_put_number(json, "step", diagnosis->step);
+    }
+    if (diagnosis->statement.place.text != NULL) {
+        put_statement(json, &diagnosis->statement);
+    }
+    if (diagnosis->n_threads > 0) {
+        sim_json_open_list(json, "threads");
+        for (size_t i = 0; i < diagnosis->n_threads; i++) {
+            put_thread(json, &diagnosis->threads[i]);
+        }
+        sim_json_close_list(json);
+    }
+    sim_json_close_object(json);
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+static uint64_t number_of(const cJSON *object, const char *name)
+{
+    uint64_t number;
+    return json_number(json_member(object, name), &number) ? number : 0;
+}
+
+static uint32_t node_of(const cJSON *item)
+{
+    uint64_t node;
+    return json_number(item, &node) && node <= SIM_MAX_NODES ? (uint32_t)node
+                                                             : SIM_NONE;
+}
+
+bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
+                           struct diagnosis_place *place)
+{
+    const cJSON *source = json_member(object, "source");
+    const cJSON *line;
+    struct diagnosis_frame frame = {
+        diagnosis__copy(memory, json_text(object, "file")),
+        diagnosis__copy(memory, json_text_or_empty(object, "function")),
+        number_of(object, "line"),
+        diagnosis__new(memory, (size_t)cJSON_GetArraySize(source),
+                       sizeof *frame.source),
+        .source_from = number_of(object, "source_from")};
+    if (frame.file == NULL || frame.line == 0) {
+        return false;
+    }
+    cJSON_ArrayForEach(line, source)
+    {
+        frame.source[frame.n_source++] = diagnosis__copy(
+            memory, cJSON_IsString(line) ? line->valuestring : "");
+    }
+    place->frames[place->n_frames++] = frame;
+    return true;
+}
+
+static struct diagnosis_place read_place(struct diagnosis_memory *memory,
+                                         const cJSON *object)
+{
+    const cJSON *callers = json_member(object, "callers");
+    struct diagnosis_place place = {.text = NULL};
+    if (object != NULL) {
+        place.text =
+            diagnosis__copy(memory, json_text_or_empty(object, "text"));
+        place.frames =
+            diagnosis__new(memory, 1 + (size_t)cJSON_GetArraySize(callers),
+                           sizeof *place.frames);
+    }
+    if (object != NULL && diagnosis__read_frame(memory, object, &place)) {
+        cJSON_ArrayForEach(object, callers)
+        {
+            diagnosis__read_frame(memory, object, &place);
+        }
+    }
+    return place;
+}
+
+static struct diagnosis_statement
+read_statement(struct diagnosis_memory *memory, const cJSON *object)
+{
+    const cJSON *reply = json_member(object, "reply");
+    return (struct diagnosis_statement){
+        .place = read_place(memory, object),
+        .kind = sim_deed_named(json_text_or_empty(object, "what")),
+        .step = number_of(object, "step"),
+        .was_lost = cJSON_IsTrue(json_member(object, "lost")),
+        .decision = read_place(memory, json_member(object, "decision")),
+        .reply = read_place(memory, reply),
+        .reply_decision = read_place(memory, json_member(reply, "decision")),
+        .write = read_place(memory, json_member(object, "write")),
+        .read = read_place(memory, json_member(object, "read"))};
+}
+
+static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
+                                           const cJSON *object)
+{
+    const cJSON *node;
+    struct diagnosis_thread thread = {
+        .place = read_place(memory, object),
+        .holder = read_place(memory, json_member(object, "holder")),
+        .count = number_of(object, "count"),
+        .catches = strcmp(json_text_or_empty(object, "what"), "catch") == 0,
+        .is_stuck = cJSON_IsTrue(json_member(object, "stuck")),
+        .is_suspect = cJSON_IsTrue(json_member(object, "suspect"))};
+    cJSON_ArrayForEach(node, json_member(object, "nodes"))
+    {
+        if (node_of(node) != SIM_NONE) {
+            sim_set_add(&thread.nodes, node_of(node));
+        }
+    }
+    return thread;
+}
+
+struct diagnosis diagnosis_read(const cJSON *object)
+{
+    object = json_member(object, "diagnosis");
+    const cJSON *threads = json_member(object, "threads");
+    const cJSON *thread;
+    struct diagnosis diagnosis = {
+        .node = node_of(json_member(object, "node")),
+        .step = number_of(object, "step"),
+        .led_there = cJSON_IsTrue(json_member(object, "led_there"))};
+    struct diagnosis_memory *memory = &diagnosis.memory;
+    diagnosis.rule = diagnosis__copy(memory, json_text(object, "rule"));
+    diagnosis.headline = diagnosis__copy(memory, json_text(object, "headline"));
+    diagnosis.statement =
+        read_statement(memory, json_member(object, "statement"));
+    diagnosis.threads = diagnosis__new(
+        memory, (size_t)cJSON_GetArraySize(threads), sizeof *diagnosis.threads);
+    cJSON_ArrayForEach(thread, threads)
+    {
+        diagnosis.threads[diagnosis.n_threads++] = read_thread(memory, thread);
+    }
+    return diagnosis;
+}

@@ -1,0 +1,144 @@
+/* Places in the source of a user's Raft, with their lines. */
+#define _XOPEN_SOURCE 700
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/text.h"
+#include "tools/command/diagnosis/internal.h"
+
+#define MAX_FRAMES 5u
+#define MAX_LINES 16u
+#define MAX_COLUMNS 160u
+#define TAB_COLUMNS 4u
+
+/* Returns a line without tabs and without its end, to be freed. A long one is
+ * cut between two characters. */
+static char *tidy(const char *line)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "");
+    for (; *line != '\0' && *line != '\n' && *line != '\r'; line++) {
+        if (text.size >= MAX_COLUMNS && (*line & 0xc0) != 0x80) {
+            sim_text_put(&text, "...");
+            break;
+        }
+        if (*line == '\t') {
+            sim_text_add(&text, "%*s",
+                         (int)(TAB_COLUMNS - text.size % TAB_COLUMNS), "");
+        } else {
+            sim_text_add(&text, "%c", *line);
+        }
+    }
+    return text.bytes;
+}
+
+/* Reads the lines from `first` to `last`, and returns how many there are. */
+static size_t read_lines(const char *path, uint64_t first, uint64_t last,
+                         char *lines[MAX_LINES])
+{
+    struct stat status;
+    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode)
+                     ? fopen(path, "r")
+                     : NULL;
+    char *line = NULL;
+    size_t capacity = 0;
+    size_t count = 0;
+    for (uint64_t at = 1; file != NULL && at <= last && count < MAX_LINES &&
+                          getline(&line, &capacity, file) >= 0;
+         at++) {
+        if (at >= first) {
+            lines[count++] = tidy(line);
+        }
+    }
+    free(line);
+    if (file != NULL) {
+        fclose(file);
+    }
+    return count;
+}
+
+static bool is_blank(const char *line)
+{
+    return line[strspn(line, " ")] == '\0';
+}
+
+/* Keeps the lines around the frame's own as far as no blank one comes between,
+ * without the indentation that they share. */
+static void keep_lines(struct diagnosis_memory *memory,
+                       struct diagnosis_frame *frame, char *const *lines,
+                       size_t count, size_t own)
+{
+    size_t from = own;
+    size_t end = own + 1;
+    size_t indent = SIZE_MAX;
+    while (from > 0 && !is_blank(lines[from - 1])) {
+        from--;
+    }
+    while (end < count && !is_blank(lines[end])) {
+        end++;
+    }
+    for (size_t i = from; i < end; i++) {
+        size_t spaces = strspn(lines[i], " ");
+        indent = spaces < indent ? spaces : indent;
+    }
+    frame->source_from = frame->line - (own - from);
+    frame->source = diagnosis__new(memory, end - from, sizeof *frame->source);
+    for (size_t i = from; i < end; i++) {
+        frame->source[frame->n_source++] =
+            diagnosis__copy(memory, lines[i] + indent);
+    }
+}
+
+void diagnosis__read_source(struct diagnosis_memory *memory,
+                            struct diagnosis_frame *frame, uint32_t before,
+                            uint32_t after)
+{
+    uint64_t first = frame->line > before ? frame->line - before : 1;
+    char *lines[MAX_LINES];
+    size_t count = read_lines(frame->file, first, frame->line + after, lines);
+    if (count > frame->line - first) {
+        keep_lines(memory, frame, lines, count, (size_t)(frame->line - first));
+    }
+    for (size_t i = 0; i < count; i++) {
+        free(lines[i]);
+    }
+}
+
+static const char *shorten(struct diagnosis_memory *memory, const char *name)
+{
+    char *path = realpath(name, NULL);
+    char *folder = realpath(".", NULL);
+    if (path != NULL && folder != NULL &&
+        strncmp(path, folder, strlen(folder)) == 0 &&
+        path[strlen(folder)] == '/') {
+        name = path + strlen(folder) + 1;
+    }
+    name = diagnosis__copy(memory, name);
+    free(folder);
+    free(path);
+    return name;
+}
+
+struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
+                                        const struct watched_item *item,
+                                        const char *text, uint32_t before,
+                                        uint32_t after)
+{
+    struct diagnosis_place place = {
+        diagnosis__copy(memory, text),
+        diagnosis__new(memory, MAX_FRAMES, sizeof *place.frames), 0};
+    while (place.n_frames < item->place.n_frames &&
+           place.n_frames < MAX_FRAMES) {
+        const struct diagnosis_frame *frame =
+            &item->place.frames[place.n_frames];
+        place.frames[place.n_frames++] = (struct diagnosis_frame){
+            shorten(memory, frame->file),
+            diagnosis__copy(memory, frame->function), .line = frame->line};
+    }
+    if (place.n_frames > 0) {
+        diagnosis__read_source(memory, place.frames, before, after);
+    }
+    return place;
+}

@@ -1,0 +1,449 @@
+/* The guilty statement: the watched item that made the change which is blamed,
+ * and the other places that explain it. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/diagnosis/internal.h"
+
+/* The lines before a statement often hold the condition that led to it. */
+#define LINES_BEFORE 4u
+#define LINES_AFTER 2u
+
+/* The guard that should have said no may be well above the return. */
+#define LINES_OF_DECISION 14u
+
+/* A file is followed through so many names. A save has two or three. */
+#define MAX_NAMES 16u
+
+struct search {
+    struct diagnosis *diagnosis;
+    const struct sim_blame *blame;
+    const struct watched_steps *watched;
+};
+
+/* An item with its step. All zero: none was found. */
+struct found {
+    const struct watched_step *step;
+    const struct watched_item *item;
+};
+
+static bool has_line(const struct watched_item *item)
+{
+    return item != NULL && item->place.n_frames > 0;
+}
+
+/* Returns the item's place, and frees `text`. */
+static struct diagnosis_place place_of(struct diagnosis *diagnosis,
+                                       const struct watched_item *item,
+                                       char *text)
+{
+    struct diagnosis_place place = diagnosis__place(
+        &diagnosis->memory, item, text, LINES_BEFORE, LINES_AFTER);
+    free(text);
+    return place;
+}
+
+/* --- the change ----------------------------------------------------------- */
+
+/* A half-made change may count later than its statement ran. In an earlier
+ * step, only its value identifies it, and the position of a message does not.
+ */
+static bool is_deed(const struct watched_item *item,
+                    const struct sim_deed *deed, bool is_earlier)
+{
+    if (item->what != deed->kind) {
+        return false;
+    }
+    if (deed->kind == SIM_DEED_SEND) {
+        return !is_earlier && item->message == deed->value;
+    }
+    /* A log may lose its end in several turns, and a kit shows no commit index
+     * beyond the log. */
+    bool may_differ = deed->kind == SIM_DEED_TRUNCATE ||
+                      deed->kind == SIM_DEED_COMMIT ||
+                      deed->kind == SIM_DEED_RAISE;
+    return item->value == deed->value || (may_differ && !is_earlier);
+}
+
+/* Returns the last item that is the deed, in the node's steps in that range. */
+static struct found find_deed(const struct watched_steps *watched,
+                              uint32_t node, uint64_t from_step,
+                              uint64_t until_step, const struct sim_deed *deed)
+{
+    struct found found = {.item = NULL};
+    for (size_t i = 0; i < watched->count; i++) {
+        const struct watched_step *step = &watched->steps[i];
+        for (const struct watched_item *at = step->items; at < step->end;
+             at++) {
+            if (step->node == node && step->step >= from_step &&
+                step->step <= until_step &&
+                is_deed(at, deed, step->step < until_step)) {
+                found = (struct found){step, at};
+            }
+        }
+    }
+    return found;
+}
+
+static void add_deed(struct sim_text *text, const struct sim_deed *deed,
+                     const struct watched_item *item)
+{
+    static const char *const words[SIM_DEED_KINDS] = {
+        [SIM_DEED_TERM] = "sets its term to",
+        [SIM_DEED_VOTE] = "votes for",
+        [SIM_DEED_APPEND] = "appends to its log at index",
+        [SIM_DEED_TRUNCATE] = "deletes its log from index",
+        [SIM_DEED_COMMIT] = "sets its commit index to",
+        [SIM_DEED_SNAPSHOT] = "moves its snapshot to index",
+        [SIM_DEED_APPLY] = "applies index",
+    };
+    uint64_t value = item->value != UINT64_MAX ? item->value : deed->value;
+    if (deed->kind == SIM_DEED_ROLE) {
+        sim_text_add(text, "becomes %s",
+                     sim_role_name((enum sim_role)deed->value));
+    } else if (deed->kind == SIM_DEED_VOTE && value == SIM_NONE) {
+        sim_text_put(text, "clears its vote, but keeps its term");
+    } else if (deed->kind == SIM_DEED_SEND) {
+        sim_text_put(text, "sends that message");
+    } else if (deed->kind == SIM_DEED_RAISE) {
+        sim_text_add(text, "raises %s", item->place.text);
+    } else {
+        sim_text_add(text, "%s %" PRIu64, words[deed->kind], value);
+    }
+}
+
+/* Sets the statement of a deed that has shown in step `shown_in`. */
+static void set_statement(struct diagnosis *diagnosis, struct found found,
+                          const struct sim_deed *deed, uint64_t shown_in,
+                          bool was_lost)
+{
+    struct sim_text text = {0};
+    sim_text_add(&text, "In step %" PRIu64 ", node %" PRIu32 " ", shown_in,
+                 found.step->node);
+    add_deed(&text, deed, found.item);
+    sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
+    struct diagnosis_place place = place_of(diagnosis, found.item, text.bytes);
+    /* A function such as become_leader() leaves the condition to its caller. */
+    if (place.n_frames > 1) {
+        diagnosis__read_source(&diagnosis->memory, &place.frames[1],
+                               LINES_BEFORE, 0);
+    }
+    diagnosis->statement = (struct diagnosis_statement){
+        place, deed->kind, found.step->step, .was_lost = was_lost};
+}
+
+/* --- the way to the disk and back ----------------------------------------- */
+
+/* Returns the restart's first read of the path, or NULL. */
+static const struct watched_item *find_read_of(const struct search *search,
+                                               const char *path)
+{
+    for (size_t i = 0; i < search->watched->count && path[0] != '\0'; i++) {
+        const struct watched_step *step = &search->watched->steps[i];
+        if (step->node != search->blame->node ||
+            step->step + 1 < search->blame->step) {
+            continue;
+        }
+        for (const struct watched_item *at = step->items; at < step->end;
+             at++) {
+            if (at->what == WATCHED_READ && strcmp(at->place.text, path) == 0) {
+                return at;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* The names that a file has had. One that it has lost is empty. */
+struct names {
+    char *paths[MAX_NAMES];
+    size_t count;
+};
+
+/* Updates the names for an item that may rename or link the file, or rename its
+ * folder. Returns the restart's read of its new name, or NULL. */
+static const struct watched_item *follow(const struct search *search,
+                                         const struct watched_item *item,
+                                         struct names *names)
+{
+    size_t length = strlen(item->place.text);
+    if ((item->what != WATCHED_RENAME && item->what != WATCHED_LINK) ||
+        length == 0) {
+        return NULL;
+    }
+    for (size_t i = 0; i < names->count && names->count < MAX_NAMES; i++) {
+        char *old = names->paths[i];
+        if (strncmp(old, item->place.text, length) == 0 &&
+            (old[length] == '\0' || old[length] == '/')) {
+            char *path = sim_format("%s%s", item->to, old + length);
+            names->paths[names->count++] = path;
+            if (item->what == WATCHED_RENAME) {
+                old[0] = '\0';
+            }
+            return find_read_of(search, path);
+        }
+    }
+    return NULL;
+}
+
+/* Returns the restart's first read of the file that `access` has written or
+ * synced, by any name that it gets afterwards; or NULL. */
+static const struct watched_item *find_read(const struct search *search,
+                                            struct found access)
+{
+    const struct watched_step *end =
+        search->watched->steps + search->watched->count;
+    const char *path = access.item->place.text;
+    const struct watched_item *read = find_read_of(search, path);
+    struct names names = {{sim_strdup(path)}, 1};
+    for (const struct watched_step *step = access.step; step < end; step++) {
+        const struct watched_item *at =
+            step == access.step ? access.item : step->items;
+        for (;
+             at < step->end && step->node == access.step->node && read == NULL;
+             at++) {
+            read = follow(search, at, &names);
+        }
+    }
+    while (names.count > 0) {
+        free(names.paths[--names.count]);
+    }
+    return read;
+}
+
+static const char *name_of(const struct watched_item *access)
+{
+    const char *slash = strrchr(access->place.text, '/');
+    return slash != NULL ? slash + 1 : access->place.text;
+}
+
+/* Adds the step's first write or sync after the change whose file the restart
+ * reads. Any other file may be only a log for people. Returns that read. */
+static const struct watched_item *add_access(const struct search *search,
+                                             struct found at, unsigned what,
+                                             const char *words)
+{
+    for (; at.item < at.step->end; at.item++) {
+        const struct watched_item *read =
+            at.item->what == what ? find_read(search, at) : NULL;
+        if (read != NULL && has_line(at.item)) {
+            bool is_renamed = strcmp(name_of(at.item), name_of(read)) != 0;
+            search->diagnosis->statement.write =
+                place_of(search->diagnosis, at.item,
+                         sim_format("%s %s%s%s", words, name_of(at.item),
+                                    is_renamed ? ", which becomes " : "",
+                                    is_renamed ? name_of(read) : ""));
+        }
+        if (read != NULL) {
+            return read;
+        }
+    }
+    return NULL;
+}
+
+static void add_storage(const struct search *search, struct found change)
+{
+    const struct watched_item *read =
+        add_access(search, change, WATCHED_WRITE, "It then writes to");
+    if (read == NULL) {
+        add_access(search, change, WATCHED_SYNC,
+                   "Without a system call that writes to it, it then syncs");
+    } else if (search->blame->kept_files && has_line(read)) {
+        search->diagnosis->statement.read = place_of(
+            search->diagnosis, read,
+            sim_format("The crash loses no write, and the restart reads %s",
+                       name_of(read)));
+    }
+}
+
+/* --- what the statement relied on ----------------------------------------- */
+
+/* Returns whether the first frame of `outer` has called that of `inner`, at its
+ * own line or before. */
+static bool is_call_of(const struct diagnosis_place *inner,
+                       const struct diagnosis_place *outer)
+{
+    if (inner->n_frames != outer->n_frames + 1) {
+        return false;
+    }
+    const struct diagnosis_place caller = {NULL, inner->frames + 1,
+                                           outer->n_frames};
+    size_t depth = 1;
+    while (diagnosis_is_same_line(&caller, outer, depth)) {
+        depth++;
+    }
+    return depth == outer->n_frames &&
+           caller.frames->line <= outer->frames->line &&
+           strcmp(caller.frames->function, outer->frames->function) == 0;
+}
+
+/* Returns the last test that the item's function has left to another one. A
+ * wrong condition is often there. */
+static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
+                                            struct found user)
+{
+    for (const struct watched_item *at = user.item; at > user.step->items;) {
+        at--;
+        if (at->what == WATCHED_DECIDE &&
+            is_call_of(&at->place, &user.item->place)) {
+            return diagnosis__place(&diagnosis->memory, at,
+                                    "Its function last relied on this answer",
+                                    LINES_OF_DECISION, 0);
+        }
+    }
+    return (struct diagnosis_place){.text = NULL};
+}
+
+/* Returns the step's last send to the node, or NULL if it has sent there from
+ * several places. */
+static const struct watched_item *find_send(const struct watched_step *step,
+                                            uint32_t to)
+{
+    const struct watched_item *found = NULL;
+    for (const struct watched_item *at = step->items; at < step->end; at++) {
+        if (at->what != SIM_DEED_SEND || at->value != to) {
+            continue;
+        }
+        if (found != NULL &&
+            !diagnosis_is_same_line(&found->place, &at->place, 0)) {
+            return NULL;
+        }
+        found = at;
+    }
+    return found;
+}
+
+static void add_reply(const struct search *search)
+{
+    const struct sim_blame *blame = search->blame;
+    struct diagnosis_statement *statement = &search->diagnosis->statement;
+    struct found send = {.item = NULL};
+    for (size_t i = 0; i < search->watched->count; i++) {
+        const struct watched_step *step = &search->watched->steps[i];
+        if (step->node == blame->reply_node &&
+            step->step == blame->reply_step) {
+            send = (struct found){step, find_send(step, blame->node)};
+        }
+    }
+    if (has_line(send.item)) {
+        statement->reply = place_of(
+            search->diagnosis, send.item,
+            sim_format("The last message before that was sent in step %" PRIu64
+                       " by node %" PRIu32 ", which %s",
+                       blame->reply_step, blame->reply_node,
+                       statement->kind == SIM_DEED_COMMIT
+                           ? "lacks that entry"
+                           : "shows no vote for it in this term"));
+        statement->reply_decision = find_decision(search->diagnosis, send);
+    }
+}
+
+/* --- the whole ------------------------------------------------------------ */
+
+/* Returns the item in which the node has cleared `blame->voted` within its
+ * term. It explains the loss in a restart only if a save has followed. */
+static struct found find_clearing(const struct search *search)
+{
+    const struct sim_blame *blame = search->blame;
+    const struct found none = {.item = NULL};
+    struct found found = none;
+    bool has_vote = false;
+    /* The variable was set in an earlier term. It does not change if the node
+     * votes the same way again, so only after `voted_step` is it this vote. */
+    bool is_older = false;
+    bool is_saved = false;
+    for (size_t i = 0; i < search->watched->count; i++) {
+        const struct watched_step *step = &search->watched->steps[i];
+        if (step->node != blame->node || step->step > blame->vote_until_step) {
+            continue;
+        }
+        for (const struct watched_item *at = step->items; at < step->end;
+             at++) {
+            if (at->what == SIM_DEED_TERM) {
+                has_vote = has_vote && at->value <= blame->voted.term;
+                is_older = true;
+                found = none;
+            } else if (at->what == SIM_DEED_VOTE) {
+                if (has_vote && at->value == SIM_NONE &&
+                    (!is_older || step->step > blame->voted_step)) {
+                    found = (struct found){step, at};
+                }
+                has_vote = at->value == blame->voted.vote;
+                found = has_vote ? none : found;
+                is_older = is_saved = false;
+            } else if (at->what == WATCHED_WRITE && !is_saved) {
+                is_saved = find_read(search, (struct found){step, at}) != NULL;
+            }
+        }
+    }
+    return is_saved || !blame->was_lost ? found : none;
+}
+
+bool diagnosis__find_crash(struct diagnosis *diagnosis,
+                           const struct watched_steps *watched)
+{
+    static const struct sim_deed raising = {.kind = SIM_DEED_RAISE};
+    if (watched->count == 0) {
+        return false;
+    }
+    const struct watched_step *last = &watched->steps[watched->count - 1];
+    /* Several nodes can restart and crash in one step. The run fails with the
+     * first of them. */
+    struct found found = {.item = NULL};
+    for (const struct watched_step *step = watched->steps;
+         step <= last && found.item == NULL; step++) {
+        if (step->step == last->step) {
+            found = find_deed(watched, step->node, last->step, last->step,
+                              &raising);
+        }
+    }
+    if (has_line(found.item)) {
+        diagnosis->led_there = true;
+        diagnosis->node = found.step->node;
+        diagnosis->step = last->step;
+        set_statement(diagnosis, found, &raising, last->step, false);
+    }
+    return has_line(found.item);
+}
+
+void diagnosis__find_statement(struct diagnosis *diagnosis,
+                               const struct sim_blame *blame,
+                               const struct watched_steps *watched)
+{
+    static const struct sim_deed clearing = {SIM_DEED_VOTE, SIM_NONE};
+    const struct search search = {diagnosis, blame, watched};
+    diagnosis->node = blame->node;
+    diagnosis->step = blame->step;
+    diagnosis->led_there = blame->led_there;
+    if (blame->rule != NULL) {
+        diagnosis->rule = blame->rule;
+        diagnosis->headline =
+            diagnosis__copy(&diagnosis->memory, blame->headline);
+    }
+    struct found found = find_clearing(&search);
+    if (blame->voted.vote != SIM_NONE && has_line(found.item)) {
+        set_statement(diagnosis, found, &clearing, found.step->step, false);
+        diagnosis->statement.decision = find_decision(diagnosis, found);
+        return;
+    }
+    for (size_t i = 0; i < blame->n_deeds; i++) {
+        const struct sim_deed *deed = &blame->deeds[i];
+        found = find_deed(watched, blame->node, blame->from_step,
+                          blame->deed_step, deed);
+        if (!has_line(found.item)) {
+            continue;
+        }
+        set_statement(diagnosis, found, deed, blame->deed_step,
+                      blame->was_lost);
+        if (blame->was_lost) {
+            add_storage(&search, found);
+        } else {
+            diagnosis->statement.decision = find_decision(diagnosis, found);
+            add_reply(&search);
+        }
+        return;
+    }
+}

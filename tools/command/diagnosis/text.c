@@ -1,0 +1,146 @@
+/* A diagnosis for people. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
+
+#define INDENT 4u
+
+/* Editors and terminals open a place that is written as FILE:LINE. */
+static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
+                        FILE *out)
+{
+    fprintf(out, "%*s%s%s:%" PRIu64 "%s%s\n", INDENT + 2, "",
+            is_caller ? "called from " : "", frame->file, frame->line,
+            frame->function[0] != '\0' ? ", in " : "", frame->function);
+    for (size_t i = 0; i < frame->n_source; i++) {
+        uint64_t line = frame->source_from + i;
+        bool is_own = !is_caller && line == frame->line;
+        fprintf(out, "%*s%c%5" PRIu64 "  ", INDENT + 2, "", is_own ? '>' : ' ',
+                line);
+        terminal_print(out, is_own ? TERMINAL_BAD : TERMINAL_PLAIN,
+                       frame->source[i]);
+        fputc('\n', out);
+    }
+}
+
+/* Prints a place that was found, with `before` in front of its text. */
+static void print_place(const char *before, const struct diagnosis_place *place,
+                        bool with_callers, FILE *out)
+{
+    if (place->text == NULL) {
+        return;
+    }
+    char *words = sim_format("%s%s%s", before, place->text,
+                             place->n_frames > 0 ? ":" : ".");
+    terminal_wrap(out, words, INDENT, terminal_width(out));
+    free(words);
+    for (size_t i = 0; i < place->n_frames && (i == 0 || with_callers); i++) {
+        print_frame(&place->frames[i], i > 0, out);
+    }
+}
+
+void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
+                           FILE *out)
+{
+    if (diagnosis->headline != NULL && diagnosis->led_there) {
+        fprintf(out, "%*sCause: ", (int)indent, "");
+        terminal_print(out, TERMINAL_TITLE, diagnosis->headline);
+        fputc('\n', out);
+    }
+}
+
+void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
+{
+    const struct diagnosis_statement *statement = &diagnosis->statement;
+    print_place("", &statement->place, true, out);
+    print_place("", &statement->decision, false, out);
+    print_place("", &statement->reply, true, out);
+    print_place("", &statement->reply_decision, false, out);
+    print_place("", &statement->write, true, out);
+    print_place("", &statement->read, true, out);
+}
+
+static bool shows_holder(const struct diagnosis_thread *thread)
+{
+    return thread->is_stuck && thread->holder.text != NULL;
+}
+
+/* Returns whether the thread is printed as the holder of another's lock. */
+static bool is_holder(const struct diagnosis *diagnosis,
+                      const struct diagnosis_thread *thread)
+{
+    for (size_t i = 0; i < diagnosis->n_threads; i++) {
+        const struct diagnosis_thread *other = &diagnosis->threads[i];
+        if (thread->is_stuck && !shows_holder(thread) && shows_holder(other) &&
+            diagnosis_is_same_line(&thread->place, &other->holder, 0) &&
+            sim_set_equal(&thread->nodes, &other->nodes)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_same_place(const struct diagnosis_place *a,
+                          const struct diagnosis_place *b)
+{
+    size_t depth = 0;
+    while (diagnosis_is_same_line(a, b, depth)) {
+        depth++;
+    }
+    return depth == a->n_frames && depth == b->n_frames &&
+           strcmp(a->text, b->text) == 0;
+}
+
+/* Prints the holder, unless an earlier thread has waited for the same one. */
+static void print_holder(const struct diagnosis *diagnosis,
+                         const struct diagnosis_thread *thread, FILE *out)
+{
+    const struct diagnosis_thread *first = diagnosis->threads;
+    while (!shows_holder(first) ||
+           !is_same_place(&first->holder, &thread->holder)) {
+        first++;
+    }
+    if (first == thread) {
+        print_place(thread->holder.text[0] != '\0'
+                        ? "The thread that holds the lock "
+                        : "The thread that holds the lock is here",
+                    &thread->holder, true, out);
+    }
+}
+
+static void print_thread(const struct diagnosis_thread *thread, FILE *out)
+{
+    struct sim_text words = {0};
+    sim_text_put(&words,
+                 sim_set_count(&thread->nodes) > 1 ? "On nodes" : "On node");
+    SIM_SET_FOR_EACH (node, &thread->nodes) {
+        sim_text_add(&words, " %" PRIu32 ",", node);
+    }
+    sim_text_put(&words, " a thread ");
+    if (thread->catches) {
+        sim_text_put(&words, "keeps catching ");
+    } else if (thread->is_stuck) {
+        sim_text_put(&words, "is stuck: it ");
+    }
+    print_place(words.bytes, &thread->place,
+                thread->catches || thread->is_stuck, out);
+    free(words.bytes);
+}
+
+void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
+                             FILE *out)
+{
+    for (size_t i = 0; i < diagnosis->n_threads; i++) {
+        const struct diagnosis_thread *thread = &diagnosis->threads[i];
+        if ((all || thread->is_suspect) && !is_holder(diagnosis, thread)) {
+            print_thread(thread, out);
+            if (shows_holder(thread)) {
+                print_holder(diagnosis, thread, out);
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+/* The threads at the end of a run: where they wait, which of them are stuck,
+ * and which keep catching an exception. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/diagnosis/internal.h"
+
+/* A thread keeps catching an exception that it has caught so often. */
+#define REPEATED_CATCHES 3u
+
+/* The items that are alike, and the last of them. */
+struct group {
+    struct diagnosis_thread thread;
+    const struct watched_item *item;
+};
+
+struct groups {
+    struct group *items;
+    size_t count, capacity;
+};
+
+/* The values that an exception quotes do not tell it from another. */
+static bool is_alike(const struct watched_item *a, const struct watched_item *b)
+{
+    const char *text = a->place.text;
+    return a->what == b->what &&
+           diagnosis_is_same_line(&a->place, &b->place, 0) &&
+           strncmp(text, b->place.text, strcspn(text, ":")) == 0;
+}
+
+static void add_item(struct groups *groups, const struct watched_item *item,
+                     uint32_t node, bool is_stuck)
+{
+    size_t i = 0;
+    while (i < groups->count &&
+           !(is_alike(groups->items[i].item, item) &&
+             groups->items[i].thread.is_stuck == is_stuck)) {
+        i++;
+    }
+    if (i == groups->count) {
+        groups->items = sim_grow(groups->items, &groups->capacity,
+                                 ++groups->count, sizeof *groups->items);
+        groups->items[i] = (struct group){.thread.is_stuck = is_stuck};
+    }
+    struct diagnosis_thread *thread = &groups->items[i].thread;
+    groups->items[i].item = item;
+    thread->count++;
+    thread->catches = item->what == WATCHED_CATCH;
+    /* A correct Raft keeps catching network errors while a node is down. */
+    thread->is_suspect = is_stuck || (thread->catches && item->value != 1);
+    sim_set_add(&thread->nodes, node);
+}
+
+/* Returns whether the step has this wait, with its holder at the same line. */
+static bool has_wait(const struct watched_step *step,
+                     const struct watched_item *wait)
+{
+    bool has_holder =
+        wait[1].what == WATCHED_HOLDS && wait[1].place.n_frames > 0;
+    for (const struct watched_item *at = step->items; at < step->end; at++) {
+        if (is_alike(wait, at) && (!has_holder || is_alike(wait + 1, at + 1))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether a thread has waited at a lock in each of the node's last
+ * steps, from `until_us` or earlier on. */
+static bool is_stuck(const struct watched_steps *watched, uint32_t node,
+                     uint64_t until_us, const struct watched_item *wait)
+{
+    for (size_t i = watched->count; i > 0; i--) {
+        const struct watched_step *step = &watched->steps[i - 1];
+        if (step->node == node && !has_wait(step, wait)) {
+            break;
+        }
+        if (step->node == node && step->time_us <= until_us) {
+            return wait->value == 1;
+        }
+    }
+    return false;
+}
+
+static bool is_last_of_node(const struct watched_steps *watched, size_t place)
+{
+    size_t later = place + 1;
+    while (later < watched->count &&
+           watched->steps[later].node != watched->steps[place].node) {
+        later++;
+    }
+    return later == watched->count;
+}
+
+static struct groups find_groups(const struct sim_blame *blame,
+                                 const struct watched_steps *watched)
+{
+    struct groups groups = {.items = NULL};
+    for (size_t i = 0; i < watched->count; i++) {
+        const struct watched_step *step = &watched->steps[i];
+        uint64_t from_step = blame->last_steps[step->node];
+        bool is_last = is_last_of_node(watched, i);
+        for (const struct watched_item *at = step->items; at < step->end;
+             at++) {
+            if (from_step == 0 || step->step < from_step ||
+                at->place.n_frames == 0) {
+                continue;
+            }
+            if (at->what == WATCHED_CATCH) {
+                add_item(&groups, at, step->node, false);
+            } else if (is_last && at->what == WATCHED_WAIT) {
+                add_item(
+                    &groups, at, step->node,
+                    is_stuck(watched, step->node, blame->stuck_since_us, at));
+            }
+        }
+    }
+    return groups;
+}
+
+enum rank { STUCK, SUSPECT, ORDINARY, NOT_SHOWN };
+
+static enum rank rank_of(const struct diagnosis_thread *thread)
+{
+    if (thread->catches && thread->count < REPEATED_CATCHES) {
+        return NOT_SHOWN;
+    }
+    if (thread->is_stuck) {
+        return STUCK;
+    }
+    return thread->is_suspect ? SUSPECT : ORDINARY;
+}
+
+static void add_thread(struct diagnosis *diagnosis, const struct group *group)
+{
+    const struct watched_item *item = group->item;
+    struct diagnosis_memory *memory = &diagnosis->memory;
+    struct diagnosis_thread thread = group->thread;
+    thread.place = diagnosis__place(memory, item, item->place.text, 0, 0);
+    if (!thread.catches && item[1].what == WATCHED_HOLDS) {
+        thread.holder =
+            diagnosis__place(memory, item + 1, item[1].place.text, 0, 0);
+    }
+    diagnosis->threads[diagnosis->n_threads++] = thread;
+}
+
+void diagnosis__find_threads(struct diagnosis *diagnosis,
+                             const struct sim_blame *blame,
+                             const struct watched_steps *watched)
+{
+    struct groups groups = find_groups(blame, watched);
+    /* Ordinary waits only distract from a statement that is to blame. */
+    bool is_found =
+        diagnosis->led_there && diagnosis->statement.place.text != NULL;
+    diagnosis->threads = diagnosis__new(&diagnosis->memory, groups.count,
+                                        sizeof *diagnosis->threads);
+    for (enum rank rank = STUCK; rank <= (is_found ? SUSPECT : ORDINARY);
+         rank++) {
+        for (size_t i = 0; i < groups.count; i++) {
+            if (rank_of(&groups.items[i].thread) == rank) {
+                add_thread(diagnosis, &groups.items[i]);
+            }
+        }
+    }
+    free(groups.items);
+}

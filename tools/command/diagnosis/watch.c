@@ -1,0 +1,157 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/diagnosis/internal.h"
+#include "tools/command/load/program.h"
+
+/* Steps between two looks at interruptions. */
+#define SLICE_STEPS 256u
+
+struct replay {
+    struct program_watcher base;
+    const struct sim_blame *blame;
+    struct sim_simulation *simulation; /* NULL while it is being made */
+    struct watched_steps watched;
+};
+
+static struct sim_whereabouts now_of(const struct replay *replay)
+{
+    return replay->simulation != NULL
+               ? sim_simulation_whereabouts(replay->simulation)
+               : (struct sim_whereabouts){.step = 0};
+}
+
+static bool wants(struct program_watcher *self, uint32_t node)
+{
+    const struct replay *replay = (struct replay *)self;
+    const struct sim_blame *blame = replay->blame;
+    uint64_t step = now_of(replay).step;
+    return (blame->last_steps[node] > 0 && step >= blame->last_steps[node]) ||
+           (blame->n_deeds > 0 && node == blame->node &&
+            step >= blame->from_step && step <= blame->until_step) ||
+           (blame->voted.vote != SIM_NONE && node == blame->node &&
+            step >= blame->vote_from_step && step <= blame->vote_until_step) ||
+           (node == blame->reply_node && step == blame->reply_step) ||
+           (blame->was_lost && node == blame->node && step + 1 >= blame->step &&
+            step <= blame->step);
+}
+
+static unsigned what_named(const char *name)
+{
+    static const char *const names[WATCHED_OTHER] = {
+        [WATCHED_WRITE] = "write", [WATCHED_SYNC] = "sync",
+        [WATCHED_READ] = "read",   [WATCHED_RENAME] = "rename",
+        [WATCHED_LINK] = "link",   [WATCHED_DECIDE] = "decide",
+        [WATCHED_CATCH] = "catch", [WATCHED_WAIT] = "wait",
+        [WATCHED_HOLDS] = "holds",
+    };
+    unsigned what = sim_deed_named(name);
+    while (what >= SIM_DEED_KINDS && what < WATCHED_OTHER &&
+           strcmp(name, names[what]) != 0) {
+        what++;
+    }
+    return what;
+}
+
+static struct watched_item read_item(struct diagnosis_memory *memory,
+                                     const cJSON *object)
+{
+    const cJSON *stack = json_member(object, "stack");
+    struct watched_item item = {
+        what_named(json_text_or_empty(object, "what")),
+        UINT64_MAX,
+        UINT64_MAX,
+        diagnosis__copy(memory, json_text_or_empty(object, "to")),
+        {diagnosis__copy(memory, json_text_or_empty(object, "text")),
+         diagnosis__new(memory, (size_t)cJSON_GetArraySize(stack),
+                        sizeof *item.place.frames),
+         0}};
+    json_number(json_member(object, "value"), &item.value);
+    json_number(json_member(object, "message"), &item.message);
+    const cJSON *frame = cJSON_GetArrayItem(stack, 0);
+    while (frame != NULL && diagnosis__read_frame(memory, frame, &item.place)) {
+        frame = frame->next;
+    }
+    return item;
+}
+
+void watch_add(struct watched_steps *watched, struct watched_step step,
+               const char *answer)
+{
+    cJSON *object = cJSON_Parse(answer);
+    const cJSON *list = json_member(object, "watched");
+    const cJSON *item;
+    if (cJSON_IsArray(list)) {
+        step.items = step.end = diagnosis__new(
+            &watched->memory, (size_t)cJSON_GetArraySize(list) + 1,
+            sizeof *step.items);
+        cJSON_ArrayForEach(item, list)
+        {
+            *step.end++ = read_item(&watched->memory, item);
+        }
+        step.end->what = WATCHED_OTHER;
+        watched->steps = sim_grow(watched->steps, &watched->capacity,
+                                  watched->count + 1, sizeof *watched->steps);
+        watched->steps[watched->count++] = step;
+    }
+    cJSON_Delete(object);
+}
+
+static void take(struct program_watcher *self, uint32_t node,
+                 const char *answer)
+{
+    struct replay *replay = (struct replay *)self;
+    struct sim_whereabouts now = now_of(replay);
+    watch_add(&replay->watched,
+              (struct watched_step){now.step, now.time_us, .node = node},
+              answer);
+}
+
+static bool has_steps_to_watch(const struct sim_blame *blame)
+{
+    bool has = blame->n_deeds > 0 || blame->voted.vote != SIM_NONE;
+    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
+        has = has || blame->last_steps[node] > 0;
+    }
+    return has;
+}
+
+struct watched_steps watch_replay(const struct sim_scenario *scenario,
+                                  const struct runner_options *options,
+                                  const struct runner_outcome *outcome)
+{
+    const struct sim_result *first = &outcome->result;
+    struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
+    struct sim_options again = options->simulation;
+    if (!program_watches(again.node_type) || first->is_silent ||
+        !has_steps_to_watch(&outcome->blame)) {
+        return replay.watched;
+    }
+    again.trace = NULL;
+    if (again.recording != NULL) {
+        sim_recording_follow(again.recording);
+    }
+    program_set_watcher(&replay.base);
+    replay.simulation = sim_simulation_new(scenario, &again);
+    while (sim_simulation_advance(replay.simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING &&
+           !runner_is_interrupted()) {
+    }
+    program_set_watcher(NULL);
+    const struct sim_result *second = sim_simulation_result(replay.simulation);
+    if (second->verdict != first->verdict || second->steps != first->steps ||
+        second->hash != first->hash) {
+        watch_free(&replay.watched);
+    }
+    sim_simulation_free(replay.simulation);
+    return replay.watched;
+}
+
+void watch_free(struct watched_steps *watched)
+{
+    diagnosis__free(&watched->memory);
+    free(watched->steps);
+    *watched = (struct watched_steps){.steps = NULL};
+}

@@ -1,0 +1,55 @@
+/* A watched replay: the run is repeated, and programs tell what the statements
+ * of their source did in some of the steps. */
+#ifndef TOOLS_WATCH_H
+#define TOOLS_WATCH_H
+
+#include "tools/command/diagnosis/diagnosis.h"
+
+/* What an item can be besides an enum sim_deed_kind. */
+enum {
+    WATCHED_WRITE = SIM_DEED_KINDS,
+    WATCHED_SYNC,
+    WATCHED_READ,
+    WATCHED_RENAME,
+    WATCHED_LINK,
+    WATCHED_DECIDE,
+    WATCHED_CATCH,
+    WATCHED_WAIT,
+    WATCHED_HOLDS,
+    WATCHED_OTHER,
+};
+
+/* An item of the list "watched" in the protocol of programs. A number that is
+ * missing is UINT64_MAX, and a text is empty. */
+struct watched_item {
+    unsigned what;
+    uint64_t value, message;
+    const char *to;
+    struct diagnosis_place place; /* has its "text" and "stack" */
+};
+
+struct watched_step {
+    uint64_t step, time_us;
+    uint32_t node;
+    struct watched_item *items, *end; /* `end` is one of WATCHED_OTHER */
+};
+
+struct watched_steps {
+    struct watched_step *steps; /* in their order */
+    size_t count, capacity;
+    struct diagnosis_memory memory;
+};
+
+/* Repeats the run, and watches the steps that the outcome's blame names. The
+ * result is empty if the node cannot be watched, or if the run differed. */
+struct watched_steps watch_replay(const struct sim_scenario *scenario,
+                                  const struct runner_options *options,
+                                  const struct runner_outcome *outcome);
+
+/* Adds a step with the items of a node's answer, if that has a list of them. */
+void watch_add(struct watched_steps *watched, struct watched_step step,
+               const char *answer);
+
+void watch_free(struct watched_steps *watched);
+
+#endif

@@ -1,0 +1,113 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/failure/alike.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
+
+static struct alike_kind *find(struct alike *alike, const char *path,
+                               const struct failure *failure)
+{
+    for (size_t i = 0; i < alike->count; i++) {
+        struct alike_kind *one = &alike->kinds[i];
+        if (strcmp(one->path, path) == 0 &&
+            strcmp(failure_name(&one->failure), failure_name(failure)) == 0 &&
+            strcmp(failure_exactly(&one->failure), failure_exactly(failure)) ==
+                0) {
+            return one;
+        }
+    }
+    return NULL;
+}
+
+uint64_t alike_add(struct alike *alike, const char *path,
+                   const struct failure *failure, uint64_t seed)
+{
+    struct alike_kind *one = find(alike, path, failure);
+    if (one == NULL) {
+        alike->kinds = sim_grow(alike->kinds, &alike->capacity,
+                                alike->count + 1, sizeof *alike->kinds);
+        one = &alike->kinds[alike->count++];
+        *one = (struct alike_kind){
+            .path = path, .failure = *failure, .first = seed};
+    }
+    return ++one->count;
+}
+
+void alike_print_rest(const struct alike *alike, uint64_t most,
+                      const char *none, FILE *out)
+{
+    for (size_t i = 0; i < alike->count; i++) {
+        const struct alike_kind *one = &alike->kinds[i];
+        if (one->count > most) {
+            fprintf(out,
+                    "%s: %s failed like seed %" PRIu64
+                    "; not %s (--max-alike %" PRIu64 ")\n",
+                    input_name(one->path),
+                    sim_count(one->count - most, "more seed").text, one->first,
+                    none, most);
+        }
+    }
+}
+
+void alike_print_hint(const struct alike *alike, const char *path,
+                      uint64_t runs, FILE *out)
+{
+    for (size_t i = 0; i < alike->count && runs > 1; i++) {
+        const struct alike_kind *one = &alike->kinds[i];
+        if (one->count == runs && strcmp(one->path, path) == 0 &&
+            one->failure.n_unmet > 0 && one->failure.rule[0] == '\0') {
+            fprintf(out,
+                    "%s: none of %" PRIu64 " seeds met %s; the expectation "
+                    "itself may be wrong\n",
+                    input_name(path), runs, one->failure.kind);
+        }
+    }
+}
+
+void alike_clear(struct alike *alike)
+{
+    free(alike->kinds);
+    *alike = (struct alike){0};
+}
+
+/* --- kinds of which there are enough -------------------------------------- */
+
+/* Lines, each between two newlines. */
+#define ENOUGH "RAFTSIM_ENOUGH_ALIKE"
+
+/* Linux starts no process with a longer variable. A kind that does not fit only
+ * costs time. */
+#define ENOUGH_SIZE 65536u
+
+static char *enough_line(const char *path, const struct failure *failure)
+{
+    return sim_format("\n%s\t%s\t%s\n", path, failure_name(failure),
+                      failure_exactly(failure));
+}
+
+void alike_announce_enough(const char *path, const struct failure *failure)
+{
+    const char *before = getenv(ENOUGH);
+    char *line = enough_line(path, failure);
+    char *all = sim_format("%s%s", before != NULL ? before : "", line);
+    if (strlen(all) < ENOUGH_SIZE) {
+        setenv(ENOUGH, all, 1);
+    }
+    free(all);
+    free(line);
+}
+
+bool alike_is_enough(const char *path, const struct failure *failure)
+{
+    const char *all = getenv(ENOUGH);
+    char *line = enough_line(path, failure);
+    bool found = all != NULL && strstr(all, line) != NULL;
+    free(line);
+    return found;
+}

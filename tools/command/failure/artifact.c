@@ -1,0 +1,343 @@
+#include "tools/command/failure/artifact.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/run/recording_json.h"
+#include "tools/command/cli/file_kind.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/options.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+
+static bool is_one(struct sim_json *json, const struct input_text *text)
+{
+    return sim_json_open_large(json, text->bytes, text->size,
+                               ARTIFACT_MAX_BYTES) &&
+           sim_json_member(json, sim_json_top(json), "format") != NULL &&
+           sim_json_member(json, sim_json_top(json), "failure") != NULL;
+}
+
+static void close_quietly(struct sim_json *json)
+{
+    struct sim_scenario_problems problems;
+    sim_json_close(json, &problems);
+    sim_scenario_problems_free(&problems);
+}
+
+bool artifact_is_one(const struct input_text *text)
+{
+    struct sim_json json;
+    bool is = is_one(&json, text);
+    close_quietly(&json);
+    return is;
+}
+
+static bool says(struct sim_json *json, const struct sim_json_value *object,
+                 const char *name, const char *text)
+{
+    const struct sim_json_value *value = sim_json_member(json, object, name);
+    const char *said = value == NULL ? NULL : sim_json_string(value);
+    return said != NULL && strcmp(said, text) == 0;
+}
+
+/* Whether a value is `expanded`, which has no space between its tokens, in
+ * whatever layout. */
+static bool holds(const struct sim_json *json,
+                  const struct sim_json_value *value, const char *expanded)
+{
+    if (value == NULL) {
+        return false;
+    }
+    bool in_string = false;
+    bool escaped = false;
+    for (size_t i = value->begin; i < value->end; i++) {
+        char byte = json->text[i];
+        if ((in_string || byte > ' ') && byte != *expanded++) {
+            return false;
+        }
+        in_string = in_string != (byte == '"' && !escaped);
+        escaped = byte == '\\' && !escaped;
+    }
+    return *expanded == '\0';
+}
+
+bool artifact_is_of(const struct input_text *text, const char *file,
+                    const char *expanded, const char *what)
+{
+    struct sim_json json;
+    bool is =
+        is_one(&json, text) && says(&json, sim_json_top(&json), "file", file) &&
+        says(&json, sim_json_member(&json, sim_json_top(&json), "failure"),
+             "what", what) &&
+        holds(&json, sim_json_member(&json, sim_json_top(&json), "scenario"),
+              expanded);
+    close_quietly(&json);
+    return is;
+}
+
+/* A string of `object`; NULL, with the problem noted, if there is none. */
+static const char *text_of(struct sim_json *json,
+                           const struct sim_json_value *object,
+                           const char *name)
+{
+    const struct sim_json_value *value =
+        object == NULL ? NULL : sim_json_member(json, object, name);
+    const char *text = value == NULL ? NULL : sim_json_string(value);
+    if (text == NULL) {
+        sim_json_refuse(json,
+                        value != NULL    ? value
+                        : object != NULL ? object
+                                         : sim_json_top(json),
+                        "\"%s\" is missing or not a string", name);
+    }
+    return text;
+}
+
+/* For a text that is printed; to be freed. */
+static char *plain_copy(const char *text, enum terminal_lines lines)
+{
+    char *copy = sim_strdup(text);
+    terminal_make_plain(copy, lines);
+    return copy;
+}
+
+static void read_number(struct sim_json *json, const char *name,
+                        uint64_t *number)
+{
+    const struct sim_json_value *value =
+        sim_json_member(json, sim_json_top(json), name);
+    int64_t integer = 0;
+    if (value == NULL) {
+        return;
+    }
+    if (!sim_json_integer(value, &integer) || integer < 0) {
+        sim_json_refuse(json, value, "\"%s\" is not a whole number from 0 on",
+                        name);
+        return;
+    }
+    *number = (uint64_t)integer;
+}
+
+/* Of a member that older revisions did not write: "" without it. */
+static const char *newer_text_of(struct sim_json *json,
+                                 const struct sim_json_value *object,
+                                 const char *name)
+{
+    return object == NULL || sim_json_member(json, object, name) == NULL
+               ? ""
+               : text_of(json, object, name);
+}
+
+static void read_failure(struct sim_json *json, struct artifact *artifact)
+{
+    const struct sim_json_value *failure =
+        sim_json_member(json, sim_json_top(json), "failure");
+    const char *what = text_of(json, failure, "what");
+    const char *kind = text_of(json, failure, "kind");
+    const char *text = text_of(json, failure, "text");
+    const char *check = newer_text_of(json, failure, "check");
+    const char *rule = newer_text_of(json, failure, "rule");
+    if (what != NULL && kind != NULL && text != NULL && check != NULL &&
+        rule != NULL) {
+        failure_read(&artifact->failure, what, check, kind, rule);
+        failure_read_words(&artifact->failure, text);
+        terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
+        artifact->text = plain_copy(text, TERMINAL_LINES);
+    }
+}
+
+static void read_last_steps(struct sim_json *json, struct artifact *artifact)
+{
+    struct sim_text text = {0};
+    const struct sim_json_value *list =
+        sim_json_member(json, sim_json_top(json), "last_steps");
+    const struct sim_json_value *each =
+        list != NULL && list->kind == SIM_JSON_LIST ? sim_json_first(json, list)
+                                                    : NULL;
+    sim_text_put(&text, "");
+    for (; each != NULL; each = sim_json_next(json, each)) {
+        const char *line = sim_json_string(each);
+        sim_text_add(&text, "%s\n", line != NULL ? line : "");
+    }
+    terminal_make_plain(text.bytes, TERMINAL_LINES);
+    artifact->last_steps = text.bytes;
+}
+
+/* None: the one that is built in. */
+static void read_node(struct sim_json *json, struct artifact *artifact)
+{
+    const struct sim_json_value *top = sim_json_top(json);
+    const char *node = sim_json_member(json, top, "node") == NULL
+                           ? NODE_BUILTIN
+                           : text_of(json, top, "node");
+    const char *binary = newer_text_of(json, top, "binary");
+    artifact->node = node == NULL ? NULL : sim_strdup(node);
+    if (binary != NULL && binary[0] != '\0') {
+        artifact->binary = plain_copy(binary, TERMINAL_ONE_LINE);
+    }
+}
+
+/* The members but for the scenario and the decisions. */
+static void read_head(struct sim_json *json, struct artifact *artifact)
+{
+    const struct sim_json_value *top = sim_json_top(json);
+    const char *format = text_of(json, top, "format");
+    const char *file = text_of(json, top, "file");
+    const char *seed = text_of(json, top, "seed");
+    const struct sim_json_value *hash = sim_json_member(json, top, "hash");
+    if (format != NULL && strcmp(format, ARTIFACT_FORMAT) != 0) {
+        sim_json_refuse(json, sim_json_member(json, top, "format"),
+                        "this raftsim reads \"" ARTIFACT_FORMAT "\"");
+    }
+    if (seed != NULL && !options_number(seed, &artifact->seed)) {
+        sim_json_refuse(
+            json, sim_json_member(json, top, "seed"),
+            "\"seed\" is not a number from 0 to 18446744073709551615");
+    }
+    artifact->file = file == NULL ? NULL : plain_copy(file, TERMINAL_ONE_LINE);
+    read_node(json, artifact);
+    read_number(json, "machine_version", &artifact->machine_version);
+    artifact->max_steps = SIM_UNLIMITED;
+    read_number(json, "max_steps", &artifact->max_steps);
+    read_number(json, "max_time_us", &artifact->max_time_us);
+    read_number(json, "steps", &artifact->steps);
+    if (hash != NULL && sim_json_string(hash) != NULL) {
+        artifact->hash = strtoull(sim_json_string(hash), NULL, 16);
+    }
+    read_failure(json, artifact);
+    read_last_steps(json, artifact);
+}
+
+static void read_scenario(struct sim_json *json, const char *path,
+                          struct artifact *artifact)
+{
+    const struct sim_json_value *value =
+        sim_json_member(json, sim_json_top(json), "scenario");
+    if (value == NULL) {
+        sim_json_refuse(json, sim_json_top(json), "\"scenario\" is missing");
+        return;
+    }
+    size_t size = value->end - value->begin;
+    char *text = sim_calloc(size + 1, 1);
+    memcpy(text, json->text + value->begin, size);
+    artifact->expanded = (struct input_text){text, size};
+    artifact->scenario = input_parse(path, text, size, &artifact->seed);
+    if (artifact->scenario == NULL) {
+        sim_json_refuse(json, value, "this scenario is not valid");
+    }
+}
+
+static void read_all(struct sim_json *json, const char *path,
+                     struct artifact *artifact)
+{
+    const struct sim_json_value *top = sim_json_top(json);
+    const struct sim_json_value *decisions =
+        sim_json_member(json, top, "decisions");
+    if (sim_json_member(json, top, "format") == NULL &&
+        sim_json_member(json, top, "failure") == NULL) {
+        sim_json_refuse(json, top,
+                        "this is not a saved failure; to run a scenario, use "
+                        "'raftsim run'");
+        return;
+    }
+    read_head(json, artifact);
+    read_scenario(json, path, artifact);
+    if (decisions != NULL) {
+        artifact->recording = sim_recording_read(json, decisions);
+    }
+}
+
+char *artifact_input(const char *path, size_t *size)
+{
+    return input_read_any(path, ARTIFACT_MAX_BYTES, "failure", size);
+}
+
+bool artifact_parse(const char *path, const struct input_text *text,
+                    struct artifact *artifact)
+{
+    struct sim_json json;
+    struct sim_scenario_problems problems;
+    enum file_kind kind = file_kind_of(text->bytes, text->size);
+    *artifact = (struct artifact){.text = NULL};
+    if (kind != FILE_OTHER && kind != FILE_FAILURE) {
+        fprintf(stderr, "%s:1:1: this is %s, not a saved failure%s\n",
+                input_name(path), file_kind_name(kind), file_kind_use(kind));
+        return false;
+    }
+    if (sim_json_open_large(&json, text->bytes, text->size,
+                            ARTIFACT_MAX_BYTES)) {
+        read_all(&json, path, artifact);
+    }
+    sim_json_close(&json, &problems);
+    bool good = problems.count == 0;
+    input_print_problems(path, &problems, stderr);
+    sim_scenario_problems_free(&problems);
+    return good;
+}
+
+bool artifact_read(const char *path, struct artifact *artifact)
+{
+    struct input_text text;
+    *artifact = (struct artifact){.text = NULL};
+    char *bytes = artifact_input(path, &text.size);
+    if (bytes == NULL) {
+        return false;
+    }
+    text.bytes = bytes;
+    bool good = artifact_parse(path, &text, artifact);
+    free(bytes);
+    return good;
+}
+
+const char *artifact_words(const struct artifact *artifact, char *room)
+{
+    /* Of what a scenario expected, the places say more than one of the texts.
+     */
+    bool told = artifact->text[0] != '\0' &&
+                artifact->failure.type != FAILURE_EXPECTATION &&
+                artifact->failure.type != FAILURE_DIED;
+    return told ? artifact->text : failure_print(&artifact->failure, room);
+}
+
+void artifact_follow(const struct artifact *artifact,
+                     struct sim_options *options)
+{
+    options->seed = artifact->seed;
+    options->max_steps = artifact->max_steps;
+    options->max_time_us = artifact->max_time_us;
+    options->recording = artifact->recording;
+    if (artifact->recording != NULL) {
+        sim_recording_follow(artifact->recording);
+    }
+}
+
+bool artifact_fails_at_start(const struct artifact *artifact)
+{
+    return artifact->failure.type == FAILURE_CONTRACT && artifact->steps <= 1;
+}
+
+bool artifact_has_other_binary(const struct artifact *artifact,
+                               const struct sim_node_type *type)
+{
+    const char *binary = program_binary(type);
+    return artifact->binary != NULL && binary != NULL &&
+           strcmp(artifact->binary, binary) != 0;
+}
+
+void artifact_clear(struct artifact *artifact)
+{
+    free(artifact->text);
+    free(artifact->last_steps);
+    free(artifact->file);
+    free(artifact->node);
+    free(artifact->binary);
+    free((char *)artifact->expanded.bytes);
+    sim_scenario_free(artifact->scenario);
+    sim_recording_free(artifact->recording);
+    *artifact = (struct artifact){.text = NULL};
+}

@@ -1,0 +1,205 @@
+#include "tools/command/failure/decided.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/command/failure/failure.h"
+
+/* The first moments are spread evenly over the run. The others go where the
+ * rate changes most. */
+#define EVEN_MOMENTS 30u
+
+/* Fewer tries say nothing, more say little more. */
+#define LEAST_TRIES 4u
+#define MOST_TRIES 40u
+
+/* A run that takes this many times as long does not fail in the same way. */
+#define LONGER 3u
+
+struct search {
+    const struct sim_scenario *scenario;
+    struct sim_options options; /* for each run, except for the seed */
+    uint64_t seed;
+    char what[FAILURE_WHAT_SIZE];
+    struct decided *decided;
+};
+
+/* Names what went wrong. A violation counts here even if it was expected. */
+static void name_what(const struct sim_result *result, struct failure *failure)
+{
+    failure_of(failure, result, false);
+    if (result->violated) {
+        snprintf(failure->what, sizeof failure->what, "%s",
+                 sim_property_name(result->violation.property));
+    }
+}
+
+/* Returns whether the run fails if it switches to another seed at that time. */
+static bool fails(struct search *search, uint64_t time_us, uint32_t number)
+{
+    struct failure failure;
+    struct sim_options options = search->options;
+    options.seed = search->seed + 1 + number;
+    sim_recording_follow(options.recording);
+    if (time_us == 0) { /* nodes get their random numbers when it is made */
+        sim_recording_free_chance(options.recording);
+    }
+    struct sim_simulation *simulation =
+        sim_simulation_new(search->scenario, &options);
+    enum sim_verdict verdict = SIM_VERDICT_RUNNING;
+    while (verdict == SIM_VERDICT_RUNNING &&
+           sim_simulation_whereabouts(simulation).time_us < time_us) {
+        verdict = sim_simulation_advance(simulation, 1);
+    }
+    sim_recording_free_chance(options.recording);
+    while (verdict == SIM_VERDICT_RUNNING) {
+        verdict = sim_simulation_advance(simulation, UINT64_MAX);
+    }
+    name_what(sim_simulation_result(simulation), &failure);
+    sim_simulation_free(simulation);
+    return strcmp(failure.what, search->what) == 0;
+}
+
+/* Tries a moment, and inserts it in order. Returns false at an interrupt. */
+static bool look(struct search *search, uint64_t time_us)
+{
+    struct decided *decided = search->decided;
+    uint32_t failed = 0;
+    for (uint32_t i = 0; i < decided->tries; i++) {
+        if (runner_is_interrupted()) {
+            decided->count = 0;
+            return false;
+        }
+        failed += fails(search, time_us, i) ? 1 : 0;
+    }
+    uint32_t place = decided->count++;
+    for (; place > 0 && decided->moments[place - 1].time_us > time_us;
+         place--) {
+        decided->moments[place] = decided->moments[place - 1];
+    }
+    decided->moments[place].time_us = time_us;
+    decided->moments[place].failed = failed;
+    return true;
+}
+
+/* Returns the first moment from which on all runs fail. */
+static uint32_t find_return(const struct decided *decided)
+{
+    uint32_t place = decided->count - 1;
+    while (place > 0 && decided->moments[place - 1].failed == decided->tries) {
+        place--;
+    }
+    return place;
+}
+
+/* Returns the moment after the greatest rise, if that is more than chance;
+ * otherwise the first from which on all runs fail. */
+static uint32_t find_change(const struct decided *decided)
+{
+    uint32_t best = 0;
+    uint32_t rise = decided->tries / 3;
+    for (uint32_t i = 1; i < decided->count; i++) {
+        uint32_t before = decided->moments[i - 1].failed;
+        uint32_t after = decided->moments[i].failed;
+        if (after > before + rise) {
+            rise = after - before;
+            best = i;
+        }
+    }
+    return best > 0 ? best : find_return(decided);
+}
+
+static void search_all(struct search *search, uint64_t end_us)
+{
+    struct decided *decided = search->decided;
+    for (uint64_t i = 0; i < EVEN_MOMENTS; i++) {
+        if (!look(search, end_us * i / (EVEN_MOMENTS - 1))) {
+            return;
+        }
+    }
+    while (decided->count < DECIDED_MOMENTS) {
+        uint32_t after = find_change(decided);
+        uint64_t until_us = decided->moments[after].time_us;
+        uint64_t from_us =
+            after > 0 ? decided->moments[after - 1].time_us : until_us;
+        if (until_us - from_us < 2) {
+            break;
+        }
+        if (!look(search, from_us + (until_us - from_us) / 2)) {
+            return;
+        }
+    }
+    decided->always_us = decided->moments[find_return(decided)].time_us;
+}
+
+/* Makes the recording of a run that was saved without one. */
+static void record(struct search *search)
+{
+    struct sim_options options = search->options;
+    options.seed = search->seed;
+    struct sim_simulation *simulation =
+        sim_simulation_new(search->scenario, &options);
+    while (sim_simulation_advance(simulation, UINT64_MAX) ==
+           SIM_VERDICT_RUNNING) {
+    }
+    sim_simulation_free(simulation);
+}
+
+void decided_find(const struct sim_scenario *scenario,
+                  const struct sim_options *options,
+                  const struct sim_result *result, uint64_t steps,
+                  struct decided *decided)
+{
+    struct failure failure;
+    struct search search = {.scenario = scenario,
+                            .options = *options,
+                            .seed = result->seed,
+                            .decided = decided};
+    uint64_t each = result->steps > 0 ? result->steps : 1;
+    uint64_t tries = steps / each / DECIDED_MOMENTS;
+    *decided = (struct decided){.count = 0};
+    name_what(result, &failure);
+    if (failure.what[0] == '\0' || tries < LEAST_TRIES) {
+        return;
+    }
+    decided->tries = tries < MOST_TRIES ? (uint32_t)tries : MOST_TRIES;
+    memcpy(search.what, failure.what, sizeof search.what);
+    search.options.explain = false;
+    search.options.trace = NULL;
+    search.options.watcher = NULL;
+    search.options.unhashed = true;
+    struct sim_recording *own = NULL;
+    if (search.options.recording == NULL) {
+        own = search.options.recording = sim_recording_new();
+        record(&search);
+    }
+    if (result->steps < search.options.max_steps / LONGER) {
+        search.options.max_steps = result->steps * LONGER;
+    }
+    search_all(&search, result->time_us);
+    sim_recording_free(own);
+}
+
+/* --- printing ------------------------------------------------------------- */
+
+/* Rows that say the same as the one before are left out. */
+#define BAR_WIDTH 40u
+
+void decided_print(const struct decided *decided, FILE *out)
+{
+    static const char bar[BAR_WIDTH + 1] =
+        "########################################";
+    uint32_t last_printed = UINT32_MAX;
+    for (uint32_t i = 0; i < decided->count; i++) {
+        uint64_t time_us = decided->moments[i].time_us;
+        uint32_t failed = decided->moments[i].failed;
+        if (failed == last_printed && i + 1 < decided->count) {
+            continue;
+        }
+        last_printed = failed;
+        fprintf(out, "    %13s %4" PRIu32 "%%  %.*s\n",
+                sim_seconds(time_us).text, failed * 100u / decided->tries,
+                (int)(failed * BAR_WIDTH / decided->tries), bar);
+    }
+}

@@ -1,0 +1,93 @@
+#include "tools/command/failure/failed_run.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/failure/artifact.h"
+
+/* The texts that are never NULL. */
+static const size_t texts[] = {
+    offsetof(struct failed_run, problem),
+    offsetof(struct failed_run, headline),
+    offsetof(struct failed_run, detail),
+    offsetof(struct failed_run, unmet),
+    offsetof(struct failed_run, last_steps),
+    offsetof(struct failed_run, repeat),
+};
+
+#define N_TEXTS (sizeof texts / sizeof *texts)
+
+static char **text_at(const struct failed_run *run, size_t i)
+{
+    return (char **)(void *)((char *)run + texts[i]);
+}
+
+struct failed_run failed_run_new(void)
+{
+    return failed_run_copy(&(struct failed_run){.seed = 0});
+}
+
+struct failed_run failed_run_copy(const struct failed_run *run)
+{
+    struct failed_run copy = *run;
+    copy.saved = NULL;
+    for (size_t i = 0; i < N_TEXTS; i++) {
+        const char *text = *text_at(run, i);
+        *text_at(&copy, i) = sim_strdup(text != NULL ? text : "");
+    }
+    return copy;
+}
+
+void failed_run_set(char **field, char *text)
+{
+    if (text != NULL) {
+        free(*field);
+        *field = text;
+    }
+}
+
+bool failed_run_same_end(const struct failed_run *a, const struct failed_run *b)
+{
+    return strcmp(a->id.what, b->id.what) == 0 &&
+           strcmp(a->hash, b->hash) == 0 && a->steps == b->steps;
+}
+
+void failed_run_join(struct failed_run *run, const struct failed_run *other)
+{
+    if (strcmp(failure_exactly(&other->id), failure_exactly(&run->id)) < 0) {
+        run->id = other->id;
+    }
+    for (size_t i = 0; i < N_TEXTS; i++) {
+        if (strcmp(*text_at(other, i), *text_at(run, i)) < 0) {
+            failed_run_set(text_at(run, i), sim_strdup(*text_at(other, i)));
+        }
+    }
+}
+
+bool failed_run_save(const struct failed_run *run,
+                     const struct run_request *request, const char *path,
+                     const struct input_text *text)
+{
+    struct runner_options limits = {
+        .simulation = run_request_simulation(request), .node = request->node};
+    limits.simulation.node_type = request->type;
+    return artifact_keep_told(request->failures, path, text, run->seed, &limits,
+                              &run->id, run->problem, run->last_steps);
+}
+
+char *failed_run_path_in(const struct failed_run *run, const char *folder,
+                         const char *ending)
+{
+    size_t size;
+    const char *name = artifact_name(run->saved, &size);
+    return sim_format("%s/%.*s%s", folder, (int)size, name, ending);
+}
+
+void failed_run_free(struct failed_run *run)
+{
+    for (size_t i = 0; i < N_TEXTS; i++) {
+        free(*text_at(run, i));
+    }
+    free(run->saved);
+}

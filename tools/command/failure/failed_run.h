@@ -1,0 +1,72 @@
+/* The record of a run that was not as expected. Workers' outcomes, the reports
+ * of sweeps, the findings of tests and the rows of measurements all hold it. */
+#ifndef TOOLS_FAILED_RUN_H
+#define TOOLS_FAILED_RUN_H
+
+#include "sim/check/stall_kind.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/runner/request.h"
+
+/* 16 hexadecimal digits and a zero byte. */
+#define RUN_HASH_SIZE 17u
+
+/* When a rule was first broken, and by which node. */
+struct run_breach {
+    char rule[FAILURE_WHAT_SIZE];
+    uint64_t time_us;
+    uint32_t node;
+};
+
+/* The texts are owned. All but `saved` are empty if they are not known. */
+struct failed_run {
+    struct failure id; /* a hang is a death too: see failure_is_hang() */
+    uint64_t seed, steps;
+    char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
+    char draws[DRAWS_SIZE];   /* as in struct run_request */
+    int exit_code;            /* the worker's, with DEATH_EXIT */
+    struct run_breach breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
+    uint32_t n_breaches;
+    enum sim_stall_kind stall;
+    char *problem;    /* one line: "... was violated in step 8" */
+    char *headline;   /* a violation's short line */
+    char *detail;     /* the checker's paragraph, or how two runs differ */
+    char *unmet;      /* the last unmet expectation; a broken rule comes last */
+    char *last_steps; /* lines of the trace before a death */
+    char *repeat;     /* the command that reproduces the run */
+    char *saved;      /* the path of its file, or NULL */
+};
+
+/* Returns a record in which nothing is known. */
+struct failed_run failed_run_new(void);
+
+/* Returns a copy without `saved`. */
+struct failed_run failed_run_copy(const struct failed_run *run);
+
+/* Replaces one of the texts, and takes over `text`. NULL changes nothing. */
+void failed_run_set(char **field, char *text);
+
+/* Returns whether two runs ended in the same way, as far as is known. */
+bool failed_run_same_end(const struct failed_run *a,
+                         const struct failed_run *b);
+
+/* Joins two runs that ended in the same way. Their texts may differ between
+ * machines, such as in the path of the command, so it keeps the lesser of each:
+ * the order of joining does not matter. */
+void failed_run_join(struct failed_run *run, const struct failed_run *other);
+
+/* Saves what is known of the run in the request's folder of failures, for when
+ * no worker has saved it. `text` is the scenario at `path`. Returns false,
+ * after printing the reason, if that fails. */
+bool failed_run_save(const struct failed_run *run,
+                     const struct run_request *request, const char *path,
+                     const struct input_text *text);
+
+/* Returns FOLDER/NAME + `ending`, with the name of its saved file. The caller
+ * frees it. */
+char *failed_run_path_in(const struct failed_run *run, const char *folder,
+                         const char *ending);
+
+void failed_run_free(struct failed_run *run);
+
+#endif

@@ -1,0 +1,182 @@
+#include "tools/command/failure/failure.h"
+
+#include <string.h>
+
+#include "sim/check/checks.h"
+#include "tools/command/failure/failure_text.h"
+#include "tools/command/load/program.h"
+
+static enum failure_type type_of(const struct sim_result *result)
+{
+    switch (result->verdict) {
+    case SIM_VERDICT_RUNNING:
+    case SIM_VERDICT_AS_EXPECTED:
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+        return result->violated ? FAILURE_VIOLATION : FAILURE_EXPECTATION;
+    case SIM_VERDICT_CONTRACT:
+        return FAILURE_CONTRACT;
+    case SIM_VERDICT_STEP_LIMIT:
+        return FAILURE_STEP_LIMIT;
+    case SIM_VERDICT_TIME_LIMIT:
+        return FAILURE_TIME_LIMIT;
+    }
+    return FAILURE_NONE;
+}
+
+void failure_of(struct failure *failure, const struct sim_result *result,
+                bool differs)
+{
+    failure__name(failure, differs ? FAILURE_NOT_REPEATABLE : type_of(result),
+                  result);
+}
+
+const struct sim_unmet *failure_unmet(const struct sim_result *result)
+{
+    return &result->unmet[result->rule != NULL ? result->n_unmet - 1 : 0];
+}
+
+bool failure_is_behind_snapshot(const struct sim_result *result)
+{
+    return result->verdict == SIM_VERDICT_CONTRACT && result->check != NULL &&
+           sim_check_named(result->check) == SIM_CHECK_TRUNCATES_BEFORE_LOG;
+}
+
+const char *failure_words(const struct sim_result *result)
+{
+    if (result->verdict == SIM_VERDICT_CONTRACT) {
+        return result->contract;
+    }
+    if (result->violated) {
+        return result->violation.text;
+    }
+    return result->n_unmet > 0 ? failure_unmet(result)->text : "";
+}
+
+bool failure_is_hang(const struct failure *failure)
+{
+    return failure->death == DEATH_SILENCE || failure->death == DEATH_CPU_LIMIT;
+}
+
+void failure_of_death(struct failure *failure, const struct child_end *end)
+{
+    enum failure_death death = end == NULL                    ? DEATH_GARBAGE
+                               : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
+                               : end->kind == CHILD_SILENT    ? DEATH_SILENCE
+                               : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
+                               : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
+                                                              : DEATH_EXIT;
+    failure__name_death(failure, death, end == NULL ? 0 : end->code);
+}
+
+enum exit_code failure_exit_code(enum failure_type type)
+{
+    bool is_broken = type == FAILURE_CONTRACT ||
+                     type == FAILURE_NOT_REPEATABLE || type == FAILURE_DIED;
+    return is_broken              ? EXIT_BROKEN
+           : type == FAILURE_NONE ? EXIT_AS_EXPECTED
+                                  : EXIT_UNEXPECTED;
+}
+
+/* Returns whether neither text is empty. */
+static bool both_known(const char *a, const char *b)
+{
+    return a[0] != '\0' && b[0] != '\0';
+}
+
+bool failure_is_crash(const struct failure *failure)
+{
+    return failure->is_crash;
+}
+
+static bool may_be_same_crash(const struct failure *a, const struct failure *b)
+{
+    return a->may_be_any_crash && (b->is_crash || b->may_be_any_crash);
+}
+
+bool failure_equal(const struct failure *a, const struct failure *b)
+{
+    if (strcmp(a->what, b->what) != 0 ||
+        (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
+        return false;
+    }
+    if (both_known(a->check, b->check)) {
+        return strcmp(a->check, b->check) == 0 || may_be_same_crash(a, b) ||
+               may_be_same_crash(b, a);
+    }
+    return !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
+}
+
+const char *failure_name(const struct failure *failure)
+{
+    return failure->rule[0] != '\0' ? failure->rule : failure->what;
+}
+
+const char *failure_exactly(const struct failure *failure)
+{
+    return failure->check[0] != '\0' ? failure->check : failure->kind;
+}
+
+const char *failure_check_name(const struct failure *failure)
+{
+    return failure->check[0] != '\0' ? failure->check : failure_name(failure);
+}
+
+bool failure_is_allowed(const struct failure *failure,
+                        const struct arguments *names)
+{
+    if (failure->type == FAILURE_EXPECTATION) {
+        return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
+               failure->unmet[0].demand == DEMAND_RULES;
+    }
+    return arguments_have(names, failure->check) ||
+           (failure->is_crash && arguments_have(names, PROGRAM_CRASHED)) ||
+           arguments_have(names, failure->what);
+}
+
+void failure_remark_allowed(const struct failure *failure,
+                            struct sim_remarks *remarks)
+{
+    sim_remarks_add(remarks, SIM_REMARK_ALLOWED, failure_check_name(failure),
+                    "failed, and is waived by --allow");
+}
+
+static bool misses(const struct failure *failure, enum failure_demand demand)
+{
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        if (failure->unmet[i].demand == demand) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *failure_unshrinkable(const struct failure *failure, bool controlled)
+{
+    enum failure_type type = failure->type;
+    if (type == FAILURE_NONE) {
+        return "there is nothing to shrink, because the run ended as expected";
+    }
+    if (type == FAILURE_NOT_REPEATABLE) {
+        return "cannot shrink this failure, because the run is not "
+               "reproducible";
+    }
+    if (type == FAILURE_STEP_LIMIT || type == FAILURE_TIME_LIMIT) {
+        return "there is nothing to shrink, because the run did not fail: it "
+               "was stopped at a limit";
+    }
+    if (type == FAILURE_DIED && failure->death != DEATH_SIGNAL) {
+        return "cannot shrink this failure, because the node ended its process "
+               "without a signal";
+    }
+    if (misses(failure, DEMAND_STEP)) {
+        return "cannot shrink this failure, because a step of the scenario "
+               "that never happened cannot be told from one that was left out";
+    }
+    if (!controlled && misses(failure, DEMAND_OTHER)) {
+        return "cannot shrink this failure, because any run that does less "
+               "also misses the expectation; name an implementation that "
+               "meets it with --control";
+    }
+    return NULL;
+}

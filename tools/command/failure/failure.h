@@ -1,0 +1,181 @@
+/* What went wrong in a run, so that two failures can be told apart or be found
+ * to be the same: not where, when and on which node it happened.
+ *
+ *   what                       kind
+ *   a property's name          the check that failed, as the first release
+ *                              called it (sim_check_kind())
+ *   "contract"                 the rule that was broken, in the same way
+ *   "expectation"              the places in the scenario that were not met
+ *   "step_limit"               (none)
+ *   "time_limit"               (none)
+ *   "not_repeatable"           (none)
+ *   "died"                     how the process ended: "killed by SIGSEGV"
+ *
+ * The first two have the identifier of the check as well, and are compared by
+ * it. A failure which that release saved does not have one: it is compared by
+ * its kind, which is why new failures still come with that. No kind depends on
+ * the words of a message.
+ *
+ * The check of a program that crashed is "contract.program_crashed: " and what
+ * tells that crash from others. Earlier revisions saved it as
+ * "contract.step_refused_input", which therefore matches every crash.
+ *
+ * An expectation with "/expect/keeps_rules" among its places also has the name
+ * of the rule that was broken. One that was saved without it matches every
+ * rule.
+ */
+#ifndef TOOLS_FAILURE_H
+#define TOOLS_FAILURE_H
+
+#include <stdbool.h>
+
+#include "sim/base/text.h"
+#include "sim/simulation.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/process/child.h"
+
+#define FAILURE_WHAT_SIZE 48u
+#define FAILURE_CHECK_SIZE 96u
+#define FAILURE_KIND_SIZE 1024u
+#define FAILURE_TEXT_SIZE (FAILURE_WHAT_SIZE + FAILURE_KIND_SIZE + 2)
+
+enum failure_type {
+    FAILURE_NONE,
+    FAILURE_EXPECTATION,
+    FAILURE_CONTRACT,
+    FAILURE_STEP_LIMIT,
+    FAILURE_TIME_LIMIT,
+    FAILURE_NOT_REPEATABLE,
+    FAILURE_DIED,
+    FAILURE_VIOLATION, /* a property was violated */
+};
+
+/* How the process of a run ended before its report. */
+enum failure_death {
+    DEATH_NONE, /* it did not, or a file says so in an unknown way */
+    DEATH_SIGNAL,
+    DEATH_EXIT,
+    DEATH_SILENCE,   /* it was killed for its wall time, */
+    DEATH_CPU_LIMIT, /* for its processor time, */
+    DEATH_LONG_LINE, /* for a line without an end, */
+    DEATH_GARBAGE,   /* or for a line that is not the report of its run */
+};
+
+/* What the scenario demanded, and did not get. */
+enum failure_demand {
+    DEMAND_STEP,        /* a step of the script happens */
+    DEMAND_RULES,       /* no rule is broken */
+    DEMAND_UPPER_BOUND, /* a run that does less meets it as well */
+    DEMAND_OTHER,       /* any other expectation */
+};
+
+#define FAILURE_WHOLE_RUN UINT32_MAX
+
+struct failure_expectation {
+    enum failure_demand demand;
+    uint32_t window; /* its position in /expect/during, or FAILURE_WHOLE_RUN */
+    char key[32];    /* there: "commits_at_least", "log"; "" for a step */
+    char within[32]; /* the key's value, "/0"; or the scenario, "/faults/2" */
+};
+
+/* Code decides by the enums, the flags and `unmet`. The texts are what files
+ * and reports hold. They are only compared or printed as a whole, and only
+ * failure_text.c makes them or takes them apart. */
+struct failure {
+    enum failure_type type;
+    enum failure_death death;
+    char what[FAILURE_WHAT_SIZE];   /* empty: nothing went wrong */
+    char check[FAILURE_CHECK_SIZE]; /* "contract.two_writes_in_step"; empty:
+                                       there is none, or it is not known */
+    char kind[FAILURE_KIND_SIZE];
+    char rule[FAILURE_WHAT_SIZE]; /* "one_vote"; empty as `check` is */
+    bool is_crash;                /* the node is a program, and crashed */
+    bool may_be_any_crash; /* a program ended the run, for no known error */
+    struct failure_expectation unmet[SIM_MAX_UNMET];
+    uint32_t n_unmet; /* 0: another type of failure, or they are unknown */
+};
+
+/* Describes a run that has ended. An interrupted run is not a failure. */
+void failure_of(struct failure *failure, const struct sim_result *result,
+                bool differs);
+
+/* Describes a process that died. `end` is NULL if it was killed for printing
+ * something that is not the report of a run. */
+void failure_of_death(struct failure *failure, const struct child_end *end);
+
+/* Returns whether the process was killed for taking too long. */
+bool failure_is_hang(const struct failure *failure);
+
+/* Returns whether a node that is a program crashed. */
+bool failure_is_crash(const struct failure *failure);
+
+/* Returns the one of its unmet expectations that stands for it: a broken rule,
+ * or else the first. */
+const struct sim_unmet *failure_unmet(const struct sim_result *result);
+
+/* Returns whether the simulator refused a step for what is a defect of the Raft
+ * itself, and can be told in the words of the paper. Its user need not know
+ * that there is a contract. */
+bool failure_is_behind_snapshot(const struct sim_result *result);
+
+/* Returns the run's own sentence on the failure, or "". It is valid as long as
+ * the result. */
+const char *failure_words(const struct sim_result *result);
+
+/* Returns whether the same thing went wrong, as far as is known. An empty
+ * check, kind or rule matches any. */
+bool failure_equal(const struct failure *a, const struct failure *b);
+
+/* Returns one word: the rule that was broken, or else `what`. */
+const char *failure_name(const struct failure *failure);
+
+/* Returns the text that tells failures of the same name apart: the identifier
+ * of the check, or else the kind. */
+const char *failure_exactly(const struct failure *failure);
+
+/* Returns the narrowest name that --allow takes: the check, rule or `what`. */
+const char *failure_check_name(const struct failure *failure);
+
+/* Returns whether its check, its rule or its `what` is among these names. A
+ * broken rule does not excuse other expectations that were missed. */
+bool failure_is_allowed(const struct failure *failure,
+                        const struct arguments *names);
+
+/* Adds the remark of a run that ended with an allowed failure. */
+void failure_remark_allowed(const struct failure *failure,
+                            struct sim_remarks *remarks);
+
+/* Reads a failure from the texts in a file or in a worker's line. */
+void failure_read(struct failure *failure, const char *what, const char *check,
+                  const char *kind, const char *rule);
+
+/* Does the same for a report, which has failure_exactly() in place of check and
+ * kind. */
+void failure_from(struct failure *failure, const char *what,
+                  const char *exactly, const char *rule);
+
+/* Takes in the words that were saved with a failure. Releases named a crash
+ * after any line with "rror" in it; such a failure matches every crash. */
+void failure_read_words(struct failure *failure, const char *words);
+
+/* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
+struct sim_words failure_pointer(const struct failure_expectation *expectation);
+
+/* Notes that the window at `from` in /expect/during is now at `to`. */
+void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);
+
+/* Returns the exit code that `raftsim run` has for such a failure. */
+enum exit_code failure_exit_code(enum failure_type type);
+
+/* Returns why the failure cannot be shrunk, as a literal without a full stop,
+ * or NULL if it can. With `controlled`, the result has to pass on an
+ * implementation without the defect. */
+const char *failure_unshrinkable(const struct failure *failure,
+                                 bool controlled);
+
+/* Writes "election_safety.second_leader_in_term" or "died: killed by SIGSEGV"
+ * into `text`, which has FAILURE_TEXT_SIZE bytes, and returns it. */
+const char *failure_print(const struct failure *failure, char *text);
+
+#endif

@@ -1,0 +1,228 @@
+#include "tools/command/failure/failure_text.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/check/checks.h"
+#include "sim/scenario/keys.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/error_line.h"
+#include "tools/command/load/program.h"
+
+/* Saved failures and reports hold these texts: never change them. */
+static const char *const whats[FAILURE_VIOLATION] = {
+    [FAILURE_NONE] = "",
+    [FAILURE_EXPECTATION] = "expectation",
+    [FAILURE_CONTRACT] = "contract",
+    [FAILURE_STEP_LIMIT] = "step_limit",
+    [FAILURE_TIME_LIMIT] = "time_limit",
+    [FAILURE_NOT_REPEATABLE] = "not_repeatable",
+    [FAILURE_DIED] = "died",
+};
+
+/* How the kind of each death begins. */
+static const char *const deaths[] = {
+    [DEATH_NONE] = "",
+    [DEATH_SIGNAL] = "killed by ",
+    [DEATH_EXIT] = "ended with exit code ",
+    [DEATH_SILENCE] = "no sign of life",
+    [DEATH_CPU_LIMIT] = "out of processor time",
+    [DEATH_LONG_LINE] = "printed a line without end",
+    [DEATH_GARBAGE] = "printed what is no report of a run",
+};
+
+#define EXPECT "/expect/"
+#define DURING EXPECT "during/"
+
+static bool begins_with(const char *text, const char *beginning)
+{
+    return strncmp(text, beginning, strlen(beginning)) == 0;
+}
+
+static void set(struct failure *failure, enum failure_type type,
+                const char *what, const char *check, const char *kind)
+{
+    *failure =
+        (struct failure){.type = type,
+                         .is_crash = begins_with(check, PROGRAM_CRASHED),
+                         .may_be_any_crash = sim_check_named(check) ==
+                                             SIM_CHECK_STEP_REFUSED_INPUT};
+    snprintf(failure->what, sizeof failure->what, "%s", what);
+    snprintf(failure->check, sizeof failure->check, "%s", check);
+    snprintf(failure->kind, sizeof failure->kind, "%s", kind);
+}
+
+/* --- expectations --------------------------------------------------------- */
+
+static enum failure_demand demand_of(const char *key)
+{
+    const struct sim_key *row = sim_key_find(sim_words("expect.%s", key).text);
+    return strcmp(key, "keeps_rules") == 0      ? DEMAND_RULES
+           : row != NULL && row->is_upper_bound ? DEMAND_UPPER_BOUND
+                                                : DEMAND_OTHER;
+}
+
+/* Does the reverse of failure_pointer(). */
+static struct failure_expectation read_place(const char *place)
+{
+    struct failure_expectation read = {DEMAND_STEP, FAILURE_WHOLE_RUN, "", ""};
+    if (begins_with(place, EXPECT)) {
+        const char *key = place + strlen(EXPECT);
+        if (begins_with(place, DURING)) {
+            char *end;
+            read.window = (uint32_t)strtoul(place + strlen(DURING), &end, 10);
+            key = *end == '/' ? end + 1 : end;
+        }
+        size_t size = strcspn(key, "/");
+        snprintf(read.key, sizeof read.key, "%.*s", (int)size, key);
+        read.demand = demand_of(read.key);
+        place = key + size;
+    }
+    snprintf(read.within, sizeof read.within, "%.31s", place);
+    return read;
+}
+
+struct sim_words failure_pointer(const struct failure_expectation *expectation)
+{
+    if (expectation->demand == DEMAND_STEP) {
+        return sim_words("%s", expectation->within);
+    }
+    if (expectation->window == FAILURE_WHOLE_RUN) {
+        return sim_words(EXPECT "%s%s", expectation->key, expectation->within);
+    }
+    return sim_words(DURING "%" PRIu32 "/%s%s", expectation->window,
+                     expectation->key, expectation->within);
+}
+
+static void read_places(struct failure *failure)
+{
+    const char *at = failure->kind;
+    while (*at != '\0' && failure->n_unmet < SIM_MAX_UNMET) {
+        size_t size = strcspn(at, ",");
+        failure->unmet[failure->n_unmet++] =
+            read_place(sim_words("%.*s", (int)size, at).text);
+        at += size + strspn(at + size, ", ");
+    }
+}
+
+static void write_places(struct failure *failure)
+{
+    struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        sim_text_add(&kind, "%s%s", i > 0 ? ", " : "",
+                     failure_pointer(&failure->unmet[i]).text);
+    }
+}
+
+void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
+{
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        if (failure->unmet[i].window == from) {
+            failure->unmet[i].window = to;
+        }
+    }
+    write_places(failure);
+}
+
+/* --- writing -------------------------------------------------------------- */
+
+void failure__name(struct failure *failure, enum failure_type type,
+                   const struct sim_result *result)
+{
+    if (type == FAILURE_VIOLATION) {
+        set(failure, type, sim_property_name(result->violation.property),
+            result->check, result->violation.kind);
+    } else if (type == FAILURE_CONTRACT) {
+        set(failure, type, whats[type],
+            result->crash[0] == '\0'
+                ? result->check
+                : sim_words(PROGRAM_CRASHED ": %s", result->crash).text,
+            result->contract_kind);
+    } else {
+        set(failure, type, whats[type], "", "");
+    }
+    if (type == FAILURE_EXPECTATION) {
+        for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {
+            failure->unmet[failure->n_unmet] =
+                read_place(result->unmet[failure->n_unmet].pointer);
+        }
+        write_places(failure);
+        snprintf(failure->rule, sizeof failure->rule, "%s",
+                 result->rule != NULL ? result->rule : "");
+    }
+}
+
+void failure__name_death(struct failure *failure, enum failure_death death,
+                         int code)
+{
+    set(failure, FAILURE_DIED, whats[FAILURE_DIED], "", "");
+    failure->death = death;
+    struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
+    sim_text_put(&kind, deaths[death]);
+    if (death == DEATH_EXIT) {
+        sim_text_add(&kind, "%d before its report", code);
+    } else if (death == DEATH_SIGNAL) {
+        child_add_signal(&kind, code);
+    }
+}
+
+const char *failure_print(const struct failure *failure, char *text)
+{
+    if (failure->check[0] != '\0') {
+        snprintf(text, FAILURE_TEXT_SIZE, "%s", failure->check);
+    } else {
+        snprintf(text, FAILURE_TEXT_SIZE, "%s%s%s", failure_name(failure),
+                 failure->kind[0] != '\0' ? ": " : "", failure->kind);
+    }
+    terminal_make_plain(text, TERMINAL_ONE_LINE); /* it may be from a file */
+    return text;
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+static enum failure_type type_named(const char *what)
+{
+    int type = FAILURE_NONE;
+    while (type < FAILURE_VIOLATION && strcmp(what, whats[type]) != 0) {
+        type++;
+    }
+    return (enum failure_type)type;
+}
+
+void failure_read(struct failure *failure, const char *what, const char *check,
+                  const char *kind, const char *rule)
+{
+    set(failure, type_named(what), what, check, kind);
+    snprintf(failure->rule, sizeof failure->rule, "%s", rule);
+    for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++) {
+        if (failure->type == FAILURE_DIED && begins_with(kind, deaths[i])) {
+            failure->death = (enum failure_death)i;
+        }
+    }
+    if (failure->type == FAILURE_EXPECTATION) {
+        read_places(failure);
+    }
+}
+
+void failure_from(struct failure *failure, const char *what,
+                  const char *exactly, const char *rule)
+{
+    size_t size = strlen(what);
+    bool is_check = strncmp(exactly, what, size) == 0 && exactly[size] == '.';
+    failure_read(failure, what, is_check ? exactly : "",
+                 is_check ? "" : exactly, rule);
+}
+
+/* Reads words such as "node 1: the program ended with exit code 1: LINE". */
+void failure_read_words(struct failure *failure, const char *words)
+{
+    const char *end = strstr(words, "the program ");
+    const char *line = end != NULL ? strstr(end, ": ") : NULL;
+    if (failure->is_crash && line != NULL &&
+        !begins_with(end, "the program crashed") &&
+        !error_line_matches(line + 2)) {
+        failure->may_be_any_crash = true;
+    }
+}

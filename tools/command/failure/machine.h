@@ -1,0 +1,25 @@
+/* The version of the machine that raftsim simulates under a kit: its streams,
+ * files and clocks. A run behind a kit repeats only on the same version, so
+ * saved failures and shrunk scenarios record it. All other runs repeat on any.
+ */
+#ifndef TOOLS_MACHINE_H
+#define TOOLS_MACHINE_H
+
+#include "sim/node/traits.h"
+#include "tools/command/load/node.h"
+
+/* Raise it for a release in which runs behind a kit get other hashes. Files of
+ * the first version do not have the number. */
+#define MACHINE_VERSION 3u
+
+/* Returns whether a run of this type may differ from the one in a file because
+ * raftsim has changed. The file names `node` (NULL: none), and has `version`
+ * (0: none). */
+static inline bool machine_has_changed(const struct sim_node_type *type,
+                                       const char *node, uint64_t version)
+{
+    return node != NULL && !node_is_builtin(node) &&
+           version != MACHINE_VERSION && sim_traits_of(type).makes_calls;
+}
+
+#endif

@@ -1,0 +1,398 @@
+#include "tools/command/failure/replay.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/run/recording_json.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/died.h"
+#include "tools/command/failure/machine.h"
+
+static enum replay_end end_of(const struct artifact *artifact,
+                              const struct runner_outcome *outcome,
+                              const struct replay *replay)
+{
+    const struct failure *failure = &replay->failure;
+    if (outcome->interrupted) {
+        return REPLAY_INTERRUPTED;
+    }
+    if (failure->type == FAILURE_NONE) {
+        return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_FIXED;
+    }
+    return failure_equal(failure, &artifact->failure) ? REPLAY_SAME
+                                                      : REPLAY_OTHER;
+}
+
+void replay_differs(const struct artifact *artifact,
+                    const struct sim_result *result, struct replay *replay)
+{
+    failure_of(&replay->failure, result, true);
+    replay->end = failure_equal(&replay->failure, &artifact->failure)
+                      ? REPLAY_SAME
+                      : REPLAY_OTHER;
+}
+
+void replay_run(struct artifact *artifact, struct runner_options *options,
+                struct runner_outcome *outcome, struct replay *replay)
+{
+    struct sim_options *simulation = &options->simulation;
+    bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
+    struct sim_recording *followed = twice ? NULL : artifact->recording;
+    *replay = (struct replay){.follows = followed != NULL, .twice = twice};
+    artifact_follow(artifact, simulation);
+    simulation->recording = followed;
+    if (twice) {
+        replay->differs = runner_run_twice(artifact->scenario, options, NULL,
+                                           outcome, &replay->difference);
+    } else {
+        runner_run(artifact->scenario, options, NULL, outcome);
+    }
+    failure_of(&replay->failure, &outcome->result, replay->differs);
+    replay->same_hash = outcome->result.hash == artifact->hash;
+    replay->raftsim_changed =
+        machine_has_changed(simulation->node_type, artifact->node,
+                            artifact->machine_version) &&
+        (!replay->same_hash || replay->failure.type == FAILURE_NONE);
+    replay->binary_changed =
+        artifact_has_other_binary(artifact, simulation->node_type);
+    replay->end = end_of(artifact, outcome, replay);
+    if (followed != NULL) {
+        replay->parting = followed->parting;
+    }
+}
+
+/* Returns whether the nodes got each input of the saved run, up to the one at
+ * which it failed. */
+static bool is_same_way(const struct replay *replay)
+{
+    return replay->follows && !replay->raftsim_changed &&
+           !(replay->parting.parted && replay->parting.has_recorded);
+}
+
+enum replay_state replay_state(const struct replay *replay)
+{
+    switch (replay->search.found ? REPLAY_SAME : replay->end) {
+    case REPLAY_SAME:
+        return REPLAY_STATE_STILL_FAILING;
+    case REPLAY_OTHER:
+        return REPLAY_STATE_FAILS_OTHERWISE;
+    case REPLAY_FIXED:
+    case REPLAY_OUTDATED:
+        return is_same_way(replay) ? REPLAY_STATE_FIXED
+                                   : REPLAY_STATE_UNDECIDED;
+    case REPLAY_INTERRUPTED:
+        break;
+    }
+    return REPLAY_STATE_INTERRUPTED;
+}
+
+const char *replay_state_word(enum replay_state state)
+{
+    static const char *const words[REPLAY_STATES] = {
+        [REPLAY_STATE_STILL_FAILING] = "still_failing",
+        [REPLAY_STATE_FAILS_OTHERWISE] = "fails_otherwise",
+        [REPLAY_STATE_FIXED] = "fixed",
+        [REPLAY_STATE_UNDECIDED] = "undecided",
+        [REPLAY_STATE_INTERRUPTED] = "interrupted",
+    };
+    return words[state];
+}
+
+/* --- the search ----------------------------------------------------------- */
+
+/* One run of a search. */
+struct attempt {
+    struct died_work base;
+    struct artifact artifact; /* a shallow copy, with a scenario of its own */
+    struct runner_options options;
+    struct runner_outcome outcome;
+    struct replay replay;
+};
+
+/* Returns an enum replay_end, which a child process hands back as its code. */
+static enum exit_code make_attempt(struct died_work *self)
+{
+    struct attempt *attempt = (struct attempt *)self;
+    replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
+               &attempt->replay);
+    return (enum exit_code)attempt->replay.end;
+}
+
+/* Makes the attempt in a child process. Returns false if that has settled it,
+ * and true if it fails the same check without ending its process. */
+static bool survives_and_fails(struct attempt *attempt, const char *directory,
+                               struct replay_search *search)
+{
+    const struct artifact *artifact = &attempt->artifact;
+    char words[DIED_WORDS_SIZE];
+    struct death death;
+    enum exit_code end;
+    if (died_run(&attempt->base, &end, &death)) {
+        search->others += (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
+        return (enum replay_end)end == REPLAY_SAME;
+    }
+    if (!failure_equal(&death.failure, &artifact->failure)) {
+        search->others++;
+        return false;
+    }
+    char *path = artifact_path(directory, artifact->file, &artifact->expanded,
+                               search->seed, death.failure.what);
+    search->found = true;
+    search->type = FAILURE_DIED;
+    if (artifact_keep_told(directory, artifact->file, &artifact->expanded,
+                           search->seed, &attempt->options, &death.failure,
+                           died_words(&death, words), "")) {
+        search->saved = path;
+    } else {
+        free(path);
+    }
+    return false;
+}
+
+/* Runs the scenario with the search's seed, and saves the same failure. */
+static void try_seed(const struct artifact *artifact,
+                     const struct runner_options *options,
+                     const char *directory, struct replay_search *search)
+{
+    struct attempt attempt = {.base.go = make_attempt,
+                              .artifact = *artifact,
+                              .options = {.simulation = options->simulation,
+                                          .node = options->node,
+                                          .is_brief = true}};
+    struct artifact *other = &attempt.artifact;
+    other->seed = search->seed;
+    other->recording = NULL;
+    other->scenario = input_parse(artifact->file, artifact->expanded.bytes,
+                                  artifact->expanded.size, &other->seed);
+    if (other->scenario != NULL &&
+        (!died_needs_child(artifact, options) ||
+         survives_and_fails(&attempt, directory, search))) {
+        make_attempt(&attempt.base);
+        search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
+        if (attempt.replay.end == REPLAY_SAME) {
+            search->found = true;
+            search->type = attempt.replay.failure.type;
+            artifact_keep(directory, artifact->file, &artifact->expanded,
+                          &attempt.options, &attempt.outcome,
+                          attempt.replay.differs, &search->saved);
+        }
+    }
+    replay_clear(&attempt.replay);
+    sim_scenario_free(other->scenario);
+}
+
+void replay_search(const struct artifact *artifact,
+                   const struct runner_options *options, uint64_t max_runs,
+                   const char *directory, struct replay *replay)
+{
+    struct replay_search *search = &replay->search;
+    struct progress_bar bar;
+    /* A search could only find a hang by hanging. */
+    if (is_same_way(replay) || replay->end == REPLAY_SAME ||
+        failure_is_hang(&artifact->failure)) {
+        return;
+    }
+    progress_bar_start(&bar);
+    while (search->runs < max_runs && !search->found &&
+           !runner_is_interrupted()) {
+        if (progress_bar_due(&bar)) {
+            progress_bar_draw(&bar, search->runs, max_runs,
+                              "searching its scenario");
+        }
+        search->seed = artifact->seed + ++search->runs;
+        try_seed(artifact, options, directory, search);
+    }
+    progress_bar_clear(&bar);
+    if (runner_is_interrupted() && !search->found) {
+        replay->end = REPLAY_INTERRUPTED;
+    }
+}
+
+/* --- the result ----------------------------------------------------------- */
+
+enum exit_code replay_exit_code(const struct replay *replay,
+                                enum exit_code code)
+{
+    bool is_doubted =
+        replay->end == REPLAY_OUTDATED ||
+        (replay->is_strict && replay_state(replay) == REPLAY_STATE_UNDECIDED);
+    enum exit_code least = replay->end == REPLAY_INTERRUPTED ? EXIT_INTERRUPTED
+                           : replay->search.found
+                               ? failure_exit_code(replay->search.type)
+                           : is_doubted ? EXIT_UNEXPECTED
+                                        : EXIT_AS_EXPECTED;
+    return code > least ? code : least;
+}
+
+bool replay_has_failure(enum replay_end end)
+{
+    return end == REPLAY_SAME || end == REPLAY_OTHER;
+}
+
+void replay_clear(struct replay *replay)
+{
+    free(replay->search.saved);
+    sim_difference_clear(&replay->difference);
+}
+
+const char *replay_word(enum replay_end end)
+{
+    static const char *const words[] = {
+        [REPLAY_SAME] = "same",
+        [REPLAY_OTHER] = "other",
+        [REPLAY_FIXED] = "fixed",
+        [REPLAY_OUTDATED] = "outdated",
+        [REPLAY_INTERRUPTED] = "interrupted",
+    };
+    return words[end];
+}
+
+enum replay_end replay_end_named(const char *word)
+{
+    int end = REPLAY_SAME;
+    while (end < REPLAY_INTERRUPTED &&
+           strcmp(word, replay_word((enum replay_end)end)) != 0) {
+        end++;
+    }
+    return (enum replay_end)end;
+}
+
+static void print_step(const char *label, bool has,
+                       const struct sim_recorded_step *step, FILE *out)
+{
+    char text[SIM_RECORDED_STEP_SIZE];
+    fprintf(out, "    %s  %s\n", label,
+            has ? sim_recorded_step_print(step, text) : "the end of the run");
+}
+
+static void print_parting(const struct replay *replay, FILE *out)
+{
+    const struct sim_parting *parting = &replay->parting;
+    if (replay->twice) {
+        fputs("  The failure was a run that was not reproducible, so it was "
+              "run twice from its\n  seed and compared step by step.\n",
+              out);
+    } else if (!replay->follows) {
+        fputs("  The file records no decisions, so the run was repeated from "
+              "its seed.\n",
+              out);
+    } else if (parting->parted && !parting->has_recorded) {
+        fputs("  The run followed the recording to its end, and went on.\n",
+              out);
+    } else if (parting->parted) {
+        fprintf(out,
+                "  The run diverged from the recording at step %" PRIu64
+                " (time in us, node, input):\n",
+                parting->step);
+        print_step("recorded", true, &parting->recorded, out);
+        print_step("now     ", parting->has_here, &parting->here, out);
+    } else if (replay->same_hash) {
+        fputs("  The run is identical to the recorded one, byte for byte.\n",
+              out);
+    } else {
+        fputs("  The nodes got the same input as in the recording in every "
+              "step, but behaved\n  differently (the hash differs).\n",
+              out);
+    }
+}
+
+static void add_search(struct sim_text *text, const struct artifact *artifact,
+                       const struct replay_search *search)
+{
+    if (search->found) {
+        sim_text_add(text,
+                     " A search of its scenario found the same failure with "
+                     "seed %" PRIu64 ", after %s.",
+                     search->seed, sim_count(search->runs, "run").text);
+    } else if (search->runs > 0) {
+        sim_text_add(text,
+                     " A search of its scenario did not find the same failure "
+                     "in %s, with the seeds from %" PRIu64 " on.",
+                     sim_count(search->runs, "run").text, artifact->seed + 1);
+    }
+    if (!search->found && search->others > 0) {
+        sim_text_add(text, " %" PRIu64 " of them failed differently.",
+                     search->others);
+    }
+}
+
+/* Prints why the run may be another one, and what the search makes of that. */
+static void print_doubt(const struct artifact *artifact,
+                        const struct replay *replay, FILE *out)
+{
+    const struct replay_search *search = &replay->search;
+    struct sim_text text = {0};
+    if (replay->raftsim_changed) {
+        sim_text_put(&text,
+                     " The saved run no longer repeats, because raftsim has "
+                     "changed: the file is from a version that simulated "
+                     "streams, files and clocks in another way.");
+    }
+    add_search(&text, artifact, search);
+    if (replay_state(replay) == REPLAY_STATE_UNDECIDED) {
+        sim_text_add(&text,
+                     " So it cannot be told whether the defect is still there. "
+                     "%s the file if 'raftsim test' passes.",
+                     failure_is_hang(&artifact->failure)
+                         ? "Delete"
+                         : "Search longer with --search N, or delete");
+    }
+    if (text.size > 0) {
+        terminal_wrap(out, text.bytes + 1, 2, terminal_width(out));
+    }
+    free(text.bytes);
+    if (search->saved != NULL) {
+        fprintf(out, "  Saved as %s; you can delete the old file.\n",
+                search->saved);
+    }
+}
+
+static void print_state(const struct replay *replay, FILE *out)
+{
+    switch (replay_state(replay)) {
+    case REPLAY_STATE_STILL_FAILING:
+        terminal_print(out, TERMINAL_BAD,
+                       replay->search.found ? "STILL FAILING with another seed"
+                                            : "STILL FAILING in the same way");
+        break;
+    case REPLAY_STATE_FAILS_OTHERWISE:
+        terminal_print(out, TERMINAL_BAD, "FAILS DIFFERENTLY");
+        break;
+    case REPLAY_STATE_FIXED:
+        terminal_print(out, TERMINAL_GOOD,
+                       replay->parting.parted
+                           ? "FIXED: the run went past the failing step"
+                           : "FIXED: the same steps no longer fail");
+        break;
+    case REPLAY_STATE_UNDECIDED:
+        terminal_print(out, TERMINAL_CAUTION,
+                       replay->raftsim_changed
+                           ? "UNDECIDED: raftsim has changed"
+                       : replay->follows
+                           ? "UNDECIDED: the run took another way"
+                           : "UNDECIDED: the run may have taken another way");
+        break;
+    case REPLAY_STATE_INTERRUPTED:
+    case REPLAY_STATES:
+        terminal_print(out, TERMINAL_CAUTION, "INTERRUPTED");
+        break;
+    }
+}
+
+void replay_print(const struct artifact *artifact, const struct replay *replay,
+                  const char *implementation, FILE *out)
+{
+    char text[FAILURE_TEXT_SIZE];
+    print_state(replay, out);
+    fprintf(out, " (%s)\n", implementation);
+    if (!replay->raftsim_changed) {
+        print_parting(replay, out);
+    }
+    print_doubt(artifact, replay, out);
+    if (replay->end != REPLAY_SAME) {
+        fputs("  The recorded failure was:\n", out);
+        terminal_wrap(out, artifact_words(artifact, text), 4,
+                      terminal_width(out));
+    }
+}

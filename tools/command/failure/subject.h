@@ -1,0 +1,30 @@
+/* The one run that a command looks at closely: that of a scenario with a seed,
+ * or that of a saved failure, from its decisions. */
+#ifndef TOOLS_SUBJECT_H
+#define TOOLS_SUBJECT_H
+
+#include "tools/command/failure/artifact.h"
+#include "tools/command/runner/request.h"
+
+/* Before subject_read(), all is zero except the request and the options of
+ * `runner` beside its simulation. */
+struct subject {
+    struct run_request request;
+    const char *program;
+    char *path; /* a scenario or a saved failure */
+    struct sim_scenario *scenario;
+    struct artifact artifact; /* all zero: `path` is a scenario */
+    struct runner_options runner;
+};
+
+/* Reads the line's one operand, and loads the node. Returns EXIT_AS_EXPECTED,
+ * or another exit code after printing why. */
+enum exit_code subject_read(struct subject *subject,
+                            const struct command_line *line);
+
+/* Returns the command that reproduces the run, quoted, to be freed. */
+char *subject_repeat(const struct subject *subject);
+
+void subject_clear(struct subject *subject);
+
+#endif

@@ -1,0 +1,464 @@
+#undef NDEBUG
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/jobs/driver.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/runner/guide.h"
+#include "tools/command/runner/runner.h"
+
+/* A process. Callbacks may submit more and so move the array, so refer to a
+ * worker by its number across them. */
+struct driver_worker {
+    struct job *job;          /* NULL: it has none any more */
+    struct failed_run *death; /* the death whose last steps it finds; or NULL */
+    bool was_good;            /* that run was as expected when run alone */
+    struct arguments words; /* the command line of a shared worker, which reads
+                               its jobs from its input; else empty */
+    struct pool_limits limits;
+};
+
+bool driver_can_afford(uint32_t n_workers)
+{
+    uint32_t most = pool_afford(n_workers);
+    if (most < n_workers) {
+        fprintf(stderr,
+                "raftsim: --jobs %" PRIu32 ": the limit on open files "
+                "(ulimit -n) allows %" PRIu32 "\n",
+                n_workers, most);
+    }
+    return most >= n_workers;
+}
+
+static void end_all(struct driver *driver, enum driver_end end)
+{
+    driver->end = end;
+    for (uint32_t i = 0; i < driver->n_submitted; i++) {
+        pool_stop(driver->pool, i);
+    }
+}
+
+void driver_stop(struct driver *driver)
+{
+    if (driver->end == DRIVER_DONE) {
+        end_all(driver, DRIVER_STOPPED);
+    }
+}
+
+void driver_give_up(struct driver *driver, const char *program,
+                    const char *problem)
+{
+    progress_bar_clear(&driver->bar);
+    if (driver->end != DRIVER_GIVEN_UP && problem != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", program, problem);
+    }
+    end_all(driver, DRIVER_GIVEN_UP);
+}
+
+void driver_renew_workers(struct driver *driver)
+{
+    driver->first_reusable = driver->n_submitted;
+}
+
+/* --- workers for jobs ----------------------------------------------------- */
+
+/* Returns the seeds whose runs have not ended. */
+static struct seeds seeds_left(const struct job *job)
+{
+    const struct run_request *request = &job->request;
+    struct seeds seeds =
+        request->seeds.given
+            ? request->seeds.range
+            : (struct seeds){request->seed.value, request->seed.value};
+    seeds.first += job->n_done / job->n_files;
+    return seeds;
+}
+
+static struct arguments words_of(const struct job *job,
+                                 const struct run_request *request)
+{
+    return run_request_argv(request, job->executable,
+                            job->replays ? "replay" : "run", job->files,
+                            request->seeds.from_input ? 0 : job->n_files);
+}
+
+static uint32_t submit(struct driver *driver, struct driver_worker worker,
+                       const struct run_request *request)
+{
+    struct arguments words = words_of(worker.job, request);
+    uint32_t number;
+    if (request->seeds.from_input) {
+        number = pool_submit_reader(driver->pool, words.argv, &worker.limits);
+        worker.words = words;
+    } else {
+        number = pool_submit(driver->pool, words.argv, &worker.limits);
+        arguments_free(&words);
+    }
+    assert(number == driver->n_submitted);
+    driver->workers = sim_grow(driver->workers, &driver->capacity, number + 1,
+                               sizeof *driver->workers);
+    driver->workers[driver->n_submitted++] = worker;
+    driver->n_open++;
+    worker.job->n_workers++;
+    if (driver->end != DRIVER_DONE) {
+        pool_stop(driver->pool, number);
+    }
+    return number;
+}
+
+/* Adds a process for the rest of a job. */
+static void resume(struct driver *driver, struct job *job)
+{
+    struct run_request request = job->request;
+    request.seeds.range = seeds_left(job);
+    submit(driver, (struct driver_worker){.job = job, .limits = job->limits},
+           &request);
+}
+
+/* Starts a worker that prints its steps on standard error, of which the pool
+ * keeps the end. */
+static void ask_for_last_steps(struct driver *driver, struct job *job,
+                               struct failed_run *death, uint64_t seed)
+{
+    struct run_request request = run_request_single(
+        &job->request, seed, run_request_is_twice(&job->request, seed));
+    struct driver_worker worker = {job, death, .limits = job->limits};
+    assert(death != NULL);
+    memcpy(request.draws, death->draws, DRAWS_SIZE);
+    request.failures = NULL;
+    request.verbose = true;
+    worker.limits.cpu_us = worker.limits.silence_us;
+    submit(driver, worker, &request);
+}
+
+static struct run_request shared_request(const struct job *job)
+{
+    struct run_request request = job->request;
+    request.seeds.from_input = true;
+    request.double_check = 0; /* it comes with each job */
+    return request;
+}
+
+static void say_job(struct driver *driver, uint32_t number)
+{
+    const struct job *job = driver->workers[number].job;
+    struct seeds seeds = seeds_left(job);
+    char *text =
+        sim_format("%" PRIu64 "..%" PRIu64 "/%" PRIu64 " %s", seeds.first,
+                   seeds.last, job->request.double_check, job->files[0]);
+    pool_say(driver->pool, number, text, strlen(text) + 1);
+    free(text);
+}
+
+void driver_add(struct driver *driver, struct job *job)
+{
+    assert(job->n_files == 1 || job->request.until_failure);
+    if (!job->shares_worker) {
+        resume(driver, job);
+        return;
+    }
+    struct run_request request = shared_request(job);
+    struct driver_worker worker = {.job = job, .limits = job->limits};
+    worker.limits.cpu_us *= 2; /* it goes on while it has enough for a job */
+    say_job(driver, submit(driver, worker, &request));
+}
+
+/* Returns whether a shared worker does a job as a new one would. */
+static bool can_do(const struct driver *driver, uint32_t number,
+                   const struct job *job)
+{
+    const struct driver_worker *worker = &driver->workers[number];
+    if (!job->shares_worker || number < driver->first_reusable ||
+        job->limits.silence_us != worker->limits.silence_us ||
+        job->limits.memory_bytes != worker->limits.memory_bytes ||
+        pool_cpu_us(driver->pool, number) + job->limits.cpu_us >
+            worker->limits.cpu_us) {
+        return false;
+    }
+    struct run_request request = shared_request(job);
+    struct arguments words = words_of(job, &request);
+    bool same = words.count == worker->words.count;
+    for (size_t i = 0; same && i < words.count; i++) {
+        same = strcmp(words.argv[i], worker->words.argv[i]) == 0;
+    }
+    arguments_free(&words);
+    return same;
+}
+
+/* Returns a job, but only one for each worker, so that what a death or a
+ * callback asks for need not wait long. `n_idle` workers have none. */
+static struct job *next_job(struct driver *driver, uint32_t n_idle)
+{
+    return driver->end == DRIVER_DONE && !runner_is_interrupted() &&
+                   driver->n_open - n_idle < driver->n_workers
+               ? driver->next(driver)
+               : NULL;
+}
+
+static void employ(struct driver *driver)
+{
+    for (struct job *job; (job = next_job(driver, 0)) != NULL;) {
+        driver_add(driver, job);
+    }
+}
+
+static void release(struct driver *driver, uint32_t number)
+{
+    struct job *job = driver->workers[number].job;
+    driver->workers[number].job = NULL;
+    if (job != NULL && --job->n_workers == 0) {
+        job->end(job);
+    }
+}
+
+/* Gives the next job to a shared worker that has done its last. */
+static void go_on(struct driver *driver, uint32_t number)
+{
+    release(driver, number);
+    struct job *job = next_job(driver, 1);
+    if (job != NULL && can_do(driver, number, job)) {
+        driver->workers[number].job = job;
+        job->n_workers++;
+        say_job(driver, number);
+        return;
+    }
+    pool_hush(driver->pool, number);
+    if (job != NULL) {
+        driver_add(driver, job);
+    }
+}
+
+/* --- outcomes ------------------------------------------------------------- */
+
+/* Hands on the outcome of the job's present run. Returns false if that ends the
+ * job early. */
+static bool yield(struct driver *driver, uint32_t number,
+                  struct outcome *outcome)
+{
+    struct job *job = driver->workers[number].job;
+    struct seeds seeds = seeds_left(job);
+    bool failed = outcome->failure != NULL;
+    outcome->seed = seeds.first;
+    outcome->file = (uint32_t)(job->n_done % job->n_files);
+    outcome->cpu_us = pool_cpu_us(driver->pool, number);
+    if (failed) {
+        outcome->failure->seed = outcome->seed;
+        memcpy(outcome->failure->draws, job->draws, DRAWS_SIZE);
+    }
+    bool is_last =
+        seeds.first == seeds.last && outcome->file + 1 == job->n_files;
+    job->n_done++;
+    job->was_terminated = false;
+    driver->n_runs++;
+    driver->n_failed += failed ? 1 : 0;
+    bool goes_on =
+        job->take(job, outcome) && !(failed && job->request.until_failure);
+    job->is_over = is_last || !goes_on;
+    return goes_on;
+}
+
+/* Applies --allow to a death, which the worker cannot do itself. Returns
+ * whether the death is waived. */
+static bool waive(struct job *job, struct outcome *death, uint64_t seed)
+{
+    struct sim_remarks remarks = {0};
+    if (job->remarks == NULL || job->replays ||
+        !failure_is_allowed(&death->failure->id, &job->request.allow)) {
+        return false;
+    }
+    failure_remark_allowed(&death->failure->id, &remarks);
+    remark_counts_add_run(job->remarks, &remarks, seed);
+    sim_remarks_clear(&remarks);
+    outcome_clear(death);
+    return true;
+}
+
+/* Hands on a death. `end` is as for failure_of_death(). */
+static void yield_death(struct driver *driver, uint32_t number,
+                        const struct child_end *end)
+{
+    struct job *job = driver->workers[number].job;
+    struct outcome outcome = outcome_of_death(end, job->limits.silence_us);
+    struct failed_run *death = outcome.failure;
+    uint64_t seed = seeds_left(job).first;
+    bool is_allowed = waive(job, &outcome, seed);
+    yield(driver, number, &outcome);
+    if (job->wants_last_steps && !is_allowed) {
+        ask_for_last_steps(driver, job, death, seed);
+    }
+    job->draws[0] = '\0';
+    guide_leave(&job->request);
+    if (!job->is_over) {
+        resume(driver, job);
+    }
+}
+
+/* Returns whether a result is that of the job's present run. */
+static bool is_due(const struct job *job, const struct outcome *outcome)
+{
+    enum replay_end end = outcome->replay.end;
+    return outcome->seed == seeds_left(job).first &&
+           (!job->replays ||
+            (end != REPLAY_INTERRUPTED &&
+             replay_has_failure(end) == (outcome->failure != NULL)));
+}
+
+static void take_result(struct driver *driver, uint32_t number,
+                        struct outcome *outcome,
+                        const struct sim_remarks *remarks)
+{
+    struct job *job = driver->workers[number].job;
+    if (job->remarks != NULL) {
+        remark_counts_add_run(job->remarks, remarks, outcome->seed);
+    }
+    if (!yield(driver, number, outcome)) {
+        pool_stop(driver->pool, number);
+    } else if (job->is_over && driver->workers[number].words.count > 0) {
+        go_on(driver, number);
+    }
+}
+
+/* --- the client of the pool ----------------------------------------------- */
+
+static void take_line(struct pool_client *self, uint32_t number,
+                      const char *text, size_t size)
+{
+    struct driver *driver = (struct driver *)self;
+    struct driver_worker *worker = &driver->workers[number];
+    struct job *job = worker->job;
+    struct sim_remarks remarks = {0};
+    struct outcome outcome;
+    char unused[DRAWS_SIZE];
+    if (job == NULL || (job->is_over && worker->death == NULL)) {
+        return;
+    }
+    enum outcome_line line =
+        outcome_read(text, size, &outcome, &remarks,
+                     worker->death == NULL ? job->draws : unused);
+    if (worker->death != NULL) {
+        worker->was_good = line == OUTCOME_RESULT && outcome.failure == NULL;
+        outcome_clear(&outcome);
+    } else if (line == OUTCOME_RESULT && is_due(job, &outcome)) {
+        take_result(driver, number, &outcome, &remarks);
+    } else if (line == OUTCOME_RESULT || line == OUTCOME_GARBAGE) {
+        outcome_clear(&outcome);
+        pool_stop(driver->pool, number);
+        yield_death(driver, number, NULL);
+    }
+    sim_remarks_clear(&remarks);
+}
+
+/* Returns whether the worker had a usage error, or a shell did not find it. */
+static bool has_refused(const struct job *job, const struct child_end *end)
+{
+    return end->kind == CHILD_EXITED && job->refusal != REFUSAL_NEVER &&
+           (end->code == EXIT_BAD_INPUT || end->code == 126 ||
+            end->code == 127) &&
+           (job->refusal == REFUSAL_ALWAYS || end->complaint[0] != '\0');
+}
+
+static void take_refusal(struct driver *driver, const struct job *job,
+                         const struct child_end *end)
+{
+    struct sim_text problem = {0};
+    size_t size = strlen(end->complaint);
+    if (end->kind == CHILD_NOT_STARTED) {
+        sim_text_add(&problem, "could not be started: %s", strerror(end->code));
+    } else {
+        sim_text_add(&problem, "refused its work (exit code %d)", end->code);
+    }
+    if (size > 0) {
+        sim_text_add(&problem, ":\n%.*s",
+                     (int)size - (end->complaint[size - 1] == '\n'),
+                     end->complaint);
+    }
+    driver_give_up(driver, job->executable, problem.bytes);
+    free(problem.bytes);
+}
+
+/* Returns whether the worker got a signal such as a shutdown or a scheduler
+ * sends. (A node that sends one to itself does so again in the retry.) */
+static bool was_terminated(const struct child_end *end)
+{
+    return (end->kind == CHILD_EXITED && end->code == EXIT_INTERRUPTED) ||
+           (end->kind == CHILD_KILLED &&
+            (end->code == SIGTERM || end->code == SIGINT ||
+             end->code == SIGHUP));
+}
+
+/* Handles a worker that is gone and has not reported its run. */
+static void take_loss(struct driver *driver, uint32_t number,
+                      const struct child_end *end)
+{
+    struct job *job = driver->workers[number].job;
+    if (end->kind != CHILD_NOT_STARTED &&
+        driver->workers[number].words.count > 0) {
+        /* It may have died of what earlier jobs left in it. No outcome may
+         * depend on which they were. */
+        resume(driver, job);
+    } else if (end->kind == CHILD_NOT_STARTED || has_refused(job, end)) {
+        take_refusal(driver, job, end);
+    } else if (was_terminated(end) && !job->was_terminated &&
+               !job->request.until_failure) {
+        job->was_terminated = true;
+        resume(driver, job);
+    } else {
+        yield_death(driver, number, end);
+    }
+}
+
+static void take_end(struct pool_client *self, uint32_t number,
+                     const struct child_end *end)
+{
+    struct driver *driver = (struct driver *)self;
+    struct driver_worker worker = driver->workers[number];
+    driver->n_open--;
+    if (worker.job != NULL && end->wall_us > 0) {
+        worker.job->has_begun = true;
+    }
+    if (worker.job == NULL || end->kind == CHILD_STOPPED ||
+        end->kind == CHILD_INTERRUPTED) {
+        /* That says nothing of a run. */
+    } else if (worker.death != NULL) {
+        outcome_add_last_steps(worker.death, end, worker.was_good);
+    } else if (!worker.job->is_over) {
+        take_loss(driver, number, end);
+    }
+    arguments_free(&driver->workers[number].words);
+    release(driver, number);
+    employ(driver);
+}
+
+static void take_turn(struct pool_client *self)
+{
+    struct driver *driver = (struct driver *)self;
+    driver->turn(driver);
+}
+
+enum driver_end driver_run(struct driver *driver)
+{
+    const struct pool_options options = {
+        .workers = driver->n_workers, .is_interrupted = runner_is_interrupted};
+    driver->client = (struct pool_client){take_line, take_end, take_turn};
+    driver->pool = pool_new(&options, &driver->client);
+    runner_catch_interrupt();
+    progress_bar_start(&driver->bar);
+    employ(driver);
+    pool_run(driver->pool);
+    progress_bar_clear(&driver->bar);
+    bool interrupted = runner_is_interrupted() && driver->end != DRIVER_STOPPED;
+    for (uint32_t i = 0; i < driver->n_submitted; i++) {
+        release(driver, i); /* it was still waiting */
+        arguments_free(&driver->workers[i].words);
+    }
+    pool_free(driver->pool);
+    free(driver->workers);
+    return interrupted ? DRIVER_INTERRUPTED : driver->end;
+}

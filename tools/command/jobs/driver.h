@@ -1,0 +1,116 @@
+/* The job driver: runs requests in worker processes, and yields an outcome for
+ * each seed. It alone speaks to workers that run or replay.
+ *
+ * A worker may crash, hang, leak or print garbage. That affects only this
+ * worker: its present run counts as a death, and another worker goes on with
+ * the next seed. A worker that was terminated by SIGTERM, SIGINT or SIGHUP is
+ * not to blame, so its seed is tried once more. One that refuses its work ends
+ * all jobs, because every other one would refuse too.
+ *
+ * Outcomes of one job come in order; those of different jobs as they happen.
+ * For a fixed order, see plan.h. */
+#ifndef TOOLS_DRIVER_H
+#define TOOLS_DRIVER_H
+
+#include "tools/command/cli/progress_bar.h"
+#include "tools/command/jobs/outcome.h"
+#include "tools/command/process/pool.h"
+#include "tools/command/report/remark_counts.h"
+#include "tools/command/runner/request.h"
+
+/* When the exit code 2, 126 or 127 of a worker is a refusal of its work. */
+enum job_refusal {
+    REFUSAL_WITH_REASON, /* if it prints a reason; a node that exits may not */
+    REFUSAL_ALWAYS,      /* its node never calls exit() */
+    REFUSAL_NEVER,       /* it has nothing to refuse */
+};
+
+/* Runs that belong together. Derive from it to add context. It and all that it
+ * points to must live until its end. */
+struct job {
+    /* With a range of seeds, or one. With `until_failure`, the job ends at its
+     * first failure or death, whatever the reason. */
+    struct run_request request;
+    const char *executable;   /* what its workers run */
+    const char *const *files; /* scenarios, which take turns for each seed; more
+                                 than one only with `until_failure` */
+    uint32_t n_files;
+    bool replays;              /* the file is a saved failure of that seed */
+    struct pool_limits limits; /* for each of its workers */
+    /* Its worker may have done other jobs, and go on to more. Only for a node
+     * that keeps nothing from one run to the next. */
+    bool shares_worker;
+    enum job_refusal refusal;
+    /* The seed of a death is run again, alone, to add the last steps to the
+     * failure. The job then has to keep the failure until its end. */
+    bool wants_last_steps;
+    struct remark_counts *remarks; /* gets the remarks of its runs; or NULL */
+
+    /* Takes over an outcome. Returns false to end the job. */
+    bool (*take)(struct job *self, struct outcome *outcome);
+    /* Called when no worker runs the job any more, also if it was cut short. */
+    void (*end)(struct job *self);
+
+    /* The rest belongs to the driver, and is zero at first. */
+    uint64_t n_done;
+    bool has_begun;      /* a worker of it was started, and has ended */
+    bool is_over;        /* no further outcome is to come */
+    bool was_terminated; /* a worker was, in the present run */
+    uint32_t n_workers;
+    char draws[DRAWS_SIZE]; /* those of the present run */
+};
+
+enum driver_end {
+    DRIVER_DONE, /* also while it runs */
+    DRIVER_STOPPED,
+    DRIVER_GIVEN_UP, /* stderr says why */
+    DRIVER_INTERRUPTED,
+};
+
+struct driver_worker;
+
+/* The caller sets the three fields after `client`, and leaves the others zero.
+ * Derive from it to add context. */
+struct driver {
+    struct pool_client client;
+    uint32_t n_workers; /* at the same time */
+    /* Returns a job for an idle worker, or NULL if there is none now. */
+    struct job *(*next)(struct driver *self);
+    /* Called several times a second, to draw the bar. */
+    void (*turn)(struct driver *self);
+
+    struct progress_bar bar;   /* to be cleared before anything is printed */
+    uint64_t n_runs, n_failed; /* in all jobs */
+    enum driver_end end;
+
+    struct pool *pool;
+    struct driver_worker *workers; /* indexed by the pool's numbers */
+    size_t n_submitted, capacity;
+    uint32_t n_open;       /* workers that run or wait */
+    size_t first_reusable; /* workers before this one get no further job */
+};
+
+/* Returns whether the limit on open files allows this many workers at once, and
+ * prints why if it does not. */
+bool driver_can_afford(uint32_t n_workers);
+
+/* Runs all jobs to their end or an interrupt, and calls each one's `end`. */
+enum driver_end driver_run(struct driver *driver);
+
+/* The callbacks may call the functions below. */
+
+/* Adds one more job, which comes before those of `next`. */
+void driver_add(struct driver *driver, struct job *job);
+
+/* Gives further jobs new processes, because the environment has changed. */
+void driver_renew_workers(struct driver *driver);
+
+/* Ends all jobs, because enough is known. */
+void driver_stop(struct driver *driver);
+
+/* Ends all jobs, because they cannot be done. Prints "raftsim: PROGRAM:
+ * PROBLEM" the first time, unless `problem` is NULL. */
+void driver_give_up(struct driver *driver, const char *program,
+                    const char *problem);
+
+#endif

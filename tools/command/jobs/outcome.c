@@ -1,0 +1,297 @@
+#include "tools/command/jobs/outcome.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/process/pool.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/remark_counts.h"
+#include "tools/command/report/samples_json.h"
+#include "tools/command/report/scope.h"
+
+/* This much of a worker's last line on standard error is quoted. */
+#define LAST_WORDS_SIZE 191
+
+/* Longer texts of a failure are cut off. */
+#define LINE_SIZE 512
+#define DETAIL_SIZE 1024
+
+enum failure_type outcome_type(const struct outcome *outcome)
+{
+    return outcome->failure != NULL ? outcome->failure->id.type : FAILURE_NONE;
+}
+
+struct failed_run outcome_record(const struct outcome *outcome)
+{
+    struct failed_run run = failed_run_new();
+    run.seed = outcome->seed;
+    run.steps = outcome->steps;
+    memcpy(run.hash, outcome->hash, sizeof run.hash);
+    return run;
+}
+
+void outcome_clear(struct outcome *outcome)
+{
+    if (outcome->failure != NULL) {
+        failed_run_free(outcome->failure);
+    }
+    free(outcome->failure);
+    outcome->failure = NULL;
+    if (outcome->samples != NULL) {
+        sim_samples_clear(outcome->samples);
+    }
+    free(outcome->samples);
+    outcome->samples = NULL;
+}
+
+/* --- a line --------------------------------------------------------------- */
+
+/* Copies a member's text, cut off at `room`. */
+static void copy_text(const cJSON *object, const char *key, char *text,
+                      size_t room)
+{
+    snprintf(text, room, "%s", json_text_or_empty(object, key));
+}
+
+static char *read_text(const cJSON *object, const char *key, int room)
+{
+    return sim_format("%.*s", room - 1, json_text_or_empty(object, key));
+}
+
+static void read_breaches(const cJSON *list, struct failed_run *failure)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        struct run_breach breach = {.node = SIM_NONE};
+        uint64_t node = SIM_NONE;
+        copy_text(item, "rule", breach.rule, sizeof breach.rule);
+        if (failure->n_breaches < SIM_MAX_BREACHES &&
+            json_number(json_member(item, "time_us"), &breach.time_us) &&
+            json_number(json_member(item, "node"), &node) &&
+            node <= SIM_MAX_NODES) {
+            breach.node = (uint32_t)node;
+            failure->breaches[failure->n_breaches++] = breach;
+        }
+    }
+}
+
+static bool read_failure(const cJSON *line, const char *verdict,
+                         struct failed_run *failure)
+{
+    const cJSON *violation = json_member(line, "violation");
+    const cJSON *difference = json_member(line, "difference");
+    const cJSON *id = json_member(line, "failure");
+    const char *what = verdict;
+    if (strcmp(verdict, "unexpected") == 0) {
+        what = cJSON_IsObject(violation)
+                   ? json_text_or_empty(violation, "property")
+                   : "expectation";
+    }
+    failure_read(&failure->id, what, json_text_or_empty(id, "check"),
+                 json_text_or_empty(id, "kind"),
+                 json_text_or_empty(id, "rule"));
+    const cJSON *unmet = json_member(line, "unmet");
+    failed_run_set(&failure->problem, read_text(line, "problem", LINE_SIZE));
+    failed_run_set(&failure->detail,
+                   read_text(difference != NULL ? difference : violation,
+                             "text", DETAIL_SIZE));
+    failed_run_set(
+        &failure->unmet,
+        read_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1),
+                  "text", LINE_SIZE));
+    if (failure->id.type == FAILURE_VIOLATION) {
+        failed_run_set(&failure->headline,
+                       read_text(violation, "headline", LINE_SIZE));
+        failure->stall = sim_stall_kind_read(json_text(violation, "stall"),
+                                             failure->headline);
+    }
+    read_breaches(json_member(line, "breaches"), failure);
+    return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
+}
+
+/* Reads the figures. Workers of older releases do not write all of them. */
+static void read_figures(const cJSON *line, struct outcome_figures *figures)
+{
+    const struct {
+        const char *key;
+        uint64_t *number;
+    } all[] = {
+        {"observed_us", &figures->observed_us},
+        {"leaders_elected", &figures->elections},
+        {"commits", &figures->commits},
+        {"messages_sent", &figures->messages},
+        {"bytes_sent", &figures->bytes},
+        {"leaderless_us", &figures->leaderless_us},
+        {"recoveries", &figures->recoveries},
+        {"recovery_us", &figures->recovery_us},
+        {"longest_recovery_us", &figures->longest_recovery_us},
+        {"unrecovered", &figures->unrecovered},
+        {"unrecovered_us", &figures->unrecovered_us},
+    };
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        json_number(json_member(line, all[i].key), all[i].number);
+    }
+    figures->violated = cJSON_IsObject(json_member(line, "violation"));
+}
+
+/* Reads a replay. One that goes on beyond its recording has not diverged. */
+static struct outcome_replay read_replay(const cJSON *item)
+{
+    struct outcome_replay replay = {
+        .end = replay_end_named(json_text_or_empty(item, "end"))};
+    replay.parted =
+        json_text(item, "recorded") != NULL &&
+        json_number(json_member(item, "parted_at_step"), &replay.parted_at);
+    return replay;
+}
+
+/* Reads the remarks, except those of unknown kinds. */
+static void read_remarks(const cJSON *list, struct sim_remarks *remarks)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        enum sim_remark_kind kind;
+        const char *pointer = json_text(item, "pointer");
+        const char *text = json_text(item, "text");
+        if (pointer != NULL && text != NULL &&
+            remark_kind_of(json_text_or_empty(item, "id"), &kind)) {
+            sim_remarks_add(remarks, kind, pointer, "%s", text);
+        }
+    }
+}
+
+static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
+                                   struct sim_remarks *remarks, char *draws)
+{
+    const char *verdict = json_text(line, "verdict");
+    if (!json_seed(json_member(line, "seed"), &outcome->seed)) {
+        return OUTCOME_GARBAGE;
+    }
+    if (verdict == NULL && json_text(line, "draws") != NULL) {
+        copy_text(line, "draws", draws, DRAWS_SIZE);
+        return OUTCOME_DRAWS;
+    }
+    if (verdict == NULL ||
+        !json_number(json_member(line, "steps"), &outcome->steps)) {
+        return OUTCOME_GARBAGE;
+    }
+    if (strcmp(verdict, "interrupted") == 0) {
+        return OUTCOME_UNDECIDED;
+    }
+    copy_text(line, "hash", outcome->hash, sizeof outcome->hash);
+    outcome->lacks = features_read(json_member(line, "lacks"));
+    outcome->is_without = features_read(json_member(line, "is_without"));
+    outcome->rules_off = scope_read(line).rules_off;
+    outcome->replay = read_replay(json_member(line, "replay"));
+    read_figures(line, &outcome->figures);
+    read_remarks(json_member(line, "remarks"), remarks);
+    outcome->no_fault_stayed =
+        cJSON_IsTrue(json_member(line, "without_lasting_fault"));
+    const cJSON *samples = json_member(line, "samples");
+    if (samples != NULL) {
+        outcome->samples = sim_calloc(1, sizeof *outcome->samples);
+        if (!samples_json_read(samples, outcome->samples)) {
+            return OUTCOME_GARBAGE;
+        }
+    }
+    if (strcmp(verdict, "as_expected") == 0 ||
+        strcmp(verdict, "allowed") == 0) {
+        return OUTCOME_RESULT;
+    }
+    outcome->failure = sim_calloc(1, sizeof *outcome->failure);
+    *outcome->failure = outcome_record(outcome);
+    return read_failure(line, verdict, outcome->failure) ? OUTCOME_RESULT
+                                                         : OUTCOME_GARBAGE;
+}
+
+enum outcome_line outcome_read(const char *text, size_t size,
+                               struct outcome *outcome,
+                               struct sim_remarks *remarks,
+                               char draws[DRAWS_SIZE])
+{
+    *outcome = (struct outcome){.failure = NULL};
+    cJSON *line =
+        strlen(text) == size ? cJSON_ParseWithOpts(text, NULL, 1) : NULL;
+    enum outcome_line kind = read_line(line, outcome, remarks, draws);
+    cJSON_Delete(line);
+    return kind;
+}
+
+/* --- a death -------------------------------------------------------------- */
+
+/* Replaces control characters and non-ASCII bytes with '?'. Newlines stay. */
+static void clean(char *text)
+{
+    for (; *text != '\0'; text++) {
+        unsigned char byte = (unsigned char)*text;
+        if ((byte < 0x20 && byte != '\n') || byte >= 0x7f) {
+            *text = '?';
+        }
+    }
+}
+
+static void add_last_words(struct sim_text *text, const char *complaint)
+{
+    int end = (int)strlen(complaint);
+    while (end > 0 && complaint[end - 1] == '\n') {
+        end--;
+    }
+    int begin = end;
+    while (begin > 0 && complaint[begin - 1] != '\n') {
+        begin--;
+    }
+    if (begin < end) {
+        int size = end - begin;
+        sim_text_add(text, ": %.*s",
+                     size < LAST_WORDS_SIZE ? size : LAST_WORDS_SIZE,
+                     complaint + begin);
+    }
+}
+
+struct outcome outcome_of_death(const struct child_end *end,
+                                uint64_t silence_us)
+{
+    struct failed_run *death = sim_calloc(1, sizeof *death);
+    struct sim_text how = {0};
+    *death = failed_run_new();
+    failure_of_death(&death->id, end);
+    if (end == NULL) {
+        sim_text_put(&how, "printed something that is not a report");
+    } else {
+        death->exit_code = end->code;
+        sim_text_put(&how, death->id.kind);
+        if (end->kind == CHILD_SILENT) {
+            sim_text_add(&how, " for %s", sim_seconds_cut(silence_us, 3).text);
+        }
+        add_last_words(&how, end->complaint);
+        clean(how.bytes);
+    }
+    failed_run_set(&death->problem, how.bytes);
+    return (struct outcome){.failure = death, .replay.end = REPLAY_INTERRUPTED};
+}
+
+/* Drops a first line that has lost its beginning, and ends the last one. */
+void outcome_add_last_steps(struct failed_run *death,
+                            const struct child_end *end, bool was_good)
+{
+    const char *text = end->complaint;
+    const char *newline = strchr(text, '\n');
+    bool is_cut = strlen(text) == POOL_COMPLAINT_SIZE && newline != NULL;
+    struct sim_text lines = {0};
+    sim_text_put(&lines, is_cut ? newline + 1 : text);
+    if (lines.size > 0 && lines.bytes[lines.size - 1] != '\n') {
+        sim_text_put(&lines, "\n");
+    }
+    clean(lines.bytes);
+    failed_run_set(&death->last_steps, lines.bytes);
+    if (was_good) {
+        failed_run_set(&death->problem,
+                       sim_format("%s (alone, the seed ended as expected)",
+                                  death->problem));
+    }
+}

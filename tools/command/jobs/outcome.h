@@ -1,0 +1,79 @@
+/* The result of one run in a worker: the line of JSON that the worker printed
+ * for it, or else how the worker died. */
+#ifndef TOOLS_OUTCOME_H
+#define TOOLS_OUTCOME_H
+
+#include "sim/base/remarks.h"
+#include "sim/run/samples.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/failure/replay.h"
+
+/* See struct sim_result; all zero after a death. */
+struct outcome_figures {
+    uint64_t elections, commits, messages, bytes;
+    uint64_t observed_us, leaderless_us; /* see sim/run/service.h */
+    uint64_t recoveries, recovery_us, longest_recovery_us;
+    uint64_t unrecovered, unrecovered_us;
+    bool violated; /* a property, expected or not: the run ended there */
+};
+
+/* The result of replaying a saved failure. */
+struct outcome_replay {
+    enum replay_end end; /* REPLAY_INTERRUPTED: the worker did not say */
+    bool parted;         /* it diverged before the end of the recording */
+    uint64_t parted_at;  /* the first step that is not the recorded one */
+};
+
+/* It is kept small, because a long sweep may hold many back. */
+struct outcome {
+    uint64_t seed;
+    uint32_t file;              /* its position in the job */
+    struct failed_run *failure; /* owned; NULL: as expected */
+    uint64_t steps;
+    char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
+    uint64_t cpu_us;          /* the worker's processor time until then */
+    /* SIM_FEATURE_... that the node does not have, and that the scenario asks
+     * for, or would make use of. */
+    uint32_t lacks, is_without;
+    uint32_t rules_off;   /* SIM_OFF_...; perhaps only those that its type does
+                             not tell */
+    bool no_fault_stayed; /* see struct sim_result */
+    struct outcome_figures figures;
+    struct outcome_replay replay;
+    struct sim_samples *samples; /* owned; NULL: the line has none */
+};
+
+/* What a line of a worker is. */
+enum outcome_line {
+    OUTCOME_GARBAGE,
+    OUTCOME_UNDECIDED, /* the run was interrupted */
+    OUTCOME_DRAWS,     /* a run begins with these (runner/guide.h) */
+    OUTCOME_RESULT,
+};
+
+/* Reads a line of `size` bytes, which a zero follows: a result into `outcome`
+ * and `remarks`, or draws. The caller clears the first two in any case. */
+enum outcome_line outcome_read(const char *text, size_t size,
+                               struct outcome *outcome,
+                               struct sim_remarks *remarks,
+                               char draws[DRAWS_SIZE]);
+
+/* Returns the outcome of a run whose worker is gone. `end` is as for
+ * failure_of_death(), and `silence_us` is the limit that the worker had. */
+struct outcome outcome_of_death(const struct child_end *end,
+                                uint64_t silence_us);
+
+/* Adds the steps that a worker printed when it ran the seed of a death alone.
+ * `was_good` says that this run was as expected. */
+void outcome_add_last_steps(struct failed_run *death,
+                            const struct child_end *end, bool was_good);
+
+/* Returns the type of its failure, or FAILURE_NONE. */
+enum failure_type outcome_type(const struct outcome *outcome);
+
+/* Returns a record with the seed, steps and hash of the run, and no failure. */
+struct failed_run outcome_record(const struct outcome *outcome);
+
+void outcome_clear(struct outcome *outcome);
+
+#endif

@@ -1,0 +1,74 @@
+#include "tools/command/jobs/progress.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/wall_clock.h"
+
+/* The first line comes this late, and each further one after a quarter of the
+ * time so far, which makes about forty in a day. */
+#define FIRST_LINE_US UINT64_C(10000000)
+#define LINE_SHARE 4u
+
+static uint64_t gone_us(const struct progress_bar *bar)
+{
+    return wall_clock_us() - bar->started_us;
+}
+
+static void print_line(const struct progress *progress,
+                       const struct progress_bar *bar)
+{
+    fprintf(stderr, "raftsim: %" PRIu64, progress->n_done);
+    if (progress->n_runs > 0) {
+        fprintf(stderr, " of %" PRIu64, progress->n_runs);
+    }
+    fprintf(stderr, " run%s, %s, %" PRIu64 " failed\n",
+            (progress->n_runs > 0 ? progress->n_runs : progress->n_done) == 1
+                ? ""
+                : "s",
+            progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
+}
+
+/* Draws the bar for runs or for time, whichever is nearer to its end. */
+static void draw_bar(const struct progress *progress, struct progress_bar *bar,
+                     uint64_t now_us)
+{
+    char text[256];
+    uint64_t done = progress->n_done;
+    uint64_t all = progress->n_runs;
+    snprintf(text, sizeof text, "%s, %s, %" PRIu64 " failed",
+             sim_count(done, "run").text, progress_bar_pace(bar, done).text,
+             progress->n_failed);
+    if (progress->time_us > 0 &&
+        (all == 0 || (double)now_us / (double)progress->time_us >
+                         (double)done / (double)all)) {
+        all = progress->time_us;
+        done = now_us < all ? now_us : all;
+    }
+    progress_bar_draw(bar, done, all, text);
+}
+
+void progress_show(struct progress *progress, struct progress_bar *bar)
+{
+    uint64_t now_us = gone_us(bar);
+    uint64_t since_us = now_us - progress->line_us;
+    if (progress->has_lines && !bar->wanted && since_us >= FIRST_LINE_US &&
+        since_us >= progress->line_us / LINE_SHARE) {
+        print_line(progress, bar);
+        progress->line_us = now_us;
+    }
+    if (progress_bar_due(bar)) {
+        draw_bar(progress, bar, now_us);
+    }
+}
+
+void progress_print_total(const struct progress *progress,
+                          const struct progress_bar *bar, uint32_t n_workers)
+{
+    fprintf(stderr, "raftsim: %s in %s, %s with %s\n",
+            sim_count(progress->n_done, "run").text,
+            sim_seconds_cut(gone_us(bar), 1).text,
+            progress_bar_pace(bar, progress->n_done).text,
+            sim_count(n_workers, "worker").text);
+}

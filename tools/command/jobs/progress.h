@@ -1,0 +1,24 @@
+/* The progress of a plan: a bar on a terminal, and an occasional line
+ * elsewhere. It goes to standard error, because reports must not hold
+ * timings. */
+#ifndef TOOLS_PROGRESS_H
+#define TOOLS_PROGRESS_H
+
+#include "tools/command/cli/progress_bar.h"
+
+struct progress {
+    uint64_t n_done, n_failed;
+    uint64_t n_runs;  /* the runs that are wanted; 0: not known */
+    uint64_t time_us; /* the time for them; 0: no limit */
+    bool has_lines;   /* print lines if there is no terminal */
+    uint64_t line_us; /* when the latest was printed */
+};
+
+/* Updates the bar or prints a line. Call it several times a second. */
+void progress_show(struct progress *progress, struct progress_bar *bar);
+
+/* Prints the last line, which says how long the runs took. */
+void progress_print_total(const struct progress *progress,
+                          const struct progress_bar *bar, uint32_t n_workers);
+
+#endif

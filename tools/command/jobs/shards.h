@@ -1,0 +1,28 @@
+/* The shards that a report of `sweep` or `test` covers. */
+#ifndef TOOLS_SHARDS_H
+#define TOOLS_SHARDS_H
+
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/runner/batches.h"
+
+struct shards {
+    uint32_t count; /* 1: the work was not divided, or is whole again */
+    bool has[SHARDS_MAX + 1]; /* for each shard, from 1 */
+};
+
+/* Returns the set that has only shard `shard` of `count`. */
+struct shards shards_one(uint32_t shard, uint32_t count);
+
+/* Returns how many shards the set has. */
+uint32_t shards_present(const struct shards *shards);
+
+/* Adds the shards of `other`. Returns how many of them were there already. */
+uint32_t shards_join(struct shards *shards, const struct shards *other);
+
+/* Writes the member "shards" of a report. */
+void shards_put(struct sim_json_writer *json, const struct shards *shards);
+
+/* Reads that member of a report. Returns false if it is malformed. */
+bool shards_read(struct shards *shards, const cJSON *report);
+
+#endif

@@ -1,0 +1,34 @@
+/* Runs another command of raftsim on saved failures. Workers do that, because
+ * the command runs the node again, which may crash or hang. */
+#ifndef TOOLS_SUBCOMMAND_H
+#define TOOLS_SUBCOMMAND_H
+
+#include "tools/command/jobs/plan.h"
+
+/* Derive from it to add context. */
+struct subcommand {
+    struct pool_client client; /* the caller may set `turn` */
+    const struct plan *plan;   /* has the executable and the workers */
+    uint64_t silence_us;       /* see struct pool_limits */
+    const char *complaint;     /* printed for each error; or NULL */
+
+    struct pool *pool;
+    struct sim_text
+        output;     /* from all workers, in order; the caller frees it */
+    size_t n_good;  /* workers that exited with 0, */
+    size_t n_done;  /* or with 0 or 1 */
+    bool has_error; /* a worker ended otherwise, and was not interrupted */
+};
+
+/* Adds a worker for `raftsim WORDS... -- PATH`. NULL ends the words. */
+void subcommand_add(struct subcommand *self, const char *const *words,
+                    const char *path);
+
+/* Runs the workers that were added, to their end or until an interrupt. */
+void subcommand_run(struct subcommand *self);
+
+/* Makes the folder of --html. Returns false, after printing the reason, if that
+ * fails or this build cannot make pages. */
+bool subcommand_prepare_pages(const char *folder);
+
+#endif

@@ -1,0 +1,214 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/load/node.h"
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/builtin/raft_node.h"
+#include "sim/node/node_type.h"
+#include "tools/command/cli/adapters.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/load/consent.h"
+#include "tools/command/load/launch.h"
+#include "tools/command/load/program.h"
+#include "tools/command/process/pool.h"
+
+#define SYMBOL "raftsim_node_type"
+
+/* Half a million steps of a program in Python take this long. */
+#define PROGRAM_SILENCE_US UINT64_C(600000000)
+
+bool node_is_builtin(const char *word)
+{
+    return strcmp(word, NODE_BUILTIN) == 0;
+}
+
+static enum exit_code complain(const char *path, const char *problem)
+{
+    fprintf(stderr, "raftsim: %s: %s\n", path, problem);
+    return EXIT_BROKEN;
+}
+
+static enum exit_code run_program(const char *word, enum launch_kind kind,
+                                  const struct sim_node_type **type)
+{
+    struct arguments argv = launch_words(word, kind);
+    *type = argv.count > 0 ? program_type(word, argv) : NULL;
+    return *type == NULL ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
+}
+
+static bool is_named_as_library(const char *path)
+{
+    size_t size = strlen(path);
+    return size >= 3 && strcmp(path + size - 3, ".so") == 0;
+}
+
+/* The commands that run a file with this ending. */
+static const struct interpreter {
+    const char *ending, *command;
+} interpreters[] = {
+    {".js", "node"},   {".mjs", "node"},   {".cjs", "node"},
+    {".rb", "ruby"},   {".pl", "perl"},    {".php", "php"},
+    {".lua", "lua"},   {".sh", "sh"},      {".jar", "java -jar"},
+    {".java", "java"}, {".exs", "elixir"},
+};
+
+/* Says how to run a file that --node cannot take as it was given. */
+static enum exit_code advise_on_file(const char *word)
+{
+    const char *ending = strrchr(word, '.');
+    const char *interpreter = NULL;
+    for (size_t i = 0; i < sizeof interpreters / sizeof *interpreters; i++) {
+        if (ending != NULL && strcmp(ending, interpreters[i].ending) == 0) {
+            interpreter = interpreters[i].command;
+        }
+    }
+    char *path =
+        sim_format("%s%s", strchr(word, '/') != NULL ? "" : "./", word);
+    struct sim_text command = {0};
+    struct sim_text option = {0};
+    fprintf(stderr, "raftsim: --node %s: ", word);
+    if (is_named_as_library(word) ||
+        (interpreter == NULL && access(word, X_OK) == 0)) {
+        quoting_add(&option, path);
+        fprintf(stderr, "to load a file, give a path with a '/', such as%s\n",
+                option.bytes);
+    } else if (interpreter != NULL) {
+        sim_text_put(&command, interpreter);
+        quoting_add(&command, word[0] == '-' ? path : word);
+        quoting_add(&option, command.bytes);
+        fprintf(stderr, "give a script with its interpreter: --node%s\n",
+                option.bytes);
+    } else if (ending != NULL && strcmp(ending, ".go") == 0) {
+        fputs("for Go, give the folder of the package, such as --node .\n",
+              stderr);
+    } else {
+        fputs("it is not a shared object. If it is a program, make it "
+              "executable and give a path with a '/', or give it with its "
+              "interpreter, as in --node 'ruby my_raft.rb'.\n",
+              stderr);
+    }
+    free(option.bytes);
+    free(command.bytes);
+    free(path);
+    return EXIT_BAD_INPUT;
+}
+
+static enum exit_code load(const char *path, const struct sim_node_type **type)
+{
+    char problem[SIM_NODE_TYPE_PROBLEM_SIZE];
+    void *library = dlopen(path, RTLD_NOW | RTLD_LOCAL);
+    if (library == NULL && launch_kind_of(path) == LAUNCH_FILE) {
+        return run_program(path, LAUNCH_FILE, type);
+    }
+    if (library == NULL && !is_named_as_library(path)) {
+        return advise_on_file(path);
+    }
+    if (library == NULL) {
+        /* The linker's message usually begins with the path. */
+        fprintf(stderr, "raftsim: cannot load %s: %s\n", path, dlerror());
+        return EXIT_BROKEN;
+    }
+    const struct sim_node_type *found = dlsym(library, SYMBOL);
+    if (found == NULL) {
+        dlclose(library);
+        return complain(path, "it has no symbol " SYMBOL
+                              ", which an adapter defines (see sim/node.h)");
+    }
+    if (!sim_node_type_check(found, problem)) {
+        dlclose(library);
+        return complain(path, problem);
+    }
+    *type = found;
+    return EXIT_AS_EXPECTED;
+}
+
+#define NOT_BUILT_YET "'ninja -C build' builds it"
+#ifndef LIBRAFT_MISSING
+#define LIBRAFT_MISSING NOT_BUILT_YET
+#endif
+#ifndef ETCD_MISSING
+#define ETCD_MISSING NOT_BUILT_YET
+#endif
+
+/* Returns why an adapter of raftsim is missing, or NULL for another word. */
+static const char *why_missing(const char *word)
+{
+    return strcmp(word, "libraft") == 0 ? LIBRAFT_MISSING
+           : strcmp(word, "etcd") == 0  ? ETCD_MISSING
+                                        : NULL;
+}
+
+static enum exit_code choose(const char *word,
+                             const struct sim_node_type **type)
+{
+    *type = &sim_raft_node_type;
+    if (node_is_builtin(word)) {
+        return EXIT_AS_EXPECTED;
+    }
+    enum launch_kind kind = launch_kind_of(word);
+    if (kind != LAUNCH_NONE && kind != LAUNCH_FILE) {
+        return run_program(word, kind, type);
+    }
+    char *path = adapters_find(word);
+    if (path == NULL && access(word, R_OK) == 0) {
+        return advise_on_file(word);
+    }
+    if (path == NULL ? strchr(word, '.') != NULL : access(path, R_OK) != 0) {
+        fprintf(stderr, "raftsim: --node %s: %s\n", word, strerror(errno));
+        free(path);
+        return EXIT_BAD_INPUT;
+    }
+    const char *missing = path == NULL ? why_missing(word) : NULL;
+    if (missing != NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: raftsim was built without this adapter: "
+                "%s\n",
+                word, missing);
+        return EXIT_BAD_INPUT;
+    }
+    if (path == NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: no %s.so in RAFTSIM_NODES or among the "
+                "adapters installed with raftsim; to load a file, give a path "
+                "with a '/', such as ./mine.so\n",
+                word, word);
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code = load(path, type);
+    free(path);
+    return code;
+}
+
+enum exit_code node_load(const char *word, const struct sim_node_type **type)
+{
+    consent_remember(word);
+    return choose(word, type);
+}
+
+enum exit_code node_load_saved(const char *word, const char *path,
+                               const char *program, const char *command,
+                               const struct sim_node_type **type)
+{
+    char *line = quoting_command(program, command, path);
+    bool allowed = consent_ask(word, path, line);
+    free(line);
+    return allowed ? choose(word, type) : EXIT_BAD_INPUT;
+}
+
+enum exit_code node_check_start(const struct sim_node_type *type)
+{
+    return !program_is_type(type) || program_check_start() ? EXIT_AS_EXPECTED
+                                                           : EXIT_BAD_INPUT;
+}
+
+uint64_t node_patience_us(const struct sim_node_type *type)
+{
+    return program_is_type(type) ? PROGRAM_SILENCE_US : WORKERS_SILENCE_US;
+}

@@ -1,0 +1,36 @@
+/* Loads the implementation to be run: the built-in one, a shared object that
+ * was made elsewhere (see sim/node.h), or a program. */
+#ifndef TOOLS_NODE_H
+#define TOOLS_NODE_H
+
+#include "sim/node.h"
+#include "tools/command/cli/command.h"
+
+bool node_is_builtin(const char *word);
+
+/* Sets `*type` to the implementation that the user's word of --node names:
+ * "builtin"; the path of a shared object or of a program, with a '/' in it; the
+ * name of a shared object, NAME.so in one of the directories of RAFTSIM_NODES
+ * (a list with ':'), or that came with the command; or a program in one of the
+ * ways of launch.h. It stays loaded. Returns EXIT_AS_EXPECTED, or prints an
+ * error and returns EXIT_BAD_INPUT if there is no such file, and EXIT_BROKEN if
+ * it is not a usable adapter. */
+enum exit_code node_load(const char *word, const struct sim_node_type **type);
+
+/* Does the same for a word in the saved failure at `path`. That needs the
+ * user's consent (consent.h); without it, the result is EXIT_BAD_INPUT.
+ * `program` and `command` are as they were typed: "raftsim", "replay". */
+enum exit_code node_load_saved(const char *word, const char *path,
+                               const char *program, const char *command,
+                               const struct sim_node_type **type);
+
+/* Checks that the type that was loaded last can start a node. Returns
+ * EXIT_BAD_INPUT for a program that never gives a first answer, after printing
+ * its error on stderr. */
+enum exit_code node_check_start(const struct sim_node_type *type);
+
+/* Returns the wall-clock time after which a run counts as hung. Programs take
+ * far longer than libraries, and each of their answers has its own limit. */
+uint64_t node_patience_us(const struct sim_node_type *type);
+
+#endif

@@ -1,0 +1,103 @@
+/* Nodes that are programs: each life of a node has a process, which gets a line
+ * of JSON for each input and prints a line for each answer. The page
+ * tools/manual/protocol.md has the protocol. */
+#ifndef TOOLS_PROGRAM_H
+#define TOOLS_PROGRAM_H
+
+#include <stdbool.h>
+
+#include "sim/node.h"
+#include "tools/command/cli/help.h"
+
+/* Returns the type of nodes that run `argv`, which it takes over. The program
+ * is started once, to ask what it declares. The type lasts until the process
+ * ends; only nodes of the last one can be created. If the declaration is
+ * refused, prints why and returns NULL. `word` is that of --node. */
+const struct sim_node_type *program_type(const char *word,
+                                         struct arguments argv);
+
+/* Starts a node of the last type once. Returns false if the program never gives
+ * a valid first answer, after printing its own error on stderr. */
+bool program_check_start(void);
+
+/* Frees the last type, of which no node is left. */
+void program_forget(void);
+
+/* The check of a program that crashed begins with this. */
+#define PROGRAM_CRASHED "contract.program_crashed"
+
+bool program_is_type(const struct sim_node_type *type);
+
+/* Returns whether it is a program whose processes serve several runs. */
+bool program_stays_alive(const struct sim_node_type *type);
+
+/* The limits that a program declares; 0: none. */
+struct program_limits {
+    uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
+    uint64_t max_command_bytes;
+    uint64_t timeouts_us; /* the sum of its shortest and longest */
+};
+
+struct program_limits program_limits(const struct sim_node_type *type);
+
+/* Tries whether a server behind the native kit cuts or refuses long commands,
+ * although its file states no limit. If so, prints the limit on stderr and
+ * returns true: a failure then says nothing about its Raft. */
+bool program_print_unstated_limit(const struct sim_node_type *type);
+
+/* Returns the libraries that its build took in place of others, as it declares.
+ * The list is empty for a type that is not a program. */
+const struct arguments *program_substituted(const struct sim_node_type *type);
+
+/* Returns the name that a program declares for its build, which is safe to
+ * print; or NULL. `type` may be NULL. */
+const char *program_binary(const struct sim_node_type *type);
+
+/* Returns the features that a program of this kind can have: those of the
+ * protocol, or fewer if its kit says so. */
+uint32_t program_declarable(const struct sim_node_type *type);
+
+/* Sets whether the standard error of nodes goes to this process's. It does not
+ * by default, or when a run is only repeated to learn more about it. */
+void program_show_errors(bool shows);
+
+/* Asks programs what their source does in some steps. Derive from it. */
+struct program_watcher {
+    /* Returns whether the input that the node is about to get is watched. */
+    bool (*wants)(struct program_watcher *self, uint32_t node);
+    /* Gets the line with which the node has answered such an input. */
+    void (*take)(struct program_watcher *self, uint32_t node,
+                 const char *answer);
+};
+
+/* Returns whether it is a program that declares `watches`. */
+bool program_watches(const struct sim_node_type *type);
+
+/* Sets the watcher of all such programs; NULL: none. */
+void program_set_watcher(struct program_watcher *watcher);
+
+/* Where the debugger of a program is to stop. */
+struct program_stop {
+    uint64_t step;
+    char *function; /* of a statement in that step; NULL: its first one */
+    uint64_t line;
+
+    /* The run sets these. */
+    uint64_t steps_made;
+    bool is_sent;        /* to a node */
+    uint64_t stopped_in; /* the last step in which it has stopped, or 0 */
+};
+
+/* Returns whether it is a program that declares `debugs`. */
+bool program_debugs(const struct sim_node_type *type);
+
+/* Sets the stop for the next run of such a program; NULL: none. The debugger
+ * uses standard input and output, and if the user quits, this process ends. */
+void program_set_stop(struct program_stop *stop);
+
+/* The keys of a declaration and of an answer, with what they mean. No others
+ * are accepted. */
+extern const struct help_line program_declaration_keys[];
+extern const struct help_line program_answer_keys[];
+
+#endif

@@ -1,0 +1,69 @@
+/* A process that answers each line with a line. */
+#ifndef TOOLS_PROGRAM_CHILD_H
+#define TOOLS_PROGRAM_CHILD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "sim/base/text.h"
+#include "sim/node/program.h"
+#include "tools/command/process/child.h"
+
+#define PROGRAM_PROBLEM_SIZE 224u
+
+/* With all but its first four members zero, it is not started. */
+struct program_child {
+    /* The limit for an answer, as process/stopwatch.h measures it. The
+     * first answer includes the start. */
+    unsigned patience_s;
+    bool quiet;            /* its standard error is not passed on */
+    struct sim_text *kept; /* if quiet, gets the start of that; or NULL */
+    /* It is the first process. It gets a hint if it seems to wait without
+     * having answered, and all cores, because it may compile the program. */
+    bool hints;
+    bool started;
+    struct child process;
+    char *text; /* what it has printed since the last input */
+    size_t size, capacity;
+    size_t answered; /* so many bytes of that were the answer */
+    char problem[PROGRAM_PROBLEM_SIZE]; /* what it did wrong: a sentence */
+    struct sim_program_end end;
+    char line[512]; /* the start of an unfinished line on its standard error */
+    size_t n_line;
+    char last_line[128]; /* the last line there that states an error, or else
+                            the last */
+    bool states_error;   /* `last_line` is one, and came after the last input */
+    char place[SIM_CAUSE_SIZE]; /* the last function in a traceback there */
+};
+
+/* Starts the program. Its standard error goes to this process's, unless
+ * `child->quiet`. Returns false if that fails, and sets `child->problem`. */
+bool program_child_start(struct program_child *child, char *const *argv);
+
+/* Sends the line `text`, and waits for the answer: `*line`, with a NUL in place
+ * of its newline, valid until the next input. Returns false if none comes, and
+ * sets `child->problem`. */
+bool program_child_ask(struct program_child *child, const char *text,
+                       size_t size, char **line);
+
+/* Notes what the program did, after "the program ". Returns false. */
+bool program_child_fail(struct program_child *child, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Do the same if it does not answer, or says that it has crashed. */
+bool program_child_give_up(struct program_child *child);
+void program_child_crashed(struct program_child *child, const char *crash);
+
+/* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
+void program_child_abandon(struct program_child *child);
+
+/* Tells the process to stop, and keeps it for program_child_wake(), which
+ * returns false if none is kept. `child` still has to be ended. */
+void program_child_rest(struct program_child *child);
+bool program_child_wake(struct program_child *child);
+void program_child_end_resting(void);
+
+/* Kills the process, if there is one, and frees what `child` owns. */
+void program_child_end(struct program_child *child);
+
+#endif

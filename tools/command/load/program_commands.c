@@ -1,0 +1,94 @@
+/* The bytes of a command as a program sees them.
+ *
+ * A program that declares "max_command_bytes" gets a stand-in of that size for
+ * each longer command: a mark, the command's number in the run, and as much of
+ * the command's end as fits. raftsim takes the stand-in for the command
+ * wherever the program shows it. One that is damaged stands for nothing. */
+#undef NDEBUG
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/bytes.h"
+#include "sim/base/intern.h"
+#include "sim/base/memory.h"
+#include "tools/command/load/program_internal.h"
+
+/* No command of a client begins with this, and no text in UTF-8. */
+#define MARK 0xffu
+
+#define NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
+
+void program__put_command(struct program_node *node, const char *name,
+                          const uint8_t *bytes, uint32_t size)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    if (most == 0 || size <= most) {
+        sim_json_put_bytes(&node->line, name, bytes, size);
+        return;
+    }
+    assert(most >= PROGRAM_MIN_COMMAND_BYTES);
+    uint64_t number = sim_intern_add(node->long_commands, bytes, size);
+    assert(number <= UINT32_MAX);
+    uint8_t *stand_in = sim_calloc((size_t)most, 1);
+    memcpy(stand_in, bytes + (size - most), (size_t)most);
+    stand_in[0] = MARK;
+    sim_put_le(stand_in + 1, number, NUMBER_BYTES);
+    sim_json_put_bytes(&node->line, name, stand_in, (size_t)most);
+    free(stand_in);
+}
+
+/* Returns the command that the bytes stand in for, and its size; or NULL. */
+static const uint8_t *command_behind(const struct program_node *node,
+                                     const uint8_t *bytes, uint32_t *size)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    if (most == 0 || *size != most || bytes[0] != MARK ||
+        node->long_commands == NULL) {
+        return NULL;
+    }
+    uint64_t number = sim_get_le(bytes + 1, NUMBER_BYTES);
+    if (number == 0 || number > sim_intern_count(node->long_commands)) {
+        return NULL;
+    }
+    size_t n_last = *size - PROGRAM_MIN_COMMAND_BYTES;
+    const uint8_t *command =
+        sim_intern_bytes(node->long_commands, number, size);
+    return memcmp(bytes + PROGRAM_MIN_COMMAND_BYTES, command + (*size - n_last),
+                  n_last) == 0
+               ? command
+               : NULL;
+}
+
+static int digit_of(char c)
+{
+    return c >= '0' && c <= '9'   ? c - '0'
+           : c >= 'a' && c <= 'f' ? c - 'a' + 10
+                                  : -1;
+}
+
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size)
+{
+    struct program_node *node = answer->node;
+    const char *text = sim_json_string(value);
+    size_t n_digits = text == NULL ? 1 : strlen(text);
+    uint8_t *bytes =
+        sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));
+    bool good = n_digits % 2 == 0;
+    for (size_t i = 0; good && i < n_digits; i++) {
+        int digit = digit_of(text[i]);
+        good = digit >= 0;
+        bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
+    }
+    *size = good ? (uint32_t)(n_digits / 2) : 0;
+    uint32_t long_size = *size;
+    const uint8_t *command = command_behind(node, bytes, &long_size);
+    if (command == NULL) {
+        return good ? bytes : NULL;
+    }
+    *size = long_size;
+    return sim_answers_own(
+        &node->answers, memcpy(sim_calloc(long_size, 1), command, long_size));
+}

@@ -1,0 +1,115 @@
+/* The debugger of a program. Its process is not in the terminal's foreground,
+ * so raftsim prints and reads for it. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/load/program_internal.h"
+
+/* A command that the user types may run for any time. This much still fits the
+ * milliseconds of poll(). */
+#define PATIENCE_S (14u * 24 * 3600)
+
+#define PROMPT "[\"debugger\""
+
+/* The process group of the life that has stopped, or 0. A signal handler has no
+ * parameter for it. */
+static volatile sig_atomic_t stopped_group;
+
+/* Ends the program too, because what the user has typed may never return. */
+static void quit(int number)
+{
+    (void)number;
+    if (stopped_group > 0) {
+        kill(-stopped_group, SIGKILL);
+    }
+    _exit(EXIT_INTERRUPTED);
+}
+
+static void quit_at_signals(const struct program_node *node)
+{
+    stopped_group = node->child.process.pid;
+    signal(SIGINT, quit);
+    signal(SIGTERM, quit);
+    signal(SIGHUP, quit);
+}
+
+void program__end_debug(const struct program_node *node)
+{
+    if (node->is_debugged) {
+        stopped_group = 0;
+    }
+}
+
+bool program_debugs(const struct sim_node_type *type)
+{
+    return program_is_type(type) && ((const struct program *)type)->debugs;
+}
+
+void program__put_debug(struct program_node *node)
+{
+    struct program_stop *stop = node->program->stop;
+    if (stop == NULL || stop->is_sent || stop->steps_made + 1 < stop->step) {
+        return;
+    }
+    stop->is_sent = true;
+    node->is_debugged = true;
+    node->child.patience_s = PATIENCE_S;
+    sim_json_open_object(&node->line, "debug");
+    if (stop->function != NULL) {
+        sim_json_put_text(&node->line, "function", stop->function);
+        sim_json_put_number(&node->line, "line", stop->line);
+    }
+    sim_json_close_object(&node->line);
+}
+
+/* Prints the text, and returns the line that is typed, to be freed, or NULL. */
+static char *prompt(const struct program_node *node, const char *text)
+{
+    struct program_stop *stop = node->program->stop;
+    char *typed = NULL;
+    size_t capacity = 0;
+    if (stop->stopped_in != stop->steps_made + 1) {
+        stop->stopped_in = stop->steps_made + 1;
+        printf("Node %" PRIu32 " is stopped in step %" PRIu64 ".\n",
+               node->options.id, stop->stopped_in);
+    }
+    fputs(text, stdout);
+    fflush(stdout);
+    if (getline(&typed, &capacity, stdin) < 0) {
+        putchar('\n');
+        free(typed);
+        return NULL;
+    }
+    return typed;
+}
+
+bool program__serve_debugger(struct program_node *node, const char *line)
+{
+    if (strncmp(line, PROMPT, strlen(PROMPT)) != 0) {
+        return false;
+    }
+    quit_at_signals(node);
+    cJSON *list = cJSON_Parse(line);
+    const char *text = cJSON_GetStringValue(cJSON_GetArrayItem(list, 1));
+    char *typed = text != NULL ? prompt(node, text) : NULL;
+    cJSON_Delete(list);
+    if (typed == NULL) {
+        fflush(NULL);
+        quit(0);
+    }
+    sim_json_rewind(&node->line);
+    sim_json_open_list(&node->line, NULL);
+    sim_json_put_text(&node->line, NULL, typed);
+    sim_json_close_list(&node->line);
+    sim_json_end_line(&node->line);
+    free(typed);
+    return true;
+}

@@ -1,0 +1,477 @@
+/* Inside program*.c:
+ *
+ *   program.c          the type, a life, a step
+ *   program_declare.c  what a program says of itself
+ *   program_commands.c the commands that it sees, and short stand-ins
+ *   program_input.c    the lines that it gets
+ *   program_answer.c   the lines that it prints
+ *   program_calls.c    of those: its system calls
+ *   program_debug.c    of those: its debugger's
+ *   program_doubt.c    whether an oddity is a mistake in the user's file
+ *   program_log.c      of those: its log, its snapshots, what it applies
+ *   program_repeats.c  which repetitions of a command it is spared
+ *   program_service.c  the writes and reads that its own service answers
+ *   program_values.c   numbers, words, entries, members, messages
+ *   program_view.c     what the state in an answer means
+ */
+#ifndef TOOLS_PROGRAM_INTERNAL_H
+#define TOOLS_PROGRAM_INTERNAL_H
+
+#include "sim/answers.h"
+#include "sim/base/json.h"
+#include "sim/base/json_write.h"
+#include "sim/kernel/kernel.h"
+#include "sim/node/program.h"
+#include "tools/command/load/program.h"
+#include "tools/command/load/program_child.h"
+
+/* A program's clock runs `speed` / PROGRAM_SPEED times as fast as its node. */
+#define PROGRAM_SPEED UINT64_C(1024)
+
+/* The size of a configuration, in an entry and first in a snapshot's meta. */
+#define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
+
+/* The parts of a user's file for a kit, each of which may or may not work. */
+enum program_part {
+    PROGRAM_PROPOSALS,
+    PROGRAM_WRITES,
+    PROGRAM_READS,
+    PROGRAM_SNAPSHOTS,
+    PROGRAM_PARTS,
+};
+
+struct program {
+    struct sim_node_type type;
+    struct sim_program traits;
+    char name[SIM_NODE_NAME_MAX + 1];
+    char *word; /* the word of --node */
+    struct arguments words;
+    bool declares; /* if not, it gets the inputs of the first protocol only */
+    bool stays_alive;
+    bool shows_variables;
+    bool watches;
+    struct program_watcher *watcher; /* NULL: no input is watched */
+    bool debugs;
+    struct program_stop *stop; /* or NULL */
+    uint32_t not_offered;      /* the features that its kit does not offer */
+    bool is_silent; /* it did not answer when it was asked what it declares */
+    struct sim_text errors; /* what it printed while it was loaded */
+    struct program_limits limits;
+    struct arguments substituted;
+    char *binary;     /* or NULL */
+    bool is_on_trial; /* this process only finds out whether the file works */
+    /* The sizes of clusters at which a trial has shown that a part works. */
+    struct sim_set proved_sizes[PROGRAM_PARTS];
+    struct program *before;
+};
+
+/* A request, whose position in the list is its "id" - 1. */
+struct program_request {
+    uint64_t tag;
+    enum sim_input_kind kind;
+    bool is_open; /* a read or a command that "ready" or "refused" may name */
+
+    /* A call of its service: */
+    bool is_call;
+    bool is_unanswered;
+    enum sim_outcome outcome; /* UNKNOWN until it is answered */
+    uint64_t asked_us, answered_us;
+    uint64_t term; /* the node's then, and whether it led */
+    bool led;
+    uint64_t key; /* a hash */
+};
+
+/* Calls of a service that went wrong alike, while none has worked in the run.
+ */
+struct program_doubt {
+    uint64_t count;
+    uint64_t term, since_us, applied; /* at the first one */
+};
+
+/* What answers have said of the log, and raftsim has not yet taken. */
+struct program_change {
+    bool waits; /* it is kept for a later answer, because it may be half made */
+    bool has_grown; /* this answer has only added entries to one that waited */
+    bool has_snapshot;
+    struct sim_position snapshot;
+    uint64_t keep_from;
+    char *data;     /* the snapshot's "data", or NULL */
+    bool truncates; /* the entries from `from` on are removed */
+    uint64_t from;  /* the index of the first of `entries` */
+    struct sim_entry *entries;
+    size_t n_entries, capacity;
+};
+
+/* What the program has shown of its log and its state machine. */
+struct program_log {
+    struct program_change change;
+    struct sim_entry *entries; /* from index 1 on, also within its snapshot */
+    size_t n_entries, capacity;
+    struct sim_position snapshot;
+    bool is_installed; /* the snapshot is not of its own state machine */
+    bool is_unwritten; /* it waits for its entries to be written and applied */
+    uint64_t
+        keep_from; /* the first entry that the snapshot leaves in the log */
+    char *data;    /* the snapshot's "data", or NULL */
+    uint64_t applied;
+    uint64_t said_commit, said_applied; /* the last numbers in its answers */
+    uint64_t restore;  /* a restore that waits for its snapshot; 0: none */
+    uint64_t restored; /* the last restore that was made */
+    bool
+        is_out_of_order; /* it applied or restored `wrong_index` out of order */
+    bool is_wrong_restore;
+    uint64_t wrong_index;
+    struct sim_state_machine *machine; /* for the images of snapshots */
+    uint64_t machine_index;
+};
+
+/* More than usually wait. A command that loses its slot counts as new. */
+#define PROGRAM_COMMANDS 256u
+
+struct program_command {
+    uint64_t hash;
+    uint64_t n_repeats; /* those that came while the leader had a backlog */
+};
+
+/* The commands that a leader has accepted in its term, and not applied. */
+struct program_repeats {
+    uint64_t term;
+    uint64_t applied;   /* the index up to which entries are accounted for */
+    uint64_t n_waiting; /* including the repetitions that it got */
+    struct program_command commands[PROGRAM_COMMANDS];
+};
+
+struct node_state {
+    enum sim_role role;
+    uint64_t term;
+    uint32_t vote;
+};
+
+/* What program_view.c remembers of earlier answers. */
+struct program_view {
+    struct node_state last; /* as the last answer had it */
+    bool was_unfinished;
+    /* The role or the vote has not changed since the term rose, and the thread
+     * that raised the term may still be about to change it. */
+    bool has_old_role, has_old_vote;
+    bool has_same_vote; /* it names the same node as before the term rose */
+    /* The latest sync and ticket at the time when the term rose. */
+    uint64_t last_old_sync, last_old_ticket;
+    /* It has written to the candidate of a vote that waited: of any in this
+     * term, and of that in `last`. */
+    bool has_sent_vote, has_sent_last_vote;
+    struct sim_unshown_votes unshown; /* those of this step */
+};
+
+struct program_node {
+    struct sim_node base; /* first */
+    struct program *program;
+    struct sim_node_options options;
+    struct sim_configuration first_members;
+    struct sim_logs logs;
+    struct sim_intern *long_commands; /* the run's; NULL outside of one */
+    struct sim_apply_counts *applies; /* shared by the nodes of the run */
+    uint64_t *longest_wait_us;        /* likewise */
+    uint64_t speed;
+    struct sim_answers answers;
+    struct program_child child;
+    struct sim_json_writer line; /* the next input */
+    bool is_watched;             /* that input is */
+    bool is_debugged;            /* this life has got the stop */
+    bool has_failed;             /* see `child.problem` */
+    bool has_started; /* its answer to "start" waits for the first step */
+
+    enum sim_role role;
+    struct sim_hard_state hard_state; /* as written last */
+    struct program_view view;
+    struct program_log log;
+    uint64_t commit;                /* as the program says */
+    uint64_t due_commit, due_write; /* shown once that write is durable */
+    uint64_t shown_commit;
+
+    struct program_request *requests;
+    size_t n_requests, requests_capacity;
+    struct program_repeats repeats;
+    const struct sim_service_counts *served; /* the run's */
+    struct program_doubt failed_writes, failed_reads, empty_reads;
+    struct program_doubt misfits[2]; /* of writes, and of reads */
+    uint64_t n_written;              /* writes that it has answered with OK */
+
+    struct sim_kernel *kernel; /* NULL: it makes no calls */
+    uint64_t now_us;     /* of the current input, by the program's clock */
+    uint64_t day_us;     /* as it was told last */
+    uint8_t *call_bytes; /* the strings of the current call */
+    size_t call_bytes_capacity;
+    uint64_t n_tickets, n_tickets_done;
+
+    struct sim_data
+        *changes; /* those of this step; the answers own their bytes */
+    size_t n_changes, changes_capacity;
+    uint64_t sync; /* the one that this step asks for; 0: none */
+    uint64_t last_sync, last_synced;
+};
+
+/* An answer that is being read. */
+struct program_answer {
+    struct program_node *node;
+    const struct sim_input *input;
+    struct sim_json *json;
+    const struct sim_json_value *top;
+};
+
+/* --- program_values.c: what is asked for and missing, or is something else, is
+ * noted as a problem of `json`. A member that is null is missing. ------------
+ */
+
+const struct sim_json_value *
+program__member(const struct sim_json *json,
+                const struct sim_json_value *object, const char *name);
+
+/* Returns the first item of a member that is a list, or NULL. */
+const struct sim_json_value *program__first(struct sim_json *json,
+                                            const struct sim_json_value *object,
+                                            const char *name);
+
+/* The head of a loop over those items. */
+#define PROGRAM_FOR_EACH(item, json, object, name)                             \
+    for (const struct sim_json_value *(item) =                                 \
+             program__first(json, object, name);                               \
+         (item) != NULL; (item) = sim_json_next(json, item))
+
+/* Returns a member that is a whole number from 0 on, or 0 if it is not. */
+uint64_t program__number(struct sim_json *json,
+                         const struct sim_json_value *object, const char *name);
+
+/* Does the same, but returns `usual` if the member is missing. */
+uint64_t program__number_or(struct sim_json *json,
+                            const struct sim_json_value *object,
+                            const char *name, uint64_t usual);
+
+/* Returns the number of a node, or 0, also for NULL. A number above `n_nodes`
+ * is left to the simulator. */
+uint32_t program__node(struct sim_json *json,
+                       const struct sim_json_value *value, uint32_t n_nodes);
+
+bool program__boolean(struct sim_json *json,
+                      const struct sim_json_value *object, const char *name);
+
+/* Does the same, but returns false if the member is missing. */
+bool program__is_true(struct sim_json *json,
+                      const struct sim_json_value *object, const char *name);
+
+/* Returns a member of the whole line that is a string, or NULL. */
+const char *program__text(const struct sim_json *json, const char *name);
+
+/* Closes the JSON, and drops its problems. */
+void program__close_json(struct sim_json *json);
+
+/* Returns which of `n` words the value is. */
+size_t program__word(struct sim_json *json, const struct sim_json_value *value,
+                     const char *const *words, size_t n);
+
+void program__refuse_unknown(struct sim_json *json,
+                             const struct sim_json_value *object,
+                             const struct help_line *keys);
+
+/* Returns an entry without its term. The node's answers own its bytes. */
+struct sim_entry program__entry(const struct program_answer *answer,
+                                const struct sim_json_value *value);
+
+/* Reads what a message is about. */
+void program__message(struct sim_json *json, const struct sim_json_value *value,
+                      struct sim_message *message);
+
+/* The functions of struct sim_node_type. */
+void program__classify(const uint8_t *bytes, size_t size,
+                       struct sim_message *message);
+void program__classify_nothing(const uint8_t *bytes, size_t size,
+                               struct sim_message *message);
+void program__describe(const uint8_t *bytes, size_t size, char *text);
+size_t program__write_members(const struct sim_configuration *members,
+                              uint8_t *bytes);
+bool program__read_members(const uint8_t *bytes, size_t size,
+                           struct sim_configuration *members);
+
+/* --- program_commands.c --------------------------------------------------- */
+
+/* The size of the shortest stand-in for a command. */
+#define PROGRAM_MIN_COMMAND_BYTES 5u
+
+/* Adds a command to `node->line`, or its stand-in if it is too long. */
+void program__put_command(struct program_node *node, const char *name,
+                          const uint8_t *bytes, uint32_t size);
+
+/* Returns the bytes of a string of hexadecimal digits, or the command that they
+ * stand in for. The node's answers own them. Returns NULL if the value is
+ * anything else, and notes no problem. */
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size);
+
+/* --- program_declare.c ---------------------------------------------------- */
+
+/* Takes what the first answer declares, if anything. If that is refused or is
+ * an "error", prints it on stderr and returns false. */
+bool program__take_declaration(struct program *program, const char *line);
+
+/* --- program_input.c: each writes `node->line` ---------------------------- */
+
+/* Without `start`, the line asks what the program declares. */
+void program__put_start(struct program_node *node,
+                        const struct sim_program_start *start);
+void program__put_input(struct program_node *node,
+                        const struct sim_input *input);
+
+/* --- program_calls.c ------------------------------------------------------ */
+
+/* Sends `node->line`, serves the calls that follow, and gives the answer.
+ * Returns false after a failure, with the reason in `node->child.problem`. */
+bool program__converse(struct program_node *node, char **answer);
+
+/* Adds the news of the node's kernel to `node->line`. */
+void program__put_news(struct program_node *node);
+
+/* --- program_debug.c ------------------------------------------------------ */
+
+/* Adds "debug" to `node->line` if the run has reached its stop. */
+void program__put_debug(struct program_node *node);
+
+/* If the line is the debugger's, asks the user, writes the reply to
+ * `node->line`, and returns true. */
+bool program__serve_debugger(struct program_node *node, const char *line);
+
+/* Call it when the node's life ends. */
+void program__end_debug(const struct program_node *node);
+
+/* --- program_answer.c ----------------------------------------------------- */
+
+/* Adds the program's answer to `node->answers`, and takes over what it shows.
+ * Returns false if it is wrong, with the reason in `node->child.problem`. */
+bool program__take_answer(struct program_node *node,
+                          const struct sim_input *input, const char *line);
+
+/* Prints on stderr what the program printed while it was loaded, and then why
+ * it cannot be run. */
+void program__print_problem(const struct program *program, const char *problem);
+
+/* Prints the answer's "error" on stderr. Returns false if it has none. */
+bool program__print_error(const struct program *program,
+                          const struct sim_json *json);
+
+/* --- program_doubt.c ------------------------------------------------------ */
+
+/* Returns if that part of the user's file is known to work. Otherwise it prints
+ * the problem, and ends the process with EXIT_BAD_INPUT. */
+void program__doubt(struct program_node *node, enum program_part part,
+                    const char *problem);
+
+/* Does that for the "doubt" of an answer, if it has one. */
+void program__take_doubt(struct program_node *node, struct sim_json *json);
+
+/* Returns whether this process was started to give the file a trial. */
+bool program__is_trial(void);
+
+/* Returns the size of each command in a trial of lengths, and otherwise 0. */
+uint64_t program__trial_bytes(void);
+
+/* Ends such a process once the part that is in doubt has worked. */
+void program__end_trial_if_proved(struct program_node *node);
+
+/* --- program_view.c ------------------------------------------------------- */
+
+/* Takes the role, the term, the vote and the log, as far as they count. With
+ * `shows_variables`, it takes the commit index too. */
+void program__take_view(const struct program_answer *answer);
+
+/* Returns the commit index that counts while the node shows `commit`. */
+uint64_t program__commit_that_counts(const struct program_node *node,
+                                     uint64_t commit);
+
+/* Finds the role that a Raft's own name for it means. Returns false if there is
+ * none. */
+bool program__role_named(const char *text, enum sim_role *role);
+
+/* If the line asks for that, writes the reply to `node->line`, and returns
+ * true. */
+bool program__serve_role(struct program_node *node, const char *line);
+
+/* --- program_log.c -------------------------------------------------------- */
+
+/* Begins a life with the log on a disk that raftsim keeps. */
+void program__load_log(struct program_node *node,
+                       const struct sim_image *image);
+
+bool program__are_same_entries(const struct sim_entry *a,
+                               const struct sim_entry *b);
+
+/* The index has to be within the log, or 0. */
+struct sim_position program__position_of(const struct program_log *log,
+                                         uint64_t index);
+
+/* Adds "snapshot", "truncate" and "append" to the log's change. Returns whether
+ * there is a change now. */
+bool program__read_change(const struct program_answer *answer);
+
+/* Lets the change begin with its first entry that the log does not have. */
+void program__trim_change(struct program_log *log);
+
+/* Returns whether the change has a snapshot that replaces the whole log. */
+bool program__installs(const struct program_log *log);
+
+/* Returns the term of the entry that a trimmed change follows, or 0. */
+uint64_t program__term_before(const struct program_log *log);
+
+/* Makes the change, and forgets it. */
+void program__take_change(const struct program_answer *answer);
+
+/* Takes "apply", "applied" and "commit". */
+void program__take_applied(const struct program_answer *answer);
+
+/* Applies the log's entries up to the index, and its snapshot before them. */
+void program__apply_up_to(struct program_node *node, uint64_t index);
+
+/* Returns all that the answer to "start" showed, and drops its write. */
+struct sim_image program__recovered(struct program_node *node);
+
+/* Ends a step, in place of sim_answers_end(). */
+void program__end_step(struct program_node *node, struct sim_outputs *outputs);
+
+void program__free_log(struct program_node *node);
+
+/* --- program_service.c ---------------------------------------------------- */
+
+/* Returns whether the input is a write or a read for the program's service. */
+bool program__is_call(const struct sim_input *input);
+
+/* Refuses a call without asking, and returns true, if the node is overloaded
+ * and has the client's last one still to do. */
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input);
+
+/* Writes the keys of a call, and notes it in its new `request`. */
+void program__put_call(struct program_node *node, const struct sim_input *input,
+                       struct program_request *request);
+
+/* Returns a string for people as one short line, which lasts as long as the
+ * outputs do. It is empty for NULL and for any other value. */
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value);
+
+/* Accepts the input if it is a write, and takes "results". */
+void program__take_results(const struct program_answer *answer);
+
+/* --- program_repeats.c ---------------------------------------------------- */
+
+/* A backlog has at least so many commands. */
+#define PROGRAM_BACKLOG 32u
+
+/* Returns whether the input is a command that is accepted without asking. */
+bool program__skips_repeat(struct program_node *node,
+                           const struct sim_input *input);
+
+/* Notes any other input after its answer. A program that declares nothing gets
+ * every repetition. */
+void program__note_command(struct program_node *node,
+                           const struct sim_input *input);
+
+#endif

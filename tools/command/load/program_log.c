@@ -1,0 +1,656 @@
+/* A program's log, its snapshots, and what it applies.
+ *
+ * The adapter keeps the whole log, also what a snapshot covers. So a program
+ * need not repeat the term of what it applies, and its snapshots need no
+ * content that raftsim understands: image and members are computed from that
+ * log. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/load/program_internal.h"
+
+/* Without a log, each skipped index counts as an entry of the node's own. */
+#define MAX_SKIPPED 1000u
+
+/* --- the copy ------------------------------------------------------------- */
+
+static void cut(struct program_log *log, uint64_t n_entries)
+{
+    while (log->n_entries > n_entries) {
+        free((void *)log->entries[--log->n_entries].data);
+    }
+    if (log->machine_index > n_entries) {
+        log->machine_index = UINT64_MAX;
+    }
+}
+
+static void add(struct program_log *log, const struct sim_entry *entry)
+{
+    log->entries = sim_grow(log->entries, &log->capacity, log->n_entries + 1,
+                            sizeof *log->entries);
+    log->entries[log->n_entries] = *entry;
+    log->entries[log->n_entries++].data =
+        sim_answers_copy(entry->data, entry->size);
+}
+
+struct sim_position program__position_of(const struct program_log *log,
+                                         uint64_t index)
+{
+    return (struct sim_position){index > 0 ? log->entries[index - 1].term : 0,
+                                 index};
+}
+
+static bool has_position(const struct program_log *log,
+                         struct sim_position position)
+{
+    return position.index <= log->n_entries &&
+           program__position_of(log, position.index).term == position.term;
+}
+
+bool program__are_same_entries(const struct sim_entry *a,
+                               const struct sim_entry *b)
+{
+    return a->term == b->term && a->kind == b->kind && a->size == b->size &&
+           (a->size == 0 || memcmp(a->data, b->data, a->size) == 0);
+}
+
+/* Takes over the log that ends at `last`. Returns false if none does. */
+static bool replace(struct program_node *node, struct sim_position last)
+{
+    struct sim_entry *entries = node->logs.read(&node->logs, last);
+    if (entries == NULL) {
+        return false;
+    }
+    cut(&node->log, 0);
+    for (uint64_t i = 0; i < last.index; i++) {
+        add(&node->log, &entries[i]);
+    }
+    free(entries);
+    return true;
+}
+
+static void forget_change(struct program_change *change)
+{
+    while (change->n_entries > 0) {
+        free((void *)change->entries[--change->n_entries].data);
+    }
+    free(change->entries);
+    free(change->data);
+    *change = (struct program_change){.waits = false};
+}
+
+void program__free_log(struct program_node *node)
+{
+    forget_change(&node->log.change);
+    cut(&node->log, 0);
+    free(node->log.entries);
+    free(node->log.data);
+    if (node->log.machine != NULL) {
+        node->options.state_machine->destroy(node->log.machine);
+    }
+}
+
+/* --- snapshots ------------------------------------------------------------ */
+
+/* Returns the state after the entry at `index`. The answers own the bytes. */
+static const uint8_t *image_at(struct program_node *node, uint64_t index,
+                               size_t *size)
+{
+    const struct sim_state_machine_functions *use = node->options.state_machine;
+    struct program_log *log = &node->log;
+    if (log->machine != NULL && log->machine_index > index) {
+        use->destroy(log->machine);
+        log->machine = NULL;
+    }
+    if (log->machine == NULL) {
+        log->machine = use->create();
+        log->machine_index = 0;
+    }
+    for (; log->machine_index < index; log->machine_index++) {
+        use->apply(log->machine, log->machine_index + 1,
+                   &log->entries[log->machine_index]);
+    }
+    *size = use->image_size(log->machine);
+    uint8_t *image = sim_answers_own(&node->answers, sim_calloc(*size + 1, 1));
+    use->image(log->machine, image);
+    return image;
+}
+
+static struct sim_snapshot make_snapshot(struct program_node *node)
+{
+    const struct program_log *log = &node->log;
+    struct sim_snapshot snapshot = {.position = log->snapshot};
+    size_t size = log->data != NULL ? strlen(log->data) : 0;
+    uint8_t *meta = sim_answers_own(&node->answers,
+                                    sim_calloc(PROGRAM_MEMBERS_SIZE + size, 1));
+    uint64_t i = log->snapshot.index;
+    while (i > 0 && log->entries[i - 1].kind != SIM_ENTRY_CONFIGURATION) {
+        i--;
+    }
+    if (i > 0) {
+        memcpy(meta, log->entries[i - 1].data, PROGRAM_MEMBERS_SIZE);
+    } else {
+        program__write_members(&node->first_members, meta);
+    }
+    if (size > 0) {
+        memcpy(meta + PROGRAM_MEMBERS_SIZE, log->data, size);
+    }
+    snapshot.meta = meta;
+    snapshot.meta_size = PROGRAM_MEMBERS_SIZE + size;
+    snapshot.image = image_at(node, log->snapshot.index, &snapshot.image_size);
+    return snapshot;
+}
+
+/* Writes a snapshot of the node's own entries, once the simulator has seen them
+ * and has been told that they are applied. */
+static void write_snapshot(struct program_node *node)
+{
+    struct program_log *log = &node->log;
+    const struct sim_answers *answers = &node->answers;
+    uint64_t index = log->snapshot.index;
+    if (!log->is_unwritten ||
+        (answers->has_write && index > answers->end - answers->n_written) ||
+        (answers->waits && index > answers->told && index <= log->applied)) {
+        return;
+    }
+    struct sim_snapshot snapshot = make_snapshot(node);
+    sim_answers_snapshot(&node->answers, &snapshot, log->keep_from);
+    log->is_unwritten = false;
+}
+
+/* Returns the value to blame for a key, which may be of an earlier answer. */
+static const struct sim_json_value *
+value_of(const struct program_answer *answer, const char *name)
+{
+    const struct sim_json_value *value =
+        program__member(answer->json, answer->top, name);
+    return value != NULL ? value : answer->top;
+}
+
+static void read_snapshot(const struct program_answer *answer,
+                          const struct sim_json_value *value, uint64_t term)
+{
+    struct program_change *change = &answer->node->log.change;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *data = program__member(json, value, "data");
+    change->has_snapshot = true;
+    change->snapshot =
+        (struct sim_position){term, program__number(json, value, "index")};
+    change->keep_from =
+        program__number_or(json, value, "keep_from", UINT64_MAX);
+    free(change->data);
+    change->data = data == NULL
+                       ? NULL
+                       : sim_format("%.*s", (int)(data->end - data->begin),
+                                    json->text + data->begin);
+}
+
+static void take_snapshot(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    const struct sim_position position = log->change.snapshot;
+    const uint64_t keep_from = log->change.keep_from;
+    bool is_in_log = has_position(log, position);
+    if (sim_position_compare(position, log->snapshot) == 0) {
+        return;
+    }
+    if (!is_in_log && node->program->shows_variables &&
+        position.index <= node->commit) {
+        program_child_fail(
+            &node->child,
+            "reached an invalid state: its snapshot has the term %" PRIu64
+            ", but ends with an entry of term %" PRIu64,
+            position.term, program__position_of(log, position.index).term);
+        return;
+    }
+    if (!is_in_log && !replace(node, position)) {
+        sim_json_refuse(answer->json, value_of(answer, "snapshot"),
+                        "no node has entry %" PRIu64 " of term %" PRIu64,
+                        position.index, position.term);
+        return;
+    }
+    free(log->data);
+    log->data = log->change.data;
+    log->change.data = NULL;
+    log->snapshot = position;
+    log->keep_from = keep_from > position.index ? position.index + 1
+                     : keep_from > 0            ? keep_from
+                                                : 1;
+    log->is_installed = !is_in_log || answer->input->kind == SIM_INPUT_START;
+    log->is_unwritten = is_in_log;
+    if (!is_in_log) {
+        struct sim_snapshot snapshot = make_snapshot(node);
+        sim_answers_snapshot(&node->answers, &snapshot, 0);
+    }
+}
+
+/* Takes the snapshot of a program that hides its log. If it covers entries that
+ * this answer applies, it is taken only in the second call, `at_last`. */
+static void take_snapshot_alone(const struct program_answer *answer,
+                                bool at_last)
+{
+    struct program_node *node = answer->node;
+    const struct sim_json_value *snapshot =
+        program__member(answer->json, answer->top, "snapshot");
+    if (snapshot == NULL) {
+        return;
+    }
+    read_snapshot(answer, snapshot, 0);
+    struct sim_entry *entries =
+        node->logs.read(&node->logs, node->log.change.snapshot);
+    if (entries != NULL || at_last) {
+        take_snapshot(answer);
+    }
+    forget_change(&node->log.change);
+    free(entries);
+}
+
+/* --- a change ------------------------------------------------------------- */
+
+/* Keeps only the change's entries from the index `first` to before `end`. */
+static void keep_entries(struct program_change *change, uint64_t first,
+                         uint64_t end)
+{
+    size_t n_kept = 0;
+    for (size_t i = 0; i < change->n_entries; i++) {
+        if (change->from + i >= first && change->from + i < end) {
+            change->entries[n_kept++] = change->entries[i];
+        } else {
+            free((void *)change->entries[i].data);
+        }
+    }
+    change->n_entries = n_kept;
+    change->from = first > change->from ? first : change->from;
+}
+
+bool program__read_change(const struct program_answer *answer)
+{
+    struct program_log *log = &answer->node->log;
+    struct program_change *change = &log->change;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *top = answer->top;
+    if (answer->node->program->traits.hides_log) {
+        take_snapshot_alone(answer, false);
+        return false;
+    }
+    const struct sim_json_value *snapshot =
+        program__member(json, top, "snapshot");
+    const struct sim_json_value *from = program__member(json, top, "truncate");
+    bool appends = program__first(json, top, "append") != NULL;
+    change->has_grown =
+        change->n_entries > 0 && appends && snapshot == NULL && from == NULL;
+    change->from = change->waits ? change->from : log->n_entries + 1;
+    if (snapshot != NULL) {
+        read_snapshot(answer, snapshot,
+                      program__number(json, snapshot, "term"));
+        if (change->waits) {
+            keep_entries(change, change->snapshot.index + 1, UINT64_MAX);
+        }
+        if (from == NULL && appends) {
+            sim_json_refuse(json, top,
+                            "with \"snapshot\", \"append\" needs \"truncate\": "
+                            "the index of its first entry");
+        }
+    }
+    if (from != NULL) {
+        uint64_t index = program__number(json, top, "truncate");
+        if (index == 0) {
+            sim_json_refuse(json, from, "the first entry has the index 1");
+            return false;
+        }
+        bool leaves_gap = index > change->from + change->n_entries;
+        keep_entries(change, leaves_gap ? index : 0, index);
+        change->from = change->n_entries > 0 ? change->from : index;
+        change->truncates = true;
+    }
+    PROGRAM_FOR_EACH(item, json, top, "append")
+    {
+        struct sim_entry entry = program__entry(answer, item);
+        entry.term = program__number(json, item, "term");
+        entry.data = sim_answers_copy(entry.data, entry.size);
+        change->entries =
+            sim_grow(change->entries, &change->capacity, change->n_entries + 1,
+                     sizeof *change->entries);
+        change->entries[change->n_entries++] = entry;
+    }
+    return change->waits || snapshot != NULL || from != NULL || appends;
+}
+
+bool program__installs(const struct program_log *log)
+{
+    return log->change.has_snapshot && !has_position(log, log->change.snapshot);
+}
+
+void program__trim_change(struct program_log *log)
+{
+    struct program_change *change = &log->change;
+    uint64_t index = change->from;
+    if (program__installs(log)) {
+        change->from = change->truncates ? index : change->snapshot.index + 1;
+        return;
+    }
+    while (index <= log->n_entries &&
+           index - change->from < change->n_entries &&
+           program__are_same_entries(&log->entries[index - 1],
+                                     &change->entries[index - change->from])) {
+        index++;
+    }
+    keep_entries(change, index, UINT64_MAX);
+}
+
+uint64_t program__term_before(const struct program_log *log)
+{
+    uint64_t index = log->change.from - 1;
+    if (log->change.has_snapshot && index == log->change.snapshot.index) {
+        return log->change.snapshot.term;
+    }
+    return index <= log->n_entries ? program__position_of(log, index).term : 0;
+}
+
+static void append(struct program_node *node, const struct sim_entry *entry)
+{
+    sim_answers_append(&node->answers, entry);
+    add(&node->log, entry);
+}
+
+/* Entries that the snapshot covers stay. */
+static void take_entries(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
+    uint64_t index = change->truncates ? change->from : log->n_entries + 1;
+    if (index > log->n_entries + 1 && node->program->declares) {
+        sim_json_refuse(answer->json, value_of(answer, "truncate"),
+                        "the log ends at %zu", log->n_entries);
+        return;
+    }
+    if (change->truncates) {
+        uint64_t kept =
+            index > log->snapshot.index ? index - 1 : log->snapshot.index;
+        sim_answers_truncate(&node->answers, kept + 1);
+        cut(log, kept);
+    }
+    for (size_t i = 0; i < change->n_entries; i++) {
+        if (index + i > log->snapshot.index) {
+            append(node, &change->entries[i]);
+        }
+    }
+}
+
+void program__take_change(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
+    const struct sim_position end = change->snapshot;
+    /* Alone, a node can append, commit and drop an entry within one step, so
+     * that its variables never show it. */
+    while (node->program->shows_variables && node->options.n_nodes == 1 &&
+           answer->input->kind != SIM_INPUT_START &&
+           end.index > log->n_entries &&
+           end.index - log->n_entries < MAX_SKIPPED) {
+        append(node, &(struct sim_entry){.term = end.term,
+                                         .kind = SIM_ENTRY_INTERNAL});
+    }
+    /* A program may also name the entries that its snapshot has just taken. */
+    bool are_entries_first = change->truncates && change->from <= end.index &&
+                             change->from <= log->n_entries + 1;
+    if (change->has_snapshot && !are_entries_first) {
+        take_snapshot(answer);
+    }
+    take_entries(answer);
+    if (are_entries_first) {
+        take_snapshot(answer);
+    }
+    forget_change(&log->change);
+}
+
+/* --- the state machine ---------------------------------------------------- */
+
+static void note_wrong_index(struct program_log *log, uint64_t index,
+                             bool is_restore)
+{
+    if (!log->is_out_of_order) {
+        log->is_out_of_order = true;
+        log->is_wrong_restore = is_restore;
+        log->wrong_index = index;
+    }
+}
+
+static void apply(struct program_node *node, const struct sim_entry *entry)
+{
+    if (node->program->traits.hides_log &&
+        node->log.applied == node->log.n_entries) {
+        append(node, entry);
+    }
+    sim_answers_apply(&node->answers, entry);
+    node->log.applied++;
+}
+
+static void restore(struct program_node *node, uint64_t index)
+{
+    struct program_log *log = &node->log;
+    size_t size;
+    log->restore = 0;
+    if (index < log->applied || index > log->n_entries) {
+        note_wrong_index(log, index, true);
+    } else if (index > log->applied && !log->is_out_of_order) {
+        const uint8_t *image = image_at(node, index, &size);
+        sim_answers_restore(&node->answers, program__position_of(log, index),
+                            image, size);
+        log->applied = log->restored = index;
+    }
+}
+
+/* Applies the entries before `index` that are not commands. */
+static void skip_to(struct program_node *node, uint64_t index)
+{
+    struct program_log *log = &node->log;
+    while (log->applied + 1 < index) {
+        if (log->applied < log->n_entries &&
+            log->entries[log->applied].kind != SIM_ENTRY_COMMAND) {
+            apply(node, &log->entries[log->applied]);
+        } else if (log->applied >= log->n_entries &&
+                   node->program->traits.hides_log &&
+                   index - log->applied < MAX_SKIPPED) {
+            apply(node, &(struct sim_entry){.kind = SIM_ENTRY_INTERNAL});
+        } else {
+            return;
+        }
+    }
+}
+
+static void take_entry(const struct program_answer *answer,
+                       const struct sim_json_value *item)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    if (log->restore > 0) {
+        restore(node, log->restore);
+    }
+    struct sim_entry entry = program__entry(answer, item);
+    uint64_t index = log->applied + 1;
+    /* An entry of the first protocol may have an "index" of any meaning. */
+    if (node->program->declares ||
+        program__member(json, item, "term") == NULL) {
+        index = program__number_or(json, item, "index", index);
+    }
+    if (!log->is_out_of_order) {
+        skip_to(node, index);
+    }
+    if (index != log->applied + 1 || log->is_out_of_order) {
+        note_wrong_index(log, index, false);
+        return;
+    }
+    bool is_logged = index <= log->n_entries;
+    if (is_logged && entry.kind == SIM_ENTRY_INTERNAL &&
+        log->entries[index - 1].kind == SIM_ENTRY_CONFIGURATION) {
+        entry = log->entries[index - 1];
+    }
+    entry.term =
+        node->program->traits.hides_log
+            ? 0
+            : program__number_or(json, item, "term",
+                                 is_logged ? log->entries[index - 1].term
+                                           : node->hard_state.term);
+    node->applies->listed++;
+    apply(node, &entry);
+}
+
+void program__apply_up_to(struct program_node *node, uint64_t index)
+{
+    struct program_log *log = &node->log;
+    if (log->is_installed && log->applied < log->snapshot.index) {
+        if (index < log->snapshot.index) {
+            return;
+        }
+        restore(node, log->snapshot.index);
+    }
+    while (log->applied < index && log->applied < log->n_entries &&
+           !log->is_out_of_order) {
+        const struct sim_entry *entry = &log->entries[log->applied];
+        node->applies->inferred += entry->kind == SIM_ENTRY_COMMAND;
+        apply(node, entry);
+    }
+}
+
+void program__take_applied(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    struct program_log *log = &node->log;
+    struct sim_json *json = answer->json;
+    bool starts = answer->input->kind == SIM_INPUT_START;
+    log->said_commit =
+        program__number_or(json, answer->top, "commit", log->said_commit);
+    log->said_applied =
+        program__number_or(json, answer->top, "applied", log->said_applied);
+    if (log->change.waits) {
+        /* These indexes may be of the log that is yet to come. */
+        PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+        {
+            if (program__member(json, item, "restore") == NULL) {
+                take_entry(answer, item);
+            } else {
+                log->restore = program__number(json, item, "restore");
+            }
+        }
+        return;
+    }
+    node->commit = node->program->traits.hides_log
+                       ? log->said_commit
+                       : program__commit_that_counts(node, log->said_commit);
+    if (starts && node->answers.waits) {
+        restore(node, log->snapshot.index);
+    }
+    PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+    {
+        if (program__member(json, item, "restore") == NULL) {
+            take_entry(answer, item);
+        } else if ((log->restore = program__number(json, item, "restore")) <=
+                   log->applied) {
+            restore(node, log->restore);
+        }
+    }
+    /* Until then, the log may still have another entry at that index. */
+    if (log->restore > 0 && (starts || log->restore <= log->snapshot.index ||
+                             log->restore <= node->commit)) {
+        restore(node, log->restore);
+    }
+    program__apply_up_to(node, log->said_applied);
+    log->said_applied = 0;
+    if (node->program->traits.hides_log) {
+        take_snapshot_alone(answer, true);
+    }
+    uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
+                                                         : log->restored;
+    log->said_commit = least > log->said_commit ? least : log->said_commit;
+    /* The node has acted on a commit index as far as it has applied entries. */
+    uint64_t used =
+        log->applied < log->said_commit ? log->applied : log->said_commit;
+    least = used > least ? used : least;
+    node->commit = least > node->commit ? least : node->commit;
+}
+
+/* --- lives and steps ------------------------------------------------------ */
+
+void program__load_log(struct program_node *node, const struct sim_image *image)
+{
+    struct program_log *log = &node->log;
+    replace(node, image->snapshot.position);
+    log->snapshot = image->snapshot.position;
+    for (uint64_t i = 0; i < image->n_entries && !node->answers.log_is_void;
+         i++) {
+        if (image->first_index + i > log->snapshot.index) {
+            add(log, &image->entries[i]);
+        }
+    }
+}
+
+struct sim_image program__recovered(struct program_node *node)
+{
+    struct sim_answers *answers = &node->answers;
+    struct sim_image found = {.hard_state = node->hard_state,
+                              .first_index = 1,
+                              .entries = node->log.entries,
+                              .n_entries = node->log.n_entries};
+    if (node->log.snapshot.index > 0) {
+        found.snapshot = make_snapshot(node);
+    }
+    node->log.is_unwritten = false;
+    answers->has_write = false;
+    answers->last_write = 0;
+    answers->first_index = node->log.snapshot.index + 1;
+    return found;
+}
+
+/* Shows a commit index once the writes before it are durable. */
+static void show_commit(struct program_node *node)
+{
+    const struct sim_answers *answers = &node->answers;
+    if (!answers->waits || answers->last_durable >= node->due_write) {
+        node->shown_commit = node->due_commit;
+        node->due_commit = node->commit;
+        node->due_write = answers->last_write;
+    }
+    if (!answers->waits || answers->last_durable >= node->due_write) {
+        node->shown_commit = node->due_commit;
+    }
+    /* Applying and committing wait for different writes. */
+    if (node->shown_commit < answers->told && answers->told <= node->commit) {
+        node->shown_commit = answers->told;
+        node->due_commit =
+            node->due_commit > answers->told ? node->due_commit : answers->told;
+    }
+}
+
+void program__end_step(struct program_node *node, struct sim_outputs *outputs)
+{
+    struct program_log *log = &node->log;
+    struct sim_answers *answers = &node->answers;
+    write_snapshot(node);
+    sim_answers_end(answers, outputs);
+    show_commit(node);
+    if (log->is_out_of_order && answers->told == log->applied) {
+        /* The checker reports this output. */
+        struct sim_output *output =
+            sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
+                                                           : SIM_OUTPUT_APPLY);
+        if (log->is_wrong_restore) {
+            output->restore.position =
+                log->wrong_index <= log->n_entries
+                    ? program__position_of(log, log->wrong_index)
+                    : (struct sim_position){.index = log->wrong_index};
+        } else {
+            static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};
+            output->apply.first_index = log->wrong_index;
+            output->apply.entries = &any;
+            output->apply.n_entries = 1;
+        }
+        *outputs = (struct sim_outputs){answers->items, answers->n_items};
+    }
+}

@@ -1,0 +1,405 @@
+/* The writes and reads that a program's own service answers.
+ *
+ * The value of a write is its whole command. So each value is unique, a program
+ * that shows its log can name the value as the entry's command, and a value
+ * that is read tells to which key it was written. */
+#include <stdlib.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/text.h"
+#include "sim/clients/clients.h"
+#include "sim/model/kv.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/program_internal.h"
+
+/* An overloaded node gets one call of a client in so many election timeouts. */
+#define SHED_TIMEOUTS 16u
+
+/* A kind of call is written wrongly if it has never worked in the run, and has
+ * gone wrong so often at one node over so many election timeouts. Calls may
+ * fail for long under faults. Empty reads end a run with a violation, so they
+ * have to be noticed within the shortest scenario. */
+#define DOUBT_CALLS 3u
+#define FAILED_TIMEOUTS 30u
+#define EMPTY_TIMEOUTS 2u
+
+/* A server may open its port only when it has joined a cluster. This is still
+ * less than the shortest wait for progress of 'raftsim test'. */
+#define MISFIT_TIMEOUTS 60u
+
+#define REASON_SIZE 160
+
+static uint64_t hash_of_key(const struct sim_command *command)
+{
+    struct sim_hash hash = {0};
+    sim_hash_bytes(&hash, command->key, command->key_size);
+    return sim_hash_value(&hash);
+}
+
+static bool is_black_box(const struct program_node *node)
+{
+    return node->program->traits.is_black_box;
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+bool program__is_call(const struct sim_input *input)
+{
+    return (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) ||
+           (input->kind == SIM_INPUT_READ && input->read.to_service);
+}
+
+/* Returns whether the node may still have work to do for a call. */
+static bool is_pending(const struct program_request *request)
+{
+    return request->is_unanswered ||
+           (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
+            request->outcome == SIM_OUTCOME_UNKNOWN);
+}
+
+/* Each retry is a new write. If they came faster than a slow leader commits, it
+ * would never catch up, and would seem to stall. */
+static bool is_buried(const struct program_node *node,
+                      const struct sim_input *input, uint64_t tag)
+{
+    uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
+    const struct program_request *last = NULL; /* of this client and kind */
+    size_t n_pending = 0;
+    for (size_t i = node->n_requests; i > 0; i--) {
+        const struct program_request *request = &node->requests[i - 1];
+        if (!request->is_call) {
+            continue;
+        }
+        if (request->asked_us + recent_us < input->now_us ||
+            request->term != node->hard_state.term ||
+            request->led != (node->role == SIM_LEADER) ||
+            (is_black_box(node) && request->outcome == SIM_OUTCOME_OK)) {
+            break;
+        }
+        n_pending += is_pending(request);
+        if (last == NULL && request->kind == input->kind &&
+            sim_clients_number(request->tag) == sim_clients_number(tag)) {
+            last = request;
+        }
+    }
+    return last != NULL && is_pending(last) &&
+           (n_pending >= PROGRAM_BACKLOG ||
+            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
+}
+
+static struct sim_output *add_result(struct program_node *node, uint64_t tag,
+                                     enum sim_outcome outcome, bool is_read)
+{
+    struct sim_output *output =
+        sim_answers_add(&node->answers, SIM_OUTPUT_RESULT);
+    output->result.tag = tag;
+    output->result.outcome = outcome;
+    output->result.is_read = is_read;
+    output->result.reason = "";
+    return output;
+}
+
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input)
+{
+    uint64_t tag = 0;
+    sim_input_asks(input, &tag);
+    if (!is_buried(node, input, tag)) {
+        return false;
+    }
+    bool is_read = input->kind == SIM_INPUT_READ;
+    if (!is_read) {
+        sim_answers_accept(&node->answers, tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    add_result(node, tag, SIM_OUTCOME_REFUSED, is_read)->result.reason =
+        SIM_REASON_OF_BACKLOG;
+    return true;
+}
+
+void program__put_call(struct program_node *node, const struct sim_input *input,
+                       struct program_request *request)
+{
+    bool is_read = input->kind == SIM_INPUT_READ;
+    const uint8_t *bytes = is_read ? input->read.data : input->proposal.data;
+    uint32_t size = is_read ? input->read.size : input->proposal.size;
+    struct sim_command command = {.key_size = 0};
+    sim_command_decode(bytes, size, &command);
+    char *key =
+        sim_format("%.*s", (int)command.key_size, (const char *)command.key);
+    sim_json_put_text(&node->line, "key", key);
+    if (!is_read) {
+        program__put_command(node, "value", bytes, size);
+    }
+    free(key);
+    *request = (struct program_request){.tag = request->tag,
+                                        .kind = input->kind,
+                                        .is_call = true,
+                                        .is_unanswered = true,
+                                        .outcome = SIM_OUTCOME_UNKNOWN,
+                                        .asked_us = input->now_us,
+                                        .term = node->hard_state.term,
+                                        .led = node->role == SIM_LEADER,
+                                        .key = hash_of_key(&command)};
+}
+
+/* --- mistakes in the code that calls the service -------------------------- */
+
+static void doubt_calls(struct program_node *node, bool are_reads,
+                        char *problem)
+{
+    program__doubt(node, are_reads ? PROGRAM_READS : PROGRAM_WRITES, problem);
+    free(problem);
+}
+
+/* Returns how far the node is seen to have come. */
+static uint64_t count_applied(const struct program_node *node)
+{
+    return is_black_box(node) ? node->n_written : node->log.applied;
+}
+
+/* Counts a call that went wrong, and returns whether that has lasted. A single
+ * node is not doubted: a mistake shows in every cluster, but a server that
+ * fails only when it is alone has a defect. */
+static bool has_lasted(const struct program_answer *answer,
+                       struct program_doubt *doubt, uint64_t n_timeouts)
+{
+    const struct program_node *node = answer->node;
+    uint64_t now_us = answer->input->now_us;
+    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
+        *doubt = (struct program_doubt){.term = node->hard_state.term,
+                                        .since_us = now_us,
+                                        .applied = count_applied(node)};
+    }
+    return node->options.n_nodes > 1 && ++doubt->count >= DOUBT_CALLS &&
+           now_us - doubt->since_us >=
+               n_timeouts * node->options.election_timeout_min_us;
+}
+
+static bool has_applied_write(const struct program_log *log, uint64_t key)
+{
+    struct sim_command command;
+    for (size_t i = 0; i < log->applied && i < log->n_entries; i++) {
+        if (sim_command_decode(log->entries[i].data, log->entries[i].size,
+                               &command) &&
+            hash_of_key(&command) == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void doubt_write(const struct program_answer *answer,
+                        const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    if (output->result.outcome != SIM_OUTCOME_OK && node->role == SIM_LEADER &&
+        has_lasted(answer, &node->failed_writes, FAILED_TIMEOUTS) &&
+        node->log.applied >= node->failed_writes.applied + DOUBT_CALLS) {
+        doubt_calls(node, false,
+                    sim_format("the leader commits writes, but none has been "
+                               "answered with OK. The last one failed with: "
+                               "%s. Let the write wait for the server's "
+                               "answer, and pass its OK on.",
+                               output->result.reason));
+    }
+}
+
+static void doubt_read(const struct program_answer *answer,
+                       const struct program_request *request,
+                       const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    if (output->result.value != NULL ||
+        !has_applied_write(&node->log, request->key)) {
+        return;
+    }
+    if (output->result.outcome == SIM_OUTCOME_OK) {
+        if (has_lasted(answer, &node->empty_reads, EMPTY_TIMEOUTS)) {
+            doubt_calls(node, true,
+                        sim_format("no read has returned a value, although "
+                                   "writes of its key are committed. Let the "
+                                   "write and the read use the key that they "
+                                   "are given, and the same store. If they do, "
+                                   "the server does not apply its writes."));
+        }
+    } else if (node->role == SIM_LEADER && node->served->writes > 0 &&
+               has_lasted(answer, &node->failed_reads, FAILED_TIMEOUTS)) {
+        doubt_calls(node, true,
+                    sim_format("writes work, but no read has returned a "
+                               "value. The leader's last one failed with: "
+                               "%s. Let the read return the value that the "
+                               "server answers.",
+                               output->result.reason));
+    }
+}
+
+static bool has_acknowledged(const struct program_node *node, uint64_t key,
+                             uint64_t before_us)
+{
+    for (size_t i = 0; i < node->n_requests; i++) {
+        const struct program_request *write = &node->requests[i];
+        if (write->kind == SIM_INPUT_PROPOSAL && write->key == key &&
+            write->outcome == SIM_OUTCOME_OK &&
+            write->answered_us < before_us) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A black box is known to work only while it answers writes with OK. */
+static void doubt_read_of_box(const struct program_answer *answer,
+                              const struct program_request *request,
+                              const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    bool is_empty = output->result.outcome == SIM_OUTCOME_OK;
+    struct program_doubt *doubt =
+        is_empty ? &node->empty_reads : &node->failed_reads;
+    if (output->result.value != NULL ||
+        !has_acknowledged(node, request->key, request->asked_us) ||
+        !has_lasted(answer, doubt,
+                    is_empty ? EMPTY_TIMEOUTS : FAILED_TIMEOUTS) ||
+        node->n_written < doubt->applied + DOUBT_CALLS) {
+        return;
+    }
+    doubt_calls(
+        node, true,
+        is_empty ? sim_format("no read has returned a value, although writes "
+                              "of its key are answered with OK. Let the write "
+                              "and the read use the key that they are given. "
+                              "If they do, the server does not apply its "
+                              "writes.")
+                 : sim_format("writes work, but no read has returned a value. "
+                              "The last one failed with: %s. Check the "
+                              "request of the read.",
+                              output->result.reason));
+}
+
+/* Only the code that makes a call can tell a wrong port from a lost election.
+ */
+static void doubt_fit(const struct program_answer *answer, bool is_misfit,
+                      const struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    bool is_read = output->result.is_read;
+    struct program_doubt *doubt = &node->misfits[is_read];
+    if (!is_misfit ||
+        (is_read ? node->served->values : node->served->writes) > 0) {
+        doubt->count = 0;
+    } else if (has_lasted(answer, doubt, MISFIT_TIMEOUTS)) {
+        doubt_calls(node, is_read,
+                    sim_format("no %s has worked. The last one failed with: "
+                               "%s. Check its port and its request.",
+                               is_read ? "read" : "write",
+                               output->result.reason));
+    }
+}
+
+/* --- results -------------------------------------------------------------- */
+
+/* Bytes that are not a write of the key count as a value that no client wrote.
+ * In a pipeline, the server may have mixed up its replies. */
+static void take_value(const struct program_answer *answer,
+                       const struct sim_json_value *value, bool is_pipelined,
+                       const struct program_request *request,
+                       struct sim_output *output)
+{
+    struct sim_command command;
+    uint32_t size;
+    const uint8_t *bytes = program__bytes(answer, value, &size);
+    if (bytes == NULL || size == 0) {
+        sim_json_unfit(answer->json, value, "the value of a write",
+                       "leave \"value\" out if the key has none");
+        return;
+    }
+    bool is_write = sim_command_decode(bytes, size, &command);
+    bool is_of_key = is_write && hash_of_key(&command) == request->key;
+    if (is_write && !is_of_key && !is_pipelined) {
+        doubt_calls(answer->node, true,
+                    sim_format("a read returned a value that was written to "
+                               "another key, %.*s. Let the write and the read "
+                               "use the key that they are given.",
+                               (int)command.key_size,
+                               (const char *)command.key));
+    }
+    if (!is_of_key) {
+        command = (struct sim_command){.value = bytes, .value_size = size};
+    }
+    output->result.value = command.value_size > 0 ? command.value : bytes;
+    output->result.size = command.value_size;
+}
+
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value)
+{
+    if (value == NULL || sim_json_string(value) == NULL) {
+        return "";
+    }
+    char *reason = sim_format("%.*s", REASON_SIZE, sim_json_string(value));
+    terminal_make_plain(reason, TERMINAL_ONE_LINE);
+    return sim_answers_own(&answer->node->answers, reason);
+}
+
+static void take_result(const struct program_answer *answer,
+                        const struct sim_json_value *item)
+{
+    static const struct help_line keys[] = {
+        {"id", ""},     {"outcome", ""}, {"value", ""},     {"leader", ""},
+        {"reason", ""}, {"misfit", ""},  {"pipelined", ""}, {NULL, NULL}};
+    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
+                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
+                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *outcome =
+        program__member(json, item, "outcome");
+    const struct sim_json_value *value = program__member(json, item, "value");
+    uint64_t id = program__number(json, item, "id");
+    if (id == 0 || id > node->n_requests ||
+        !node->requests[id - 1].is_unanswered || outcome == NULL) {
+        sim_json_unfit(json, item, "the result of a call that is waiting",
+                       "give its \"id\" and an \"outcome\", once");
+        return;
+    }
+    program__refuse_unknown(json, item, keys);
+    struct program_request *request = &node->requests[id - 1];
+    bool is_read = request->kind == SIM_INPUT_READ;
+    request->is_unanswered = false;
+    request->answered_us = answer->input->now_us;
+    request->outcome =
+        (enum sim_outcome)program__word(json, outcome, outcomes, 3);
+    struct sim_output *output =
+        add_result(node, request->tag, request->outcome, is_read);
+    output->result.leader = program__node(
+        json, program__member(json, item, "leader"), node->options.n_nodes);
+    output->result.reason =
+        program__remark(answer, program__member(json, item, "reason"));
+    if (is_read && request->outcome == SIM_OUTCOME_OK && value != NULL) {
+        take_value(answer, value, program__is_true(json, item, "pipelined"),
+                   request, output);
+    }
+    node->n_written += !is_read && request->outcome == SIM_OUTCOME_OK;
+    doubt_fit(answer, program__is_true(json, item, "misfit"), output);
+    if (is_read && node->served->values == 0) {
+        (is_black_box(node) ? doubt_read_of_box : doubt_read)(answer, request,
+                                                              output);
+    } else if (!is_read && node->served->writes == 0) {
+        doubt_write(answer, output);
+    }
+}
+
+void program__take_results(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    const struct sim_input *input = answer->input;
+    if (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) {
+        sim_answers_accept(&node->answers, input->proposal.tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "results")
+    {
+        take_result(answer, item);
+    }
+}

@@ -1,0 +1,437 @@
+/* For wait4(), MAP_ANONYMOUS and F_SETSIG. */
+#define _GNU_SOURCE
+
+#include "tools/command/process/child.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
+
+#include "sim/base/text.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/core.h"
+
+/* A process ends some microseconds after its pipes close. The sleeps between
+ * two checks begin that short, and double. */
+#define FIRST_NAP_US 25u
+#define LONGEST_NAP_US 1000u
+
+/* In each pipe, [0] is the parent's end and [1] the child's. The first three
+ * are numbered as the standard descriptors. STATUS carries the errno of a start
+ * that failed, or 0 when work has returned; exec() closes it. */
+enum { IN, OUT, ERR, STATUS, PIPES };
+
+void child_close(int *pipe)
+{
+    if (*pipe >= 0) {
+        close(*pipe);
+        *pipe = -1;
+    }
+}
+
+/* --- in the child --------------------------------------------------------- */
+
+/* Sets a limit, unless the user's is lower. A byte converts both to POSIX's int
+ * and to glibc's enum of resources. */
+static void set_limit(uint8_t resource, uint64_t value)
+{
+    struct rlimit limit;
+    if (getrlimit(resource, &limit) == 0 &&
+        (value < limit.rlim_cur || value == CHILD_ALL_MEMORY)) {
+        limit.rlim_cur =
+            value < limit.rlim_max ? (rlim_t)value : limit.rlim_max;
+        setrlimit(resource, &limit);
+    }
+}
+
+static void confine(const struct child_options *options)
+{
+#ifdef __linux__
+    if (!options->may_outlive) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+    }
+#endif
+    if (!options->takes_turns) {
+        core_leave();
+    }
+    if (options->own_group) {
+        setpgid(0, 0);
+    }
+    if (options->variable != NULL) { /* while memory is not limited */
+        setenv(options->variable, "1", 1);
+    }
+    if (options->no_core) {
+        set_limit(RLIMIT_CORE, 0);
+    }
+    if (options->cpu_us > 0) {
+        set_limit(RLIMIT_CPU, options->cpu_us / 1000000u + 2);
+    }
+    if (options->memory_bytes > 0) {
+        set_limit(RLIMIT_AS, options->memory_bytes);
+    }
+}
+
+static bool redirect(int pipes[PIPES][2])
+{
+    for (int i = IN; i <= ERR; i++) {
+        if (pipes[i][1] >= 0 && dup2(pipes[i][1], i) < 0) {
+            return false;
+        }
+        child_close(&pipes[i][0]);
+        child_close(&pipes[i][1]);
+    }
+    return true;
+}
+
+static _Noreturn void become(const struct child_options *options,
+                             int pipes[PIPES][2])
+{
+    int code = 127;
+    int error = 0;
+    confine(options);
+    if (!redirect(pipes)) {
+        error = errno;
+    } else if (options->argv == NULL) {
+        code = options->work->run(options->work);
+    } else {
+        (options->on_path ? execvp : execv)(options->argv[0], options->argv);
+        error = errno;
+    }
+    ssize_t written = write(pipes[STATUS][1], &error, sizeof error);
+    _exit(written == (ssize_t)sizeof error ? code : 126);
+}
+
+/* --- starting ------------------------------------------------------------- */
+
+/* Returns a copy above the standard descriptors, which may be closed here. No
+ * program that is started inherits it. */
+static int move_up(int descriptor)
+{
+    if (descriptor < 0) {
+        return -1;
+    }
+    int high = fcntl(descriptor, F_DUPFD_CLOEXEC, 3);
+    int error = errno;
+    close(descriptor);
+    errno = error;
+    return high;
+}
+
+/* Uses a socket for input, because writing to a socket whose reader has died
+ * raises no signal. Returns false on an error. */
+static bool open_stream(int ends[2], int number, enum child_stream stream)
+{
+    int low[2];
+    switch (stream) {
+    case CHILD_SHARED:
+        return true;
+    case CHILD_NOWHERE:
+        ends[1] = move_up(open("/dev/null", O_RDWR));
+        return ends[1] >= 0;
+    case CHILD_PIPE:
+        break;
+    }
+    if ((number == IN ? socketpair(AF_UNIX, SOCK_STREAM, 0, low) : pipe(low)) !=
+        0) {
+        return false;
+    }
+    ends[0] = move_up(low[0]);
+    ends[1] = move_up(low[1]);
+    if (number == OUT || number == ERR) {
+        fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    }
+    return ends[0] >= 0 && ends[1] >= 0;
+}
+
+static bool open_streams(const struct child_options *options,
+                         int pipes[PIPES][2])
+{
+    if (options->input != NULL) {
+        pipes[IN][1] = move_up(dup(fileno(options->input)));
+    }
+    return (options->input != NULL ? pipes[IN][1] >= 0
+                                   : open_stream(pipes[IN], IN, options->in)) &&
+           open_stream(pipes[OUT], OUT, options->out) &&
+           open_stream(pipes[ERR], ERR, options->err) &&
+           open_stream(pipes[STATUS], STATUS, CHILD_PIPE);
+}
+
+/* Reads the status pipe once, and returns an errno or 0. */
+static int read_status(struct child *child)
+{
+    int error = 0;
+    ssize_t got;
+    do {
+        got = read(child->status, &error, sizeof error);
+    } while (got < 0 && errno == EINTR);
+    child->end.returned = got == (ssize_t)sizeof error && error == 0;
+    child_close(&child->status);
+    return error;
+}
+
+/* Lets Linux kill the child's group when this process ends, however it does.
+ * The first end of the pipe to be closed then raises the signal of the other.
+ * PR_SET_PDEATHSIG alone would not reach what the child has started. */
+static void tie_group(struct child *child)
+{
+#ifdef __linux__
+    int low[2];
+    if (pipe(low) != 0) {
+        return;
+    }
+    for (int i = 0; i < 2; i++) {
+        child->tie[i] = move_up(low[i]);
+        fcntl(child->tie[i], F_SETOWN, -child->pid);
+        fcntl(child->tie[i], F_SETSIG, SIGKILL);
+        fcntl(child->tie[i], F_SETFL, O_ASYNC);
+    }
+#else
+    (void)child;
+#endif
+}
+
+bool child_start(struct child *child, const struct child_options *options)
+{
+    int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
+    uint64_t core = options->takes_turns ? core_keep(wall_clock_us()) : 0;
+    fflush(NULL); /* or a copy would print it again */
+    pid_t pid = open_streams(options, pipes) ? fork() : -1;
+    if (pid == 0) {
+        become(options, pipes);
+    }
+    int error = pid < 0 ? errno : 0;
+    *child = (struct child){.pid = pid < 0 ? 0 : pid,
+                            .in = pipes[IN][0],
+                            .out = pipes[OUT][0],
+                            .err = pipes[ERR][0],
+                            .status = pipes[STATUS][0],
+                            .tie = {-1, -1},
+                            .own_group = options->own_group,
+                            .started_us = wall_clock_us(),
+                            .core = core,
+                            .end.complaint = ""};
+    for (int i = 0; i < PIPES; i++) {
+        child_close(&pipes[i][1]);
+    }
+    if (pid > 0 && options->own_group) {
+        setpgid(pid, pid); /* the child may not have come to it yet */
+    }
+    if (pid > 0 && options->own_group && options->argv != NULL &&
+        !options->may_outlive) {
+        tie_group(child);
+    }
+    if (pid > 0 && options->argv != NULL) {
+        error = read_status(child);
+    }
+    if (error != 0) {
+        child_finish(child, CHILD_NOT_STARTED);
+        child->end = (struct child_end){
+            .kind = CHILD_NOT_STARTED, .code = error, .complaint = ""};
+    }
+    return error == 0;
+}
+
+/* --- while it runs -------------------------------------------------------- */
+
+void child_join(struct child *child, uint64_t now_us)
+{
+    uint64_t core = core_keep(now_us);
+    if (core != child->core) {
+        core_bring(child->pid);
+        child->core = core;
+    }
+}
+
+size_t child_write(const struct child *child, const char *bytes, size_t size,
+                   bool waits)
+{
+    size_t done = 0;
+    while (done < size) {
+        ssize_t sent = send(child->in, bytes + done, size - done,
+                            MSG_NOSIGNAL | (waits ? 0 : MSG_DONTWAIT));
+        if (sent < 0 && errno != EINTR) {
+            return errno == EAGAIN ? done : size;
+        }
+        done += sent > 0 ? (size_t)sent : 0;
+    }
+    return done;
+}
+
+size_t child_read(int *pipe, char *bytes, size_t room)
+{
+    ssize_t got = *pipe < 0 ? 0 : read(*pipe, bytes, room);
+    if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) {
+        child_close(pipe);
+    }
+    return got > 0 ? (size_t)got : 0;
+}
+
+uint64_t child_cpu_us(const struct child *child)
+{
+    clockid_t clock;
+    struct timespec time;
+    if (child->pid == 0 || clock_getcpuclockid(child->pid, &clock) != 0 ||
+        clock_gettime(clock, &time) != 0) {
+        return child->end.cpu_us;
+    }
+    return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_nsec / 1000u;
+}
+
+/* --- its end -------------------------------------------------------------- */
+
+static void kill_all(const struct child *child)
+{
+    if (child->own_group) {
+        kill(-child->pid, SIGKILL);
+    }
+    kill(child->pid, SIGKILL);
+}
+
+void child_kill(struct child *child, enum child_end_kind reason)
+{
+    if (child->pid > 0 && !child->was_killed) {
+        child->was_killed = true;
+        child->end.kind = reason;
+        kill_all(child);
+    }
+}
+
+static uint64_t us_of(struct timeval time)
+{
+    return (uint64_t)time.tv_sec * 1000000u + (uint64_t)time.tv_usec;
+}
+
+/* Reaps a child that has ended or was killed. */
+static void reap(struct child *child)
+{
+    struct child_end *end = &child->end;
+    struct pollfd said = {.fd = child->status, .events = POLLIN};
+    struct rusage usage = {0};
+    int status = 0;
+    kill_all(child); /* while the id of its group is still its own */
+    while (wait4(child->pid, &status, 0, &usage) < 0 && errno == EINTR) {
+    }
+    if (poll(&said, 1, 0) > 0) {
+        read_status(child);
+    }
+    child->pid = 0;
+    end->wall_us = wall_clock_us() - child->started_us;
+    end->cpu_us = us_of(usage.ru_utime) + us_of(usage.ru_stime);
+    if (!child->was_killed) {
+        end->code = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
+        end->kind = WIFEXITED(status)      ? CHILD_EXITED
+                    : end->code == SIGXCPU ? CHILD_CPU_LIMIT
+                                           : CHILD_KILLED;
+    }
+}
+
+/* Returns whether the child has ended, without reaping it. */
+static bool has_ended(const struct child *child)
+{
+    siginfo_t info = {0};
+    return waitid(P_PID, (id_t)child->pid, &info,
+                  WEXITED | WNOWAIT | WNOHANG) != 0 ||
+           info.si_pid == child->pid;
+}
+
+bool child_wait(struct child *child, uint64_t timeout_us)
+{
+    uint64_t until_us = wall_clock_us() + timeout_us;
+    long nap_us = FIRST_NAP_US;
+    while (child->pid > 0 && !has_ended(child)) {
+        struct pollfd said = {.fd = child->status, .events = POLLIN};
+        uint64_t now_us = wall_clock_us();
+        if (now_us >= until_us) {
+            return false;
+        }
+        if (child->status < 0) {
+            nanosleep(&(struct timespec){.tv_nsec = nap_us * 1000}, NULL);
+            nap_us = nap_us * 2 < LONGEST_NAP_US ? nap_us * 2 : LONGEST_NAP_US;
+        } else if (poll(&said, 1, (int)((until_us - now_us) / 1000u) + 1) > 0) {
+            read_status(child);
+        }
+    }
+    if (child->pid > 0) {
+        reap(child);
+    }
+    return true;
+}
+
+void child_finish(struct child *child, enum child_end_kind reason)
+{
+    if (child->pid > 0) {
+        child_kill(child, reason);
+        reap(child);
+    }
+    child_let_go(child);
+}
+
+void child_let_go(struct child *child)
+{
+    child_close(&child->tie[0]);
+    child_close(&child->tie[1]);
+    child_close(&child->in);
+    child_close(&child->out);
+    child_close(&child->err);
+    child_close(&child->status);
+}
+
+/* --- helpers -------------------------------------------------------------- */
+
+void *child_share(size_t size)
+{
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
+                        MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (memory == MAP_FAILED) {
+        fputs("raftsim: out of memory\n", stderr);
+        exit(EXIT_BROKEN);
+    }
+    return memory;
+}
+
+void child_unshare(void *memory, size_t size)
+{
+    munmap(memory, size);
+}
+
+const char *child_signal_name(int number)
+{
+    static const struct {
+        int number;
+        const char *name;
+    } names[] = {
+        {SIGSEGV, "SIGSEGV"}, {SIGABRT, "SIGABRT"}, {SIGBUS, "SIGBUS"},
+        {SIGFPE, "SIGFPE"},   {SIGILL, "SIGILL"},   {SIGKILL, "SIGKILL"},
+        {SIGTERM, "SIGTERM"}, {SIGINT, "SIGINT"},   {SIGHUP, "SIGHUP"},
+        {SIGPIPE, "SIGPIPE"}, {SIGALRM, "SIGALRM"}, {SIGQUIT, "SIGQUIT"},
+        {SIGTRAP, "SIGTRAP"}, {SIGXCPU, "SIGXCPU"},
+    };
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (names[i].number == number) {
+            return names[i].name;
+        }
+    }
+    return NULL;
+}
+
+void child_add_signal(struct sim_text *text, int number)
+{
+    const char *name = child_signal_name(number);
+    if (name != NULL) {
+        sim_text_put(text, name);
+    } else {
+        sim_text_add(text, "signal %d", number);
+    }
+}

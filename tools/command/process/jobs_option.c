@@ -1,0 +1,33 @@
+#include "tools/command/process/jobs_option.h"
+
+#include "tools/command/cli/option_types.h"
+#include "tools/command/process/pool.h"
+
+static bool read_jobs(const struct option_row *row, const char *text,
+                      void *field)
+{
+    uint64_t count = 0;
+    bool good = option_count.read(row, text, &count);
+    *(uint32_t *)field = (uint32_t)count;
+    return good;
+}
+
+static void preset_jobs(void *field)
+{
+    *(uint32_t *)field = pool_processors();
+}
+
+static const struct option_type jobs = {.read = read_jobs,
+                                        .preset = preset_jobs};
+
+const struct option_row jobs_option[] = {
+    {.name = "jobs",
+     .abbreviations = {"j"},
+     .letter = 'j',
+     .value = "N",
+     .type = &jobs,
+     .max = POOL_MAX_WORKERS,
+     .help = "Run N workers at the same time (default: one for each "
+             "processor)."},
+    {0},
+};

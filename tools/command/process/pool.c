@@ -1,0 +1,395 @@
+#undef NDEBUG
+#define _XOPEN_SOURCE 700
+
+#include "tools/command/process/pool.h"
+
+#include <assert.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/worker.h"
+
+/* How long to sleep when nobody says anything: limits and interrupts wait for
+ * it. When a worker has closed its pipe, it is about to be over. */
+#define TURN_MS 50
+#define ENDING_TURN_MS 2
+
+/* How long to wait for the end of a worker whose pipe has just closed. */
+#define ENDING_US 500u
+
+/* Open files: the three pipes of a worker; and what the process has besides,
+ * the pipes of a start included. */
+#define FILES_OF_WORKER 3u
+#define FILES_BESIDES 32u
+
+enum job_state {
+    JOB_WAITS,
+    JOB_RUNS,
+    JOB_ENDED, /* its lines or its end are still to be told */
+};
+
+struct job {
+    enum job_state state;
+    char **argv;             /* one block each; NULL at the end */
+    struct child_work *work; /* in place of that */
+    struct pool_limits limits;
+    struct pool_worker worker;
+    bool reads; /* its standard input */
+    char *said; /* before it was started */
+    size_t said_size;
+    bool stopped; /* by the client */
+};
+
+struct pool {
+    struct pool_options options;
+    struct pool_client *client;
+    struct job **jobs; /* by number; they stay where they are; NULL once over:
+                          a day has millions */
+    size_t capacity;
+    uint32_t n_jobs;
+    uint32_t next;   /* the first that waits */
+    uint32_t oldest; /* all before it are told */
+    struct job **running;
+    uint32_t n_running;
+    struct pollfd *polled;
+};
+
+/* --- the client's calls --------------------------------------------------- */
+
+uint32_t pool_processors(void)
+{
+    long count = sysconf(_SC_NPROCESSORS_ONLN);
+    return count < 1                        ? 1
+           : count > (long)POOL_MAX_WORKERS ? POOL_MAX_WORKERS
+                                            : (uint32_t)count;
+}
+
+uint32_t pool_afford(uint32_t workers)
+{
+    struct rlimit limit;
+    rlim_t wanted = FILES_BESIDES + (rlim_t)workers * FILES_OF_WORKER;
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted) {
+        return workers;
+    }
+    struct rlimit raised = limit;
+    raised.rlim_cur = wanted < limit.rlim_max ? wanted : limit.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &raised) == 0) {
+        limit = raised;
+    }
+    return limit.rlim_cur >= wanted ? workers
+           : limit.rlim_cur < FILES_BESIDES
+               ? 0
+               : (uint32_t)((limit.rlim_cur - FILES_BESIDES) / FILES_OF_WORKER);
+}
+
+struct pool *pool_new(const struct pool_options *options,
+                      struct pool_client *client)
+{
+    assert(options->workers >= 1);
+    assert(options->workers <= POOL_MAX_WORKERS);
+    struct pool *pool = sim_calloc(1, sizeof *pool);
+    pool->options = *options;
+    pool->client = client;
+    pool->running = sim_calloc(options->workers, sizeof(struct job *));
+    pool->polled =
+        sim_calloc((size_t)options->workers * 2, sizeof *pool->polled);
+    return pool;
+}
+
+uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
+                          const struct pool_limits *limits)
+{
+    struct job *job = sim_calloc(1, sizeof *job);
+    job->work = work;
+    job->limits = *limits;
+    job->worker.complaint = sim_calloc(POOL_COMPLAINT_SIZE + 1, 1);
+    pool->jobs = sim_grow(pool->jobs, &pool->capacity, (size_t)pool->n_jobs + 1,
+                          sizeof(struct job *));
+    pool->jobs[pool->n_jobs] = job;
+    return pool->n_jobs++;
+}
+
+uint32_t pool_submit(struct pool *pool, const char *const *argv,
+                     const struct pool_limits *limits)
+{
+    size_t words = 0;
+    assert(argv[0] != NULL);
+    while (argv[words] != NULL) {
+        words++;
+    }
+    uint32_t number = pool_submit_work(pool, NULL, limits);
+    struct job *job = pool->jobs[number];
+    job->argv = sim_calloc(words + 1, sizeof *job->argv);
+    for (size_t i = 0; i < words; i++) {
+        job->argv[i] = sim_strdup(argv[i]);
+    }
+    return number;
+}
+
+uint32_t pool_submit_reader(struct pool *pool, const char *const *argv,
+                            const struct pool_limits *limits)
+{
+    uint32_t job = pool_submit(pool, argv, limits);
+    pool->jobs[job]->reads = true;
+    return job;
+}
+
+void pool_say(struct pool *pool, uint32_t job, const char *text, size_t size)
+{
+    assert(job < pool->n_jobs);
+    struct job *reader = pool->jobs[job];
+    if (reader != NULL && reader->state == JOB_WAITS) {
+        assert(reader->reads);
+        reader->said = sim_realloc(reader->said, reader->said_size + size, 1);
+        memcpy(reader->said + reader->said_size, text, size);
+        reader->said_size += size;
+    } else if (reader != NULL && reader->state == JOB_RUNS) {
+        child_write(&reader->worker.child, text, size, true);
+    }
+}
+
+void pool_hush(struct pool *pool, uint32_t job)
+{
+    assert(job < pool->n_jobs);
+    if (pool->jobs[job] != NULL && pool->jobs[job]->state == JOB_RUNS) {
+        child_close(&pool->jobs[job]->worker.child.in);
+    }
+}
+
+void pool_stop(struct pool *pool, uint32_t job)
+{
+    assert(job < pool->n_jobs);
+    if (pool->jobs[job] != NULL) {
+        pool->jobs[job]->stopped = true;
+        child_kill(&pool->jobs[job]->worker.child, CHILD_STOPPED);
+    }
+}
+
+uint64_t pool_cpu_us(const struct pool *pool, uint32_t job)
+{
+    assert(job < pool->n_jobs);
+    return pool->jobs[job] == NULL
+               ? 0
+               : child_cpu_us(&pool->jobs[job]->worker.child);
+}
+
+/* --- telling the client --------------------------------------------------- */
+
+static void tell_lines(struct pool *pool, uint32_t number)
+{
+    struct job *job = pool->jobs[number];
+    struct pool_text *text = &job->worker.text;
+    size_t whole = text->size - text->tail;
+    for (size_t at = 0;
+         at < whole && !job->stopped && pool->client->line != NULL;) {
+        char *end = memchr(text->bytes + at, '\n', whole - at);
+        assert(end != NULL); /* `whole` ends with a newline */
+        size_t size = (size_t)(end - (text->bytes + at));
+        *end = '\0';
+        pool->client->line(pool->client, number, text->bytes + at, size);
+        at += size + 1;
+    }
+    if (whole > 0) {
+        memmove(text->bytes, text->bytes + whole, text->tail);
+        text->size = text->tail;
+    }
+}
+
+static void free_job(struct job *job)
+{
+    for (size_t i = 0; job->argv != NULL && job->argv[i] != NULL; i++) {
+        free(job->argv[i]);
+    }
+    free(job->argv);
+    free(job->worker.text.bytes);
+    free(job->worker.complaint);
+    free(job->said);
+    free(job);
+}
+
+static void tell(struct pool *pool, uint32_t number)
+{
+    struct job *job = pool->jobs[number];
+    if (job == NULL || job->state == JOB_WAITS) {
+        return;
+    }
+    tell_lines(pool, number);
+    if (job->state == JOB_ENDED) {
+        struct child_end end = job->worker.child.end;
+        end.kind = job->stopped ? CHILD_STOPPED : end.kind;
+        end.complaint = job->worker.complaint;
+        pool->client->end(pool->client, number, &end);
+        pool->jobs[number] = NULL;
+        free_job(job);
+    }
+}
+
+/* All that may be told now. */
+static void tell_all(struct pool *pool)
+{
+    for (uint32_t i = pool->oldest; i < pool->next; i++) {
+        tell(pool, i);
+        bool told = pool->jobs[i] == NULL;
+        if (told && i == pool->oldest) {
+            pool->oldest++;
+        }
+        if (!told && pool->options.ordered) {
+            return;
+        }
+    }
+}
+
+/* --- the workers ---------------------------------------------------------- */
+
+/* The pool measures processor time itself; the system's limit is for a program
+ * whose pool is gone. That may finish the file that it is writing. */
+static void start_job(struct pool *pool, struct job *job)
+{
+    struct pool_worker *worker = &job->worker;
+    const struct child_options options = {
+        .argv = job->argv,
+        .work = job->work,
+        .variable = POOL_WORKER_VARIABLE,
+        .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
+        .out = CHILD_PIPE,
+        .err = CHILD_PIPE,
+        .own_group = true,
+        .may_outlive = job->argv != NULL,
+        .no_core = true,
+        .cpu_us = job->limits.cpu_us,
+        .memory_bytes = job->limits.memory_bytes};
+    if (job->stopped || !child_start(&worker->child, &options)) {
+        job->state = JOB_ENDED;
+        return;
+    }
+    job->state = JOB_RUNS;
+    worker->silence = stopwatch_at(wall_clock_us());
+    child_write(&worker->child, job->said, job->said_size, true);
+    pool->running[pool->n_running++] = job;
+}
+
+static void start_jobs(struct pool *pool)
+{
+    while (pool->next < pool->n_jobs &&
+           pool->n_running < pool->options.workers) {
+        start_job(pool, pool->jobs[pool->next++]);
+    }
+}
+
+/* Sleeps until one of them has something to say. */
+static void wait_for_news(struct pool *pool)
+{
+    nfds_t count = 0;
+    int patience_ms = TURN_MS;
+    for (uint32_t i = 0; i < pool->n_running; i++) {
+        const struct child *worker = &pool->running[i]->worker.child;
+        const int both[2] = {worker->out, worker->err};
+        for (int j = 0; j < 2; j++) {
+            if (both[j] >= 0) {
+                pool->polled[count++] =
+                    (struct pollfd){.fd = both[j], .events = POLLIN};
+            }
+        }
+        if (worker->out < 0) {
+            patience_ms = ENDING_TURN_MS;
+        }
+    }
+    /* An interrupt cuts it short, and so might any error. */
+    (void)poll(pool->polled, count, patience_ms);
+}
+
+static void enforce(struct job *job)
+{
+    const struct pool_limits *limits = &job->limits;
+    struct pool_worker *worker = &job->worker;
+    if (worker->text.tail > POOL_MAX_LINE) {
+        child_kill(&worker->child, CHILD_LONG_LINE);
+    } else if (limits->cpu_us > 0 &&
+               child_cpu_us(&worker->child) >= limits->cpu_us) {
+        child_kill(&worker->child, CHILD_CPU_LIMIT);
+    } else if (limits->silence_us > 0 &&
+               stopwatch_has_reached(&worker->silence, worker->child.pid,
+                                     limits->silence_us)) {
+        child_kill(&worker->child, CHILD_SILENT);
+    }
+}
+
+/* Its worker has ended, or is killed because the pool was interrupted. */
+static void end_job(struct job *job)
+{
+    child_kill(&job->worker.child, CHILD_INTERRUPTED);
+    pool_worker__read_rest(&job->worker);
+    child_finish(&job->worker.child, CHILD_INTERRUPTED);
+    job->state = JOB_ENDED;
+}
+
+static void look_at_workers(struct pool *pool)
+{
+    uint32_t still = 0;
+    for (uint32_t i = 0; i < pool->n_running; i++) {
+        struct job *job = pool->running[i];
+        struct child *child = &job->worker.child;
+        bool was_open = child->out >= 0;
+        pool_worker__read(&job->worker);
+        enforce(job);
+        if (child_wait(child, was_open && child->out < 0 ? ENDING_US : 0)) {
+            end_job(job);
+        } else {
+            pool->running[still++] = job;
+        }
+    }
+    pool->n_running = still;
+}
+
+/* --- the life of a pool --------------------------------------------------- */
+
+static bool is_interrupted(const struct pool *pool)
+{
+    return pool->options.is_interrupted != NULL &&
+           pool->options.is_interrupted();
+}
+
+bool pool_run(struct pool *pool)
+{
+    while (pool->oldest < pool->n_jobs) {
+        if (is_interrupted(pool)) {
+            while (pool->n_running > 0) {
+                end_job(pool->running[--pool->n_running]);
+            }
+            tell_all(pool);
+            return false;
+        }
+        start_jobs(pool);
+        if (pool->n_running > 0) {
+            wait_for_news(pool);
+        }
+        look_at_workers(pool);
+        tell_all(pool);
+        if (pool->client->turn != NULL) {
+            pool->client->turn(pool->client);
+        }
+    }
+    return true;
+}
+
+void pool_free(struct pool *pool)
+{
+    if (pool == NULL) {
+        return;
+    }
+    assert(pool->n_running == 0);
+    for (uint32_t i = 0; i < pool->n_jobs; i++) {
+        if (pool->jobs[i] != NULL) {
+            free_job(pool->jobs[i]);
+        }
+    }
+    free(pool->jobs);
+    free(pool->running);
+    free(pool->polled);
+    free(pool);
+}

@@ -1,0 +1,65 @@
+/* The raftsim command: picks the command that the first word names. */
+#define _XOPEN_SOURCE 700
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/command/subcommands/help/pages.h"
+
+/* A word that is no command. A scenario's file is the most likely mistake. */
+static void refuse_word(const char *word)
+{
+    if (access(word, F_OK) == 0) {
+        fprintf(stderr,
+                "raftsim: unknown command '%s'; to run that scenario, use "
+                "'raftsim run %s'\n",
+                word, word);
+    } else if (help_find(help_pages, word) != NULL) {
+        fprintf(stderr,
+                "raftsim: unknown command '%s'; to print the page of that "
+                "name, use 'raftsim help %s'\n",
+                word, word);
+    } else {
+        help_refuse(word, true);
+    }
+}
+
+static enum exit_code dispatch(int argc, char **argv)
+{
+    if (argc < 2) {
+        options_complain(NULL, "no command given");
+        return EXIT_BAD_INPUT;
+    }
+    const struct help_page *command = help_find(help_pages, argv[1]);
+    if (command != NULL && command->run != NULL) {
+        return command_run(command, argv[0], argc - 1, argv + 1);
+    }
+    if (argv[1][0] == '-' && strspn(argv[1], "-") < strlen(argv[1])) {
+        return command_run(&help_overview, argv[0], 2, argv);
+    }
+    refuse_word(argv[1]);
+    return EXIT_BAD_INPUT;
+}
+
+int main(int argc, char **argv)
+{
+    signal(SIGXFSZ, SIG_IGN); /* a file that grows too large is an error */
+    signal(SIGCHLD, SIG_DFL); /* ignored, it hides how a child has ended */
+    enum exit_code code = dispatch(argc, argv);
+    bool failed = ferror(stdout) != 0;
+    const char *reason = "write error";
+    if (fflush(stdout) != 0) {
+        failed = true;
+        reason = strerror(errno);
+    }
+    /* A command that has said so returned a higher code. */
+    if (!failed || code >= EXIT_BAD_INPUT) {
+        return (int)code;
+    }
+    fprintf(stderr, "raftsim: cannot write standard output: %s\n", reason);
+    return EXIT_BAD_INPUT;
+}

@@ -1,0 +1,26 @@
+/* The explanation of a failure for programs. */
+#ifndef TOOLS_EXPLAIN_JSON_H
+#define TOOLS_EXPLAIN_JSON_H
+
+#include "sim/base/json_write.h"
+#include "sim/explain/why.h"
+#include "tools/command/failure/decided.h"
+
+/* Writes one object, whose fields 'raftsim help explain' lists. `name` is as
+ * for all of the writer's functions, and `path` is the file as typed. `story`,
+ * `remarks`, `decided` and `repeat`, the command that repeats the run, may be
+ * NULL. */
+void explain_put_json(struct sim_json_writer *json, const char *name,
+                      const char *path, const struct runner_outcome *outcome,
+                      const struct sim_why_story *story,
+                      const struct sim_remarks *remarks,
+                      const struct decided *decided, const char *repeat);
+
+/* Writes the members of that object into one that is open. */
+void explain_put_members(struct sim_json_writer *json, const char *path,
+                         const struct runner_outcome *outcome,
+                         const struct sim_why_story *story,
+                         const struct sim_remarks *remarks,
+                         const struct decided *decided, const char *repeat);
+
+#endif

@@ -1,0 +1,51 @@
+#include "tools/command/report/features.h"
+
+#include <string.h>
+
+#include "sim/faults/asks.h"
+
+void features_put(struct sim_json_writer *json, const char *key,
+                  uint32_t features)
+{
+    sim_json_open_list(json, key);
+    for (uint32_t i = 0; i < 32; i++) {
+        const char *name = sim_feature_name(features & UINT32_C(1) << i);
+        if (name != NULL) {
+            sim_json_put_text(json, NULL, name);
+        }
+    }
+    sim_json_close_list(json);
+}
+
+uint32_t features_read(const cJSON *list)
+{
+    const cJSON *item;
+    uint32_t features = 0;
+    cJSON_ArrayForEach(item, list)
+    {
+        for (uint32_t one = 1; one != 0 && cJSON_IsString(item); one <<= 1) {
+            const char *name = sim_feature_name(one);
+            if (name != NULL && strcmp(name, item->valuestring) == 0) {
+                features |= one;
+            }
+        }
+    }
+    return features;
+}
+
+const char *features_word(uint32_t feature)
+{
+    return feature == SIM_FEATURE_JOINT ? "joint" : sim_feature_name(feature);
+}
+
+void features_add(struct sim_text *text, uint32_t features)
+{
+    const char *before = "";
+    for (uint32_t one = 1; one != 0; one <<= 1) {
+        const char *name = features_word(features & one);
+        if (name != NULL) {
+            sim_text_add(text, "%s%s", before, name);
+            before = ", ";
+        }
+    }
+}

@@ -1,0 +1,37 @@
+#include "tools/command/report/files.h"
+
+#include "tools/command/cli/option_types.h"
+
+const struct option_row report_files_rows[] = {
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct report_files, json),
+     .hint = HINT_FILE,
+     .help = "Write the report as JSON, for programs and for 'raftsim merge'. "
+             "'-' is standard output; the text for people then goes to "
+             "standard error."},
+    {.name = "junit",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct report_files, junit),
+     .hint = HINT_FILE,
+     .help = "Write the report as JUnit XML, with a test case for each "
+             "scenario, and for each failure of the corpus."},
+    {0},
+};
+
+bool report_files_check(const struct report_files *files,
+                        enum file_kind of_json)
+{
+    const struct output_file all[] = {{"--json", files->json, of_json},
+                                      {"--junit", files->junit, FILE_JUNIT}};
+    return output_check_all(all, 2);
+}
+
+FILE *report_files_out(const struct report_files *files)
+{
+    return output_is_stdout(files->json) || output_is_stdout(files->junit)
+               ? stderr
+               : stdout;
+}

@@ -1,0 +1,28 @@
+/* The files to which `sweep`, `test` and `merge` write their reports. */
+#ifndef TOOLS_REPORT_FILES_H
+#define TOOLS_REPORT_FILES_H
+
+#include "tools/command/cli/options.h"
+#include "tools/command/cli/output.h"
+
+/* Paths, or NULL; "-" is standard output. */
+struct report_files {
+    const char *json, *junit;
+    bool strict; /* JUnit's test cases also fail if they tested nothing */
+    bool merged; /* one more fails if a shard or a seed is missing */
+};
+
+/* The options for the two paths. */
+extern const struct option_row report_files_rows[];
+
+/* Returns whether the files can be written without replacing anything but
+ * earlier reports, and prints why if not. Call it before the runs, which may
+ * take hours. */
+bool report_files_check(const struct report_files *files,
+                        enum file_kind of_json);
+
+/* Returns the stream for people: standard output, or standard error if a report
+ * goes to standard output. */
+FILE *report_files_out(const struct report_files *files);
+
+#endif

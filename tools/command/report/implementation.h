@@ -1,0 +1,51 @@
+/* The implementation that a result is about, in words and as JSON.
+ *
+ * Two plain values say which it is, so that a report can be read without
+ * loading its node: `node` is the word of --node (load/node.h), and
+ * `substituted` has a text for each library that its build took in place of the
+ * one that its sources ask for. NULL is an empty list. */
+#ifndef TOOLS_IMPLEMENTATION_H
+#define TOOLS_IMPLEMENTATION_H
+
+#include <cjson/cJSON.h>
+#include <stdio.h>
+
+#include "sim/base/json_write.h"
+#include "sim/node.h"
+#include "tools/command/cli/arguments.h"
+
+/* Returns the substituted libraries that a loaded type has declared. The list
+ * belongs to the type, and is never NULL. */
+const struct arguments *
+implementation_substituted(const struct sim_node_type *type);
+
+/* Returns one line that is safe to print, to be freed:
+ *     raftsim's built-in library
+ *     --node 'python3 my_raft.py'
+ *     --node ./mine, with substituted libraries: a.org/b 1.1 for v1.7.0; ... */
+char *implementation_words(const char *node,
+                           const struct arguments *substituted);
+
+/* Ends a title or a verdict: prints a space, these words in parentheses, and a
+ * newline. */
+void implementation_end_line(const char *node,
+                             const struct arguments *substituted, FILE *out);
+
+/* Appends copies of the texts of `from` to `to`. */
+void implementation_copy_substituted(struct arguments *to,
+                                     const struct arguments *from);
+
+/* Returns whether two lists have the same texts in the same order. */
+bool implementation_is_same_substituted(const struct arguments *a,
+                                        const struct arguments *b);
+
+/* Writes the member "substituted", unless the list is empty. */
+void implementation_put_substituted(struct sim_json_writer *json,
+                                    const struct arguments *substituted);
+
+/* Appends the texts of that member of `object`, if it has one. Returns false if
+ * the member is not a list of strings. */
+bool implementation_read_substituted(const cJSON *object,
+                                     struct arguments *substituted);
+
+#endif

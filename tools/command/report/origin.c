@@ -1,0 +1,130 @@
+#include "tools/command/report/origin.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/machine.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/implementation.h"
+
+/* Returns the note, and frees `command`. `made` is "shrunk" or "saved". */
+static char *note_of(const char *path, const char *made, const char *origin,
+                     const char *node, char *command)
+{
+    char *origin_words = implementation_words(origin, NULL);
+    char *node_words = implementation_words(node, NULL);
+    char *fact = sim_format("Note: %s was %s with %s, but this is a run of %s.",
+                            input_name(path), made, origin_words, node_words);
+    terminal_make_plain(fact, TERMINAL_ONE_LINE);
+    terminal_make_plain(command, TERMINAL_ONE_LINE);
+    char *note = sim_format("%s\nTo use the implementation that failed: %s\n",
+                            fact, command);
+    free(fact);
+    free(node_words);
+    free(origin_words);
+    free(command);
+    return note;
+}
+
+/* The same for a file of another version of raftsim. */
+static char *note_of_change(const char *path, const char *made, char *command)
+{
+    char *fact =
+        sim_format("Note: raftsim has changed since %s was %s, so this "
+                   "is another run, and a pass does not show a fix.",
+                   input_name(path), made);
+    terminal_make_plain(fact, TERMINAL_ONE_LINE);
+    terminal_make_plain(command, TERMINAL_ONE_LINE);
+    char *note =
+        sim_format("%s\nTo search for the failure: %s\n", fact, command);
+    free(fact);
+    free(command);
+    return note;
+}
+
+char *origin_of_scenario(const struct run_request *request, const char *program,
+                         const char *command, const char *path,
+                         const char *shrunk_with, uint32_t machine_version)
+{
+    const char *node = run_request_node(request);
+    if (machine_has_changed(request->type, shrunk_with, machine_version)) {
+        return note_of_change(path, "shrunk",
+                              quoting_with_node(program, "test", NULL, node));
+    }
+    if (shrunk_with == NULL || node_is_builtin(shrunk_with) ||
+        !node_is_builtin(node)) {
+        return NULL;
+    }
+    struct run_request own = *request;
+    own.node = shrunk_with;
+    return note_of(path, "shrunk", shrunk_with, node,
+                   run_request_command(&own, program, command, path));
+}
+
+static char *note_of_binary(const char *path, const char *saved,
+                            const char *binary)
+{
+    char *fact = sim_format("Note: the binary has changed since %s was saved.",
+                            input_name(path));
+    terminal_make_plain(fact, TERMINAL_ONE_LINE);
+    char *note = sim_format("%s\nThe one that failed was %s, and this is %s.\n",
+                            fact, saved, binary);
+    free(fact);
+    return note;
+}
+
+char *origin_of_node(const char *node, const struct sim_node_type *type,
+                     const char *program, const char *command, const char *path,
+                     const struct artifact *artifact)
+{
+    if (strcmp(artifact->node, node) == 0) {
+        return artifact_has_other_binary(artifact, type)
+                   ? note_of_binary(path, artifact->binary,
+                                    program_binary(type))
+                   : NULL;
+    }
+    /* Without --node, the saved one runs if the user consents to it. */
+    return note_of(path, "saved", artifact->node, node,
+                   quoting_command(program, command, path));
+}
+
+char *origin_of_failure(const char *node, const struct sim_node_type *type,
+                        const char *program, const char *command,
+                        const char *path, const struct artifact *artifact)
+{
+    char *first = origin_of_node(node, type, program, command, path, artifact);
+    if (!machine_has_changed(type, artifact->node, artifact->machine_version)) {
+        return first;
+    }
+    char *second = note_of_change(
+        path, "saved", quoting_with_node(program, "replay", path, node));
+    char *both = sim_format("%s%s", first != NULL ? first : "", second);
+    free(first);
+    free(second);
+    return both;
+}
+
+char *origin_of_subject(const struct subject *subject, const char *command)
+{
+    if (subject->artifact.scenario != NULL) {
+        return origin_of_failure(
+            subject->runner.node, subject->runner.simulation.node_type,
+            subject->program, command, subject->path, &subject->artifact);
+    }
+    return origin_of_scenario(&subject->request, subject->program, command,
+                              subject->path, subject->scenario->shrunk_with,
+                              subject->scenario->machine_version);
+}
+
+void origin_print(char *note, FILE *out)
+{
+    if (note != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, note);
+    }
+    free(note);
+}

@@ -1,0 +1,266 @@
+#include "tools/command/report/remark_counts.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
+{
+    for (int i = 0; i < SIM_REMARK_KIND_COUNT; i++) {
+        if (strcmp(name, sim_remark_name((enum sim_remark_kind)i)) == 0) {
+            *kind = (enum sim_remark_kind)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- counting ------------------------------------------------------------- */
+
+/* Compares two pointers so that "/nemeses/9" comes before "/nemeses/10". */
+static int compare_places(const char *a, const char *b)
+{
+    while (*a != '\0' && *a == *b) {
+        a++;
+        b++;
+    }
+    size_t a_digits = strspn(a, "0123456789");
+    size_t b_digits = strspn(b, "0123456789");
+    if (a_digits != b_digits && a_digits + b_digits > 0) {
+        return a_digits < b_digits ? -1 : 1;
+    }
+    return (unsigned char)*a - (unsigned char)*b;
+}
+
+static int compare(const struct remark_count *item, enum sim_remark_kind kind,
+                   const char *pointer)
+{
+    int places = compare_places(item->pointer, pointer);
+    return places != 0 ? places : (int)item->kind - (int)kind;
+}
+
+/* Returns the position of the first item that is not before this one. */
+static size_t find(const struct remark_counts *counts,
+                   enum sim_remark_kind kind, const char *pointer)
+{
+    size_t low = 0;
+    size_t high = counts->count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (compare(&counts->items[middle], kind, pointer) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+/* Returns the item of this place and kind, which it adds if there is none. */
+static struct remark_count *item_of(struct remark_counts *counts,
+                                    enum sim_remark_kind kind,
+                                    const char *pointer)
+{
+    size_t at = find(counts, kind, pointer);
+    if (at < counts->count && compare(&counts->items[at], kind, pointer) == 0) {
+        return &counts->items[at];
+    }
+    counts->items = sim_grow(counts->items, &counts->capacity,
+                             counts->count + 1, sizeof *counts->items);
+    memmove(counts->items + at + 1, counts->items + at,
+            (counts->count - at) * sizeof *counts->items);
+    counts->items[at] = (struct remark_count){
+        .kind = kind, .pointer = sim_strdup(pointer), .first = UINT64_MAX};
+    counts->count++;
+    return &counts->items[at];
+}
+
+/* Keeps the text of the least seed. */
+static void take_text(struct remark_count *item, const char *text,
+                      uint64_t first)
+{
+    if (item->text == NULL || first < item->first) {
+        free(item->text);
+        item->text = sim_strdup(text);
+        item->first = first;
+    }
+}
+
+void remark_counts_add(struct remark_counts *counts, enum sim_remark_kind kind,
+                       const char *pointer, const char *text, uint64_t seeds,
+                       uint64_t first)
+{
+    struct remark_count *item = item_of(counts, kind, pointer);
+    item->seeds += seeds;
+    take_text(item, text, first);
+}
+
+void remark_counts_add_run(struct remark_counts *counts,
+                           const struct sim_remarks *remarks, uint64_t seed)
+{
+    for (size_t i = 0; i < remarks->count; i++) {
+        const struct sim_remark *remark = &remarks->items[i];
+        remark_counts_add(counts, remark->kind, remark->pointer, remark->text,
+                          1, seed);
+    }
+}
+
+void remark_counts_join(struct remark_counts *counts,
+                        const struct remark_counts *other, uint64_t shared)
+{
+    for (size_t i = 0; i < other->count; i++) {
+        const struct remark_count *from = &other->items[i];
+        struct remark_count *item = item_of(counts, from->kind, from->pointer);
+        uint64_t sum = item->seeds + from->seeds;
+        uint64_t most = item->seeds > from->seeds ? item->seeds : from->seeds;
+        item->seeds = sum > shared && sum - shared > most ? sum - shared : most;
+        take_text(item, from->text, from->first);
+    }
+}
+
+void remark_counts_clear(struct remark_counts *counts)
+{
+    for (size_t i = 0; i < counts->count; i++) {
+        free(counts->items[i].pointer);
+        free(counts->items[i].text);
+    }
+    free(counts->items);
+    *counts = (struct remark_counts){0};
+}
+
+/* --- checking ------------------------------------------------------------- */
+
+/* The result for one place over all runs. */
+struct verdict {
+    const struct remark_count *item; /* the remark that describes it best */
+    uint64_t seeds;
+    bool fails;
+};
+
+/* Iterates over the places. Returns false after the last. */
+static bool next_place(const struct remark_counts *counts, uint64_t runs,
+                       size_t *at, struct verdict *verdict)
+{
+    if (*at == counts->count) {
+        return false;
+    }
+    const struct remark_count *first = &counts->items[*at];
+    uint64_t idle = 0; /* where other seeds could have done better */
+    *verdict = (struct verdict){.item = first};
+    for (; *at < counts->count &&
+           strcmp(counts->items[*at].pointer, first->pointer) == 0;
+         (*at)++) {
+        const struct remark_count *item = &counts->items[*at];
+        switch (sim_remark_weight(item->kind)) {
+        case SIM_REMARK_FAILS:
+            verdict->fails = true;
+            verdict->seeds += item->seeds;
+            break;
+        case SIM_REMARK_MAY_FAIL:
+            idle += item->seeds;
+            break;
+        case SIM_REMARK_NEVER_FAILS:
+            break;
+        }
+    }
+    if (!verdict->fails) {
+        /* That one seed lacks a nemesis is what its "chance" says. */
+        verdict->fails = idle > 0 && idle >= runs &&
+                         (runs > 1 || first->kind != SIM_REMARK_LEFT_OUT);
+        verdict->seeds = idle;
+    }
+    return true;
+}
+
+uint64_t remark_counts_failed(const struct remark_counts *counts, uint64_t runs)
+{
+    struct verdict verdict;
+    uint64_t failed = 0;
+    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+        failed += verdict.fails ? 1 : 0;
+    }
+    return failed;
+}
+
+/* Up to this many nemeses that never struck get a line each. */
+#define MAX_IDLE_NEMESES 3u
+
+static bool is_idle_nemesis(const struct verdict *verdict)
+{
+    static const char list[] = "/nemeses/";
+    return verdict->fails &&
+           sim_remark_weight(verdict->item->kind) == SIM_REMARK_MAY_FAIL &&
+           strncmp(verdict->item->pointer, list, sizeof list - 1) == 0;
+}
+
+static void print_places(const struct remark_counts *counts, uint64_t runs,
+                         bool with_nemeses, FILE *out)
+{
+    struct verdict verdict;
+    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+        const struct remark_count *item = verdict.item;
+        if (!verdict.fails || (!with_nemeses && is_idle_nemesis(&verdict))) {
+            continue;
+        }
+        if (verdict.seeds >= runs) {
+            fprintf(out, "    %s (every seed): %s\n", item->pointer,
+                    item->text);
+        } else {
+            fprintf(out,
+                    "    %s (%" PRIu64 " of %" PRIu64
+                    " seeds, the first %" PRIu64 "): %s\n",
+                    item->pointer, verdict.seeds, runs, item->first,
+                    item->text);
+        }
+    }
+}
+
+void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
+                         FILE *out)
+{
+    print_places(counts, runs, true, out);
+}
+
+void remark_counts_print_briefly(const struct remark_counts *counts,
+                                 uint64_t runs, FILE *out)
+{
+    struct verdict verdict;
+    uint64_t idle = 0;
+    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+        idle += is_idle_nemesis(&verdict) ? 1 : 0;
+    }
+    print_places(counts, runs, idle <= MAX_IDLE_NEMESES, out);
+    if (idle > MAX_IDLE_NEMESES) {
+        fprintf(out,
+                "    %" PRIu64 " nemeses never struck; --strict lists them\n",
+                idle);
+    }
+}
+
+uint64_t remark_counts_allowed(const struct remark_counts *counts)
+{
+    uint64_t runs = 0;
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        runs += item->kind == SIM_REMARK_ALLOWED ? item->seeds : 0;
+    }
+    return runs;
+}
+
+void remark_counts_print_allowed(const struct remark_counts *counts,
+                                 const char *path, FILE *out)
+{
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct remark_count *item = &counts->items[i];
+        if (item->kind == SIM_REMARK_ALLOWED) {
+            fprintf(out,
+                    "%s: waived by --allow: %s, in %s, first with seed %" PRIu64
+                    "\n",
+                    path, item->pointer, sim_count(item->seeds, "run").text,
+                    item->first);
+        }
+    }
+}

@@ -1,0 +1,437 @@
+#include "tools/command/report/report.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/node/traits.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/replay.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/remark_counts.h"
+#include "tools/command/report/scope.h"
+
+/* Returns the exit code of the run itself. */
+static enum exit_code code_of_run(const struct report *report)
+{
+    if (report->is_allowed) {
+        return EXIT_AS_EXPECTED;
+    }
+    if (report->differs) {
+        return EXIT_BROKEN;
+    }
+    switch (report->outcome->result.verdict) {
+    case SIM_VERDICT_RUNNING:
+        return EXIT_INTERRUPTED;
+    case SIM_VERDICT_AS_EXPECTED:
+        return EXIT_AS_EXPECTED;
+    case SIM_VERDICT_UNEXPECTED:
+    case SIM_VERDICT_STEP_LIMIT:
+    case SIM_VERDICT_TIME_LIMIT:
+        return EXIT_UNEXPECTED;
+    case SIM_VERDICT_CONTRACT:
+        return EXIT_BROKEN;
+    }
+    return EXIT_BROKEN;
+}
+
+bool report_is_too_idle(const struct report *report)
+{
+    struct remark_counts counts = {0};
+    if (!report->strict || report->remarks == NULL ||
+        code_of_run(report) != EXIT_AS_EXPECTED) {
+        return false;
+    }
+    remark_counts_add_run(&counts, report->remarks,
+                          report->outcome->result.seed);
+    bool idle = remark_counts_failed(&counts, 1) > 0;
+    remark_counts_clear(&counts);
+    return idle;
+}
+
+enum exit_code report_exit_code(const struct report *report)
+{
+    enum exit_code code =
+        report_is_too_idle(report) ? EXIT_UNEXPECTED : code_of_run(report);
+    return report->replay != NULL ? replay_exit_code(report->replay, code)
+                                  : code;
+}
+
+static void print_property(FILE *out, const struct report *report,
+                           enum sim_property property)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const char *hidden =
+        sim_property_hidden(property, report->options->simulation.node_type);
+    const char *limit =
+        scope_limit(property, report->options->simulation.node_type, result);
+    bool violated = result->violated && result->violation.property == property;
+    uint64_t evaluated = sim_result_evaluated(result, property);
+    char text[REPORT_NUMBER_SIZE];
+    fputs("    ", out);
+    if (violated) {
+        terminal_print(out, TERMINAL_BAD, "violated");
+    } else if (evaluated == 0) {
+        terminal_print(out, TERMINAL_CAUTION, "?       ");
+    } else if (limit != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, "partly  ");
+    } else {
+        terminal_print(out, TERMINAL_GOOD, "holds   ");
+    }
+    fprintf(out, "  %-50s", sim_property_title(property));
+    if (hidden != NULL && !violated) {
+        terminal_print(out, TERMINAL_CAUTION, "   not evaluated: ");
+        fputs(hidden, out);
+    } else if (evaluated == 0) {
+        terminal_print(out, TERMINAL_CAUTION, " never evaluated");
+    } else {
+        fprintf(out, "%16s", report_grouped(text, evaluated));
+        if (limit != NULL && !violated) {
+            fprintf(out, "\n%16s%s", "", limit);
+        }
+    }
+    fputc('\n', out);
+}
+
+bool report_has_property(const struct report *report,
+                         enum sim_property property)
+{
+    return !sim_property_is_promise(property) ||
+           report->scenario->expect.keeps_promises;
+}
+
+/* Prints the text under the table of properties, and frees it. */
+static void print_paragraph(FILE *out, struct sim_text *text)
+{
+    if (text->bytes != NULL) {
+        fputc('\n', out);
+        terminal_wrap(out, text->bytes, 2, terminal_width(out));
+    }
+    free(text->bytes);
+}
+
+static void print_scope(FILE *out, const struct report *report)
+{
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    struct scope scope = scope_of_run(type, &report->outcome->result);
+    struct sim_text untested = {0};
+    struct sim_text rules = {0};
+    /* If only reads were not made, the line "clients" has said so. */
+    if (scope.untested != SCOPE_READS) {
+        scope_add_untested(&untested, &scope);
+    }
+    if (report->scenario->expect.keeps_rules) {
+        scope_add_rules_off(&rules, &scope);
+    }
+    print_paragraph(out, &untested);
+    print_paragraph(out, &rules);
+}
+
+static void print_properties(FILE *out, const struct report *report)
+{
+    if (!report->options->simulation.checks) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_CAUTION,
+                       "CHECKS WERE OFF (--no-checks): nothing was verified.");
+        fputc('\n', out);
+        return;
+    }
+    fprintf(out, "\n  %-62s%16s\n", "property", "times evaluated");
+    for (unsigned i = 0; i < sim_property_count(); i++) {
+        if (report_has_property(report, (enum sim_property)i)) {
+            print_property(out, report, (enum sim_property)i);
+        }
+    }
+    print_scope(out, report);
+}
+
+void report_print_obstacle(const struct runner_outcome *outcome,
+                           uint32_t number, FILE *out)
+{
+    const char *obstacle = outcome->obstacles[number];
+    struct sim_text text = {0};
+    if (obstacle[0] != '\0') {
+        sim_text_add(&text, "In the way: %s.", obstacle);
+        terminal_wrap(out, text.bytes, 6, terminal_width(out));
+        free(text.bytes);
+    }
+}
+
+void report_print_next_obstacle(const struct runner_outcome *outcome,
+                                const uint32_t *order, uint32_t place,
+                                FILE *out)
+{
+    const char *obstacle = outcome->obstacles[order[place]];
+    if (place > 0 && obstacle[0] != '\0' &&
+        strcmp(obstacle, outcome->obstacles[order[place - 1]]) == 0) {
+        terminal_wrap(out, "In the way: the same.", 6, terminal_width(out));
+    } else {
+        report_print_obstacle(outcome, order[place], out);
+    }
+}
+
+/* Prints the violation briefly. The checker's paragraph says the rest. */
+static void print_violation(FILE *out, const struct runner_outcome *outcome)
+{
+    const struct sim_violation *violation = &outcome->result.violation;
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_BAD, outcome->result.headline);
+    fprintf(out, "\n  A property was violated in step %" PRIu64,
+            violation->step);
+    for (uint32_t i = 0; i < violation->n_nodes; i++) {
+        if (i == 0) {
+            fputs(violation->n_nodes == 1 ? ", node" : ", nodes", out);
+        }
+        fprintf(out, "%s %u", i > 0 ? "," : "", (unsigned)violation->nodes[i]);
+    }
+    fputs(":\n", out);
+    terminal_wrap(out, violation->text, 4, terminal_width(out));
+    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+}
+
+/* Returns whether the last steps have nothing to do with what went wrong. */
+static bool is_of_history(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    return result->violated &&
+           result->violation.property == SIM_LINEARIZABILITY &&
+           code_of_run(report) == EXIT_UNEXPECTED;
+}
+
+static void print_story(FILE *out, const struct report *report)
+{
+    if (report->difference != NULL) {
+        report_print_difference(
+            report->difference,
+            sim_traits_of(report->options->simulation.node_type)
+                .answers_in_text,
+            out);
+    } else if (report->differs) {
+        fputc('\n', out);
+        terminal_wrap(out,
+                      "The same scenario and seed, run a second time to print "
+                      "its last steps, ended differently. A run must be "
+                      "reproducible: the node or the simulator depends on "
+                      "something besides the scenario and the seed.",
+                      2, terminal_width(out));
+    }
+    if (is_of_history(report)) {
+        fputc('\n', out);
+        terminal_wrap(out,
+                      "Client histories are checked at the end of a run. The "
+                      "cause lies near the times above: rerun with --trace "
+                      "FILE and look there.",
+                      2, terminal_width(out));
+    } else if (report->last_steps != NULL) {
+        bool led = report->outcome->result.violation.property != SIM_PROGRESS;
+        fprintf(out, "\n  The last steps %s:\n\n%s",
+                led ? "that led there" : "before that", report->last_steps);
+    }
+}
+
+void report_order_unmet(const struct sim_result *result,
+                        uint32_t order[SIM_MAX_UNMET])
+{
+    uint32_t n = 0;
+    for (int rest = 0; rest < 2; rest++) {
+        for (uint32_t i = 0; i < result->n_unmet; i++) {
+            bool is_step = result->unmet_kinds[i] == SIM_UNMET_STEP;
+            if (is_step != (rest == 1)) {
+                order[n++] = i;
+            }
+        }
+    }
+}
+
+static void print_reasons(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    unsigned width = terminal_width(out);
+    if (result->verdict == SIM_VERDICT_CONTRACT) {
+        fputs(result->crash[0] != '\0' ? "\n  A node crashed:\n"
+              : failure_is_behind_snapshot(result)
+                  ? "\n  A node went back behind its snapshot:\n"
+                  : "\n  The contract between node and simulator was broken:\n",
+              out);
+        terminal_wrap(out, result->contract, 4, width);
+    }
+    if (result->violated) {
+        print_violation(out, report->outcome);
+    }
+    if (result->n_unmet > 0) {
+        fputs("\n  Expectations of the scenario that were not met:\n", out);
+    }
+    uint32_t order[SIM_MAX_UNMET] = {0};
+    report_order_unmet(result, order);
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        const struct sim_unmet *unmet = &result->unmet[order[i]];
+        fprintf(out, "    %s: %s\n", unmet->pointer, unmet->text);
+        report_print_next_obstacle(report->outcome, order, i, out);
+    }
+    print_story(out, report);
+}
+
+/* A seed may leave out many nemeses. This many are named. */
+#define NAMED_LEFT_OUT 3u
+
+static void print_left_out(FILE *out, const struct sim_remarks *remarks)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < remarks->count; i++) {
+        if (remarks->items[i].kind == SIM_REMARK_LEFT_OUT) {
+            if (count < NAMED_LEFT_OUT) {
+                fprintf(out, "%s%s", count == 0 ? "    " : ", ",
+                        remarks->items[i].pointer);
+            }
+            count++;
+        }
+    }
+    if (count > NAMED_LEFT_OUT) {
+        fprintf(out, " and %zu more", count - NAMED_LEFT_OUT);
+    }
+    if (count > 0) {
+        fputs(": left out of this run, by \"chance\" or --without\n", out);
+    }
+}
+
+void report_print_remarks(const struct sim_remarks *remarks, FILE *out)
+{
+    if (remarks == NULL || remarks->count == 0) {
+        return;
+    }
+    fputs("\n  Remarks:\n", out);
+    for (size_t i = 0; i < remarks->count; i++) {
+        const struct sim_remark *remark = &remarks->items[i];
+        if (remark->kind != SIM_REMARK_LEFT_OUT) {
+            fprintf(out, "    %s: %s\n", remark->pointer, remark->text);
+        }
+    }
+    print_left_out(out, remarks);
+}
+
+bool report_can_be_explained(const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    return !report->differs && (result->violated || result->n_unmet > 0 ||
+                                result->verdict == SIM_VERDICT_CONTRACT);
+}
+
+char *report_implementation(const struct runner_options *options)
+{
+    return implementation_words(
+        options->node,
+        implementation_substituted(options->simulation.node_type));
+}
+
+void report_end_verdict(const struct runner_options *options, FILE *out)
+{
+    implementation_end_line(
+        options->node,
+        implementation_substituted(options->simulation.node_type), out);
+}
+
+static void print_verdict(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    fputc('\n', out);
+    if (report->origin != NULL) {
+        terminal_print(out, TERMINAL_CAUTION, report->origin);
+    }
+    if (report->is_allowed) {
+        struct failure failure;
+        failure_of(&failure, result, report->differs);
+        terminal_print(out, TERMINAL_CAUTION, "ALLOWED");
+        fprintf(out, ": %s is waived by --allow", failure_check_name(&failure));
+        return;
+    }
+    if (report->differs) {
+        terminal_print(out, TERMINAL_BAD,
+                       "FAILED: the run is not reproducible");
+        return;
+    }
+    switch (result->verdict) {
+    case SIM_VERDICT_RUNNING:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "INTERRUPTED: undecided; this covers the run so far");
+        break;
+    case SIM_VERDICT_AS_EXPECTED:
+        if (report_is_too_idle(report)) {
+            terminal_print(out, TERMINAL_BAD,
+                           "FAILED: a part of the scenario tested nothing, or "
+                           "not what it seems to (--strict)");
+            break;
+        }
+        terminal_print(out, TERMINAL_GOOD, "AS EXPECTED");
+        if (result->violated) {
+            fprintf(out, ": %s was violated",
+                    sim_property_name(result->violation.property));
+        }
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+        terminal_print(out, TERMINAL_BAD, "FAILED");
+        if (result->violated) {
+            fprintf(out, ": %s was violated",
+                    sim_property_name(result->violation.property));
+        } else if (result->rule != NULL) {
+            fprintf(out, ": the rule %s was broken", result->rule);
+        } else {
+            fputs(": an expectation was not met", out);
+        }
+        break;
+    case SIM_VERDICT_CONTRACT:
+        terminal_print(
+            out, TERMINAL_BAD,
+            result->crash[0] != '\0' ? "FAILED: the program crashed"
+            : failure_is_behind_snapshot(result)
+                ? "FAILED: a node went back behind its snapshot"
+                : "FAILED: the contract between node and simulator was "
+                  "broken");
+        break;
+    case SIM_VERDICT_STEP_LIMIT:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: stopped by --max-steps");
+        break;
+    case SIM_VERDICT_TIME_LIMIT:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: stopped by --max-virtual-time");
+        break;
+    }
+}
+
+void report_print(const struct report *report, FILE *out)
+{
+    const struct sim_result *result = &report->outcome->result;
+    const char *description = report->scenario->description;
+    terminal_print(out, TERMINAL_TITLE, input_name(report->path));
+    fprintf(out, ", seed %" PRIu64, result->seed);
+    implementation_end_line(report->options->node, NULL, out);
+    if (description != NULL) {
+        terminal_wrap(out, description, 2, terminal_width(out));
+    }
+    /* Figures of a run that its node broke off would only hide the error. */
+    if (!runner_is_ended_by_node(result)) {
+        fputc('\n', out);
+        report_print_figures(report, out);
+        print_properties(out, report);
+    }
+    if (report->options->situations && report->options->simulation.checks) {
+        report_print_situations(result, out);
+    }
+    print_reasons(out, report);
+    report_print_remarks(report->remarks, out);
+    print_verdict(out, report);
+    report_end_verdict(report->options, out);
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        const char *again = report->reads_stream ? " with the same input" : "";
+        fprintf(out, "To reproduce it%s: %s\n", again, report->repeat);
+        if (report_can_be_explained(report)) {
+            fprintf(out, "To explain it%s: %s\n", again, report->explain);
+        }
+    }
+    if (report->kept != NULL) {
+        fprintf(out, "Saved in: %s\n", report->kept);
+    }
+}

@@ -1,0 +1,145 @@
+/* The report of one run, for people and for programs. */
+#ifndef TOOLS_REPORT_H
+#define TOOLS_REPORT_H
+
+#include "tools/command/cli/command.h"
+#include "tools/command/runner/runner.h"
+
+struct failure;
+struct replay;
+struct sim_json_writer;
+
+/* Room for what is wrong with a run. */
+#define REPORT_PROBLEM_SIZE 512u
+
+/* How many of the steps before a failure are printed. */
+#define REPORT_LAST_STEPS 20u
+
+struct report {
+    const char *path; /* the scenario's, as typed */
+    const struct sim_scenario *scenario;
+    const struct runner_options *options;
+    const struct runner_outcome *outcome;
+    const char *last_steps; /* lines of the trace, or NULL */
+    bool twice;             /* it was run twice, and compared */
+    bool differs;           /* a second run did not end as the first did */
+    const struct sim_difference *difference; /* how they differ, or NULL */
+    const char *repeat;  /* the command that repeats the run */
+    const char *explain; /* the command that explains a violation */
+    bool reads_stream;   /* these commands read a stream, such as stdin */
+    const char *origin;  /* the note of origin.h, or NULL */
+    const char *kept;    /* the file in which it is saved, or NULL */
+    const struct replay *replay; /* if a failure was replayed; or NULL */
+    const struct sim_remarks
+        *remarks; /* what it did not test; NULL: not known */
+    const struct sim_samples *samples; /* NULL: none were taken */
+    bool strict;                       /* these remarks make it fail */
+    bool is_allowed;                   /* it failed, and --allow waives that */
+};
+
+enum exit_code report_exit_code(const struct report *report);
+
+/* Returns whether a run that is as expected fails because of its remarks. */
+bool report_is_too_idle(const struct report *report);
+
+/* Returns the words for the implementation that runs, to be freed. */
+char *report_implementation(const struct runner_options *options);
+
+/* Ends a verdict with these words, as implementation_end_line() does. */
+void report_end_verdict(const struct runner_options *options, FILE *out);
+
+/* Writes the members "node" and "substituted". */
+void report_put_implementation(struct sim_json_writer *json,
+                               const struct runner_options *options);
+
+/* Prints the summary, for people. */
+void report_print(const struct report *report, FILE *out);
+
+/* Returns whether the scenario asks for the property, so that it is listed. */
+bool report_has_property(const struct report *report,
+                         enum sim_property property);
+
+/* Prints the outcome's obstacle of this number, unless it is empty. */
+void report_print_obstacle(const struct runner_outcome *outcome,
+                           uint32_t number, FILE *out);
+
+/* Prints the obstacle of the unmet expectation at this position of `order`,
+ * briefly if it is the same as the one before. */
+void report_print_next_obstacle(const struct runner_outcome *outcome,
+                                const uint32_t *order, uint32_t place,
+                                FILE *out);
+
+/* Orders the unmet expectations for printing. Steps that never happened come
+ * first, because they may have caused the others. */
+void report_order_unmet(const struct sim_result *result,
+                        uint32_t order[SIM_MAX_UNMET]);
+
+/* Prints each coverage point, and how often the run reached it. */
+void report_print_situations(const struct sim_result *result, FILE *out);
+
+/* Returns how many coverage points a run reached. */
+uint32_t report_situations_reached(const struct sim_result *result);
+
+/* Prints the summary for programs: one JSON object on one line. */
+void report_print_json(const struct report *report, FILE *out);
+
+/* The line of JSON for a run whose node ended its process. */
+struct death_report {
+    const char *path; /* the file that was run, as typed */
+    const struct runner_options *options;
+    uint64_t seed, steps;
+    const struct failure *failure;
+    const char *last_steps;      /* lines; NULL: not known */
+    const struct replay *replay; /* if a failure was replayed; or NULL */
+    const char *repeat;          /* the command that repeats the run */
+    bool is_allowed;             /* --allow waives it */
+    bool explains;               /* in the form of 'raftsim explain' */
+};
+
+void report_print_death_json(const struct death_report *report, FILE *out);
+
+/* Writes a few words on what is wrong with a run that is not as expected:
+ * "election_safety was violated in step 812". */
+void report_problem(const struct report *report,
+                    char text[REPORT_PROBLEM_SIZE]);
+
+/* Prints that as one line among many: "FILE, seed 7: election_safety was
+ * violated in step 812". */
+void report_print_short(const struct report *report, FILE *out);
+
+/* Returns whether 'raftsim explain' can trace what went wrong. */
+bool report_can_be_explained(const struct report *report);
+
+/* Prints what tested nothing under a title, if there are remarks. */
+void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
+
+/* Prints the column of figures (report_figures.c). */
+void report_print_figures(const struct report *report, FILE *out);
+
+/* Print what the seed drew (report_drawn.c): as lines of that column, as
+ * comments at the head of a trace, and as a member of the line of JSON. */
+void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
+void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);
+void report_put_drawn(struct sim_json_writer *json,
+                      const struct sim_scenario *scenario);
+
+/* Prints the latencies that clients saw (report_waits.c). */
+void report_print_waits(const struct sim_result *result, FILE *out);
+
+/* Returns whether clients waited for an operation of this kind. */
+bool report_was_asked_for(const struct sim_result *result, uint32_t kind);
+
+#define REPORT_NUMBER_SIZE 32u
+
+/* Writes 1234567 as "1,234,567" into `text`, which has REPORT_NUMBER_SIZE
+ * bytes, and returns it. */
+const char *report_grouped(char *text, uint64_t number);
+
+/* Prints how the two runs of a double check differ, for people. */
+void report_print_difference(const struct sim_difference *difference,
+                             bool of_programs, FILE *out);
+
+/* Returns the same in a few lines without the heading, to be freed. */
+char *report_difference_text(const struct sim_difference *difference);
+
+#endif

@@ -1,0 +1,81 @@
+/* How the two runs of a double check differ. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/report.h"
+
+static void add_heading(struct sim_text *text,
+                        const struct sim_difference *difference)
+{
+    char parts[SIM_DIFFERENCE_PARTS_SIZE];
+    uint64_t time_us = difference->sides[0].time_us;
+    sim_text_add(text,
+                 difference->at_end
+                     ? "All steps are identical, up to step %" PRIu64 " at "
+                     : "The first step that differs is step %" PRIu64 " at ",
+                 difference->step);
+    sim_text_put(text, sim_seconds(time_us).text);
+    if (difference->at_end) {
+        sim_text_put(text, ", but the results differ");
+    } else if (sim_difference_parts(difference, parts)[0] != '\0') {
+        sim_text_add(text, ": %s", parts);
+    }
+    sim_text_put(text, ".");
+}
+
+static void add_sides(struct sim_text *text,
+                      const struct sim_difference *difference)
+{
+    static const char *const names[2] = {"In the first run:",
+                                         "In the second run:"};
+    for (int i = 0; i < 2; i++) {
+        sim_text_add(text, "%s\n%s", names[i], difference->sides[i].trace);
+    }
+    if (!difference->at_end &&
+        strcmp(difference->sides[0].trace, difference->sides[1].trace) == 0) {
+        sim_text_put(text,
+                     "(The lines do not show the difference. It may be in "
+                     "the bytes of a message, or in a deadline.)\n");
+    }
+}
+
+char *report_difference_text(const struct sim_difference *difference)
+{
+    struct sim_text text = {0};
+    add_heading(&text, difference);
+    sim_text_put(&text, "\n");
+    add_sides(&text, difference);
+    return text.bytes;
+}
+
+void report_print_difference(const struct sim_difference *difference,
+                             bool of_programs, FILE *out)
+{
+    struct sim_text heading = {0};
+    struct sim_text sides = {0};
+    add_heading(&heading, difference);
+    add_sides(&sides, difference);
+    fputc('\n', out);
+    terminal_wrap(
+        out,
+        of_programs
+            ? "The same scenario and seed, run twice side by side, behaved "
+              "differently. A run must be reproducible: a program takes its "
+              "random numbers from \"seed\" and the time from \"now_us\", "
+              "and keeps nothing in files or from an earlier life."
+            : "The same scenario and seed, run twice side by side, behaved "
+              "differently. A run must be reproducible: the node or the "
+              "simulator depends on something besides the scenario and the "
+              "seed, such as an address, uninitialised memory or static "
+              "state.",
+        2, terminal_width(out));
+    fputc('\n', out);
+    terminal_wrap(out, heading.bytes, 2, terminal_width(out));
+    fputc('\n', out);
+    fputs(sides.bytes, out);
+    free(heading.bytes);
+    free(sides.bytes);
+}

@@ -1,0 +1,98 @@
+/* What the seed drew, in the words that --set takes. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/report.h"
+#include "tools/command/runner/settings.h"
+
+/* The column of the figures, after their labels. */
+#define INDENT 17u
+
+/* A swarm draws more for its nemeses than a summary has room for. */
+#define MAX_OF_NEMESES 6u
+
+static char *word_of(const struct sim_drawn *drawn)
+{
+    cJSON *value = cJSON_Parse(drawn->value);
+    char *word = settings_write(drawn->path, value);
+    cJSON_Delete(value);
+    terminal_make_plain(word, TERMINAL_ONE_LINE);
+    return word;
+}
+
+static bool is_of_nemesis(const struct sim_drawn *drawn)
+{
+    return strncmp(drawn->path, "nemeses.", strlen("nemeses.")) == 0;
+}
+
+void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
+{
+    size_t width = terminal_width(out);
+    size_t column = 0;
+    uint32_t of_nemeses = 0;
+    for (uint32_t i = 0; i < scenario->n_drawn; i++) {
+        of_nemeses += is_of_nemesis(&scenario->drawn[i]) ? 1 : 0;
+    }
+    bool is_cut = of_nemeses > MAX_OF_NEMESES;
+    for (uint32_t i = 0; i < scenario->n_drawn; i++) {
+        if (is_cut && is_of_nemesis(&scenario->drawn[i])) {
+            continue;
+        }
+        char *word = word_of(&scenario->drawn[i]);
+        if (column == 0 || column + 1 + strlen(word) > width) {
+            fprintf(out, "%s%-*s", column > 0 ? "\n" : "", INDENT - 1,
+                    column > 0 ? "" : "  drew");
+            column = INDENT - 1;
+        }
+        fprintf(out, " %s", word);
+        column += 1 + strlen(word);
+        free(word);
+    }
+    fputs(column > 0 ? "\n" : "", out);
+    if (is_cut) {
+        fprintf(out, "%-*s%u values of nemeses, which --json lists\n", INDENT,
+                column > 0 ? "" : "  drew", (unsigned)of_nemeses);
+    }
+}
+
+void report_trace_drawn(const struct sim_scenario *scenario, FILE *out)
+{
+    for (uint32_t i = 0; i < scenario->n_drawn; i++) {
+        char *word = word_of(&scenario->drawn[i]);
+        fprintf(out, "# drew %s\n", word);
+        free(word);
+    }
+}
+
+/* Writes a value without the spaces and newlines that it has in its file. */
+static void put_value(struct sim_json_writer *json,
+                      const struct sim_drawn *drawn)
+{
+    size_t from = json->size;
+    size_t kept = from;
+    bool is_quoted = false;
+    sim_json_put_raw(json, drawn->path, drawn->value, strlen(drawn->value));
+    for (size_t i = from; i < json->size; i++) {
+        char character = json->text[i];
+        if (character == '\\') {
+            json->text[kept++] = json->text[i++];
+        }
+        is_quoted = is_quoted != (character == '"');
+        if (is_quoted || (unsigned char)character > ' ') {
+            json->text[kept++] = json->text[i];
+        }
+    }
+    json->size = kept;
+}
+
+void report_put_drawn(struct sim_json_writer *json,
+                      const struct sim_scenario *scenario)
+{
+    sim_json_open_object(json, "drawn");
+    for (uint32_t i = 0; i < scenario->n_drawn; i++) {
+        put_value(json, &scenario->drawn[i]);
+    }
+    sim_json_close_object(json);
+}

@@ -1,0 +1,315 @@
+/* The figures of a report: the column with the labels. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/faults/asks.h"
+#include "sim/node/traits.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/report.h"
+#include "tools/command/report/scope.h"
+
+/* The width of the left column. */
+#define LABEL_WIDTH 15
+
+const char *report_grouped(char *text, uint64_t number)
+{
+    char digits[REPORT_NUMBER_SIZE];
+    int size = snprintf(digits, sizeof digits, "%" PRIu64, number);
+    size_t end = 0;
+    for (int i = 0; i < size; i++) {
+        if (i > 0 && (size - i) % 3 == 0) {
+            text[end++] = ',';
+        }
+        text[end++] = digits[i];
+    }
+    text[end] = '\0';
+    return text;
+}
+
+static void print_label(FILE *out, const char *label)
+{
+    fprintf(out, "  %-*s", LABEL_WIDTH, label);
+}
+
+/* "label  1 crash, 3 restarts": what stands behind '|' in a word is for numbers
+ * other than 1. */
+static void print_counts(FILE *out, const char *label, size_t count,
+                         const char *const *words, const uint64_t *numbers)
+{
+    char text[REPORT_NUMBER_SIZE];
+    print_label(out, label);
+    for (size_t i = 0; i < count; i++) {
+        int stem = (int)strcspn(words[i], "|");
+        const char *end = words[i] + stem;
+        fprintf(out, "%s%s %.*s", i > 0 ? ", " : "",
+                report_grouped(text, numbers[i]), stem, words[i]);
+        if (*end == '|' && numbers[i] != 1) {
+            fputs(end + 1, out);
+        }
+    }
+    fputc('\n', out);
+}
+
+static void print_speed(FILE *out, const struct runner_outcome *outcome)
+{
+    char text[REPORT_NUMBER_SIZE];
+    uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
+    print_label(out, "wall time");
+    fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
+            report_grouped(text, outcome->result.steps * 1000000u / wall_us));
+}
+
+/* Nodes for which these are not as said before. */
+static void print_exceptions(FILE *out, const struct sim_scenario *scenario)
+{
+    for (uint32_t node = 1; node <= scenario->nodes; node++) {
+        const struct sim_node_options *own = sim_scenario_raft(scenario, node);
+        if (own->pre_vote != scenario->raft.pre_vote) {
+            fprintf(out, ", on node %" PRIu32 " pre-vote %s", node,
+                    own->pre_vote ? "on" : "off");
+        }
+        if (own->check_quorum != scenario->raft.check_quorum) {
+            fprintf(out, ", on node %" PRIu32 " check-quorum %s", node,
+                    own->check_quorum ? "on" : "off");
+        }
+    }
+}
+
+/* What this seed made of the scenario. */
+static void print_cluster(FILE *out, const struct sim_scenario *scenario,
+                          bool takes_settings)
+{
+    uint32_t enabled = 0;
+    for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
+        enabled += scenario->nemeses[i].enabled ? 1 : 0;
+    }
+    print_label(out, "cluster");
+    fputs(sim_count(scenario->nodes, "node").text, out);
+    if (takes_settings) {
+        fprintf(out, ", pre-vote %s, check-quorum %s",
+                scenario->raft.pre_vote ? "on" : "off",
+                scenario->raft.check_quorum ? "on" : "off");
+        print_exceptions(out, scenario);
+    }
+    if (scenario->n_nemeses > 0) {
+        fprintf(out, ", %" PRIu32 " of %" PRIu32 " nemeses", enabled,
+                scenario->n_nemeses);
+    }
+    if (scenario->n_members > 0) {
+        fprintf(out, ", %s",
+                sim_count(scenario->n_members, "initial member").text);
+    }
+    fputc('\n', out);
+}
+
+/* What not every scenario has is told only where it is. */
+static void print_figures_of_features(FILE *out, const struct sim_result *r)
+{
+    if (r->configurations > 0) {
+        print_counts(out, "members", 1,
+                     (const char *const[]){"configuration|s"},
+                     (const uint64_t[]){r->configurations});
+    }
+    if (r->wishes > 0) {
+        print_counts(
+            out, "requests", 3,
+            (const char *const[]){"made", "completed", "rejected"},
+            (const uint64_t[]){r->wishes, r->wishes_true, r->wishes_refused});
+    }
+    if (r->snapshots + r->installs > 0) {
+        print_counts(out, "snapshots", 2,
+                     (const char *const[]){"made", "installed"},
+                     (const uint64_t[]){r->snapshots, r->installs});
+    }
+}
+
+/* How reads were answered, and how often a server that was asked did not. */
+static void print_reads(FILE *out, const struct sim_result *r)
+{
+    const struct sim_read_counts *reads = &r->read_counts;
+    uint64_t failed = reads->refused + reads->timed_out;
+    uint64_t by_service = r->reads - reads->by_way[SIM_WAY_LEASE] -
+                          reads->by_way[SIM_WAY_READ_INDEX] -
+                          reads->by_way[SIM_WAY_FOLLOWER];
+    if (by_service > 0) {
+        print_counts(out, "reads", 1, (const char *const[]){"by its service"},
+                     &by_service);
+    } else if (r->reads + reads->by_way[SIM_WAY_LOG] + failed > 0) {
+        print_counts(out, "reads", SIM_WAY_COUNT,
+                     (const char *const[]){"by lease", "by ReadIndex",
+                                           "by followers", "by the log"},
+                     (const uint64_t[]){reads->by_way[SIM_WAY_LEASE],
+                                        reads->by_way[SIM_WAY_READ_INDEX],
+                                        reads->by_way[SIM_WAY_FOLLOWER],
+                                        reads->by_way[SIM_WAY_LOG]});
+    }
+    if (failed > 0) {
+        print_counts(out, "reads failed", 2,
+                     (const char *const[]){"refused", "timed out"},
+                     (const uint64_t[]){reads->refused, reads->timed_out});
+    }
+}
+
+static void print_disks(FILE *out, const struct sim_result *r)
+{
+    bool all_well = r->write_errors + r->torn_records + r->refused_starts == 0;
+    print_counts(
+        out, "disks", all_well ? 1 : 4,
+        (const char *const[]){"write|s", "error|s", "torn", "refused start|s"},
+        (const uint64_t[]){r->writes, r->write_errors, r->torn_records,
+                           r->refused_starts});
+}
+
+static void print_availability(FILE *out, const struct sim_result *r)
+{
+    char text[REPORT_NUMBER_SIZE];
+    print_label(out, "availability");
+    fprintf(out, "%s without a leader", sim_seconds(r->leaderless_us).text);
+    if (r->unrecovered > 0) {
+        fprintf(out, "; not recovered after %s",
+                sim_seconds(r->unrecovered_us).text);
+    }
+    if (r->recoveries > 0) {
+        fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
+              out);
+        fprintf(out, "%s recover%s, longest %s",
+                report_grouped(text, r->recoveries),
+                r->recoveries == 1 ? "y" : "ies",
+                sim_seconds(r->longest_recovery_us).text);
+    }
+    if (r->violated && r->violation.property == SIM_PROGRESS &&
+        r->time_us > r->observed_us) {
+        fprintf(
+            out,
+            ",\n                 in the first %s, before the wait for progress",
+            sim_seconds(r->observed_us).text);
+    }
+    fputc('\n', out);
+}
+
+static void print_state(FILE *out, const struct sim_result *r)
+{
+    char text[REPORT_NUMBER_SIZE];
+    print_label(out, "leaders");
+    fprintf(out, "%s elected, ", report_grouped(text, r->elections));
+    fprintf(out, "highest term %s\n", report_grouped(text, r->highest_term));
+    print_availability(out, r);
+    print_counts(out, "commits", 1, (const char *const[]){"entries"},
+                 (const uint64_t[]){r->commits});
+}
+
+/* A list that goes on behind `before`; what the next item comes behind. */
+static const char *print_features(FILE *out, const char *before,
+                                  uint32_t features, const char *need)
+{
+    for (uint32_t i = 0; i < 32; i++) {
+        const char *name = features_word(features & UINT32_C(1) << i);
+        if (name != NULL) {
+            fprintf(out, "%s%s (%s)", before, name, need);
+            before = ", ";
+        }
+    }
+    return before;
+}
+
+/* The features that the node does not have: those that the scenario requires,
+ * then those that it would only use. */
+static void print_lacks(FILE *out, const struct report *report)
+{
+    uint32_t has = report->options->simulation.node_type->features;
+    struct scope scope = scope_of(report->options->simulation.node_type);
+    uint32_t lacks = sim_scenario_lacks(report->scenario,
+                                        report->options->simulation.node_type);
+    uint32_t required = scope_missing(&scope, lacks);
+    uint32_t optional =
+        scope_missing(&scope, sim_scenario_uses(report->scenario) & ~has);
+    if ((lacks | optional) == 0) {
+        return;
+    }
+    print_label(out, "lacks");
+    uint32_t declarable = scope.declarable;
+    const char *before = "";
+    if (lacks != required) {
+        fputs("leases that a scenario controls (required)", out);
+        before = ", ";
+    }
+    before = print_features(out, before, required & declarable, "required");
+    before = print_features(out, before, optional & declarable, "optional");
+    if (((required | optional) & ~declarable) != 0) {
+        before = print_features(out, *before != '\0' ? "; " : "",
+                                required & ~declarable, "required");
+        print_features(out, before, optional & ~declarable, "optional");
+        fputs(", which a node of this kind cannot declare", out);
+    }
+    fputc('\n', out);
+}
+
+static void print_coverage(FILE *out, const struct sim_result *r)
+{
+    print_label(out, "coverage");
+    fprintf(out, "%" PRIu32 " of %d points reached\n",
+            report_situations_reached(r), SIM_SITUATION_COUNT);
+}
+
+static void print_hash(FILE *out, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    print_label(out, "hash");
+    fprintf(out, "%016" PRIx64 "\n", result->hash);
+    /* A node that gave up may have done so in another step. */
+    if (report->twice && !runner_is_ended_by_node(result)) {
+        print_label(out, "double check");
+        fputs(report->differs ? "run twice: the two runs differ\n"
+              : result->verdict == SIM_VERDICT_RUNNING
+                  ? "run twice, identical up to the interruption\n"
+                  : "run twice, identical in every step\n",
+              out);
+    }
+}
+
+void report_print_figures(const struct report *report, FILE *out)
+{
+    const struct sim_scenario *scenario = report->scenario;
+    const struct runner_outcome *outcome = report->outcome;
+    const struct sim_result *r = &outcome->result;
+    char text[REPORT_NUMBER_SIZE];
+    bool shows_state =
+        !sim_traits_of(report->options->simulation.node_type).is_black_box;
+    print_cluster(out, scenario, shows_state);
+    report_print_drawn(scenario, out);
+    print_lacks(out, report);
+    print_label(out, "virtual time");
+    fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
+            report_grouped(text, r->steps));
+    if (shows_state) {
+        print_state(out, r);
+    }
+    print_figures_of_features(out, r);
+    print_counts(
+        out, "clients", 4,
+        (const char *const[]){"command|s", "answered", "read|s", "session|s"},
+        (const uint64_t[]){r->proposals, r->proposals_answered, r->reads,
+                           r->sessions});
+    print_reads(out, r);
+    report_print_waits(r, out);
+    if (report->options->simulation.checks) {
+        print_counts(out, "history", 1, (const char *const[]){"operation|s"},
+                     (const uint64_t[]){r->history});
+    }
+    print_counts(out, "faults", 3,
+                 (const char *const[]){"took effect", "crash|es", "restart|s"},
+                 (const uint64_t[]){r->faults, r->crashes, r->restarts});
+    print_counts(
+        out, "messages", 4,
+        (const char *const[]){"sent", "delivered", "dropped", "duplicated"},
+        (const uint64_t[]){r->messages_sent, r->messages_delivered,
+                           r->messages_dropped, r->messages_duplicated});
+    print_disks(out, r);
+    if (report->options->simulation.checks && shows_state) {
+        print_coverage(out, r);
+    }
+    print_speed(out, outcome);
+    print_hash(out, report);
+}

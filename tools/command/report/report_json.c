@@ -1,0 +1,469 @@
+/* The line of JSON for a run. The names of its fields are released: they stay.
+ * It is written, not built with cJSON: it has numbers of 64 bits, and parts
+ * that the playground shares (result_json.h). */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/faults/asks.h"
+#include "sim/run/recording_json.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/failure/failure.h"
+#include "tools/command/failure/machine.h"
+#include "tools/command/failure/replay.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/report.h"
+#include "tools/command/report/result_json.h"
+#include "tools/command/report/samples_json.h"
+#include "tools/command/report/scope.h"
+
+static void put_reads(struct sim_json_writer *json,
+                      const struct sim_read_counts *reads)
+{
+    sim_json_put_number(json, "reads_by_lease", reads->by_way[SIM_WAY_LEASE]);
+    sim_json_put_number(json, "reads_by_read_index",
+                        reads->by_way[SIM_WAY_READ_INDEX]);
+    sim_json_put_number(json, "reads_by_followers",
+                        reads->by_way[SIM_WAY_FOLLOWER]);
+    sim_json_put_number(json, "reads_through_log", reads->by_way[SIM_WAY_LOG]);
+    sim_json_put_number(json, "reads_refused", reads->refused);
+    sim_json_put_number(json, "reads_timed_out", reads->timed_out);
+}
+
+static void put_figures(struct sim_json_writer *json,
+                        const struct runner_outcome *outcome)
+{
+    const struct sim_result *r = &outcome->result;
+    uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
+    sim_json_put_number(json, "virtual_time_us", r->time_us);
+    sim_json_put_number(json, "steps", r->steps);
+    sim_json_put_number(json, "leaders_elected", r->elections);
+    sim_json_put_number(json, "highest_term", r->highest_term);
+    sim_json_put_number(json, "commits", r->commits);
+    sim_json_put_number(json, "proposals", r->proposals);
+    sim_json_put_number(json, "proposals_answered", r->proposals_answered);
+    sim_json_put_number(json, "reads", r->reads);
+    put_reads(json, &r->read_counts);
+    sim_json_put_number(json, "sessions", r->sessions);
+    sim_json_put_number(json, "history_operations", r->history);
+    sim_json_put_number(json, "snapshots", r->snapshots);
+    sim_json_put_number(json, "snapshots_installed", r->installs);
+    sim_json_put_number(json, "configurations", r->configurations);
+    sim_json_put_number(json, "faults", r->faults);
+    sim_json_put_number(json, "wishes", r->wishes);
+    sim_json_put_number(json, "wishes_true", r->wishes_true);
+    sim_json_put_number(json, "wishes_refused", r->wishes_refused);
+    sim_json_put_number(json, "crashes", r->crashes);
+    sim_json_put_number(json, "restarts", r->restarts);
+    sim_json_put_number(json, "messages_sent", r->messages_sent);
+    sim_json_put_number(json, "messages_delivered", r->messages_delivered);
+    sim_json_put_number(json, "messages_dropped", r->messages_dropped);
+    sim_json_put_number(json, "messages_duplicated", r->messages_duplicated);
+    sim_json_put_number(json, "bytes_sent", r->bytes_sent);
+    sim_json_put_number(json, "observed_us", r->observed_us);
+    sim_json_put_number(json, "leaderless_us", r->leaderless_us);
+    sim_json_put_number(json, "recoveries", r->recoveries);
+    sim_json_put_number(json, "recovery_us", r->recovery_us);
+    sim_json_put_number(json, "longest_recovery_us", r->longest_recovery_us);
+    sim_json_put_number(json, "unrecovered", r->unrecovered);
+    sim_json_put_number(json, "unrecovered_us", r->unrecovered_us);
+    sim_json_put_number(json, "disk_writes", r->writes);
+    sim_json_put_number(json, "disk_errors", r->write_errors);
+    sim_json_put_number(json, "disk_torn_records", r->torn_records);
+    sim_json_put_number(json, "disk_refused_starts", r->refused_starts);
+    sim_json_put_number(json, "wall_time_us", outcome->wall_us);
+    sim_json_put_number(json, "steps_per_second",
+                        r->steps * 1000000u / wall_us);
+}
+
+static void put_latency(struct sim_json_writer *json,
+                        const struct sim_latency *latency)
+{
+    sim_json_put_number(json, "median_us", latency->median_us);
+    sim_json_put_number(json, "p99_us", latency->p99_us);
+    sim_json_put_number(json, "longest_us", latency->longest_us);
+}
+
+static void put_longest(struct sim_json_writer *json,
+                        const struct sim_wait *wait)
+{
+    char text[SIM_WAIT_TEXT_SIZE];
+    if (wait->waited_us == 0) {
+        sim_json_put_null(json, "longest_wait");
+        return;
+    }
+    sim_json_open_object(json, "longest_wait");
+    sim_json_put_number(json, "client", wait->client);
+    sim_json_put_number(json, "waited_us", wait->waited_us);
+    sim_json_put_number(json, "from_us", wait->from_us);
+    sim_json_put_number(json, "until_us", wait->until_us);
+    sim_json_put_text(json, "operation", sim_waits_for_name(wait->asks_for));
+    sim_json_put_text(json, "key", wait->key);
+    sim_json_put_bool(json, "answered", wait->end == SIM_WAIT_ANSWERED);
+    sim_json_put_number(json, "given_up", wait->given_up);
+    sim_json_put_number(json, "node", wait->node);
+    sim_json_put_text(json, "reason", sim_wait_reason_name(wait->reason));
+    sim_json_put_number(json, "leaderless_us", wait->leaderless_us);
+    sim_json_put_text(json, "text", sim_wait_describe(wait, text));
+    sim_json_close_object(json);
+}
+
+static void put_waits(struct sim_json_writer *json,
+                      const struct sim_result *result, uint32_t nodes)
+{
+    sim_json_open_object(json, "latencies");
+    for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
+        if (report_was_asked_for(result, kind)) {
+            sim_json_open_object(json, sim_waits_for_name(kind));
+            sim_json_put_number(json, "answers", result->latencies[kind].count);
+            put_latency(json, &result->latencies[kind]);
+            sim_json_put_number(json, "longest_without_us",
+                                result->longest_without_us[kind]);
+            sim_json_close_object(json);
+        }
+    }
+    sim_json_close_object(json);
+    sim_json_open_list(json, "latencies_by_node");
+    for (uint32_t node = 1; node <= nodes; node++) {
+        sim_json_open_object(json, NULL);
+        sim_json_put_number(json, "node", node);
+        sim_json_put_number(json, "requests",
+                            result->latencies_of_nodes[node].count);
+        sim_json_put_number(json, "unanswered", result->silent[node]);
+        put_latency(json, &result->latencies_of_nodes[node]);
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+    put_longest(json, &result->longest_wait);
+    sim_json_put_number(json, "overloaded_waits", result->overloaded_waits);
+    sim_json_put_number(json, "backlog", result->backlog);
+}
+
+/* Writes the features that the node lacks and the scenario would use. */
+static void put_lacks(struct sim_json_writer *json, const struct report *report)
+{
+    uint32_t has = report->options->simulation.node_type->features;
+    features_put(json, "lacks",
+                 sim_scenario_lacks(report->scenario,
+                                    report->options->simulation.node_type));
+    features_put(json, "is_without",
+                 sim_scenario_uses(report->scenario) & ~has);
+}
+
+static void put_properties(struct sim_json_writer *json,
+                           const struct report *report,
+                           const struct sim_result *result)
+{
+    sim_json_open_list(json, "properties");
+    for (unsigned i = 0; i < sim_property_count(); i++) {
+        if (!report_has_property(report, (enum sim_property)i)) {
+            continue;
+        }
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "name",
+                          sim_property_name((enum sim_property)i));
+        sim_json_put_number(json, "evaluated",
+                            sim_result_evaluated(result, (enum sim_property)i));
+        if (scope_limit((enum sim_property)i,
+                        report->options->simulation.node_type,
+                        result) != NULL) {
+            sim_json_put_bool(json, "partly", true);
+        }
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
+/* Writes the scope. A brief report lists rules that are off only if the type of
+ * its node does not show that. */
+static void put_scope(struct sim_json_writer *json, const struct report *report)
+{
+    const struct sim_node_type *type = report->options->simulation.node_type;
+    struct scope scope = scope_of_run(type, &report->outcome->result);
+    bool is_brief = report->options->is_brief;
+    if (!is_brief) {
+        scope_put_untested(json, &scope);
+    }
+    if (report->scenario->expect.keeps_rules &&
+        (!is_brief || scope.rules_off != scope_of(type).rules_off)) {
+        scope_put_rules_off(json, &scope);
+    }
+}
+
+static void put_situations(struct sim_json_writer *json,
+                           const struct sim_result *result)
+{
+    sim_json_open_object(json, "situations");
+    for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
+        sim_json_put_number(json, sim_situation_name((enum sim_situation)i),
+                            result->situations[i]);
+    }
+    sim_json_close_object(json);
+}
+
+/* Writes a text as a list of its lines. */
+static void put_lines(struct sim_json_writer *json, const char *name,
+                      const char *text)
+{
+    sim_json_open_list(json, name);
+    for (const char *line = text; *line != '\0';) {
+        size_t size = strcspn(line, "\n");
+        char *copy = sim_format("%.*s", (int)size, line);
+        sim_json_put_text(json, NULL, copy);
+        free(copy);
+        line += size + (line[size] == '\n' ? 1 : 0);
+    }
+    sim_json_close_list(json);
+}
+
+/* Writes what went wrong, as far as it can be the same in another run. */
+static void put_failure(struct sim_json_writer *json,
+                        const struct failure *failure)
+{
+    if (failure->type == FAILURE_NONE) {
+        sim_json_put_null(json, "failure");
+        return;
+    }
+    sim_json_open_object(json, "failure");
+    sim_json_put_text(json, "what", failure->what);
+    sim_json_put_text(json, "kind", failure->kind);
+    json_put_if_any(json, "check", failure->check);
+    json_put_if_any(json, "rule", failure->rule);
+    sim_json_close_object(json);
+}
+
+static void put_breaches(struct sim_json_writer *json,
+                         const struct sim_result *result)
+{
+    sim_json_open_list(json, "breaches");
+    for (uint32_t i = 0; i < result->n_breaches; i++) {
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "rule", result->breaches[i].rule);
+        sim_json_put_number(json, "time_us", result->breaches[i].time_us);
+        sim_json_put_number(json, "node", result->breaches[i].node);
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
+static void put_search(struct sim_json_writer *json,
+                       const struct replay_search *search)
+{
+    sim_json_open_object(json, "search");
+    sim_json_put_number(json, "runs", search->runs);
+    sim_json_put_bool(json, "found", search->found);
+    if (search->others > 0) {
+        sim_json_put_number(json, "failed_otherwise", search->others);
+    }
+    if (search->found) {
+        sim_json_put_seed(json, "seed", search->seed);
+    }
+    if (search->saved != NULL) {
+        sim_json_put_text(json, "saved", search->saved);
+    }
+    sim_json_close_object(json);
+}
+
+static void put_replay(struct sim_json_writer *json,
+                       const struct replay *replay)
+{
+    const struct sim_parting *parting = &replay->parting;
+    sim_json_open_object(json, "replay");
+    char text[SIM_RECORDED_STEP_SIZE];
+    sim_json_put_text(json, "end", replay_word(replay->end));
+    sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
+    sim_json_put_bool(json, "same_hash", replay->same_hash);
+    sim_json_put_text(json, "state", replay_state_word(replay_state(replay)));
+    if (replay->raftsim_changed) {
+        sim_json_put_bool(json, "raftsim_changed", true);
+    }
+    if (replay->binary_changed) {
+        sim_json_put_bool(json, "binary_changed", true);
+    }
+    if (replay->search.runs > 0) {
+        put_search(json, &replay->search);
+    }
+    if (parting->parted) {
+        sim_json_put_number(json, "parted_at_step", parting->step);
+    }
+    if (parting->parted && parting->has_recorded) {
+        sim_json_put_text(json, "recorded",
+                          sim_recorded_step_print(&parting->recorded, text));
+    }
+    if (parting->parted && parting->has_here) {
+        sim_json_put_text(json, "here",
+                          sim_recorded_step_print(&parting->here, text));
+    }
+    sim_json_close_object(json);
+}
+
+static const char *const side_names[2] = {"first", "second"};
+
+static void put_difference(struct sim_json_writer *json,
+                           const struct sim_difference *difference)
+{
+    static const char *const part_names[SIM_PART_COUNT] = {"moment", "input",
+                                                           "outputs", "state"};
+    sim_json_open_object(json, "difference");
+    sim_json_put_number(json, "step", difference->step);
+    sim_json_put_number(json, "time_us", difference->sides[0].time_us);
+    sim_json_put_bool(json, "at_end", difference->at_end);
+    sim_json_open_list(json, "parts");
+    for (int i = 0; i < SIM_PART_COUNT; i++) {
+        if (difference->parts[i]) {
+            sim_json_put_text(json, NULL, part_names[i]);
+        }
+    }
+    sim_json_close_list(json);
+    for (int i = 0; i < 2; i++) {
+        const struct sim_side *side = &difference->sides[i];
+        sim_json_open_object(json, side_names[i]);
+        sim_json_put_number(json, "time_us", side->time_us);
+        sim_json_put_bool(json, "has_step", side->has_step);
+        put_lines(json, "story", side->trace);
+        sim_json_close_object(json);
+    }
+    char *text = report_difference_text(difference);
+    sim_json_put_text(json, "text", text);
+    free(text);
+    sim_json_close_object(json);
+}
+
+/* Writes how the run ended, and what went wrong. */
+static void put_end(struct sim_json_writer *json, const struct report *report)
+{
+    const struct sim_result *result = &report->outcome->result;
+    struct failure failure;
+    if (report_exit_code(report) != EXIT_AS_EXPECTED) {
+        char problem[REPORT_PROBLEM_SIZE];
+        report_problem(report, problem);
+        sim_json_put_text(json, "problem", problem);
+    }
+    result_json_put_violation(json, "violation", result);
+    result_json_put_unmet(json, "unmet", report->outcome);
+    if (report->remarks != NULL) {
+        result_json_put_remarks(json, "remarks", report->remarks);
+    }
+    if (report->options->is_brief && result->no_fault_stayed) {
+        sim_json_put_bool(json, "without_lasting_fault", true);
+    }
+    if (result->verdict == SIM_VERDICT_CONTRACT) {
+        sim_json_put_text(json, "contract", result->contract);
+    }
+    if (report->last_steps != NULL) {
+        put_lines(json, "last_steps", report->last_steps);
+    }
+    sim_json_put_bool(json, "double_checked", report->twice);
+    if (report->difference != NULL) {
+        put_difference(json, report->difference);
+    }
+    failure_of(&failure, result, report->differs);
+    put_failure(json, &failure);
+    if (result->n_breaches > 0) {
+        put_breaches(json, result);
+    }
+    if (report->kept != NULL) {
+        sim_json_put_text(json, "kept", report->kept);
+    }
+    if (report->replay != NULL) {
+        put_replay(json, report->replay);
+    }
+}
+
+static void print_line(struct sim_json_writer *json, const char *repeat,
+                       FILE *out)
+{
+    sim_json_put_text(json, "repeat", repeat);
+    json_print_line(json, out);
+}
+
+void report_put_implementation(struct sim_json_writer *json,
+                               const struct runner_options *options)
+{
+    sim_json_put_text(json, "node", options->node);
+    implementation_put_substituted(
+        json, implementation_substituted(options->simulation.node_type));
+}
+
+void report_print_json(const struct report *report, FILE *out)
+{
+    const struct sim_result *result = &report->outcome->result;
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "scenario", report->path);
+    if (report->scenario->description != NULL) {
+        sim_json_put_text(json, "description", report->scenario->description);
+    }
+    sim_json_put_seed(json, "seed", result->seed);
+    sim_json_put_text(json, "verdict",
+                      report_is_too_idle(report) ? "tested_nothing"
+                      : report->is_allowed       ? "allowed"
+                      : report->differs          ? "not_repeatable"
+                                                 : result_json_verdict(result));
+    sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
+    sim_json_put_hash(json, "hash", result->hash);
+    sim_json_put_number(json, "nodes", report->scenario->nodes);
+    report_put_implementation(json, report->options);
+    if (report->scenario->shrunk_with != NULL) {
+        sim_json_put_text(json, "shrunk_with", report->scenario->shrunk_with);
+    }
+    if (machine_has_changed(report->options->simulation.node_type,
+                            report->scenario->shrunk_with,
+                            report->scenario->machine_version)) {
+        sim_json_put_bool(json, "raftsim_changed", true);
+    }
+    put_lacks(json, report);
+    put_figures(json, report->outcome);
+    if (!report->options->is_brief) {
+        put_waits(json, result, report->scenario->nodes);
+    }
+    sim_json_put_bool(json, "checks", report->options->simulation.checks);
+    put_properties(json, report, result);
+    put_scope(json, report);
+    if (!report->options->is_brief) {
+        put_situations(json, result);
+        report_put_drawn(json, report->scenario);
+    }
+    if (report->samples != NULL) {
+        samples_json_put(json, "samples", report->samples);
+    }
+    put_end(json, report);
+    print_line(json, report->repeat, out);
+}
+
+void report_print_death_json(const struct death_report *report, FILE *out)
+{
+    struct sim_json_writer *json = &(struct sim_json_writer){.text = NULL};
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, report->explains ? "file" : "scenario",
+                      report->path);
+    sim_json_put_seed(json, "seed", report->seed);
+    sim_json_put_text(json, "verdict",
+                      report->is_allowed ? "allowed" : report->failure->what);
+    sim_json_put_text(json, "problem", report->failure->kind);
+    sim_json_put_number(json, "steps", report->steps);
+    report_put_implementation(json, report->options);
+    put_lines(json, "last_steps",
+              report->last_steps != NULL ? report->last_steps : "");
+    put_failure(json, report->failure);
+    if (!report->explains) {
+        sim_json_put_number(json, "exit_code",
+                            report->is_allowed ? EXIT_AS_EXPECTED
+                                               : EXIT_BROKEN);
+    }
+    if (report->replay != NULL) {
+        sim_json_open_object(json, "replay");
+        sim_json_put_text(json, "end", replay_word(report->replay->end));
+        sim_json_put_text(json, "state",
+                          replay_state_word(replay_state(report->replay)));
+        if (report->replay->binary_changed) {
+            sim_json_put_bool(json, "binary_changed", true);
+        }
+        if (report->replay->search.runs > 0) {
+            put_search(json, &report->replay->search);
+        }
+        sim_json_close_object(json);
+    }
+    print_line(json, report->repeat, out);
+}

@@ -1,0 +1,315 @@
+#include "tools/command/report/scope.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/node/traits.h"
+#include "sim/rules/rules.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/features.h"
+
+static const struct {
+    uint32_t bit;
+    const char *name, *words;
+} parts[] = {
+    {SCOPE_READS, "reads", "its reads"},
+    {SCOPE_ANSWERS, "answers", "its answers to clients"},
+    {SCOPE_STATE_MACHINE, "state_machine", "its state machine"},
+    {SCOPE_APPLY_ORDER, "apply_order", "the order in which it applies entries"},
+    {SCOPE_STATE, "state", "its state"},
+};
+
+#define N_PARTS (sizeof parts / sizeof *parts)
+
+/* --- what is covered ------------------------------------------------------ */
+
+static bool has_feature(const struct sim_node_type *type, uint32_t feature)
+{
+    return (type->features & feature) != 0;
+}
+
+/* Every node gets raftsim's state machine, and raftsim answers the clients from
+ * that, unless the node's own service does. Only raft/ is known to have neither
+ * of its own. */
+static uint32_t replaced_parts(const struct sim_node_type *type)
+{
+    struct sim_traits traits = sim_traits_of(type);
+    if (node_is_builtin(type->name) && !program_is_type(type)) {
+        return 0;
+    }
+    return (traits.serves_writes ? 0u : SCOPE_ANSWERS) |
+           (traits.serves_reads ? 0u : SCOPE_STATE_MACHINE);
+}
+
+struct scope scope_of(const struct sim_node_type *type)
+{
+    uint32_t replaced = replaced_parts(type);
+    return (struct scope){
+        .untested = replaced |
+                    (sim_traits_of(type).is_black_box ? SCOPE_STATE : 0u) |
+                    (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
+        .rules_off = sim_off_for_type(type),
+        .declarable =
+            program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
+        .has_own_leases = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0};
+}
+
+uint32_t scope_missing(const struct scope *scope, uint32_t lacks)
+{
+    return scope->has_own_leases ? lacks & ~(uint32_t)SIM_FEATURE_LEASES
+                                 : lacks;
+}
+
+bool scope_is_black_box(const struct scope *scope)
+{
+    return (scope->untested & SCOPE_STATE) != 0;
+}
+
+struct scope scope_of_run(const struct sim_node_type *type,
+                          const struct sim_result *result)
+{
+    struct scope scope = scope_of(type);
+    scope.untested |= result->reads == 0 ? SCOPE_READS : 0u;
+    if (scope_is_black_box(&scope)) {
+        return scope;
+    }
+    /* A service shows its state machine, and the order, only in its reads. */
+    if (!sim_traits_of(type).serves_reads || result->reads == 0) {
+        scope.untested |= result->applies_inferred ? SCOPE_APPLY_ORDER : 0u;
+    }
+    scope.rules_off =
+        result->rules_off != 0 ? result->rules_off : scope.rules_off;
+    return scope;
+}
+
+const char *scope_limit(enum sim_property property,
+                        const struct sim_node_type *type,
+                        const struct sim_result *result)
+{
+    uint32_t untested = scope_of_run(type, result).untested;
+    bool is_inferred = (untested & SCOPE_APPLY_ORDER) != 0;
+    struct sim_traits traits = sim_traits_of(type);
+    if (property == SIM_STATE_MACHINE_SAFETY && result->applies_inferred) {
+        return "for its log; raftsim applies the entries";
+    }
+    if (property == SIM_EXACTLY_ONCE &&
+        !has_feature(type, SIM_FEATURE_SESSIONS)) {
+        return "for its log; raftsim drops repeated commands";
+    }
+    if (property == SIM_LINEARIZABILITY && traits.serves_writes) {
+        return traits.serves_reads ? NULL : "for its writes; raftsim reads";
+    }
+    if (property == SIM_LINEARIZABILITY && (untested & SCOPE_READS) != 0 &&
+        (untested & SCOPE_ANSWERS) != 0) {
+        return "for its log; raftsim reads and answers";
+    }
+    if (property == SIM_LINEARIZABILITY && is_inferred) {
+        return "for its log and reads; raftsim applies and answers";
+    }
+    return NULL;
+}
+
+/* Returns the rule of this number, counted from 0 over all groups, or NULL. */
+static const struct sim_rule *rule_at(size_t number)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        if (number < topic->count) {
+            return &topic->rules[number];
+        }
+        number -= topic->count;
+    }
+    return NULL;
+}
+
+uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
+{
+    uint32_t count = 0;
+    const struct sim_rule *rule;
+    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+        count += sim_off_why(rule, scope->rules_off) != NULL &&
+                 (!safety_only || rule->kind == SIM_SAFETY);
+    }
+    return count;
+}
+
+/* --- words ---------------------------------------------------------------- */
+
+void scope_add_untested(struct sim_text *text, const struct scope *scope)
+{
+    uint32_t left = scope->untested;
+    if (scope_is_black_box(scope)) {
+        sim_text_add(
+            text,
+            "This is a black box, so only its answers were checked%s. It hides "
+            "its roles, terms, votes and logs. A defect in those is found only "
+            "if a client sees it, and a node that stays behind is not noticed. "
+            "Faults that aim at the leader hit the node that the traffic "
+            "suggests, and those that wait for a kind of message never strike.",
+            (left & SCOPE_READS) != 0
+                ? ". No client read, so lost writes were not looked for"
+                : ": that they are linearizable, and that acknowledged writes "
+                  "last");
+        return;
+    }
+    for (size_t i = 0; i < N_PARTS; i++) {
+        if ((left & parts[i].bit) == 0) {
+            continue;
+        }
+        bool is_first = left == scope->untested;
+        left &= ~parts[i].bit;
+        sim_text_add(text, "%s%s%s",
+                     is_first    ? "Not tested: "
+                     : left == 0 ? " and "
+                                 : ", ",
+                     parts[i].words, left == 0 ? "." : "");
+    }
+    if ((scope->untested & SCOPE_STATE_MACHINE) != 0) {
+        sim_text_add(text,
+                     " raftsim puts the entries into a state machine of "
+                     "its own, and answers the %s from that.",
+                     (scope->untested & SCOPE_ANSWERS) != 0 ? "clients"
+                                                            : "reads");
+    }
+}
+
+static void add_rules_off_by(struct sim_text *text, const struct scope *scope,
+                             const struct sim_off_reason *reason)
+{
+    bool is_first = true;
+    const struct sim_rule *rule;
+    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+        if (sim_off_why(rule, scope->rules_off) != reason) {
+            continue;
+        }
+        if (is_first) {
+            sim_text_add(text, " Because %s:", reason->text);
+        }
+        sim_text_add(text, "%s %s%s", is_first ? "" : ",", rule->name,
+                     rule->kind == SIM_SAFETY ? "*" : "");
+        is_first = false;
+    }
+    sim_text_put(text, is_first ? "" : ".");
+}
+
+void scope_add_rules_off(struct sim_text *text, const struct scope *scope)
+{
+    const struct scope all = {.rules_off = SIM_OFF_HIDES_LOG};
+    uint32_t count = scope_count_rules_off(scope, false);
+    if (count == 0) {
+        return;
+    }
+    if ((scope->rules_off & SIM_OFF_HIDES_LOG) != 0) {
+        sim_text_add(text, "All %" PRIu32 " rules are off, because %s.", count,
+                     sim_off_why(rule_at(0), all.rules_off)->text);
+        return;
+    }
+    sim_text_add(text,
+                 "%" PRIu32 " of %" PRIu32 " rules %s off for this node, "
+                 "%" PRIu32 " of them about safety (*).",
+                 count, scope_count_rules_off(&all, false),
+                 count == 1 ? "is" : "are", scope_count_rules_off(scope, true));
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        add_rules_off_by(text, scope, reason);
+    }
+}
+
+void scope_add_missing(struct sim_text *text, const struct scope *scope,
+                       uint32_t lacks)
+{
+    uint32_t missing = scope_missing(scope, lacks);
+    uint32_t undeclared = missing & scope->declarable;
+    if (missing != lacks) {
+        sim_text_put(text, "The node reads by lease, so its clocks were kept "
+                           "together, and their drift was not tested.");
+        sim_text_put(text, missing != 0 ? " " : "");
+    }
+    if (undeclared != 0) {
+        sim_text_put(text, "The node does not declare ");
+        features_add(text, undeclared);
+        sim_text_put(text, undeclared != missing ? ". " : ".");
+    }
+    if (undeclared != missing) {
+        sim_text_put(text, "A node of this kind cannot declare ");
+        features_add(text, missing & ~undeclared);
+        sim_text_put(text, ".");
+    }
+}
+
+/* --- JSON ----------------------------------------------------------------- */
+
+void scope_put_untested(struct sim_json_writer *json, const struct scope *scope)
+{
+    sim_json_open_list(json, "not_tested");
+    for (size_t i = 0; i < N_PARTS; i++) {
+        if ((scope->untested & parts[i].bit) != 0) {
+            sim_json_put_text(json, NULL, parts[i].name);
+        }
+    }
+    sim_json_close_list(json);
+}
+
+void scope_put_rules_off(struct sim_json_writer *json,
+                         const struct scope *scope)
+{
+    sim_json_open_list(json, "rules_off");
+    const struct sim_rule *rule;
+    for (size_t i = 0; (rule = rule_at(i)) != NULL; i++) {
+        const struct sim_off_reason *reason =
+            sim_off_why(rule, scope->rules_off);
+        if (reason != NULL) {
+            sim_json_open_object(json, NULL);
+            sim_json_put_text(json, "name", rule->name);
+            sim_json_put_text(json, "kind",
+                              rule->kind == SIM_SAFETY ? "safety"
+                                                       : "availability");
+            sim_json_put_text(json, "reason", reason->name);
+            sim_json_close_object(json);
+        }
+    }
+    sim_json_close_list(json);
+}
+
+void scope_put(struct sim_json_writer *json, const struct scope *scope)
+{
+    scope_put_untested(json, scope);
+    scope_put_rules_off(json, scope);
+    features_put(json, "declarable", scope->declarable);
+    if (scope->has_own_leases) {
+        sim_json_put_bool(json, "own_leases", true);
+    }
+}
+
+static bool is_text(const cJSON *value, const char *text)
+{
+    return cJSON_IsString(value) && strcmp(value->valuestring, text) == 0;
+}
+
+struct scope scope_read(const cJSON *object)
+{
+    const cJSON *declarable = json_member(object, "declarable");
+    struct scope scope = {.declarable = declarable != NULL
+                                            ? features_read(declarable)
+                                            : UINT32_MAX};
+    scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
+    const cJSON *item;
+    cJSON_ArrayForEach(item, json_member(object, "not_tested"))
+    {
+        for (size_t i = 0; i < N_PARTS; i++) {
+            scope.untested |= is_text(item, parts[i].name) ? parts[i].bit : 0u;
+        }
+    }
+    cJSON_ArrayForEach(item, json_member(object, "rules_off"))
+    {
+        const struct sim_off_reason *reason;
+        for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+            if (is_text(json_member(item, "reason"), reason->name)) {
+                scope.rules_off |= reason->bit;
+            }
+        }
+    }
+    return scope;
+}

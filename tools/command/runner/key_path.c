@@ -1,0 +1,241 @@
+#include "tools/command/runner/key_path.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json.h"
+
+/* How far below the top a key is looked for that was written without its path:
+ * "workload.operations.read". */
+#define SEARCH_DEPTH 3u
+
+/* A longer list of keys does not help the user. */
+#define SHORT_LIST 12u
+
+const struct sim_key *key_path_end(const struct key_path *path)
+{
+    return path->count > 0 ? &path->parts[path->count - 1].key : &sim_key_top;
+}
+
+static const struct sim_key *find_below(const struct sim_key *key,
+                                        const char *name)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        if (strcmp(keys.names[i], name) == 0) {
+            return keys.rows[i];
+        }
+    }
+    return NULL;
+}
+
+static const char *nearest_below(const struct sim_key *key, const char *name)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    return sim_json_nearest(name, keys.names, keys.count);
+}
+
+static bool has_items(const struct sim_key *key)
+{
+    return key->type->item != NULL && key->type->form != SIM_FORM_OBJECT;
+}
+
+static bool is_place(const char *name)
+{
+    return strcmp(name, "*") == 0 ||
+           (name[0] != '\0' && name[strspn(name, "0123456789")] == '\0');
+}
+
+/* --- what was meant ------------------------------------------------------- */
+
+/* Adds the path below `key` of the first key, exactly `depth` levels down, that
+ * has this name, or if `is_exact` is false nearly that. */
+/* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
+static bool search(const struct sim_key *key, const char *name, bool is_exact,
+                   unsigned depth, struct sim_text *path)
+{
+    if (depth == 1) {
+        const char *nearest = nearest_below(key, name);
+        bool found =
+            nearest != NULL && (!is_exact || strcmp(nearest, name) == 0);
+        sim_text_put(path, found ? nearest : "");
+        return found;
+    }
+    struct sim_keys keys;
+    size_t size = path->size;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        sim_text_add(path, "%s.", keys.names[i]);
+        if (search(keys.rows[i], name, is_exact, depth - 1, path)) {
+            return true;
+        }
+        path->size = size;
+        path->bytes[size] = '\0';
+    }
+    return false;
+}
+
+/* Returns the one key below `key` whose name has this one in it, or NULL. */
+static const char *containing(const struct sim_keys *keys, const char *name)
+{
+    const char *found = NULL;
+    for (size_t i = 0; i < keys->count; i++) {
+        if (strstr(keys->names[i], name) != NULL) {
+            if (found != NULL) {
+                return NULL;
+            }
+            found = keys->names[i];
+        }
+    }
+    return found;
+}
+
+static void add_names(struct sim_text *text, const struct arguments *names,
+                      size_t from, size_t to, const char *before)
+{
+    for (size_t i = from; i < to; i++) {
+        sim_text_add(text, "%s%s", i > from ? "." : before, names->argv[i]);
+    }
+}
+
+/* Finds the path that was probably meant if names[i] is not below `key`.
+ * Returns false if there is none. */
+static bool find_meant(const struct sim_key *key, const struct arguments *names,
+                       size_t i, struct sim_text *meant)
+{
+    const char *name = names->argv[i];
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    const char *nearest = sim_json_nearest(name, keys.names, keys.count);
+    nearest = nearest != NULL || i == 0 ? nearest : containing(&keys, name);
+    bool found = nearest != NULL;
+    if (found) {
+        add_names(meant, names, 0, i, "");
+        sim_text_add(meant, "%s%s", i > 0 ? "." : "", nearest);
+    }
+    for (unsigned turn = 0; !found && turn < 2 * SEARCH_DEPTH; turn++) {
+        found = search(&sim_key_top, name, turn < SEARCH_DEPTH,
+                       turn % SEARCH_DEPTH + 1, meant);
+    }
+    add_names(meant, names, i + 1, names->count, ".");
+    return found;
+}
+
+static bool refuse(const struct sim_key *key, const struct arguments *names,
+                   size_t i, struct sim_text *problem)
+{
+    struct sim_text meant = {0};
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    sim_text_put(problem, i > 0 ? "" : "a scenario");
+    add_names(problem, names, 0, i, "");
+    sim_text_add(problem, " has no key '%s'; ", names->argv[i]);
+    if (keys.count == 0) {
+        sim_text_put(problem, has_items(key) ? "write a position, from 0"
+                                             : "set it as a whole");
+    } else if (names->argv[i][0] != '\0' && find_meant(key, names, i, &meant)) {
+        sim_text_add(problem, "did you mean '%s'?", meant.bytes);
+    } else if (keys.count <= SHORT_LIST) {
+        for (size_t k = 0; k < keys.count; k++) {
+            sim_text_add(problem, "%s%s", k > 0 ? ", " : "it has ",
+                         keys.names[k]);
+        }
+    } else {
+        sim_text_put(problem, "'raftsim help scenario' lists the keys");
+    }
+    free(meant.bytes);
+    return false;
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+static struct arguments split(const char *text, size_t size)
+{
+    struct arguments names = {0};
+    bool is_pointer = size > 0 && text[0] == '/';
+    char *copy = sim_format("%.*s", (int)size, text);
+    for (char *at = copy + is_pointer;; at++) {
+        size_t length = strcspn(at, is_pointer ? "/" : ".[");
+        bool is_closed = length > 0 && at[length - 1] == ']';
+        arguments_add(&names, "%.*s", (int)length - is_closed, at);
+        at += length;
+        if (*at == '\0') {
+            free(copy);
+            return names;
+        }
+    }
+}
+
+static struct key_part *add_part(struct key_path *path, const char *name,
+                                 struct sim_key key)
+{
+    struct key_part *part = &path->parts[path->count++];
+    *part = (struct key_part){.kind = PART_MEMBER, .key = key};
+    snprintf(part->name, sizeof part->name, "%s", name);
+    return part;
+}
+
+/* Returns whether `next` is meant within `row`, which an item of `list` has,
+ * and not beside it. */
+static bool goes_within(const struct sim_key *list, const struct sim_key *row,
+                        const char *next)
+{
+    return next == NULL || is_place(next) || find_below(row, next) != NULL ||
+           (find_below(list, next) == NULL && nearest_below(row, next) != NULL);
+}
+
+/* Adds a percentile such as 99.9, which has a dot of its own. */
+static void add_percentile(struct key_path *path, const struct arguments *names,
+                           size_t i)
+{
+    struct sim_text name = {0};
+    add_names(&name, names, i, names->count, "");
+    add_part(path, name.bytes, *sim_key_find("duration"));
+    free(name.bytes);
+}
+
+static bool read_names(struct key_path *path, const struct arguments *names,
+                       struct sim_text *problem)
+{
+    for (size_t i = 0; i < names->count; i++) {
+        const char *name = names->argv[i];
+        const struct sim_key key = *key_path_end(path);
+        const struct sim_key *row = find_below(&key, name);
+        if (path->count + 2 > KEY_PATH_MAX_PARTS) {
+            return refuse(&key, names, i, problem);
+        }
+        if (key.type->form == SIM_FORM_PERCENTILES) {
+            add_percentile(path, names, i);
+            return true;
+        }
+        if (has_items(&key) && is_place(name)) {
+            struct key_part *part = add_part(path, name, sim_key_item(&key));
+            part->kind = name[0] == '*' ? PART_EVERY : PART_POSITION;
+            part->position = strtoul(name, NULL, 10);
+            continue;
+        }
+        if (row == NULL) {
+            return refuse(&key, names, i, problem);
+        }
+        if (has_items(&key)) {
+            add_part(path, name, sim_key_item(&key))->kind = PART_HAVING;
+        }
+        if (!has_items(&key) || goes_within(&key, row, names->argv[i + 1])) {
+            add_part(path, name, *row);
+        }
+    }
+    return true;
+}
+
+bool key_path_read(struct key_path *path, const char *text, size_t size,
+                   struct sim_text *problem)
+{
+    struct arguments names = split(text, size);
+    path->count = 0;
+    bool good = read_names(path, &names, problem);
+    arguments_free(&names);
+    return good;
+}

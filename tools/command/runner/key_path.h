@@ -1,0 +1,43 @@
+/* The path of a key, as --set and --vary take it: names with dots between them.
+ * In a list, a part is one of:
+ *
+ *   faults.0.at        a position, from 0; also faults[0].at and /faults/0/at
+ *   faults.*.for       every item
+ *   faults.crash.at    every item that has this key; the path goes on within
+ *   faults.link.delay  that key if it can, or else beside it
+ */
+#ifndef TOOLS_KEY_PATH_H
+#define TOOLS_KEY_PATH_H
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
+#include "tools/command/cli/arguments.h"
+
+#define KEY_PATH_MAX_PARTS 12u
+
+struct key_part {
+    enum {
+        PART_MEMBER,
+        PART_POSITION,
+        PART_EVERY,
+        PART_HAVING,
+    } kind;
+    char name[32]; /* as it is written */
+    size_t position;
+    struct sim_key key; /* describes the value that it leads to */
+};
+
+struct key_path {
+    struct key_part parts[KEY_PATH_MAX_PARTS];
+    size_t count; /* at least one */
+};
+
+/* Reads the first `size` bytes of `text`. Returns false, with a clause added to
+ * `problem`, if the format has no such key. */
+bool key_path_read(struct key_path *path, const char *text, size_t size,
+                   struct sim_text *problem);
+
+/* Returns the key at its end. */
+const struct sim_key *key_path_end(const struct key_path *path);
+
+#endif

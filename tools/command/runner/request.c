@@ -1,0 +1,455 @@
+#include "tools/command/runner/request.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json.h"
+#include "sim/base/text.h"
+#include "sim/rules/rules.h"
+#include "sim/scenario/units.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/load/node.h"
+#include "tools/command/runner/adapt.h"
+#include "tools/command/runner/settings.h"
+#include "tools/command/runner/without.h"
+
+/* --- the types of its options --------------------------------------------- */
+
+static void write_node(const void *field, struct arguments *values)
+{
+    const char *node = *(const char *const *)field;
+    if (node != NULL && strcmp(node, NODE_BUILTIN) != 0) {
+        arguments_add(values, "%s", node);
+    }
+}
+
+const struct option_type request_node = {.read = option_read_text,
+                                         .write = write_node};
+
+static bool read_without(const struct option_row *row, const char *text,
+                         void *field)
+{
+    *(const char **)field = text;
+    return without_is_list(text) ||
+           options_refuse(row->name, text,
+                          "expected a list such as /nemeses/3,/nemeses/7");
+}
+
+const struct option_type request_without = {.read = read_without,
+                                            .write = option_write_text};
+
+static bool read_draws(const struct option_row *row, const char *text,
+                       void *field)
+{
+    struct sim_draws draws;
+    if (!draws_read(text, &draws)) {
+        return options_refuse(row->name, text,
+                              "expected %u seeds with commas between them, as "
+                              "guided runs print them",
+                              SIM_DRAWS);
+    }
+    draws_print(&draws, field);
+    return true;
+}
+
+static void write_draws(const void *field, struct arguments *values)
+{
+    const char *draws = field;
+    if (draws[0] != '\0') {
+        arguments_add(values, "%s", draws);
+    }
+}
+
+const struct option_type request_draws = {.read = read_draws,
+                                          .write = write_draws};
+
+static bool read_seeds(const struct option_row *row, const char *text,
+                       void *field)
+{
+    if (strcmp(text, "-") != 0) {
+        return option_seeds.read(row, text, field);
+    }
+    *(struct option_seeds *)field =
+        (struct option_seeds){.given = true, .from_input = true};
+    return true;
+}
+
+static void write_seeds(const void *field, struct arguments *values)
+{
+    const struct option_seeds *seeds = field;
+    if (seeds->from_input) {
+        arguments_add(values, "-");
+    } else if (seeds->given) {
+        arguments_add(values, "%" PRIu64 "..%" PRIu64, seeds->range.first,
+                      seeds->range.last);
+    }
+}
+
+const struct option_type request_seeds = {
+    .read = read_seeds, .write = write_seeds, .is_joined = true};
+
+/* Failures that are neither of a property nor of a rule (failure.h). */
+static const char *const other_failures[] = {"contract", "died",
+                                             "not_repeatable"};
+
+static struct arguments list_checks(void)
+{
+    struct arguments names = {0};
+    const struct sim_rule_topic *topic;
+    for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
+        arguments_add(&names, "%s", other_failures[i]);
+    }
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        arguments_add(&names, "%s", sim_property_name((enum sim_property)i));
+    }
+    for (int i = 0; i < SIM_CHECK_COUNT; i++) {
+        arguments_add(&names, "%s", sim_check_name((enum sim_check)i));
+    }
+    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+        for (size_t k = 0; k < topic->count; k++) {
+            arguments_add(&names, "%s", topic->rules[k].name);
+        }
+    }
+    return names;
+}
+
+static bool read_allow(const struct option_row *row, const char *text,
+                       void *field)
+{
+    struct arguments names = list_checks();
+    const char *nearest = sim_json_nearest(text, names.argv, names.count);
+    bool is_known =
+        arguments_have(&names, text) ||
+        strncmp(text, PROGRAM_CRASHED, strlen(PROGRAM_CRASHED)) == 0;
+    if (is_known) {
+        option_list.read(row, text, field);
+    } else if (nearest != NULL) {
+        options_refuse(row->name, text, "no such check; did you mean '%s'?",
+                       nearest);
+    } else {
+        options_refuse(row->name, text,
+                       "no such check; give its name as a failure prints it, "
+                       "or one of 'raftsim help properties' or 'raftsim help "
+                       "rules'");
+    }
+    arguments_free(&names);
+    return is_known;
+}
+
+static void write_list(const void *field, struct arguments *values)
+{
+    option_list.write(field, values);
+}
+
+static void release_list(void *field)
+{
+    arguments_free(field);
+}
+
+const struct option_type request_allow = {
+    .read = read_allow, .write = write_list, .release = release_list};
+
+static bool read_set(const struct option_row *row, const char *text,
+                     void *field)
+{
+    struct sim_text problem = {0};
+    struct key_path path;
+    cJSON *value = settings_read(text, &path, &problem);
+    bool good = value != NULL
+                    ? option_list.read(row, text, field)
+                    : options_refuse(row->name, text, "%s", problem.bytes);
+    cJSON_Delete(value);
+    free(problem.bytes);
+    return good;
+}
+
+const struct option_type request_set = {
+    .read = read_set, .write = write_list, .release = release_list};
+
+/* Beyond these, the times of a usual scenario leave the range of the format. */
+#define MIN_TIMEOUT_US UINT64_C(1000)
+#define MAX_TIMEOUT_US UINT64_C(3600000000)
+
+static bool read_election_timeout(const struct option_row *row,
+                                  const char *text, void *field)
+{
+    uint64_t *us = field;
+    return (sim_read_duration(text, MAX_TIMEOUT_US, us) &&
+            *us >= MIN_TIMEOUT_US) ||
+           options_refuse(row->name, text,
+                          "expected a duration from 1ms to 1h, such as 1.5s");
+}
+
+static void write_election_timeout(const void *field, struct arguments *values)
+{
+    option_duration.write(field, values);
+}
+
+const struct option_type request_election_timeout = {
+    .read = read_election_timeout, .write = write_election_timeout};
+
+/* --- what it asks for ----------------------------------------------------- */
+
+const char *run_request_node(const struct run_request *request)
+{
+    return request->node != NULL ? request->node : NODE_BUILTIN;
+}
+
+struct sim_options run_request_simulation(const struct run_request *request)
+{
+    return (struct sim_options){
+        .seed = request->seed.value,
+        .checks = !request->no_checks,
+        .max_steps =
+            request->max_steps.given ? request->max_steps.value : SIM_UNLIMITED,
+        .max_time_us = request->max_time_us,
+    };
+}
+
+enum exit_code run_request_load(struct run_request *request, const char *saved,
+                                const char *path,
+                                const struct command_line *line,
+                                const struct sim_node_type **type)
+{
+    enum exit_code code;
+    if (request->node == NULL && saved != NULL) {
+        request->node = saved;
+        code = node_load_saved(saved, path, line->program, line->command, type);
+    } else {
+        request->node = run_request_node(request);
+        code = node_load(request->node, type);
+        request->type = code == EXIT_AS_EXPECTED ? *type : NULL;
+    }
+    return code != EXIT_AS_EXPECTED || request->may_not_start
+               ? code
+               : node_check_start(*type);
+}
+
+bool run_request_is_twice(const struct run_request *request, uint64_t seed)
+{
+    return request->double_check > 0 && seed % request->double_check == 0;
+}
+
+struct run_request run_request_single(const struct run_request *request,
+                                      uint64_t seed, bool twice)
+{
+    struct run_request single = *request;
+    single.seed = (struct option_number){.given = true, .value = seed};
+    single.double_check = twice ? 1 : 0;
+    single.seeds = (struct option_seeds){.given = false};
+    single.until_failure = false;
+    single.guided = false;
+    return single;
+}
+
+/* --- the scenario's text -------------------------------------------------- */
+
+/* Puts `member` in place of `there`, or else at the end of `object`, so that
+ * every line and column before it stays for the places of errors. */
+static void set(struct sim_text *text, const char *bytes,
+                const struct sim_json_value *object,
+                const struct sim_json_value *there, const char *member)
+{
+    size_t from = there != NULL ? there->key : object->end - 1;
+    size_t to = there != NULL ? there->end : from;
+    sim_text_add(text, "%.*s%s%s%s", (int)from, bytes,
+                 there == NULL && object->n_values > 0 ? ", " : "", member,
+                 bytes + to);
+}
+
+static char *expect_rules(char *bytes, size_t *size)
+{
+    struct sim_json json = {0};
+    struct sim_scenario_problems problems = {0};
+    struct sim_text text = {0};
+    if (sim_json_open(&json, bytes, *size) &&
+        sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+        const struct sim_json_value *top = sim_json_top(&json);
+        const struct sim_json_value *expect =
+            sim_json_member(&json, top, "expect");
+        if (expect == NULL) {
+            set(&text, bytes, top, NULL, "\"expect\": {\"keeps_rules\": true}");
+        } else if (expect->kind == SIM_JSON_OBJECT) {
+            set(&text, bytes, expect,
+                sim_json_member(&json, expect, "keeps_rules"),
+                "\"keeps_rules\": true");
+        }
+    }
+    sim_json_close(&json, &problems);
+    sim_scenario_problems_free(&problems);
+    if (text.bytes == NULL) {
+        return bytes;
+    }
+    free(bytes);
+    *size = text.size;
+    return text.bytes;
+}
+
+static char *adapt(const struct run_request *request, char *bytes, size_t *size)
+{
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario *valid = input_try(bytes, *size, NULL, &problems);
+    cJSON *tree = valid != NULL ? cJSON_ParseWithLength(bytes, *size) : NULL;
+    sim_scenario_problems_free(&problems);
+    sim_scenario_free(valid);
+    if (tree == NULL) {
+        return bytes;
+    }
+    if (request->portable && request->type != NULL) {
+        cJSON *set = cJSON_Duplicate(tree, 1);
+        adapt_make_portable(tree, request->type);
+        adapt_to_limits(tree, program_limits(request->type));
+        settings_restore(&request->set, set, tree);
+        cJSON_Delete(set);
+    }
+    if (request->election_timeout_us > 0) {
+        adapt_scale(tree, request->election_timeout_us);
+    }
+    free(bytes);
+    bytes = json_print(tree);
+    *size = strlen(bytes);
+    cJSON_Delete(tree);
+    return bytes;
+}
+
+/* Returns why a setting cannot take effect in any scenario, or NULL. */
+static const char *conflict_of(const struct run_request *request,
+                               const char *word)
+{
+    cJSON *timeout = settings_value(word, "raft.election_timeout");
+    cJSON *heartbeat = settings_value(word, "raft.heartbeat_interval");
+    cJSON *rules = settings_value(word, "expect.keeps_rules");
+    cJSON *nodes = settings_value(word, "nodes");
+    const char *conflict = NULL;
+    if (request->election_timeout_us > 0 &&
+        (timeout != NULL || heartbeat != NULL)) {
+        conflict = "the node keeps timeouts of its own, to which all times are "
+                   "scaled; change them in its code";
+    } else if (request->rules && cJSON_IsFalse(rules)) {
+        conflict = "--rules and 'raftsim test' check the rules; waive one with "
+                   "--allow";
+    } else if (request->portable && request->type != NULL &&
+               cJSON_IsNumber(nodes) &&
+               nodes->valuedouble <
+                   (double)program_limits(request->type).min_nodes) {
+        conflict = "the node declares that it needs a larger cluster";
+    }
+    cJSON_Delete(timeout);
+    cJSON_Delete(heartbeat);
+    cJSON_Delete(rules);
+    cJSON_Delete(nodes);
+    return conflict;
+}
+
+static bool can_set(const struct run_request *request)
+{
+    for (size_t i = 0; i < request->set.count; i++) {
+        const char *conflict = conflict_of(request, request->set.argv[i]);
+        if (conflict != NULL) {
+            return options_refuse("set", request->set.argv[i], "%s", conflict);
+        }
+    }
+    return true;
+}
+
+char *run_request_edit(const struct run_request *request, const char *path,
+                       char *bytes, size_t *size)
+{
+    if (!can_set(request)) {
+        free(bytes);
+        return NULL;
+    }
+    bytes = settings_apply(&request->set, path, bytes, size);
+    if (bytes == NULL) {
+        return NULL;
+    }
+    if (request->portable || request->election_timeout_us > 0) {
+        bytes = adapt(request, bytes, size);
+    }
+    return request->rules ? expect_rules(bytes, size) : bytes;
+}
+
+char *run_request_read(const struct run_request *request, const char *path,
+                       size_t *size)
+{
+    char *bytes = input_read(path, size);
+    return bytes != NULL ? run_request_edit(request, path, bytes, size) : NULL;
+}
+
+bool run_request_check(const struct run_request *request, const char *path)
+{
+    size_t size = 0;
+    char *bytes = run_request_read(request, path, &size);
+    struct sim_scenario *scenario =
+        bytes != NULL ? input_parse(path, bytes, size, NULL) : NULL;
+    bool good = scenario != NULL;
+    sim_scenario_free(scenario);
+    free(bytes);
+    return good;
+}
+
+/* --- command lines -------------------------------------------------------- */
+
+static void add_options(const struct run_request *request, const char *command,
+                        enum option_reach reach, struct arguments *arguments)
+{
+    struct option_table table;
+    options_list(&table, run_request_rows, command);
+    options_write(&table, request, reach, arguments);
+}
+
+bool run_request_fits_failure(const struct run_request *request,
+                              const char *path)
+{
+    struct run_request rest = *request;
+    struct arguments options = {0};
+    rest.node = NULL;
+    add_options(&rest, "run", REACH_REPEATS, &options);
+    bool fits = options.count == 0;
+    if (!fits) {
+        fprintf(stderr,
+                "raftsim: %s is a saved failure, which already holds the seed, "
+                "what was left out and what was expected; leave %s out\n",
+                input_name(path), options.argv[0]);
+    }
+    arguments_free(&options);
+    return fits;
+}
+
+struct arguments run_request_argv(const struct run_request *request,
+                                  const char *executable, const char *command,
+                                  const char *const *files, size_t n_files)
+{
+    struct arguments arguments = {0};
+    arguments_add(&arguments, "%s", executable);
+    arguments_add(&arguments, "%s", command);
+    arguments_add(&arguments, "--json");
+    add_options(request, command, REACH_WORKERS, &arguments);
+    if (n_files > 0) {
+        arguments_add(&arguments, "--");
+    }
+    for (size_t i = 0; i < n_files; i++) {
+        arguments_add(&arguments, "%s", files[i]);
+    }
+    return arguments;
+}
+
+char *run_request_command(const struct run_request *request,
+                          const char *program, const char *command,
+                          const char *path)
+{
+    struct arguments options = {0};
+    struct sim_text line = {0};
+    char *start = quoting_command(program, command, path);
+    sim_text_put(&line, start);
+    free(start);
+    add_options(request, command, REACH_REPEATS, &options);
+    for (size_t i = 0; i < options.count; i++) {
+        quoting_add(&line, options.argv[i]);
+    }
+    arguments_free(&options);
+    return line.bytes;
+}

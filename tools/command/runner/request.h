@@ -1,0 +1,347 @@
+/* What a user asks of the runs of a scenario, and the options that say it.
+ *
+ * A new option is a field and a row in this file. The commands that the row
+ * names then parse it, show it in their help, and pass it on to workers and to
+ * the commands that reproduce a run, as far as its reach says. The rows stand
+ * in this header so that the two cannot drift apart; only the few files that
+ * name run_request_rows get a copy of them.
+ */
+#ifndef TOOLS_REQUEST_H
+#define TOOLS_REQUEST_H
+
+#include "sim/simulation.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/runner/draws.h"
+
+/* All zero: nothing is asked for. It owns no memory. To vary a request, copy it
+ * and change fields: what the code does not know of then stays. */
+struct run_request {
+    struct option_number seed; /* not given: the scenario's own */
+    const char *node;          /* NULL: builtin, or that of a saved failure */
+    const struct sim_node_type *type; /* that node's; see run_request_load() */
+    bool may_not_start; /* a failed start is the saved failure, not an error */
+    struct arguments set; /* see settings.h */
+    bool rules;
+    bool portable;                /* see adapt.h */
+    uint64_t election_timeout_us; /* to scale times to; 0: they stay */
+    struct arguments allow;       /* names; see failure_is_allowed() */
+    struct option_number max_steps;
+    uint64_t max_time_us; /* virtual; 0: no limit */
+    const char *without;  /* see without.h; or NULL */
+    bool no_checks;
+    uint64_t double_check;  /* seeds that it divides run twice; 0: none does */
+    char draws[DRAWS_SIZE]; /* see draws.h; empty: those of the seed */
+    bool until_failure;
+    struct option_seeds seeds;
+    bool guided;          /* see guide.h */
+    const char *failures; /* a directory; NULL: none are saved */
+    uint64_t max_alike;
+    struct option_number search; /* runs; see replay_search() */
+    bool strict;
+    const char *trace; /* a path; or NULL */
+    bool verbose, json, brief, samples, quiet;
+};
+
+/* The types that only a request has, named after their fields. */
+extern const struct option_type request_node, request_without, request_draws,
+    request_seeds, request_set, request_allow, request_election_timeout;
+
+/* Help pages and command lines have the options in this order. */
+static const struct option_row run_request_rows[] = {
+    {.name = "seed",
+     .abbreviations = {"s", "se"},
+     .letter = 's',
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, seed),
+     .reach = REACH_REPEATS,
+     .commands = "run shrink explain view",
+     .help = "Run with this seed instead of the scenario's own: 0 to "
+             "18446744073709551615, decimal or 0x hexadecimal."},
+    {.name = "node",
+     .value = "NAME|FILE.so",
+     .type = &request_node,
+     .offset = offsetof(struct run_request, node),
+     .hint = HINT_NODE,
+     .reach = REACH_REPEATS,
+     .commands = "run test sweep replay shrink explain view",
+     .help = "The Raft implementation to run: 'builtin', an adapter's NAME, "
+             "the path of a shared object or a program, with a '/' in it, or a "
+             "command line, with a space in it: 'python3 my_raft.py'. See "
+             "'raftsim help nodes' (default: 'builtin'; for a saved failure, "
+             "the one that failed)."},
+    {.name = "set",
+     .value = "KEY=VALUE",
+     .type = &request_set,
+     .offset = offsetof(struct run_request, set),
+     .hint = HINT_KEY,
+     .reach = REACH_REPEATS,
+     .commands = "run check test sweep shrink explain view measure compare "
+                 "hunt",
+     .help = "Change a key of each scenario, as if its file said so. KEY is a "
+             "path such as raft.election_timeout or faults.0.at; VALUE is JSON "
+             "that needs no quotation marks, such as 300ms, 150ms..300ms or "
+             "[1,2], or null to remove the key. May be given several times. "
+             "See 'raftsim help measure'."},
+    {.name = "rules",
+     .abbreviations = {"r", "ru"},
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, rules),
+     .reach = REACH_REPEATS,
+     .commands = "run test sweep shrink explain view measure compare hunt",
+     .help = "Expect each scenario to keep the rules of the paper too, as "
+             "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
+             "first step that breaks one. Defects are found in far fewer "
+             "seeds, but an implementation that follows other rules fails "
+             "although it does no harm."},
+    {.name = "allow",
+     .value = "CHECK",
+     .type = &request_allow,
+     .offset = offsetof(struct run_request, allow),
+     .reach = REACH_WORKERS,
+     .commands = "run test sweep",
+     .help = "Waive a known defect: a run that fails this check ends there, "
+             "and is counted and named but does not fail. CHECK is a check's "
+             "identifier, a property, a rule, 'contract', 'died' or "
+             "'not_repeatable'. May be given several times."},
+    {.name = "portable",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, portable),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep shrink explain view measure",
+     .help = "Expect only what every correct Raft does, as 'raftsim test' "
+             "does. The counts and deadlines of \"expect\" are dropped, all "
+             "steps are optional, and \"keeps_promises\" is set. Messages stay "
+             "in order for a node that assumes so, and links are not narrow "
+             "for one without back pressure. Keys of --set keep their values."},
+    {.name = "election-timeout",
+     .value = "TIME",
+     .type = &request_election_timeout,
+     .offset = offsetof(struct run_request, election_timeout_us),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep shrink explain view hunt",
+     .help = "Adapt each scenario to an implementation that keeps its own "
+             "election timeout of about TIME. All times and rates are scaled "
+             "so that the default, 150ms, becomes TIME; other timeouts that "
+             "the scenario sets are dropped."},
+    {.name = "max-steps",
+     .letter = 'm',
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, max_steps),
+     .max = OPTION_JSON_MAX,
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Stop each run after N steps. It is then undecided, and counts as "
+             "failed: exit status 1."},
+    {.name = "max-virtual-time",
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct run_request, max_time_us),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Stop each run before anything that happens later than TIME, in "
+             "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
+             "counts as failed: exit status 1."},
+    {.name = "without",
+     .value = "LIST",
+     .type = &request_without,
+     .offset = offsetof(struct run_request, without),
+     .reach = REACH_REPEATS,
+     .commands = "run explain view",
+     .help = "Leave nemeses out, such as /nemeses/3,/nemeses/7 (counted from "
+             "0). They never act, and all other random choices stay the same."},
+    {.name = "no-checks",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, no_checks),
+     .reach = REACH_REPEATS,
+     .commands = "run",
+     .help = "Check no property and record no coverage, to measure what both "
+             "cost. The run and its hash stay the same."},
+    {.name = "double-check",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct run_request, double_check),
+     .reach = REACH_REPEATS,
+     .commands = "run sweep",
+     .help = "Run every Nth seed (those that N divides) twice, side by side, "
+             "and compare the two runs step by step; 1 is every seed. If they "
+             "differ, the run is not reproducible: raftsim prints both sides "
+             "of the first step that differs, and exits with 3."},
+    {.name = "draws",
+     .value = "SEEDS",
+     .type = &request_draws,
+     .offset = offsetof(struct run_request, draws),
+     .reach = REACH_REPEATS,
+     .commands = "run explain view",
+     .help = "Draw what the scenario leaves to the seed before the run (each "
+             "'one_of' and each 'chance' of a nemesis) from these 16 seeds "
+             "instead of --seed, each a part of it. Guided runs print them."},
+    {.name = "until-failure",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, until_failure),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Stop at the first run that fails. Without --seeds, try seeds "
+             "without end, from --seed (default: 1)."},
+    {.name = "seeds",
+     .value = "A..B",
+     .type = &request_seeds,
+     .offset = offsetof(struct run_request, seeds),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Run each FILE with the seeds from A to B, both included: all "
+             "files with one seed, then all with the next. Only runs that fail "
+             "are printed, one a line, and totals at the end; with --json, "
+             "every run."},
+    {.name = "guided",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, guided),
+     .reach = REACH_WORKERS,
+     .commands = "run sweep hunt",
+     .help = "Let the runs of many seeds learn from each other which clusters "
+             "and faults reach much in few steps. See GUIDED SWEEPS in "
+             "'raftsim help sweep'."},
+    {.name = "failures",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct run_request, failures),
+     .hint = HINT_DIRECTORY,
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "Save each run that fails to a file in the directory DIR. The "
+             "file holds all that is needed to replay the run, even after the "
+             "code has changed. See 'raftsim help replay'."},
+    {.name = "max-alike",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct run_request, max_alike),
+     .preset = "10",
+     .reach = REACH_WORKERS,
+     .commands = "run sweep merge",
+     .help = "Of many seeds, list at most N failures of the same kind for each "
+             "scenario, and save no more. The others are only counted, and are "
+             "in the reports of a sweep."},
+    {.name = "search",
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct run_request, search),
+     .reach = REACH_WORKERS,
+     .commands = "replay",
+     .help = "If a failure does not occur because its run took another way, "
+             "try up to N further seeds of its scenario (default: 100)."},
+    {.name = "strict",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, strict),
+     .commands = "run sweep merge",
+     .help = "Fail if a part of a scenario tested nothing, such as a crash of "
+             "a node that was down. Random faults fail only if no seed had "
+             "them, so run some hundred. For the shards of a sweep, give it to "
+             "'raftsim merge'."},
+    {.name = "trace",
+     .letter = 't',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct run_request, trace),
+     .hint = HINT_FILE,
+     .commands = "run replay",
+     .help = "Write the trace of the run to FILE, one record a step: when it "
+             "happened, at which node, what the node received and what it did. "
+             "'-' is standard output."},
+    {.name = "verbose",
+     .letter = 'v',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, verbose),
+     .reach = REACH_WORKERS,
+     .commands = "run replay",
+     .help = "Print the trace on standard error during the run."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, json),
+     .commands = "run replay",
+     .help = "Print each run's summary as one line of JSON, and nothing else, "
+             "on standard output. Seeds and hashes are strings."},
+    {.name = "brief",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, brief),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "With --json: leave out coverage, latencies, the longest wait, "
+             "what was in the way, and the last steps of programs that stall, "
+             "which makes the runs faster."},
+    {.name = "samples",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, samples),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "With --json: add each single wait that 'raftsim measure' makes "
+             "its figures from."},
+    {.name = "quiet",
+     .letter = 'q',
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, quiet),
+     .commands = "run test sweep",
+     .help = "Print only failures and the final verdict, and no progress."},
+    {0},
+};
+
+/* Returns the word that names the implementation (load/node.h). */
+const char *run_request_node(const struct run_request *request);
+
+/* Returns options with the seed, the checks and the limits, and no others. */
+struct sim_options run_request_simulation(const struct run_request *request);
+
+/* Loads the node that the request names, or else `saved`, which the file at
+ * `path` names (NULL: builtin), and puts its word into the request. Returns as
+ * node_load() and node_load_saved() do. A portable scenario depends on the
+ * type, so this comes before it is read. */
+enum exit_code run_request_load(struct run_request *request, const char *saved,
+                                const char *path,
+                                const struct command_line *line,
+                                const struct sim_node_type **type);
+
+/* Returns whether the run of this seed is double-checked. */
+bool run_request_is_twice(const struct run_request *request, uint64_t seed);
+
+/* Returns the request for one of its runs alone. `twice` says that the failure
+ * shows only in a double check. */
+struct run_request run_request_single(const struct run_request *request,
+                                      uint64_t seed, bool twice);
+
+/* Returns false, after printing why, if the request would change the saved
+ * failure at `path`, which holds all that decides its run except the node. */
+bool run_request_fits_failure(const struct run_request *request,
+                              const char *path);
+
+/* Takes over the text of a scenario, and returns it as it is to be run. The
+ * request is written into the text, so that saved failures and the scenario's
+ * hash in a report carry it. A text that is not valid stays as it is. Returns
+ * NULL, after printing why, if --set does not fit the scenario at `path`. */
+char *run_request_edit(const struct run_request *request, const char *path,
+                       char *bytes, size_t *size);
+
+/* Returns the result of input_read() and then run_request_edit(). */
+char *run_request_read(const struct run_request *request, const char *path,
+                       size_t *size);
+
+/* Returns whether the scenario at `path` can be run as the request says, and
+ * prints why if not. */
+bool run_request_check(const struct run_request *request, const char *path);
+
+/* Returns the command line of a worker, to be freed: EXECUTABLE COMMAND --json,
+ * the options that `command` ("run", "replay") takes, and -- FILE... if there
+ * are files. */
+struct arguments run_request_argv(const struct run_request *request,
+                                  const char *executable, const char *command,
+                                  const char *const *files, size_t n_files);
+
+/* Returns the command line for a person, quoted for a shell, to be freed:
+ * "raftsim explain f.json --seed 7 --rules". It has the options that `command`
+ * takes and that can change how a run ends. `path` may be NULL. */
+char *run_request_command(const struct run_request *request,
+                          const char *program, const char *command,
+                          const char *path);
+
+#endif

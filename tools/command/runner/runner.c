@@ -1,0 +1,426 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/runner/runner.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sim/base/text.h"
+#include "sim/run/records.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/load/program.h"
+#include "tools/command/runner/death.h"
+
+/* Steps between two looks at the clock and at interruptions: about a tenth of a
+ * millisecond, or with programs as nodes, of a second. */
+#define SLICE_STEPS 256u
+
+/* The most steps of a run that is recorded unasked: about 100 MB. */
+#define MAX_RECORDED_STEPS 200000u
+
+/* Slices up to the mark of a run: some seconds of virtual time. */
+#define MARK_SLICES 32u
+
+/* timeout(1) signals its command and then its group, so the same signal can
+ * come twice. One that comes later than this after the first is a second one.
+ */
+#define SAME_SIGNAL_MS 300
+
+/* A process that has not looked for an interrupt so long after it came is held
+ * up by a node, which may never return. */
+#define UNNOTICED_S 2u
+
+/* The signal handlers can report only through global variables. */
+static volatile sig_atomic_t interrupted; /* the signal, or 0 */
+static volatile sig_atomic_t is_noticed;
+static struct timespec interrupted_at;
+
+static void end_by(int number)
+{
+    signal(number, SIG_DFL);
+    raise(number);
+}
+
+static void on_alarm(int number)
+{
+    static const char text[] = "raftsim: interrupted while a node was busy\n";
+    (void)number;
+    if (is_noticed == 0) {
+        (void)!write(STDERR_FILENO, text, sizeof text - 1);
+        end_by(interrupted);
+    }
+}
+
+/* Asks for an end at the first signal, and ends the process at a second one. */
+static void on_interrupt(int number)
+{
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    if (interrupted == 0) {
+        struct sigaction action = {.sa_handler = on_alarm,
+                                   .sa_flags = SA_RESTART};
+        interrupted_at = now;
+        interrupted = number;
+        sigaction(SIGALRM, &action, NULL);
+        alarm(UNNOTICED_S);
+    } else if ((now.tv_sec - interrupted_at.tv_sec) * 1000 +
+                   (now.tv_nsec - interrupted_at.tv_nsec) / 1000000 >
+               SAME_SIGNAL_MS) {
+        end_by(number);
+    }
+}
+
+bool runner_is_interrupted(void)
+{
+    if (interrupted == 0) {
+        return false;
+    }
+    is_noticed = 1;
+    return true;
+}
+
+/* Leaves a signal ignored that the parent process ignored: nohup does so with
+ * SIGHUP, and a shell script with SIGINT for a command with '&'. */
+void runner_catch_interrupt(void)
+{
+    static const int signals[] = {SIGINT, SIGTERM, SIGHUP};
+    struct sigaction action = {0};
+    action.sa_handler = on_interrupt;
+    sigemptyset(&action.sa_mask);
+    for (size_t i = 0; i < sizeof signals / sizeof *signals; i++) {
+        struct sigaction before;
+        if (sigaction(signals[i], NULL, &before) == 0 &&
+            before.sa_handler != SIG_IGN) {
+            sigaction(signals[i], &action, NULL);
+        }
+    }
+}
+
+bool runner_is_ended_by_node(const struct sim_result *result)
+{
+    return result->verdict == SIM_VERDICT_CONTRACT &&
+           strcmp(result->check, "contract.step_refused_input") == 0;
+}
+
+/* The trace on its way to files. A buffer of `file` would be lost with the
+ * process, so it has none, and what is not written yet is in `end`. */
+struct file_sink {
+    struct sim_trace_sink base;
+    FILE *file; /* NULL: none */
+    int error;  /* errno of the first write that failed */
+    struct death_trace end;
+};
+
+static void file_sink_write(struct file_sink *sink, const char *text,
+                            size_t size)
+{
+    if (sink->file != NULL && sink->error == 0 &&
+        (fwrite(text, 1, size, sink->file) != size ||
+         fflush(sink->file) != 0)) {
+        sink->error = errno;
+    }
+}
+
+static void file_sink_flush(struct file_sink *sink)
+{
+    file_sink_write(sink, sink->end.text, sink->end.size);
+    sink->end.size = 0;
+}
+
+static void file_sink_line(struct sim_trace_sink *base, const char *text,
+                           size_t size)
+{
+    struct file_sink *sink = (struct file_sink *)base;
+    if (size > sizeof sink->end.text - sink->end.size) {
+        file_sink_flush(sink);
+    }
+    if (size > sizeof sink->end.text) {
+        file_sink_write(sink, text, size);
+    } else {
+        memcpy(sink->end.text + sink->end.size, text, size);
+        sink->end.size += size;
+    }
+    if (sink->end.echo) {
+        fwrite(text, 1, size, stderr);
+    }
+}
+
+/* The trace in memory. */
+struct text_sink {
+    struct sim_trace_sink base;
+    struct sim_text text;
+};
+
+static void text_sink_line(struct sim_trace_sink *base, const char *text,
+                           size_t size)
+{
+    sim_text_add(&((struct text_sink *)base)->text, "%.*s", (int)size, text);
+}
+
+static void show_progress(struct progress_bar *bar,
+                          const struct sim_scenario *scenario,
+                          const struct sim_result *result)
+{
+    struct sim_words text =
+        sim_words("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
+                  result->time_us / 1000000u, scenario->duration_us / 1000000u,
+                  result->steps);
+    progress_bar_draw(bar, result->time_us, scenario->duration_us, text.text);
+}
+
+/* A run in progress. It points to itself, so it must not be moved. */
+struct live_run {
+    struct file_sink sink;
+    struct sim_options options; /* the simulation's, with that sink */
+    uint64_t start_us;
+    struct runner_mark mark;
+};
+
+static void live_run_begin(struct live_run *live,
+                           const struct runner_options *options)
+{
+    FILE *file = options->trace;
+    *live = (struct live_run){
+        .sink = {.base = {file_sink_line},
+                 .file = file,
+                 .end = {.file = file == NULL ? -1 : fileno(file),
+                         .echo = options->verbose}},
+        .options = options->simulation,
+        .start_us = wall_clock_us()};
+    file_sink_flush(&live->sink); /* what was written before */
+    if (options->trace != NULL || options->verbose) {
+        live->options.trace = &live->sink.base;
+    }
+    if (options->tells_death || file != NULL || options->verbose ||
+        death_is_noted()) {
+        death_watch(options->simulation.seed,
+                    options->tells_death && !death_is_noted(), &live->sink.end);
+    }
+    program_show_errors(true);
+}
+
+static bool live_run_goes_on(const struct live_run *live,
+                             enum sim_verdict verdict)
+{
+    return verdict == SIM_VERDICT_RUNNING && !runner_is_interrupted() &&
+           live->sink.error == 0;
+}
+
+static void live_run_end(struct live_run *live, const struct sim_result *result,
+                         struct progress_bar *bar,
+                         struct runner_outcome *outcome)
+{
+    file_sink_flush(&live->sink);
+    death_unwatch();
+    if (bar != NULL) {
+        progress_bar_clear(bar);
+    }
+    program_show_errors(false);
+    outcome->result = *result;
+    outcome->mark = live->mark;
+    outcome->wall_us = wall_clock_us() - live->start_us;
+    outcome->interrupted = runner_is_interrupted() &&
+                           outcome->result.verdict == SIM_VERDICT_RUNNING;
+    outcome->trace_error = live->sink.error;
+    for (size_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
+        outcome->obstacles[i][0] = '\0';
+    }
+}
+
+/* Returns the simulation at its end, to be freed. */
+static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
+                                         const struct runner_options *options,
+                                         struct progress_bar *bar,
+                                         struct runner_outcome *outcome)
+{
+    struct live_run live;
+    live_run_begin(&live, options);
+    struct sim_simulation *simulation =
+        sim_simulation_new(scenario, &live.options);
+    if (options->is_brief) {
+        sim_simulation_skip_statistics(simulation);
+    }
+    if (options->samples != NULL) {
+        sim_simulation_sample(simulation, options->samples);
+    }
+    bool is_program = program_is_type(live.options.node_type);
+    death_watch_steps(simulation);
+    while (live_run_goes_on(&live,
+                            sim_simulation_advance(simulation, SLICE_STEPS))) {
+        if (is_program && live.mark.slices < MARK_SLICES) {
+            live.mark.slices++;
+            live.mark.hash = sim_simulation_result(simulation)->hash;
+        }
+        if (bar != NULL && progress_bar_due(bar)) {
+            show_progress(bar, scenario, sim_simulation_result(simulation));
+        }
+    }
+    live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
+    if (options->remarks != NULL &&
+        outcome->result.verdict != SIM_VERDICT_RUNNING) {
+        sim_simulation_remark(simulation, options->remarks);
+    }
+    return simulation;
+}
+
+bool runner_run_twice(const struct sim_scenario *scenario,
+                      const struct runner_options *options,
+                      struct progress_bar *bar, struct runner_outcome *outcome,
+                      struct sim_difference *difference)
+{
+    struct live_run live;
+    live_run_begin(&live, options);
+    struct sim_double_check *check =
+        sim_double_check_new(scenario, &live.options);
+    struct sim_simulation *first = sim_double_check_first(check);
+    while (
+        live_run_goes_on(&live, sim_double_check_advance(check, SLICE_STEPS))) {
+        if (bar != NULL && progress_bar_due(bar)) {
+            show_progress(bar, scenario, sim_simulation_result(first));
+        }
+    }
+    live_run_end(&live, sim_simulation_result(first), bar, outcome);
+    bool differs = sim_double_check_differs(check) && !outcome->interrupted &&
+                   outcome->trace_error == 0 &&
+                   !runner_is_ended_by_node(&outcome->result);
+    if (differs) {
+        sim_double_check_describe(check, difference);
+    } else if (options->remarks != NULL &&
+               outcome->result.verdict != SIM_VERDICT_RUNNING) {
+        sim_simulation_remark(first, options->remarks);
+    }
+    sim_double_check_free(check);
+    return differs;
+}
+
+void runner_run(const struct sim_scenario *scenario,
+                const struct runner_options *options, struct progress_bar *bar,
+                struct runner_outcome *outcome)
+{
+    sim_simulation_free(run_to_end(scenario, options, bar, outcome));
+}
+
+static void find_obstacles(const struct sim_simulation *simulation,
+                           struct runner_outcome *outcome)
+{
+    for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
+        sim_simulation_tell_obstacle(simulation, i, outcome->obstacles[i]);
+    }
+}
+
+bool runner_explain(const struct sim_scenario *scenario,
+                    const struct runner_options *options,
+                    struct progress_bar *bar, size_t max_lines,
+                    struct runner_outcome *outcome, struct sim_why_story *story)
+{
+    struct sim_simulation *simulation =
+        run_to_end(scenario, options, bar, outcome);
+    bool is_explained =
+        sim_simulation_tell_why(simulation, max_lines, story) ||
+        sim_simulation_tell_missed(simulation, max_lines, story);
+    find_obstacles(simulation, outcome);
+    outcome->blame = (struct sim_blame){.rule = NULL};
+    if (is_explained) {
+        sim_simulation_blame(simulation, story, &outcome->blame);
+    }
+    if (options->guest != NULL) {
+        options->guest->look(options->guest, simulation,
+                             is_explained ? story : NULL);
+    }
+    sim_simulation_free(simulation);
+    return is_explained;
+}
+
+static bool same_end(const struct sim_result *a, const struct sim_result *b)
+{
+    return a->verdict == b->verdict && a->steps == b->steps &&
+           a->hash == b->hash && a->violated == b->violated &&
+           (!a->violated || (a->violation.property == b->violation.property &&
+                             a->violation.step == b->violation.step));
+}
+
+void runner_find_obstacles(const struct sim_scenario *scenario,
+                           const struct runner_options *options,
+                           struct runner_outcome *outcome)
+{
+    struct sim_options again = options->simulation;
+    const struct sim_result *first = &outcome->result;
+    bool lacks_progress =
+        first->violated && first->violation.property == SIM_PROGRESS;
+    if ((first->n_unmet == 0 && !lacks_progress) ||
+        first->steps > MAX_RECORDED_STEPS) {
+        return;
+    }
+    again.trace = NULL;
+    again.explain = true;
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
+    while (sim_simulation_advance(simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING &&
+           !runner_is_interrupted()) {
+    }
+    const struct sim_result *second = sim_simulation_result(simulation);
+    if (same_end(first, second) && second->n_unmet == first->n_unmet) {
+        find_obstacles(simulation, outcome);
+    }
+    sim_simulation_free(simulation);
+}
+
+bool runner_begins_otherwise(const struct sim_scenario *scenario,
+                             const struct runner_options *options,
+                             const struct runner_outcome *outcome)
+{
+    if (outcome->mark.slices == 0) {
+        return false;
+    }
+    struct sim_options again = options->simulation;
+    again.trace = NULL;
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
+    for (uint64_t i = 0; i < outcome->mark.slices && !runner_is_interrupted();
+         i++) {
+        sim_simulation_advance(simulation, SLICE_STEPS);
+    }
+    bool differs =
+        !runner_is_interrupted() &&
+        sim_simulation_result(simulation)->hash != outcome->mark.hash;
+    sim_simulation_free(simulation);
+    return differs;
+}
+
+char *runner_story(const struct sim_scenario *scenario,
+                   const struct runner_options *options,
+                   const struct runner_outcome *outcome, uint64_t steps,
+                   bool *differs)
+{
+    struct text_sink sink = {.base = {text_sink_line}};
+    *differs = false;
+    if (outcome->result.is_silent) {
+        return NULL; /* it would take as long again */
+    }
+    struct sim_options again = options->simulation;
+    const struct sim_result *first = &outcome->result;
+    uint64_t last = first->violated ? first->violation.step : first->steps;
+    sim_text_put(&sink.text, "");
+    again.trace = &sink.base;
+    again.trace_format = SIM_TRACE_STORY;
+    again.trace_from_step = last >= steps ? last - steps + 1 : 1;
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
+    while (sim_simulation_advance(simulation, SLICE_STEPS) ==
+               SIM_VERDICT_RUNNING &&
+           !runner_is_interrupted()) {
+    }
+    const struct sim_result *second = sim_simulation_result(simulation);
+    bool unfinished = second->verdict == SIM_VERDICT_RUNNING;
+    bool repeats = same_end(first, second);
+    *differs = !unfinished && !repeats && !runner_is_ended_by_node(first);
+    sim_simulation_free(simulation);
+    if (unfinished || !repeats) {
+        free(sink.text.bytes);
+        return NULL;
+    }
+    return sink.text.bytes;
+}

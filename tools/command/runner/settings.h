@@ -1,0 +1,42 @@
+/* Settings: words of the form KEY=VALUE (key_path.h, values.h) that change the
+ * text of a scenario, as if its file said so. The value null removes a key or
+ * an item. */
+#ifndef TOOLS_SETTINGS_H
+#define TOOLS_SETTINGS_H
+
+#include "tools/command/runner/key_path.h"
+#include "tools/command/runner/values.h"
+
+/* Returns the value of a setting, to be deleted, and sets its path. Returns
+ * NULL, with a clause added to `problem`, if the word is not a setting of any
+ * scenario. */
+cJSON *settings_read(const char *word, struct key_path *path,
+                     struct sim_text *problem);
+
+/* Returns the setting that gives the key at `path` this value, to be freed.
+ * Returns NULL if the format has no such key. */
+char *settings_write(const char *path, const cJSON *value);
+
+/* Returns the value that a setting gives to the key at `path`, such as
+ * "raft.pre_vote", to be deleted. Returns NULL if it gives none. */
+cJSON *settings_value(const char *word, const char *path);
+
+/* Takes over the text of the scenario at `file`, and returns it with the
+ * settings made in their order; settings_read() takes each of them. Returns
+ * NULL, after printing why, if they make the scenario invalid. A scenario that
+ * is invalid with and without them stays as it is. */
+char *settings_apply(const struct arguments *settings, const char *file,
+                     char *bytes, size_t *size);
+
+/* Returns the text with the settings made, to be freed. Returns NULL, and
+ * prints nothing, if it is not a valid scenario then. */
+char *settings_try(const struct arguments *settings, const char *bytes,
+                   size_t size);
+
+/* Gives each key that the settings name the value again that it has in `set`,
+ * the scenario that they made. `adapted` is a copy of that, in which no value
+ * has moved to another place. */
+void settings_restore(const struct arguments *settings, const cJSON *set,
+                      cJSON *adapted);
+
+#endif

@@ -1,0 +1,33 @@
+/* The values of a scenario as a command line writes them: JSON in which
+ * quotation marks may be left out, and in which A..B is a range or a uniform
+ * distribution, whichever the key takes:
+ *
+ *   150ms    150ms..300ms    [1,2]    {exponential:2ms}    "a, b"
+ */
+#ifndef TOOLS_VALUES_H
+#define TOOLS_VALUES_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/keys.h"
+#include "tools/command/cli/arguments.h"
+
+/* Returns the value of `key` that the text stands for, to be deleted. The
+ * scenario's reader decides whether the key takes it. Returns NULL, with a
+ * clause added to `problem`, if it is not a value at all. */
+cJSON *values_read(const struct sim_key *key, const char *text,
+                   struct sim_text *problem);
+
+/* Does the reverse, and returns the text, to be freed. */
+char *values_write(const struct sim_key *key, const cJSON *value);
+
+/* Returns the values of "A,B,C", to be freed. A comma within brackets or
+ * quotation marks does not separate values. */
+struct arguments values_split(const char *text);
+
+/* Returns what a refused text may have meant, the likeliest first: "150ms" for
+ * "150" or "150msec", "true" for "yes". The caller frees the list. */
+struct arguments values_guess(const char *text);
+
+#endif

@@ -1,0 +1,142 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/command/cli/adapters.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/option_types.h"
+
+struct command {
+    const char *output;
+    struct arguments fields;
+};
+
+static const struct option_row options[] = {
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .preset = "raftsim-node",
+     .hint = HINT_FILE,
+     .help = "Write the program to FILE."},
+    {.name = "field",
+     .value = "MEANING=NAME",
+     .type = &option_list,
+     .offset = offsetof(struct command, fields),
+     .help = "Name a field of a Raft for the MIT 6.5840 labs that raftsim does "
+             "not find by itself. May be repeated."},
+    {0},
+};
+
+/* Lets the kit do the work, as for --node FOLDER. */
+static enum exit_code cmd_build_go(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    char *kit = adapters_file("go", ".kit");
+    if (kit == NULL) {
+        fputs("raftsim: this raftsim was installed without its kit for Go\n",
+              stderr);
+        return EXIT_BAD_INPUT;
+    }
+    struct arguments words = {0};
+    arguments_add(&words, "%s", kit);
+    arguments_add(&words, "--output=%s", command->output);
+    for (size_t i = 0; i < command->fields.count; i++) {
+        arguments_add(&words, "--field=%s", command->fields.argv[i]);
+    }
+    arguments_add(&words, "--");
+    arguments_add(&words, "%s", line->operands[0]);
+    execv(kit, (char *const *)words.argv);
+    fprintf(stderr, "raftsim: cannot run %s: %s\n", kit, strerror(errno));
+    arguments_free(&words);
+    free(kit);
+    return EXIT_BAD_INPUT;
+}
+
+static const struct help_line description[] = {
+    {NULL, "Build the Go package in FOLDER, module or not, as a program for "
+           "--node. Its goroutines, timers, random numbers, sockets and files "
+           "are then simulated. Nothing is downloaded, and nothing in FOLDER "
+           "is changed. '--node FOLDER' does the same, and keeps the program "
+           "in the cache."},
+    {NULL, "A module that is not downloaded is substituted by its source in "
+           "GOPATH or among Debian's packages, and every verdict names it. One "
+           "that go.mod or go.work replaces is never substituted, nor is a "
+           "Raft library by another version from Debian."},
+    {NULL, "A file with a line such as '//go:build raft.WithPreVote' is built "
+           "only if an imported package of that name declares that name."},
+    {NULL, "The first build with a version of Go compiles its standard library "
+           "with a simulated runtime, and runs a probe twice. If the two runs "
+           "differ, that version is refused."},
+    {NULL, "A Raft for the MIT 6.5840 labs needs no more. Any other package "
+           "needs one added file, which starts the Raft and shows its state:"},
+    {"//go:build raftsim", NULL},
+    {"package raft", NULL},
+    {"import \"raftsim\"", NULL},
+    {"func init() { raftsim.Run(raftsim.Options{}, start) }", NULL},
+    {"func start(n *raftsim.Node) raftsim.Raft { ... }", NULL},
+    {NULL, "go.md in the manual has a whole example and the library's "
+           "interface. 'raftsim help' says where it is installed."},
+    {0},
+};
+
+static const struct help_line fields[] = {
+    {"log", "The slice of entries. With 'none', only terms, leaders and "
+            "applyCh are checked."},
+    {"log-end", "The last index or the one after it, if the log is shortened "
+                "by that alone."},
+    {"vote, commit, snapshot-index",
+     "votedFor, commitIndex and lastIncludedIndex."},
+    {"entry-term", "The term of an entry."},
+    {"term", "The sender's term, in requests."},
+    {"last-index, last-term", "lastLogIndex and lastLogTerm."},
+    {"prev-index, prev-term, leader-commit",
+     "prevLogIndex, prevLogTerm and leaderCommit."},
+    {"granted, success",
+     "voteGranted and success: a bool, a number or a string."},
+    {"match", "In the reply to entries, the last index that was taken or the "
+              "one after it."},
+    {0},
+};
+
+static const struct help_line exit_status[] = {
+    {"0", "The program was built."},
+    {"2", "The package does not compile, Go is missing or refused, or the "
+          "command line is wrong."},
+    {0},
+};
+
+static const struct help_line files[] = {
+    {"~/.cache/raftsim/go",
+     "Programs, and the versions of Go that were confirmed; below "
+     "XDG_CACHE_HOME if that is set. It can be deleted at any time."},
+    {0},
+};
+
+static const struct help_section page[] = {
+    {"DESCRIPTION", description},
+    {"MEANINGS OF --field", fields},
+    {"EXIT STATUS", exit_status},
+    {"FILES", files},
+    {0},
+};
+
+const struct help_page help_build_go = {
+    .name = "build-go",
+    .chapter = '1',
+    .purpose = "build a Raft in Go as a node",
+    .run = cmd_build_go,
+    .usage = "FOLDER",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_FOLDER,
+    .needs = "the folder of one package in Go",
+    .needs_one = true,
+    .sections = page,
+};

@@ -1,0 +1,149 @@
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/subcommands/check/check_remarks.h"
+
+struct command {
+    struct run_request request;
+    bool json;
+};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct command, json),
+     .help = "Print a line of JSON for each FILE, and nothing else, on "
+             "standard output."},
+    {0},
+};
+
+/* Writes a remark, or a problem if `id` is NULL. */
+static void put_problem(struct sim_json_writer *json, const char *id,
+                        uint32_t line, uint32_t column, const char *pointer,
+                        const char *message)
+{
+    sim_json_open_object(json, NULL);
+    json_put_if_any(json, "id", id);
+    sim_json_put_number(json, "line", line);
+    sim_json_put_number(json, "column", column);
+    sim_json_put_text(json, "pointer", pointer);
+    sim_json_put_text(json, "message", message);
+    sim_json_close_object(json);
+}
+
+static void put_remarks(struct sim_json_writer *json,
+                        const struct sim_remarks *remarks,
+                        const struct sim_scenario_problems *places)
+{
+    sim_json_open_list(json, "remarks");
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct sim_scenario_problem *item = &places->items[i];
+        const struct sim_remark *remark =
+            sim_remarks_find(remarks, item->pointer);
+        put_problem(json, sim_remark_name(remark->kind), item->line,
+                    item->column, item->pointer, item->message);
+    }
+    sim_json_close_list(json);
+}
+
+/* Prints the result. `error` is the errno if the file is unreadable, or 0. */
+static void print_json(const char *path, int error,
+                       const struct sim_scenario_problems *problems,
+                       const struct sim_remarks *remarks,
+                       const struct sim_scenario_problems *places)
+{
+    struct sim_json_writer json = {0};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_text(&json, "scenario", path);
+    sim_json_put_bool(&json, "valid", error == 0 && problems->count == 0);
+    sim_json_open_list(&json, "problems");
+    if (error != 0) {
+        put_problem(&json, NULL, 0, 0, "", strerror(error));
+    }
+    for (uint32_t i = 0; i < problems->count; i++) {
+        const struct sim_scenario_problem *problem = &problems->items[i];
+        put_problem(&json, NULL, problem->line, problem->column,
+                    problem->pointer, problem->message);
+    }
+    sim_json_close_list(&json);
+    put_remarks(&json, remarks, places);
+    json_print_line(&json, stdout);
+}
+
+static enum exit_code check(const struct command *command, const char *path)
+{
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario_problems places = {0};
+    struct sim_remarks remarks = {0};
+    size_t size = 0;
+    char *text = input_read(path, &size);
+    int error = text == NULL ? errno : 0;
+    if (text != NULL) {
+        text = run_request_edit(&command->request, path, text, &size);
+        error = text == NULL ? EINVAL : 0;
+    }
+    struct sim_scenario *scenario =
+        text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+    if (scenario != NULL) {
+        check_remarks(text, size, &remarks, &places);
+    }
+    if (command->json) {
+        print_json(path, error, &problems, &remarks, &places);
+    } else if (scenario != NULL) {
+        printf("%s: ok%s\n", input_name(path),
+               places.count > 0 ? ", with remarks:" : "");
+        input_print_problems(path, &places, stdout);
+    } else {
+        input_print_problems(path, &problems, stdout);
+    }
+    enum exit_code code = scenario != NULL ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    sim_scenario_free(scenario);
+    sim_scenario_problems_free(&problems);
+    sim_scenario_problems_free(&places);
+    sim_remarks_clear(&remarks);
+    free(text);
+    return code;
+}
+
+static enum exit_code cmd_check(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    struct arguments files = {0};
+    enum exit_code code =
+        scenario_files_add(&files, line->operands, line->n_operands)
+            ? EXIT_AS_EXPECTED
+            : EXIT_BAD_INPUT;
+    for (size_t i = 0; i < files.count; i++) {
+        enum exit_code one = check(command, files.argv[i]);
+        code = one > code ? one : code;
+    }
+    arguments_free(&files);
+    return code;
+}
+
+extern const struct help_section check_page[];
+
+const struct help_page help_check = {
+    .name = "check",
+    .chapter = '1',
+    .purpose = "check scenario files without running them",
+    .run = cmd_check,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = check_page,
+};

@@ -1,0 +1,213 @@
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/node.h"
+#include "tools/command/process/jobs_option.h"
+#include "tools/command/subcommands/compare/compare.h"
+
+struct command {
+    struct compare_options compare;
+    struct arguments nodes;
+    struct option_seeds seeds;
+    struct arguments scenarios;
+    const char *output;
+};
+
+static const struct option_row rows[] = {
+    {.name = "node",
+     .value = "NAME|FILE.so",
+     .type = &option_list,
+     .offset = offsetof(struct command, nodes),
+     .hint = HINT_NODE,
+     .help = "An implementation to compare, as for 'raftsim run'. Give this "
+             "option once for each implementation. See 'raftsim help nodes'."},
+    {.name = "seeds",
+     .abbreviations = {"s", "se"},
+     .value = "A..B",
+     .type = &option_seeds,
+     .offset = offsetof(struct command, seeds),
+     .preset = "1..10",
+     .help = "Run each scenario with these seeds on each implementation."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, compare.request)},
+    {.group = jobs_option, .offset = offsetof(struct command, compare.workers)},
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .hint = HINT_FILE,
+     .help = "Also write the tables to FILE, as Markdown."},
+    {0},
+};
+
+static bool take_nodes_and_seeds(struct command *command)
+{
+    struct compare_options *compare = &command->compare;
+    compare->seeds = command->seeds.range;
+    if (compare->seeds.last - compare->seeds.first >= COMPARE_MAX_SEEDS) {
+        fprintf(stderr, "raftsim: --seeds: compare runs %u seeds at most\n",
+                COMPARE_MAX_SEEDS);
+        return false;
+    }
+    if (command->nodes.count > COMPARE_MAX_NODES) {
+        fprintf(stderr, "raftsim: --node can be given %u times at most\n",
+                COMPARE_MAX_NODES);
+        return false;
+    }
+    for (; compare->n_nodes < command->nodes.count; compare->n_nodes++) {
+        compare->nodes[compare->n_nodes].word =
+            command->nodes.argv[compare->n_nodes];
+    }
+    return compare->n_nodes > 0 ||
+           options_complain(
+               "compare", "compare needs --node NODE for each implementation");
+}
+
+/* Refuses streams, because workers read the scenarios again and again. */
+static bool check_scenarios(const struct command *command)
+{
+    for (uint32_t i = 0; i < command->compare.n_scenarios; i++) {
+        const char *path = command->compare.scenarios[i];
+        if (scenario_files_is_stream(path)) {
+            return options_complain(
+                "compare", "compare reads each scenario many times, which a "
+                           "stream such as standard input does not allow; "
+                           "save it to a file first");
+        }
+        if (!run_request_check(&command->compare.request, path)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Returns false, after printing why, if the command line is not valid. */
+static bool prepare(struct command *command, const struct command_line *line)
+{
+    if (!take_nodes_and_seeds(command) ||
+        !scenario_files_add(&command->scenarios, line->operands,
+                            line->n_operands)) {
+        return false;
+    }
+    command->compare.scenarios = command->scenarios.argv;
+    command->compare.n_scenarios = (uint32_t)command->scenarios.count;
+    return check_scenarios(command) &&
+           driver_can_afford(command->compare.workers) &&
+           output_check("--output", command->output, FILE_COMPARISON);
+}
+
+/* Loads all nodes here, so that an error is not printed by each worker. */
+static enum exit_code find_nodes(struct compare_options *compare)
+{
+    for (uint32_t i = 0; i < compare->n_nodes; i++) {
+        enum exit_code code =
+            node_load(compare->nodes[i].word, &compare->nodes[i].type);
+        if (code == EXIT_AS_EXPECTED) {
+            code = node_check_start(compare->nodes[i].type);
+        }
+        if (code != EXIT_AS_EXPECTED) {
+            return code;
+        }
+        for (uint32_t k = 0; k < i; k++) {
+            if (strcmp(compare->nodes[k].type->name,
+                       compare->nodes[i].type->name) == 0) {
+                fprintf(stderr,
+                        "raftsim: two implementations are called \"%s\"; "
+                        "rename one in its adapter\n",
+                        compare->nodes[i].type->name);
+                return EXIT_BAD_INPUT;
+            }
+        }
+    }
+    return EXIT_AS_EXPECTED;
+}
+
+/* Writes the table without a date, so that a new one can be compared. */
+static bool write_file(const struct command *command,
+                       const struct compare *compare)
+{
+    const struct compare_options *options = &compare->options;
+    struct output_capture page;
+    output_capture_begin(&page);
+    FILE *file = page.file;
+    char *line = run_request_command(&compare->options.request, "raftsim",
+                                     "compare", NULL);
+    fprintf(file, "# Comparison\n\n    %s --seeds %" PRIu64 "..%" PRIu64, line,
+            options->seeds.first, options->seeds.last);
+    free(line);
+    for (uint32_t i = 0; i < options->n_nodes; i++) {
+        struct sim_text word = {0};
+        quoting_add(&word, options->nodes[i].word);
+        terminal_make_plain(word.bytes, TERMINAL_ONE_LINE);
+        fprintf(file, " --node%s", word.bytes);
+        free(word.bytes);
+    }
+    fprintf(file, " FILE...\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
+            compare->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+            : compare->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                               : "");
+    compare_print(compare, true, file);
+    char *text = output_capture_end(&page);
+    bool good = atomic_file_write(command->output, text, page.size);
+    free(text);
+    return good;
+}
+
+static enum exit_code go(const struct command *command)
+{
+    struct compare compare;
+    enum exit_code code = EXIT_AS_EXPECTED;
+    compare_run(&compare, &command->compare);
+    if (compare.end != DRIVER_DONE) {
+        printf("%s: these are the runs so far\n\n",
+               compare.end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
+        code = EXIT_BAD_INPUT;
+    }
+    compare_print(&compare, false, stdout);
+    if (command->output != NULL && !write_file(command, &compare)) {
+        code = EXIT_BAD_INPUT;
+    }
+    code = compare.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
+    compare_free(&compare);
+    return code;
+}
+
+static enum exit_code cmd_compare(const struct command_line *line)
+{
+    struct command *command = line->values;
+    enum exit_code code =
+        prepare(command, line) ? find_nodes(&command->compare) : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED) {
+        char *path = self_path(line->program);
+        command->compare.executable = path;
+        code = go(command);
+        free(path);
+    }
+    arguments_free(&command->scenarios);
+    return code;
+}
+
+extern const struct help_section compare_page[];
+
+const struct help_page help_compare = {
+    .name = "compare",
+    .chapter = '1',
+    .purpose = "run the same scenarios on several Raft implementations",
+    .run = cmd_compare,
+    .usage = "FILE... --node NAME|FILE.so...",
+    .options = rows,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = compare_page,
+};

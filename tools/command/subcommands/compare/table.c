@@ -1,0 +1,420 @@
+/* What came of a comparison, in tables. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/faults/asks.h"
+#include "sim/node/traits.h"
+#include "tools/command/cli/grid.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/compare/compare.h"
+
+/* "0.12", "4.56", "1234". */
+static void add_ratio(struct grid *grid, uint64_t a, uint64_t b)
+{
+    double ratio = b == 0 ? 0 : (double)a / (double)b;
+    if (b == 0) {
+        grid_add(grid, "-");
+    } else {
+        grid_add(grid, "%.*f", ratio < 10 ? 2 : 0, ratio);
+    }
+}
+
+static void add_seconds(struct grid *grid, bool known, uint64_t time_us)
+{
+    grid_add(grid, "%s", known ? sim_seconds_cut(time_us, 3).text : "-");
+}
+
+/* A grid whose first column is named, and that has one more for each node. */
+static struct grid *grid_of_nodes(const struct compare *compare,
+                                  const char *first, bool numbers)
+{
+    char names[COMPARE_MAX_NODES][SIM_NODE_NAME_MAX + 2];
+    const char *heads[COMPARE_MAX_NODES + 1] = {first};
+    for (uint32_t i = 0; i < compare->options.n_nodes; i++) {
+        snprintf(names[i], sizeof names[i], "%s%s", numbers ? ">" : "",
+                 compare->options.nodes[i].type->name);
+        heads[i + 1] = names[i];
+    }
+    return grid_new(heads, compare->options.n_nodes + 1);
+}
+
+static void print_heading(const char *text, bool markdown, FILE *out)
+{
+    if (markdown) {
+        fprintf(out, "## %s\n\n", text);
+    } else {
+        terminal_print(out, TERMINAL_TITLE, text);
+        fputs("\n\n", out);
+    }
+}
+
+/* --- by scenario ---------------------------------------------------------- */
+
+/* "pre_vote, leases" */
+static void add_features(struct sim_text *text, uint32_t features)
+{
+    const char *before = "";
+    for (uint32_t one = 1; one != 0; one <<= 1) {
+        if ((features & one) != 0) {
+            sim_text_add(text, "%s%s", before, sim_feature_name(one));
+            before = ", ";
+        }
+    }
+}
+
+static void add_worst(struct sim_text *text, const struct compare_cell *cell)
+{
+    const struct failure *id = &cell->failure.id;
+    switch (cell->worst) {
+    case COMPARE_NOT_RUN:
+    case COMPARE_END_COUNT:
+        sim_text_put(text, "not run");
+        break;
+    case COMPARE_AS_EXPECTED:
+        sim_text_put(text, "as expected");
+        break;
+    case COMPARE_LACKS:
+        sim_text_put(text, "lacks ");
+        add_features(text, cell->first.lacks);
+        break;
+    case COMPARE_UNMET: /* the rule, or the first of the places */
+        if (id->rule[0] != '\0') {
+            sim_text_add(text, "breaks %s", id->rule);
+        } else {
+            sim_text_add(text, "misses %s",
+                         failure_pointer(&id->unmet[0]).text);
+        }
+        if (cell->first.is_without != 0) {
+            sim_text_put(text, " (lacks ");
+            add_features(text, cell->first.is_without);
+            sim_text_put(text, ")");
+        }
+        break;
+    case COMPARE_VIOLATED:
+        sim_text_add(text, "violates %s", id->what);
+        break;
+    case COMPARE_CONTRACT:
+        sim_text_put(text, "breaks its contract");
+        break;
+    case COMPARE_DIED:
+        sim_text_put(text, id->kind);
+        break;
+    }
+}
+
+static void add_cell(struct grid *grid, const struct compare_cell *cell)
+{
+    struct sim_text text = {0};
+    add_worst(&text, cell);
+    if (cell->n_worst < cell->n_run) {
+        sim_text_add(&text, " (%" PRIu64 " of %" PRIu64 ")", cell->n_worst,
+                     cell->n_run);
+    }
+    grid_add(grid, "%s", text.bytes);
+    free(text.bytes);
+}
+
+static void print_scenarios(const struct compare *compare, bool markdown,
+                            FILE *out)
+{
+    struct grid *grid = grid_of_nodes(compare, "scenario", false);
+    for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
+        grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
+        for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+            add_cell(grid, compare_cell(compare, s, n));
+        }
+    }
+    print_heading("By scenario", markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
+/* --- by node -------------------------------------------------------------- */
+
+static uint64_t count_ends(const struct compare *compare, uint32_t node,
+                           enum compare_end end)
+{
+    uint64_t n_seeds =
+        compare->options.seeds.last - compare->options.seeds.first + 1;
+    uint64_t count = 0;
+    for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
+        const struct compare_cell *cell = compare_cell(compare, s, node);
+        for (uint64_t i = 0; i < n_seeds; i++) {
+            count += cell->runs[i].end == end ? 1 : 0;
+        }
+    }
+    return count;
+}
+
+static void add_violations(struct grid *grid, const struct compare *compare)
+{
+    for (size_t i = 0; i < compare->n_violations; i++) {
+        grid_add(grid, "  %s", compare->violations[i].what);
+        for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+            grid_add(grid, "%" PRIu64, compare->violations[i].count[n]);
+        }
+    }
+}
+
+static void print_ends(const struct compare *compare, bool markdown, FILE *out)
+{
+    static const char *const words[COMPARE_END_COUNT] = {
+        "not run",
+        "as expected",
+        "lacks a required feature",
+        "misses an expectation",
+        "violates a property",
+        "breaks its contract",
+        "died",
+    };
+    struct grid *grid = grid_of_nodes(compare, "runs", true);
+    for (int e = 0; e < COMPARE_END_COUNT; e++) {
+        enum compare_end end = (enum compare_end)e;
+        if (end == COMPARE_NOT_RUN && compare->end == DRIVER_DONE) {
+            continue;
+        }
+        grid_add(grid, "%s", words[end]);
+        for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+            grid_add(grid, "%" PRIu64, count_ends(compare, n, end));
+        }
+        if (end == COMPARE_VIOLATED) {
+            add_violations(grid, compare);
+        }
+    }
+    print_heading("By implementation", markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
+/* --- figures -------------------------------------------------------------- */
+
+static bool all_came_to_the_end(const struct compare *compare,
+                                uint32_t scenario, uint64_t i)
+{
+    for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+        if (!compare_cell(compare, scenario, n)->runs[i].whole) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Over all runs that every node brought to its end; how many these are. */
+static uint64_t sum(const struct compare *compare, uint32_t node,
+                    struct outcome_figures *all)
+{
+    uint64_t n_seeds =
+        compare->options.seeds.last - compare->options.seeds.first + 1;
+    uint64_t count = 0;
+    *all = (struct outcome_figures){0};
+    for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
+        for (uint64_t i = 0; i < n_seeds; i++) {
+            if (!all_came_to_the_end(compare, s, i)) {
+                continue;
+            }
+            const struct outcome_figures *one =
+                &compare_cell(compare, s, node)->runs[i].figures;
+            count++;
+            all->observed_us += one->observed_us;
+            all->elections += one->elections;
+            all->commits += one->commits;
+            all->messages += one->messages;
+            all->bytes += one->bytes;
+            all->leaderless_us += one->leaderless_us;
+            all->recoveries += one->recoveries;
+            all->recovery_us += one->recovery_us;
+            all->unrecovered += one->unrecovered;
+            if (one->unrecovered_us > all->unrecovered_us) {
+                all->unrecovered_us = one->unrecovered_us;
+            }
+            if (one->longest_recovery_us > all->longest_recovery_us) {
+                all->longest_recovery_us = one->longest_recovery_us;
+            }
+        }
+    }
+    return count;
+}
+
+enum figure {
+    FIGURE_ELECTIONS,
+    FIGURE_COMMITS,
+    FIGURE_MESSAGES,
+    FIGURE_BYTES,
+    FIGURE_LEADERLESS,
+    FIGURE_RECOVERIES,
+    FIGURE_UNRECOVERED,
+    FIGURE_RECOVERY,
+    FIGURE_LONGEST,
+    FIGURE_COUNT
+};
+
+static void add_figure(struct grid *grid, enum figure figure,
+                       const struct outcome_figures *all, uint64_t runs)
+{
+    uint64_t count = all->recoveries;
+    switch (figure) {
+    case FIGURE_ELECTIONS:
+        add_ratio(grid, all->elections, runs);
+        break;
+    case FIGURE_COMMITS:
+        add_ratio(grid, all->commits, runs);
+        break;
+    case FIGURE_MESSAGES:
+        add_ratio(grid, all->messages, all->commits);
+        break;
+    case FIGURE_BYTES:
+        add_ratio(grid, all->bytes, all->commits);
+        break;
+    case FIGURE_LEADERLESS:
+        add_ratio(grid, all->leaderless_us * 100, all->observed_us);
+        break;
+    case FIGURE_RECOVERIES:
+        grid_add(grid, "%" PRIu64, count);
+        break;
+    case FIGURE_UNRECOVERED:
+        grid_add(grid, "%" PRIu64, all->unrecovered);
+        break;
+    case FIGURE_RECOVERY:
+        add_seconds(grid, count > 0, count > 0 ? all->recovery_us / count : 0);
+        break;
+    case FIGURE_LONGEST:
+        if (all->unrecovered > 0 &&
+            all->unrecovered_us >= all->longest_recovery_us) {
+            grid_add(grid, "not recovered after %s",
+                     sim_seconds_cut(all->unrecovered_us, 3).text);
+        } else {
+            add_seconds(grid, count > 0, all->longest_recovery_us);
+        }
+        break;
+    case FIGURE_COUNT:
+        break;
+    }
+}
+
+static void print_figures(const struct compare *compare, bool markdown,
+                          FILE *out)
+{
+    static const char *const names[FIGURE_COUNT] = {
+        "leaders elected per run",
+        "commits per run",
+        "messages per commit",
+        "bytes per commit",
+        "percent of the time without a leader",
+        "recoveries from faults",
+        "faults without a recovery",
+        "mean time to recover, if it did",
+        "longest time to recover",
+    };
+    uint32_t n_nodes = compare->options.n_nodes;
+    struct outcome_figures all[COMPARE_MAX_NODES];
+    uint64_t runs = 0;
+    for (uint32_t n = 0; n < n_nodes; n++) {
+        runs = sum(compare, n, &all[n]);
+    }
+    struct grid *grid = grid_of_nodes(compare, "figure", true);
+    for (int f = 0; f < FIGURE_COUNT; f++) {
+        grid_add(grid, "%s", names[f]);
+        for (uint32_t n = 0; n < n_nodes; n++) {
+            /* Each figure rests on leaders or commits. */
+            if (sim_traits_of(compare->options.nodes[n].type).is_black_box) {
+                grid_add(grid, "hidden");
+            } else {
+                add_figure(grid, (enum figure)f, &all[n], runs);
+            }
+        }
+    }
+    struct sim_words heading =
+        sim_words("The %" PRIu64 " runs that %s completed", runs,
+                  n_nodes > 1 ? "every implementation" : "the implementation");
+    print_heading(heading.text, markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
+/* --- reasons -------------------------------------------------------------- */
+
+static void print_reasons(const struct compare *compare, uint32_t node,
+                          bool markdown, FILE *out)
+{
+    const char *heads[] = {"scenario", ">seed", "why"};
+    const char *name = compare->options.nodes[node].type->name;
+    struct grid *grid = grid_new(heads, 3);
+    bool any = false;
+    for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
+        const struct compare_cell *cell = compare_cell(compare, s, node);
+        if (cell->worst > COMPARE_AS_EXPECTED) {
+            any = true;
+            grid_add(grid, "%s", input_name(compare->options.scenarios[s]));
+            grid_add(grid, "%" PRIu64, cell->first.seed);
+            grid_add(grid, "%s", cell->failure.problem);
+        }
+    }
+    if (!any) {
+        grid_free(grid);
+        return;
+    }
+    struct sim_words heading = sim_words("Why runs of %s failed", name);
+    print_heading(heading.text, markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
+static void print_differences(const struct compare_node *node, bool markdown,
+                              FILE *out)
+{
+    if (node->type->differences == NULL || node->type->differences[0] == NULL) {
+        return;
+    }
+    struct sim_words heading = sim_words(
+        "Deliberate differences of %s from the paper", node->type->name);
+    print_heading(heading.text, markdown, out);
+    for (const char *const *text = node->type->differences; *text != NULL;
+         text++) {
+        fprintf(out, "- %s\n", *text);
+    }
+    fputc('\n', out);
+}
+
+/* Adds a cell that a user has written, so that none of it is markup. */
+static void add_as_text(struct grid *grid, const char *words, bool markdown)
+{
+    struct sim_text cell = {0};
+    for (; *words != '\0'; words++) {
+        bool is_markup = markdown && strchr("\\`*_~[]<>&$", *words) != NULL;
+        sim_text_add(&cell, "%s%c", is_markup ? "\\" : "", *words);
+    }
+    grid_add(grid, "%s", cell.bytes);
+    free(cell.bytes);
+}
+
+/* Says what the names in the heads of the other tables stand for. */
+static void print_implementations(const struct compare *compare, bool markdown,
+                                  FILE *out)
+{
+    const char *heads[] = {"name", "implementation"};
+    struct grid *grid = grid_new(heads, 2);
+    for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+        const struct compare_node *node = &compare->options.nodes[n];
+        char *words = implementation_words(
+            node->word, implementation_substituted(node->type));
+        grid_add(grid, "%s", node->type->name);
+        add_as_text(grid, words, markdown);
+        free(words);
+    }
+    print_heading("What was compared", markdown, out);
+    grid_finish(grid, markdown, out);
+}
+
+void compare_print(const struct compare *compare, bool markdown, FILE *out)
+{
+    print_implementations(compare, markdown, out);
+    print_scenarios(compare, markdown, out);
+    print_ends(compare, markdown, out);
+    print_figures(compare, markdown, out);
+    for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+        print_reasons(compare, n, markdown, out);
+    }
+    for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
+        print_differences(&compare->options.nodes[n], markdown, out);
+    }
+}

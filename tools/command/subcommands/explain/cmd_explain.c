@@ -1,0 +1,570 @@
+/* `raftsim explain`: the few steps that led to a failure. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "sim/explain/why.h"
+#include "sim/faults/asks.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/decided.h"
+#include "tools/command/failure/died.h"
+#include "tools/command/failure/subject.h"
+#include "tools/command/report/explain_json.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/origin.h"
+#include "tools/command/report/report.h"
+#include "tools/command/report/scope.h"
+#include "tools/command/subcommands/explain/explain_mermaid.h"
+
+/* This many lines can be read in a minute. */
+#define USUAL_LINES 24u
+
+/* Where a line's words begin. */
+#define WORDS_COLUMN 27u
+
+/* These steps take about ten seconds. */
+#define STEPS_TO_DECIDE UINT64_C(20000000)
+
+enum format { AS_TEXT, AS_JSON, AS_MERMAID };
+
+struct explanation {
+    struct subject subject;
+    bool all, when;
+    struct decided decided; /* with `when` */
+    enum format format;
+    struct runner_outcome outcome;
+    struct diagnosis diagnosis;
+    struct sim_remarks remarks; /* a scenario's; a saved failure has none */
+};
+
+/* --- options -------------------------------------------------------------- */
+
+static const char *const formats[] = {
+    [AS_TEXT] = "text", [AS_JSON] = "json", [AS_MERMAID] = "mermaid", NULL};
+
+static bool read_json(const struct option_row *row, const char *text,
+                      void *field)
+{
+    (void)row;
+    (void)text;
+    *(enum format *)field = AS_JSON;
+    return true;
+}
+
+static const struct option_type json_format = {.read = read_json};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows,
+     .offset = offsetof(struct explanation, subject.request)},
+    {.name = "all",
+     .letter = 'a',
+     .type = &option_flag,
+     .offset = offsetof(struct explanation, all),
+     .help = "Print every step found on the way to the violation, not only the "
+             "nearest ones."},
+    {.name = "when",
+     .type = &option_flag,
+     .offset = offsetof(struct explanation, when),
+     .help = "Also print when the failure was decided: how often the run fails "
+             "if chance goes another way from a moment on, while the faults "
+             "stay as they fell. A node keeps the random number that it was "
+             "given at its last start, so its election timeouts change only "
+             "with its next one. It takes some seconds."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &json_format,
+     .offset = offsetof(struct explanation, format),
+     .help = "Print one line of JSON, and nothing else, on standard output."},
+    {.name = "format",
+     .value = "FORMAT",
+     .type = &option_choice,
+     .offset = offsetof(struct explanation, format),
+     .choices = formats,
+     .help = "Print the explanation as 'text' (default), as 'json', which is "
+             "--json, or as 'mermaid', a sequence diagram. GitHub and GitLab "
+             "draw it in issues and pull requests, between lines with "
+             "```mermaid and ```."},
+    {0},
+};
+
+/* --- printing ------------------------------------------------------------- */
+
+static void print_line(const struct sim_why_line *line, FILE *out)
+{
+    struct sim_words place = line->node != SIM_NONE
+                                 ? sim_words("%" PRIu32, line->node)
+                                 : sim_words("--");
+    fprintf(out, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  %-3s ",
+            line->time_us / 1000000, line->time_us % 1000000, line->step,
+            place.text);
+    terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
+                  WORDS_COLUMN, terminal_width(out));
+}
+
+static void print_path(const struct sim_why_story *story, FILE *out)
+{
+    fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
+    for (size_t i = 0; i < story->n_lines; i++) {
+        print_line(&story->lines[i], out);
+    }
+    if (story->n_left_out > 0) {
+        fprintf(out,
+                "\n  %zu less relevant line%s %s left out; --all shows %s.\n",
+                story->n_left_out, story->n_left_out == 1 ? "" : "s",
+                story->n_left_out == 1 ? "is" : "are",
+                story->n_left_out == 1 ? "it" : "them");
+    }
+}
+
+static void print_paragraph(const char *title, const char *text, FILE *out)
+{
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_TITLE, title);
+    fputc('\n', out);
+    terminal_wrap(out, text, 4, terminal_width(out));
+}
+
+/* Says that no step breaks a rule, as far as the rules could be checked. */
+static void print_no_breach(const struct explanation *explanation, FILE *out)
+{
+    const struct runner_outcome *outcome = &explanation->outcome;
+    struct scope scope = scope_of_run(
+        explanation->subject.runner.simulation.node_type, &outcome->result);
+    uint32_t n_off = scope_count_rules_off(&scope, false);
+    char text[256];
+    snprintf(text, sizeof text,
+             "No step was seen to break a rule, but %" PRIu32
+             " rule%s could not be checked for this node; 'raftsim run "
+             "--rules' names %s.",
+             n_off, n_off == 1 ? "" : "s", n_off == 1 ? "it" : "them");
+    print_paragraph(
+        "The rule",
+        scope_is_black_box(&scope)
+            ? "No rule could be checked, because a black box hides its state."
+        : n_off > 0 ? text
+        : outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0'
+            ? "No step above breaks a rule of the paper or the "
+              "dissertation; the cause is what was in the way."
+            : "No single step above breaks a rule of the paper or the "
+              "dissertation; the steps violate the property together.",
+        out);
+}
+
+/* Prints which node broke which rule, and how. */
+static void print_breach(const struct sim_why_story *story, bool is_violated,
+                         FILE *out)
+{
+    const struct sim_why_line *breach = &story->breach;
+    char text[SIM_WHY_LINE_SIZE + 128];
+    print_paragraph("The rule", story->rule, out);
+    if (!story->has_breach) {
+        return;
+    }
+    snprintf(text, sizeof text, "Step %" PRIu64 ", node %" PRIu32 ": %s.",
+             breach->step, breach->node, breach->text);
+    print_paragraph(
+        story->breach_on_path || !is_violated
+            ? "Broken in"
+            : "Broken in a step that was not traced to the violation",
+        text, out);
+}
+
+static void print_violation(const struct runner_outcome *outcome, FILE *out)
+{
+    const struct sim_violation *violation = &outcome->result.violation;
+    struct sim_words title =
+        sim_words("What was violated, in step %" PRIu64, violation->step);
+    print_paragraph(title.text, violation->text, out);
+    report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
+    print_paragraph("The property says", sim_property_text(violation->property),
+                    out);
+}
+
+/* Prints the last steps, if no causal chain was found. */
+static void print_last_steps(const struct explanation *explanation, FILE *out)
+{
+    bool differs = false;
+    if (explanation->subject.artifact.recording != NULL) {
+        sim_recording_follow(explanation->subject.artifact.recording);
+    }
+    char *story = runner_story(
+        explanation->subject.scenario, &explanation->subject.runner,
+        &explanation->outcome, REPORT_LAST_STEPS, &differs);
+    fputs("\n  The cause could not be traced back; these are the last "
+          "steps:\n\n",
+          out);
+    fputs(story != NULL ? story : "", out);
+    free(story);
+}
+
+/* Returns whether the violation came before this expectation was due. */
+static bool is_cut_short(const struct sim_result *result, uint32_t number)
+{
+    return result->violated &&
+           result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT;
+}
+
+static bool has_unmet(const struct sim_result *result)
+{
+    uint32_t n = 0;
+    while (n < result->n_unmet && is_cut_short(result, n)) {
+        n++;
+    }
+    return n < result->n_unmet;
+}
+
+static void print_unmet(const struct runner_outcome *outcome, FILE *out)
+{
+    const struct sim_result *result = &outcome->result;
+    fputs("\n  ", out);
+    terminal_print(out, TERMINAL_TITLE, "What was expected");
+    fputc('\n', out);
+    uint32_t order[SIM_MAX_UNMET];
+    report_order_unmet(result, order);
+    for (uint32_t i = 0; i < result->n_unmet; i++) {
+        const struct sim_unmet *unmet = &result->unmet[order[i]];
+        char text[sizeof unmet->pointer + sizeof unmet->text + 4];
+        if (is_cut_short(result, order[i])) {
+            continue;
+        }
+        snprintf(text, sizeof text, "%s: %s", unmet->pointer, unmet->text);
+        terminal_wrap(out, text, 4, terminal_width(out));
+        report_print_next_obstacle(outcome, order, i, out);
+    }
+}
+
+static void print_missed(const struct explanation *explanation,
+                         const struct sim_why_story *story, FILE *out)
+{
+    if (story->told) {
+        print_path(story, out);
+    }
+    print_unmet(&explanation->outcome, out);
+    if (story->rule != NULL) {
+        print_breach(story, false, out);
+    }
+}
+
+static void print_story(const struct explanation *explanation,
+                        const struct sim_why_story *story, FILE *out)
+{
+    const struct sim_result *result = &explanation->outcome.result;
+    if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
+        print_missed(explanation, story, out);
+        return;
+    }
+    if (result->violated) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_BAD, result->headline);
+        fputc('\n', out);
+        diagnosis_print_cause(&explanation->diagnosis, 2, out);
+    }
+    if (story->told) {
+        print_path(story, out);
+    } else {
+        print_last_steps(explanation, out);
+    }
+    if (result->violated) {
+        print_violation(&explanation->outcome, out);
+    } else {
+        print_paragraph(failure_is_behind_snapshot(result)
+                            ? "What went wrong"
+                            : "The node broke its contract with the simulator",
+                        result->contract, out);
+    }
+    if (has_unmet(result)) {
+        print_unmet(&explanation->outcome, out);
+    }
+    if (story->has_breach || (result->violated && story->rule != NULL)) {
+        print_breach(story, result->violated, out);
+    } else if (result->violated) {
+        print_no_breach(explanation, out);
+    }
+}
+
+static void print_source(const struct diagnosis *diagnosis, FILE *out)
+{
+    if (diagnosis->statement.place.text != NULL) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_TITLE, "In the source\n");
+        diagnosis_print_statement(diagnosis, out);
+    }
+    if (diagnosis->n_threads > 0) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_TITLE, "The threads at the end\n");
+        diagnosis_print_threads(diagnosis, true, out);
+    }
+}
+
+static void print_decided(const struct decided *decided, FILE *out)
+{
+    char text[256];
+    if (decided->count == 0) {
+        print_paragraph("When it was decided",
+                        "The run is too long to be repeated often enough.",
+                        out);
+        return;
+    }
+    snprintf(text, sizeof text,
+             "If chance goes another way from a moment on, and the faults stay "
+             "as they fell, so many of %" PRIu32 " runs fail:",
+             decided->tries);
+    print_paragraph("When it was decided", text, out);
+    decided_print(decided, out);
+    if (decided->moments[0].failed == decided->tries) {
+        fputs("    So the faults alone lead to it, whatever chance does.\n",
+              out);
+    } else {
+        fprintf(out, "    From %s on, it fails whatever chance does.\n",
+                sim_seconds(decided->always_us).text);
+    }
+}
+
+/* Prints the features that the node lacks, which often explain the failure. */
+static void print_lacks(const struct subject *subject, FILE *out)
+{
+    struct sim_text names = {0};
+    features_add(&names, sim_scenario_asks(subject->scenario) &
+                             ~subject->runner.simulation.node_type->features);
+    if (names.bytes != NULL) {
+        fprintf(out, "  The node lacks what the scenario requires: %s.\n",
+                names.bytes);
+    }
+    free(names.bytes);
+}
+
+static void print_title(const struct explanation *explanation, FILE *out)
+{
+    terminal_print(out, TERMINAL_TITLE, input_name(explanation->subject.path));
+    fprintf(out, ", seed %" PRIu64,
+            explanation->subject.runner.simulation.seed);
+    report_end_verdict(&explanation->subject.runner, out);
+    if (explanation->subject.scenario->description != NULL) {
+        terminal_wrap(out, explanation->subject.scenario->description, 2,
+                      terminal_width(out));
+    }
+    print_lacks(&explanation->subject, out);
+}
+
+/* Prints the result of a run that has nothing to explain. */
+static void print_nothing(const struct explanation *explanation, FILE *out)
+{
+    switch (explanation->outcome.result.verdict) {
+    case SIM_VERDICT_RUNNING:
+        fputs("\nINTERRUPTED: nothing was violated so far", out);
+        break;
+    case SIM_VERDICT_AS_EXPECTED:
+        fputs("\nNothing to explain: the run is as expected.", out);
+        break;
+    case SIM_VERDICT_STEP_LIMIT:
+    case SIM_VERDICT_TIME_LIMIT:
+        fputs("\nNothing to explain: the run was stopped at its limit, and no "
+              "property was violated\nuntil then.",
+              out);
+        break;
+    case SIM_VERDICT_UNEXPECTED:
+    case SIM_VERDICT_CONTRACT:
+        return;
+    }
+    report_end_verdict(&explanation->subject.runner, out);
+}
+
+/* --- the run -------------------------------------------------------------- */
+
+static void explain_as_json(const struct explanation *explanation,
+                            const struct sim_why_story *story, FILE *out)
+{
+    struct sim_json_writer json = {.text = NULL};
+    char *repeat = subject_repeat(&explanation->subject);
+    sim_json_open_object(&json, NULL);
+    explain_put_members(&json, explanation->subject.path, &explanation->outcome,
+                        story, explanation->subject.runner.remarks,
+                        &explanation->decided, repeat);
+    diagnosis_put(&json, &explanation->diagnosis);
+    report_put_implementation(&json, &explanation->subject.runner);
+    json_print_line(&json, out);
+    free(repeat);
+}
+
+static void explain_as_text(const struct explanation *explanation,
+                            const struct sim_why_story *story, FILE *out)
+{
+    print_title(explanation, out);
+    if (story == NULL) {
+        print_nothing(explanation, out);
+        report_print_remarks(&explanation->remarks, out);
+        return;
+    }
+    print_story(explanation, story, out);
+    print_source(&explanation->diagnosis, out);
+    if (explanation->when) {
+        print_decided(&explanation->decided, out);
+    }
+    report_print_remarks(&explanation->remarks, out);
+    char *repeat = subject_repeat(&explanation->subject);
+    fprintf(out, "\nTo see the whole run: %s --trace -\n", repeat);
+    free(repeat);
+}
+
+static void explain_as_mermaid(const struct subject *subject, const char *words,
+                               const struct sim_why_story *story, FILE *out)
+{
+    char *implementation = report_implementation(&subject->runner);
+    explain_print_mermaid(words, implementation, story, out);
+    free(implementation);
+}
+
+static enum exit_code exit_code_of(const struct sim_result *result)
+{
+    if (result->verdict == SIM_VERDICT_RUNNING) {
+        return EXIT_INTERRUPTED;
+    }
+    return result->violated || result->verdict == SIM_VERDICT_CONTRACT
+               ? EXIT_AS_EXPECTED
+               : EXIT_UNEXPECTED;
+}
+
+static enum exit_code explain(struct explanation *explanation, FILE *out)
+{
+    struct progress_bar bar;
+    struct sim_why_story story;
+    runner_catch_interrupt();
+    progress_bar_start(&bar);
+    explanation->subject.runner.remarks =
+        explanation->subject.artifact.scenario == NULL ? &explanation->remarks
+                                                       : NULL;
+    bool is_explained = runner_explain(
+        explanation->subject.scenario, &explanation->subject.runner, &bar,
+        explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &story);
+    if (explanation->format != AS_MERMAID) {
+        explanation->diagnosis =
+            diagnosis_make(explanation->subject.scenario,
+                           &explanation->subject.runner, &explanation->outcome);
+    }
+    if (explanation->when) {
+        decided_find(explanation->subject.scenario,
+                     &explanation->subject.runner.simulation,
+                     &explanation->outcome.result, STEPS_TO_DECIDE,
+                     &explanation->decided);
+    }
+    switch (explanation->format) {
+    case AS_TEXT:
+        explain_as_text(explanation, is_explained ? &story : NULL, out);
+        break;
+    case AS_JSON:
+        explain_as_json(explanation, is_explained ? &story : NULL, out);
+        break;
+    case AS_MERMAID:
+        explain_as_mermaid(&explanation->subject,
+                           failure_words(&explanation->outcome.result),
+                           is_explained ? &story : NULL, out);
+        break;
+    }
+    if (is_explained) {
+        sim_why_story_free(&story);
+    }
+    diagnosis_clear(&explanation->diagnosis);
+    return exit_code_of(&explanation->outcome.result);
+}
+
+/* --- a node that ended its process ---------------------------------------- */
+
+struct explain_work {
+    struct died_work base;
+    struct explanation *explanation;
+};
+
+static enum exit_code go_isolated(struct died_work *self)
+{
+    struct explain_work *work = (struct explain_work *)self;
+    return explain(work->explanation, stdout);
+}
+
+/* Prints the last steps, which are known only if they were saved with the same
+ * kind of failure. */
+static enum exit_code explain_death(struct explanation *explanation)
+{
+    struct explain_work work = {{go_isolated}, explanation};
+    const struct subject *subject = &explanation->subject;
+    const struct artifact *artifact = &subject->artifact;
+    char words[DIED_WORDS_SIZE];
+    struct death death;
+    enum exit_code code;
+    if (died_run(&work.base, &code, &death)) {
+        return code;
+    }
+    bool is_saved = artifact->failure.type == FAILURE_DIED;
+    char *repeat = subject_repeat(subject);
+    char *implementation = report_implementation(&subject->runner);
+    const struct death_report report = {
+        .path = subject->path,
+        .options = &subject->runner,
+        .seed = subject->runner.simulation.seed,
+        .steps = is_saved ? artifact->steps : death.at.step,
+        .failure = &death.failure,
+        .last_steps = is_saved ? artifact->last_steps : NULL,
+        .repeat = repeat,
+        .explains = true};
+    if (explanation->format == AS_JSON) {
+        report_print_death_json(&report, stdout);
+    } else if (explanation->format == AS_MERMAID) {
+        explain_as_mermaid(subject,
+                           is_saved ? artifact_words(artifact, words)
+                                    : died_words(&death, words),
+                           NULL, stdout);
+    } else if (is_saved) {
+        died_print(artifact, &death.failure, implementation, stdout);
+        printf("\nTo see the whole run: %s --trace -\n", repeat);
+    } else {
+        printf("%s, seed %" PRIu64
+               ": %s (%s)\nTo see the steps before it: %s --trace -\n",
+               input_name(subject->path), report.seed,
+               died_words(&death, words), implementation, repeat);
+    }
+    free(implementation);
+    free(repeat);
+    return is_saved ? EXIT_AS_EXPECTED : EXIT_BROKEN;
+}
+
+static enum exit_code cmd_explain(const struct command_line *line)
+{
+    struct explanation *explanation = line->values;
+    struct subject *subject = &explanation->subject;
+    subject->runner.tells_death = true;
+    enum exit_code code = subject_read(subject, line);
+    if (code == EXIT_AS_EXPECTED) {
+        code = subject->artifact.failure.type == FAILURE_DIED ||
+                       died_is_possible(&subject->runner)
+                   ? explain_death(explanation)
+                   : explain(explanation, stdout);
+        fflush(stdout);
+        origin_print(origin_of_subject(subject, "explain"),
+                     explanation->format == AS_TEXT ? stdout : stderr);
+    }
+    subject_clear(subject);
+    sim_remarks_clear(&explanation->remarks);
+    return code;
+}
+
+extern const struct help_section explain_page[];
+
+const struct help_page help_explain = {
+    .name = "explain",
+    .chapter = '1',
+    .purpose = "show the few steps that led to a failure",
+    .run = cmd_explain,
+    .usage = "FAILURE | FILE",
+    .options = options,
+    .size = sizeof(struct explanation),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "exactly one failure or scenario file",
+    .needs_one = true,
+    .sections = explain_page,
+};

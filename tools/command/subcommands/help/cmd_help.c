@@ -1,0 +1,220 @@
+/* raftsim without a command, and `raftsim help`. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "tools/command/cli/option_types.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/subcommands/help/pages.h"
+
+static const struct option_row overview_options[] = {
+    {.name = "version",
+     .letter = 'V',
+     .type = &option_flag,
+     .help = "Print the version."},
+    {0},
+};
+
+/* Prints the version. Only --version gets as far as this. */
+static enum exit_code print_version(const struct command_line *line)
+{
+    (void)line;
+    puts("raftsim " RAFTSIM_VERSION);
+    return EXIT_AS_EXPECTED;
+}
+
+static const struct help_line description[] = {
+    {NULL,
+     "A scenario is a JSON file that says how many nodes there are, what goes "
+     "wrong and when, what clients do, and what the run must achieve. raftsim "
+     "runs it in a simulator with a virtual clock. One seed decides every "
+     "delay, loss and crash, so the same scenario and seed always give the "
+     "same run. After each step, raftsim checks the properties that Raft "
+     "promises."},
+    {NULL, "A scenario that comes with raftsim can be given by its name, such "
+           "as leader-crash; a file NAME or NAME.json in "
+           "the current folder wins. 'scenarios' stands for the folder of all "
+           "of them, unless the current folder has one of that name."},
+    {NULL, "'raftsim help COMMAND' prints the page about a command, as does "
+           "'raftsim COMMAND --help'."},
+    {NULL, "Numbers may be hexadecimal with 0x; durations, sizes and shares "
+           "are written as 1.5s, 512MiB and 90%. If an option is given "
+           "twice, the last value counts. Only --allow, --set, --vary, "
+           "--with, the --scenario of hunt and the --node of compare and "
+           "measure collect their values."},
+    {NULL, NULL},
+};
+
+static const struct help_line examples[] = {
+    {NULL, "Test a Raft in Python:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
+    {NULL, "Run a shipped scenario with seed 7:"},
+    {"raftsim run leader-crash --seed 7", NULL},
+    {NULL, "Run ten thousand seeds on all processors:"},
+    {"raftsim sweep swarm --seeds 1..10000", NULL},
+    {NULL, "Show why a property is violated:"},
+    {"raftsim explain lease-beyond-drift", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_section overview_sections[] = {
+    {"DESCRIPTION", description},
+    {"EXIT STATUS", help_run_exit},
+    {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
+};
+
+static void print_pages(const struct help_format *format, bool commands,
+                        FILE *out)
+{
+    struct help_line lines[HELP_MAX_PAGES + 1] = {{NULL, NULL}};
+    size_t count = 0;
+    for (size_t i = 0; help_pages[i] != NULL; i++) {
+        if ((help_pages[i]->run != NULL) == commands) {
+            lines[count].term = help_pages[i]->name;
+            lines[count++].text = help_pages[i]->purpose;
+        }
+    }
+    format->lines(lines, out);
+}
+
+static void print_overview_more(const struct help_format *format, FILE *out)
+{
+    static const struct help_line installed[] = {
+        {RAFTSIM_SCENARIOS, "The shipped scenarios."},
+        {RAFTSIM_SCENARIOS "/schema/scenario.schema.json",
+         "The JSON Schema of the format."},
+        {RAFTSIM_GUIDES "/tools/manual/README.md",
+         "The index of the manual, whose pages are beside it."},
+        {RAFTSIM_GUIDES "/playground.html",
+         "The playground: the simulator in a page for the browser."},
+    };
+    format->heading("COMMANDS", out);
+    print_pages(format, true, out);
+    format->heading("OTHER PAGES", out);
+    print_pages(format, false, out);
+    format->heading("FILES", out);
+    for (size_t i = 0; i < sizeof installed / sizeof *installed; i++) {
+        char *path = self_installed(installed[i].term);
+        /* A man page is made before anything is installed. */
+        bool is_there = format == &help_as_man || access(path, R_OK) == 0;
+        format->item(path, is_there ? installed[i].text : "Not installed.",
+                     out);
+        free(path);
+    }
+}
+
+static void print_option_table(FILE *out)
+{
+    help_print_option_table(help_pages, out);
+}
+
+const struct help_page help_overview = {
+    .name = "",
+    .chapter = '1',
+    .purpose = "run real Raft code through simulated faults and check it",
+    .usage = "COMMAND [ARGUMENT]... | --version",
+    .run = print_version,
+    .options = overview_options,
+    .size = sizeof(bool),
+    .sections = overview_sections,
+    .more = print_overview_more,
+    .markdown = print_option_table,
+};
+
+/* --- raftsim help --------------------------------------------------------- */
+
+struct command {
+    bool man, markdown, complete;
+};
+
+static const struct option_row options[] = {
+    {.name = "man",
+     .type = &option_flag,
+     .offset = offsetof(struct command, man),
+     .help = "Print the page as the source of a man page: raftsim help --man "
+             "run | man -l -"},
+    {.name = "table",
+     .type = &option_flag,
+     .offset = offsetof(struct command, markdown),
+     .help = "Print the table that the manual has for PAGE, as Markdown. "
+             "Without PAGE, it is that of all options. The page 'scenario' "
+             "has several: write the name of one after it."},
+    {.name = "complete",
+     .type = &option_flag,
+     .offset = offsetof(struct command, complete),
+     .help = "Print what can complete the last WORD of the command line "
+             "'raftsim WORD...', one a line. The completions for bash, zsh and "
+             "fish use this. Write '--' before the first WORD."},
+    {0},
+};
+
+static const struct help_line help_description[] = {
+    {NULL, "Prints the page about a command or another topic; without PAGE, "
+           "the overview, which lists all pages."},
+    {NULL, "'raftsim help schema' prints the JSON Schema of scenario files. "
+           "See 'raftsim help scenario' for its use in editors."},
+    {NULL, NULL},
+};
+
+static const struct help_line help_exit[] = {
+    {"0", "The page was printed."},
+    {"2", "Wrong usage, or there is no such page."},
+    {NULL, NULL},
+};
+
+static const struct help_section help_sections[] = {
+    {"DESCRIPTION", help_description},
+    {"EXIT STATUS", help_exit},
+    {NULL, NULL},
+};
+
+static enum exit_code cmd_help(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    if (command->complete) {
+        help_complete(&help_overview, help_pages, line->n_operands,
+                      line->operands, stdout);
+        return EXIT_AS_EXPECTED;
+    }
+    const struct help_page *page =
+        line->n_operands > 0 ? help_find(help_pages, line->operands[0])
+                             : &help_overview;
+    bool names_table = command->markdown && page != NULL && page->table != NULL;
+    if (line->n_operands > (names_table ? 2 : 1)) {
+        options_complain(NULL, "help shows one page at a time");
+        return EXIT_BAD_INPUT;
+    }
+    if (page == NULL) {
+        help_refuse(line->operands[0], false);
+        return EXIT_BAD_INPUT;
+    }
+    if (!command->markdown) {
+        help_print(page, command->man ? &help_as_man : &help_as_text, stdout);
+    } else if (names_table) {
+        const char *name = line->n_operands > 1 ? line->operands[1] : "";
+        return page->table(name, stdout) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    } else if (page->markdown != NULL) {
+        page->markdown(stdout);
+    } else {
+        fprintf(stderr,
+                "raftsim: the page '%s' has no table; leave --table out\n",
+                page->name);
+        return EXIT_BAD_INPUT;
+    }
+    return EXIT_AS_EXPECTED;
+}
+
+const struct help_page help_help = {
+    .name = "help",
+    .chapter = '1',
+    .purpose = "print a help page",
+    .run = cmd_help,
+    .usage = "[PAGE]",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_PAGES,
+    .sections = help_sections,
+};

@@ -1,0 +1,136 @@
+/* The pages about properties and rules, made from their tables. */
+#include <stdlib.h>
+
+#include "sim/rules/rules.h"
+#include "tools/command/cli/help.h"
+
+static void begin_table(const char *heading, FILE *out)
+{
+    fprintf(out, "\n| %s | |\n|---|---|\n", heading);
+}
+
+static void print_row(const char *term, const char *text, FILE *out)
+{
+    fprintf(out, "| `%s` | %s |\n", term, text);
+}
+
+static const struct help_format as_tables = {.heading = begin_table,
+                                             .item = print_row};
+
+static const struct help_line about_properties[] = {
+    {NULL, "raftsim checks these properties in every run, and the first "
+           "violation ends the run. A scenario can expect one: \"expect\": "
+           "{\"violation\": NAME}."},
+    {NULL, NULL},
+};
+
+static void print_properties(const struct help_format *format, FILE *out)
+{
+    format->heading("Properties", out);
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum sim_property property = (enum sim_property)i;
+        struct sim_text text = {0};
+        sim_text_add(&text, "%s. %s", sim_property_title(property),
+                     sim_property_text(property));
+        format->item(sim_property_name(property), text.bytes, out);
+        free(text.bytes);
+    }
+}
+
+static void print_table_of_properties(FILE *out)
+{
+    print_properties(&as_tables, out);
+}
+
+const struct help_page help_properties = {
+    .name = "properties",
+    .chapter = '7',
+    .purpose = "what is checked in every run",
+    .sections = (const struct help_section[]){{"DESCRIPTION", about_properties},
+                                              {NULL, NULL}},
+    .more = print_properties,
+    .markdown = print_table_of_properties,
+};
+
+static const struct help_line about_rules[] = {
+    {NULL, "A rule says what a correct node does in a single step. With "
+           "--rules, or \"keeps_rules\": true in \"expect\", a run fails under "
+           "the name of the first rule about safety that a node breaks, even "
+           "if no property is violated. 'raftsim explain' also points out "
+           "breaches of the rules about availability."},
+    {NULL, "A rule is off for a node if raftsim cannot see whether the node "
+           "keeps it. The properties are still checked. Each rule below names "
+           "the reasons that turn it off, and 'raftsim run --rules' names the "
+           "rules that are off for your node. The kits for Python and Go have "
+           "late_messages and ticks, and with sockets also opaque_messages."},
+    {NULL, "With late_messages or opaque_messages, a step does not show what "
+           "it reacts to. The rules about votes, logs, commits and snapshots "
+           "are then checked by the states of all nodes: a step breaks one if "
+           "no message of a correct node can have asked for its change. That "
+           "misses some breaches, such as a term that is ignored in a reply."},
+    {NULL, NULL},
+};
+
+static void print_rule(const struct sim_rule *rule,
+                       const struct help_format *format, FILE *out)
+{
+    struct sim_text text = {0};
+    sim_text_add(&text, "%s. %s",
+                 rule->kind == SIM_SAFETY ? "Safety" : "Availability",
+                 rule->text);
+    for (size_t i = 0; i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL;
+         i++) {
+        sim_text_add(&text, "%s %s",
+                     i == 0 ? " In every run, a breach can fail as" : " or",
+                     sim_check_name(rule->checks[i].check));
+    }
+    sim_text_put(&text, rule->checks[0].how != NULL ? "." : "");
+    const char *before = " Off with ";
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        if ((rule->off_with & reason->bit) != 0) {
+            sim_text_add(&text, "%s%s", before, reason->name);
+            before = " or ";
+        }
+    }
+    sim_text_put(&text, rule->off_with != 0 ? "." : "");
+    format->item(rule->name, text.bytes, out);
+    free(text.bytes);
+}
+
+static void print_rules(const struct help_format *format, FILE *out)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        format->heading(topic->title, out);
+        for (size_t i = 0; i < topic->count; i++) {
+            print_rule(&topic->rules[i], format, out);
+        }
+    }
+    format->heading("Why a rule is off", out);
+    const struct sim_off_reason *reason;
+    for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
+        struct sim_text text = {0};
+        sim_text_add(&text, "%s, because %s.",
+                     reason->bit == SIM_OFF_HIDES_LOG ? "Every rule is off"
+                                                      : "Off",
+                     reason->text);
+        format->item(reason->name, text.bytes, out);
+        free(text.bytes);
+    }
+}
+
+static void print_table_of_rules(FILE *out)
+{
+    print_rules(&as_tables, out);
+}
+
+const struct help_page help_rules = {
+    .name = "rules",
+    .chapter = '7',
+    .purpose = "what a correct node does in each step",
+    .sections = (const struct help_section[]){{"DESCRIPTION", about_rules},
+                                              {NULL, NULL}},
+    .more = print_rules,
+    .markdown = print_table_of_rules,
+};

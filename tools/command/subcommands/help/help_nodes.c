@@ -1,0 +1,160 @@
+/* The page about running other implementations of Raft. */
+#include <stddef.h>
+
+#include "tools/command/cli/help.h"
+
+#ifdef LIBRAFT_MISSING
+#define NOT_HERE ". This raftsim was built without it: " LIBRAFT_MISSING
+#else
+#define NOT_HERE ""
+#endif
+
+#ifdef ETCD_MISSING
+#define NO_ETCD ". This raftsim was built without it: " ETCD_MISSING
+#else
+#define NO_ETCD ""
+#endif
+
+static const struct help_line synopsis[] = {
+    {"raftsim run FILE... --node NAME|FILE|FOLDER|'COMMAND ...'", NULL},
+    {NULL, "The other commands that run a scenario or a saved failure have the "
+           "same option, except for hunt."},
+    {NULL, NULL},
+};
+
+static const struct help_line description[] = {
+    {NULL, "The simulator runs any Raft implementation, unmodified, through an "
+           "adapter to its node interface. The option --node takes:"},
+    {"builtin", "this project's implementation (default)"},
+    {"NAME", "NAME.so or the script NAME.kit, searched for in the folders of "
+             "RAFTSIM_NODES, in the "
+             "folder nodes/ beside this program, and among the adapters "
+             "installed with raftsim"},
+    {"libraft", "such an adapter, for libraft " LIBRAFT_VERSIONS NOT_HERE},
+    {"etcd",
+     "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD},
+    {"FILE.so", "a shared object; the path must contain a '/', as in "
+                "./mine.so"},
+    {"PROGRAM", "any other file that can be run, such as ./my_raft: each node "
+                "is a process, which answers lines of JSON"},
+    {"FILE.py", "such a program, run by python3"},
+    {"FOLDER", "a Raft in Go, which is built first"},
+    {"FILE.json", "a server in C, C++ or Rust, whose binary runs as it is; see "
+                  "'raftsim help native'"},
+    {"'COMMAND ...'", "a program with arguments, such as 'python3 my_raft.py'. "
+                      "A text with a space in it is a command line, unless it "
+                      "is the name of a file. Quotes and variables work as in "
+                      "a shell; pipes do not."},
+    {NULL, "A shared object is loaded into the process and runs as part of it. "
+           "Load only files that you trust."},
+    {NULL, "A command or a path that a saved failure names runs only if you "
+           "have given it with --node, now or before, or agree on a terminal; "
+           "otherwise the exit status is 2."},
+    {NULL, "Consent holds in the folder where you gave it, or everywhere if "
+           "the node consists only of absolute paths, options and numbers. "
+           "It is kept in $XDG_STATE_HOME/raftsim (default: "
+           "~/.local/state/raftsim, or else raftsim-UID in the temporary "
+           "folder); delete that folder to withdraw it."},
+    {NULL, "'raftsim help protocol' describes what a program reads and prints, "
+           "and 'raftsim help template' prints one in Python. 'raftsim help' "
+           "says where the guide is installed."},
+    {NULL, NULL},
+};
+
+static const struct help_line writing[] = {
+    {NULL,
+     "An adapter is a shared object with one symbol, raftsim_node_type: a "
+     "table "
+     "of functions, with the version of the interface and the size of the "
+     "table. It takes inputs (a message, a timer, a finished write, a command) "
+     "and returns outputs (messages, one write, a deadline, entries to apply) "
+     "as data. It does no I/O and reads no clock."},
+    {NULL, "After 'meson install', one line builds an adapter. It needs only "
+           "the headers, and links with nothing:"},
+    {"cc -shared -fPIC mine.c $(pkg-config --cflags raftsim) -o mine.so", NULL},
+    {NULL, "Without installing, use -I with the top folder of the source tree. "
+           "The headers:"},
+    {"sim/node.h", "the interface, and the contract that the simulator checks"},
+    {"sim/answers.h", "helps to put the outputs of a step together, also for "
+                      "libraries that wait for their disk"},
+    {NULL, "adapters.md in the manual begins with a toy Raft. "
+           "'raftsim help' says where it is installed."},
+    {NULL, NULL},
+};
+
+static const struct help_line declares[] = {
+    {NULL, "An adapter declares:"},
+    {"features",
+     "What the library can do beyond elections and replication. The summary "
+     "lists a missing feature under 'lacks'. It is 'required' if the scenario "
+     "cannot do without it: snapshots, members, witnesses, transfer, reads, "
+     "leases, priorities, joint, back_pressure. It is 'optional' if "
+     "the scenario would only use it: pre_vote, check_quorum, and whatever "
+     "nemeses do. For the others (sessions, disk_errors, applies_durable, "
+     "checks_changes), see sim/node.h."},
+    {"assumes",
+     "What the library assumes; the simulator then guarantees it: links that "
+     "keep the order of messages (see /network/fifo), a term and a vote that "
+     "are durable at once, the members in the first entry. Also that the "
+     "library counts ticks, and that its members change when the entry is "
+     "committed. It is then checked by that rule."},
+    {"shows",
+     "What inspect() returns. The simulator infers the rest from messages, "
+     "writes and applied entries. A property that cannot be checked in this "
+     "way "
+     "is reported as 'not evaluated', with the reason."},
+    {"differences",
+     "Where the library deviates from the paper by choice; 'raftsim compare' "
+     "prints it."},
+    {NULL, NULL},
+};
+
+static const struct help_line errors[] = {
+    {NULL,
+     "A file without the symbol, with another version, or with a missing "
+     "function is rejected with exit code 3. A run ends with the same code if "
+     "the node breaks the contract: a write that does not follow on its log, "
+     "an "
+     "entry applied twice, a message to a node that does not exist, a request "
+     "without an answer, or timers that never let time advance. The report "
+     "names the node, the call and what the node did."},
+    {NULL, "A node that crashes ends the whole process. Use 'raftsim sweep', "
+           "which survives that."},
+    {NULL, "A program that ends, that prints anything but an answer, or that "
+           "takes more than 20 seconds for one breaks the contract: exit code "
+           "3, with what it printed."},
+    {NULL, NULL},
+};
+
+static const struct help_line environment[] = {
+    {"RAFTSIM_NODES", "Folders with adapters, separated by ':'."},
+    {NULL, NULL},
+};
+
+static const struct help_line examples[] = {
+    {NULL, "Save a Raft in Python, and print the trace of a run with it:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim run first-election --node 'python3 my_raft.py' --verbose", NULL},
+    {NULL, "Run seeds for a minute, and save failures that can be replayed, "
+           "shrunk and explained:"},
+    {"raftsim sweep swarm --node 'python3 my_raft.py' --time 60s", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_section sections[] = {
+    {"SYNOPSIS", synopsis},
+    {"DESCRIPTION", description},
+    {"WRITING AN ADAPTER", writing},
+    {"DECLARATIONS OF AN ADAPTER", declares},
+    {"ERRORS", errors},
+    {"ENVIRONMENT", environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
+};
+
+const struct help_page help_nodes = {
+    .name = "nodes",
+    .chapter = '7',
+    .purpose = "run your own Raft in the simulator",
+    .sections = sections,
+};

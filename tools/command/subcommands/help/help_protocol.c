@@ -1,0 +1,135 @@
+/* The page about the lines that programs read and print. Its tables are also
+ * those of tools/manual/protocol.md. */
+#include "tools/command/load/program.h"
+#include "tools/command/subcommands/help/key_tables.h"
+
+static const struct help_line description[] = {
+    {NULL, "A node that is a program reads one line of JSON for each input, "
+           "and answers each with one line. It prints anything else to "
+           "standard error. Nodes and log entries count from 1, and numbers "
+           "are integers. protocol.md in the manual explains these tables, and "
+           "'raftsim help' says where it is installed. "
+           "'raftsim help template' prints an example."},
+    {NULL, NULL},
+};
+
+static const struct help_line inputs[] = {
+    {"start", "The node starts or restarts. The next table has its keys."},
+    {"message", "The node with the number `from` has sent the object "
+                "`message`, which arrives unchanged."},
+    {"timer", "The clock has reached `deadline_us`."},
+    {"command", "A client asks to append `command`, a string of hexadecimal "
+                "digits. Log and apply it unchanged. A program that has "
+                "declared also gets a number `id` with each request."},
+    {"stop", "With `stays_alive`: the node has crashed, or the run is over. "
+             "Forget the node, and answer `{}`."},
+    {"synced", "With a `storage`: the sync with the number `sync` and all "
+               "earlier ones are durable."},
+    {"ready", "With `calls`: something has arrived, timed out or been synced. "
+              "`ready` is as in a reply, and `done` is a flat list of tickets "
+              "and their results."},
+    {"read", "With the feature `reads`: a client wants to read, by a lease if "
+             "`lease` is true. Reject it now, or put its `id` into `ready` or "
+             "`refused`, now or later. For a `service`, it has the string "
+             "`key` instead."},
+    {"write", "With a `service`: a client sets the string `key` to `value`, "
+              "a string of hexadecimal digits."},
+    {"change",
+     "With `members`: change to the object `members`. Unless `joint` is true, "
+     "at most one voter differs. It is repeated until the log has them."},
+    {"transfer", "With `transfer`: the node `to` is to lead; 0 means any."},
+    {"snapshot",
+     "With `snapshots`: take one at the applied `index`, now, later or never, "
+     "and keep the entries from the index `keep_from` on."},
+    {NULL, NULL},
+};
+
+static const struct help_line start[] = {
+    {"node", "Number: this node, from 1 to `nodes`."},
+    {"nodes", "Number: how many nodes exist."},
+    {"seed", "Number below 2^53, for random choices."},
+    {"election_timeout_min_us", "Number: the shortest election timeout. "
+                                "`election_timeout_max_us` is the longest."},
+    {"heartbeat_interval_us", "Number: the time between heartbeats."},
+    {"max_entries_per_message", "Number: the limit for one request."},
+    {"pre_vote", "Boolean: whether to use that feature, if the program has it. "
+                 "`check_quorum` is the same."},
+    {"term", "Number: the stored term, or 0."},
+    {"vote", "Number: the stored vote, or 0."},
+    {"log", "List of the stored entries. An entry is `{\"term\": 3, "
+            "\"command\": \"00ff\"}`, or `{\"term\": 3}` for a no-op."},
+    {"life",
+     "Number: 1 at the first start of this node in a run, then 2, and so on. "
+     "Only a program that has declared gets this key and those below."},
+    {"members",
+     "Object: the cluster's first `voters` and `learners`, as lists of nodes."},
+    {"catch_up", "Boolean: this setting of the scenario. `lease_reads` and the "
+                 "numbers `snapshot_every` and `snapshot_keep` are others."},
+    {"snapshot", "Object, if raftsim has stored one: its `index`, `term`, "
+                 "`members` and `data`. `log` begins after it."},
+    {"data", "Object, with a `storage`: for each stored key, a list of the "
+             "value that was set and those that were added."},
+    {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
+               "in microseconds since 1970. A later input has it again if a "
+               "fault has changed it."},
+    {NULL, NULL},
+};
+
+static const struct help_line messages[] = {
+    {"vote_request", "`term`, `last_term`, `last_index`. Add `\"transfer\": "
+                     "true` if a leader told the node to campaign."},
+    {"vote_response", "`term`, `granted`."},
+    {"pre_vote_request", "`term`, `last_term`, `last_index`."},
+    {"pre_vote_response", "`term`, `granted`."},
+    {"append_request", "`term`, `prev_term`, `prev_index`, `commit`, and "
+                       "`entries`: a list, or their count."},
+    {"append_response", "`term`, `granted`, and if that is true, `match`: the "
+                        "index of the last entry that it acknowledges."},
+    {"install_request",
+     "`term`, and the snapshot's `last_term` and `last_index`."},
+    {"install_response", "As for `append_response`."},
+    {"timeout_now", "`term`."},
+    {"read_request", "`term`."},
+    {"read_response", "`term`."},
+    {"other", "None. Less is checked, and faults cannot pick it by kind."},
+    {NULL, NULL},
+};
+
+static const struct help_line calls[] = {
+#define CALL(name, arguments, types, function, help) {name arguments, help},
+#include "sim/kernel/calls.def"
+#undef CALL
+    {NULL, NULL},
+};
+
+static const struct key_rows tables[] = {
+    {"inputs", "INPUTS", "`input` | meaning and keys", inputs},
+    {"start", "KEYS OF START", "key of `start` | value", start},
+    {"answer", "KEYS OF AN ANSWER", "key of an answer | value",
+     program_answer_keys},
+    {"messages", "KINDS OF MESSAGES", "`kind` | required keys", messages},
+    {"declaration", "KEYS OF A DECLARATION", "key of `declare` | value",
+     program_declaration_keys},
+    {"calls", "SYSTEM CALLS", "call | result; values", calls},
+    {NULL, NULL, NULL, NULL},
+};
+
+static void print_rest(const struct help_format *format, FILE *out)
+{
+    key_rows_print_all(tables, format, out);
+}
+
+static bool print_table(const char *name, FILE *out)
+{
+    return key_rows_print_one(tables, "protocol", name, out);
+}
+
+const struct help_page help_protocol = {
+    .name = "protocol",
+    .chapter = '7',
+    .purpose = "what a node that is a program reads and prints",
+    .sections = (const struct help_section[]){{"DESCRIPTION", description},
+                                              {NULL, NULL}},
+    .more = print_rest,
+    .table = print_table,
+};

@@ -1,0 +1,171 @@
+/* The page about the scenario format: its prose, and which tables it has. */
+#include <string.h>
+
+#include "tools/command/subcommands/help/key_tables.h"
+
+static const struct help_line synopsis[] = {
+    {"{", NULL},
+    {"  \"$schema\": \"./schema/scenario.schema.json\",", NULL},
+    {"  \"description\": \"The leader crashes; another takes over.\",", NULL},
+    {"  \"nodes\": 3,", NULL},
+    {"  \"duration\": \"5s\",", NULL},
+    {"  \"faults\": [", NULL},
+    {"    { \"at\": \"1s\", \"crash\": \"leader\", \"for\": \"2s\" }", NULL},
+    {"  ],", NULL},
+    {"  \"expect\": { \"commits_at_least\": 100 }", NULL},
+    {"}", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line description[] = {
+    {NULL, "A scenario is one JSON object. Only \"description\" is required. "
+           "Below, each key ends with its kind of value and its default, in "
+           "brackets. Unknown keys, duplicate keys, wrong types and impossible "
+           "values are errors; 'raftsim check FILE' reports all of them. JSON "
+           "has no comments: write \"comment\": \"text\" in any object."},
+    {NULL, NULL},
+};
+
+static const struct help_line editors[] = {
+    {NULL,
+     "\"$schema\" is for editors: with it they complete keys, show their "
+     "meaning and mark mistakes. raftsim itself ignores it. It is the path of "
+     "the JSON Schema, relative to the scenario file, or a URL. Write a copy "
+     "of "
+     "the schema beside your scenarios, and name it in them:"},
+    {"raftsim help schema > scenario.schema.json", NULL},
+    {"\"$schema\": \"./scenario.schema.json\"", NULL},
+    {NULL, "The schema is also installed with the example scenarios, in "
+           "schema/scenario.schema.json; 'raftsim help' says where."},
+    {NULL, NULL},
+};
+
+static const struct help_line values[] = {
+    {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
+                 "the microsecond."},
+    {"chance", "`\"2.5%\"`, `\"300ppm\"`, or the numbers 0 and 1."},
+    {"size",
+     "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},
+    {"bandwidth", "A size per second: `\"10MB/s\"`."},
+    {"frequency", "From `\"0.001/s\"` to `\"1000000/s\"`."},
+    {"duration with a sign", "A duration, or one with `-` before it."},
+    {"clock rate", "From `\"-90%\"` to `\"900%\"`; also in ppm."},
+    {"one_of",
+     "`{\"one_of\": [3, 5, 7]}` lets each seed draw one of the values. It "
+     "replaces a single value or a distribution anywhere under a top-level key "
+     "that takes it. With `\"drawn\": 1` beside it, every seed uses the "
+     "second, and with `[0, 2]` the first or the third. It cannot choose which "
+     "nodes `members` lists, and cannot be used in message rules."},
+    {NULL, NULL},
+};
+
+static const struct help_section sections[] = {
+    {"SYNOPSIS", synopsis},
+    {NULL, NULL},
+};
+
+static const struct help_section prose[] = {
+    {"DESCRIPTION", description},
+    {"COMPLETION IN EDITORS", editors},
+};
+
+static const struct table {
+    const char *name; /* the name under which the manual asks for it */
+    const char *path;
+    enum key_listing listing;
+    const char *heading;
+    const char *introduction; /* or NULL */
+} tables[] = {
+    {"distributions", "network.delay", KEYS_OUTLINE, "DISTRIBUTIONS",
+     "A duration, which is always the same, or an object with one of these "
+     "shapes."},
+    {"nodes", "faults.crash", KEYS_WORDS, "NODES",
+     "A node is its number, from 1, or a word that selects a single node. "
+     "Where a key takes nodes, write a number, any of these words, or a list "
+     "of them."},
+    {"top", "", KEYS_OUTLINE, "TOP-LEVEL KEYS", NULL},
+    {"raft", "raft", KEYS_ALL, "RAFT", NULL},
+    {"members", "members", KEYS_ALL, "MEMBERS", NULL},
+    {"memberships", "members.as", KEYS_WORDS, "KINDS OF MEMBERS", NULL},
+    {"snapshots", "snapshots", KEYS_ALL, "SNAPSHOTS", NULL},
+    {"network", "network", KEYS_ALL, "NETWORK", NULL},
+    {"disk", "disk", KEYS_ALL, "DISK", NULL},
+    {"unfinished", "disk.unfinished_writes", KEYS_WORDS,
+     "WHAT SURVIVES OF UNFINISHED WRITES", NULL},
+    {"host", "host", KEYS_ALL, "HOST", NULL},
+    {"clocks", "clocks", KEYS_ALL, "CLOCKS", NULL},
+    {"initial", "initial", KEYS_ALL, "INITIAL", NULL},
+    {"workload", "workload", KEYS_ALL, "WORKLOAD", NULL},
+    {"faults", "faults", KEYS_ALL, "FAULTS",
+     "A script: a list of steps. Each step has one action and one moment: "
+     "\"at\", \"after\", \"when\", or \"when\" with \"after\"."},
+    {"events", "faults.when", KEYS_EVENTS, "EVENTS",
+     "An event is an object with one of these keys, each shown with an "
+     "example."},
+    {"messages", "faults.when.sent", KEYS_WORDS, "KINDS OF MESSAGES", NULL},
+    {"machine-actions", "faults", KEYS_MACHINE_ACTIONS,
+     "ACTIONS ON NODES, DISKS AND CLOCKS",
+     "Each action is shown with an example. An action that lasts ends after "
+     "\"for\", or when something heals it."},
+    {"network-actions", "faults", KEYS_NETWORK_ACTIONS,
+     "ACTIONS ON THE NETWORK", NULL},
+    {"member-actions", "faults", KEYS_MEMBER_ACTIONS,
+     "ACTIONS ON MEMBERS AND LEADERS",
+     "An operator asks the leader until the last change is in its log. A newer "
+     "request replaces an older one."},
+    {"client-actions", "faults", KEYS_CLIENT_ACTIONS, "ACTIONS OF CLIENTS",
+     NULL},
+    {"nemeses", "nemeses", KEYS_ALL, "NEMESES",
+     "A nemesis is a random, recurring fault. Each has one action, and "
+     "\"every\" or \"when\"."},
+    {"expect", "expect", KEYS_ALL, "EXPECT",
+     "'raftsim help properties' lists the properties, and 'raftsim help rules' "
+     "the rules."},
+};
+
+#define N_TABLES (sizeof tables / sizeof *tables)
+
+static void print_rest(const struct help_format *format, FILE *out)
+{
+    for (size_t i = 0; i < sizeof prose / sizeof *prose; i++) {
+        format->heading(prose[i].heading, out);
+        format->lines(prose[i].lines, out);
+    }
+    format->heading("VALUES", out);
+    key_rows_print(values, NULL, format, out);
+    for (size_t i = 0; i < N_TABLES; i++) {
+        const struct table *table = &tables[i];
+        format->heading(table->heading, out);
+        key_table_print(table->path, table->listing, table->introduction,
+                        format, out);
+    }
+}
+
+static bool print_table(const char *name, FILE *out)
+{
+    if (strcmp(name, "values") == 0) {
+        key_rows_print(values, "value | written as", NULL, out);
+        return true;
+    }
+    for (size_t i = 0; i < N_TABLES; i++) {
+        if (strcmp(name, tables[i].name) == 0) {
+            key_table_print(tables[i].path, tables[i].listing, NULL, NULL, out);
+            return true;
+        }
+    }
+    fputs("raftsim: name one of the tables of 'scenario': values", stderr);
+    for (size_t i = 0; i < N_TABLES; i++) {
+        fprintf(stderr, " %s", tables[i].name);
+    }
+    fputc('\n', stderr);
+    return false;
+}
+
+const struct help_page help_scenario = {
+    .name = "scenario",
+    .chapter = '5',
+    .purpose = "the format of scenario files",
+    .sections = sections,
+    .more = print_rest,
+    .table = print_table,
+};

@@ -1,0 +1,53 @@
+#include "tools/command/subcommands/help/pages.h"
+
+/* Each page is defined beside its code, and is known nowhere else. */
+extern const struct help_page help_build_go, help_check, help_check_history,
+    help_compare, help_explain, help_help, help_hunt, help_measure, help_merge,
+    help_native, help_nodes, help_properties, help_protocol, help_replay,
+    help_rules, help_run, help_scenario, help_schema, help_shrink,
+    help_situations, help_sweep, help_template, help_test, help_view;
+
+const struct help_page *const help_pages[] = {
+    &help_test,
+    &help_run,
+    &help_check,
+    &help_sweep,
+    &help_merge,
+    &help_replay,
+    &help_shrink,
+    &help_explain,
+    &help_view,
+    &help_measure,
+    &help_compare,
+    &help_hunt,
+    &help_check_history,
+    &help_build_go,
+    &help_help,
+    &help_nodes,
+    &help_native,
+    &help_protocol,
+    &help_scenario,
+    &help_schema,
+    &help_properties,
+    &help_rules,
+    &help_situations,
+    &help_template,
+    NULL,
+};
+
+_Static_assert(sizeof help_pages / sizeof(void *) <= HELP_MAX_PAGES,
+               "too many pages");
+
+void help_refuse(const char *name, bool commands_only)
+{
+    const char *known[HELP_MAX_PAGES];
+    size_t count = 0;
+    for (size_t i = 0; help_pages[i] != NULL; i++) {
+        if (!commands_only || help_pages[i]->run != NULL) {
+            known[count++] = help_pages[i]->name;
+        }
+    }
+    options_unknown(commands_only ? "command" : "help page", name, known,
+                    count);
+    options_hint(NULL);
+}

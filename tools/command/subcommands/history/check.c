@@ -1,0 +1,76 @@
+/* Checks the text of a history, and gives its verdict. */
+#include <stdlib.h>
+
+#include "tools/command/subcommands/history/formats.h"
+#include "tools/command/subcommands/history/settle.h"
+#include "tools/command/subcommands/history/verdict.h"
+
+/* The default limit of the search. A few steps for each operation are usual,
+ * and a million take a second or two. */
+#define STEPS UINT64_C(1000000)
+#define STEPS_AN_OPERATION UINT64_C(10)
+
+/* Returns whether any operation has a result. Without one, any order fits. */
+static bool has_results(struct operations *operations)
+{
+    if (operations->count == 0) {
+        return operations_refuse(operations, operations->text,
+                                 "no operations found; 'raftsim help "
+                                 "check-history' shows the formats");
+    }
+    if (operations_count(operations, SIM_HISTORY_RETURNED) == 0) {
+        return operations_refuse(
+            operations, operations->text + operations->items[0].began_at,
+            "nothing to check: no operation %s",
+            operations->format == FORMAT_LINES   ? "has an \"end\""
+            : operations->format == FORMAT_TRACE ? "has an answer"
+                                                 : "is ok");
+    }
+    for (size_t i = 0; i < operations->count; i++) {
+        const struct operation *each = &operations->items[i];
+        if (each->outcome == SIM_HISTORY_RETURNED &&
+            each->request.kind != SIM_HISTORY_WRITE) {
+            return true;
+        }
+    }
+    sim_text_put(notes_remark(&operations->notes),
+                 "No read or compare_and_set has a result, so any order fits");
+    return true;
+}
+
+void verdict_check(struct verdict *verdict, const char *text, size_t size,
+                   const struct verdict_options *options)
+{
+    *verdict = (struct verdict){.operations = operations_new(text, size)};
+    struct operations *operations = &verdict->operations;
+    verdict->is_read =
+        formats_read(operations) && settle(operations, &options->initial);
+    if (!verdict->is_read || !has_results(operations)) {
+        return;
+    }
+    verdict->max_steps = options->max_steps != 0
+                             ? options->max_steps
+                             : STEPS + STEPS_AN_OPERATION * operations->count;
+    verdict->history = operations_history(operations, &verdict->numbers);
+    sim_linearizability_check_early(verdict->history, verdict->max_steps,
+                                    options->listener, &verdict->found);
+    if (verdict->found.verdict == SIM_NOT_LINEARIZABLE) {
+        verdict->proof = sim_linearizability_prove(
+            verdict->history, &verdict->found, verdict->max_steps);
+        verdict_hint(verdict);
+    }
+}
+
+void verdict_free(struct verdict *verdict)
+{
+    free(verdict->proof.operations);
+    sim_linearizability_free(&verdict->found);
+    sim_history_free(verdict->history);
+    operations_free(&verdict->operations);
+    free(verdict->numbers);
+}
+
+const struct operation *verdict_get(const struct verdict *verdict, uint32_t id)
+{
+    return &verdict->operations.items[verdict->numbers[id]];
+}

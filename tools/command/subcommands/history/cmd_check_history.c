@@ -1,0 +1,160 @@
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/utf8.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/option_types.h"
+#include "tools/command/subcommands/history/number.h"
+#include "tools/command/subcommands/history/verdict.h"
+
+/* Positions in a longer text do not fit into 32 bits. */
+#define MAX_BYTES ((size_t)UINT32_MAX)
+
+/* Prints the text at once, and frees it. */
+static void print(struct sim_text *text)
+{
+    if (text->bytes != NULL) {
+        fputs(text->bytes, stdout);
+        fflush(stdout);
+    }
+    free(text->bytes);
+}
+
+struct announcer {
+    struct sim_linearizability_listener base;
+    char *name; /* the file's, safe to print */
+};
+
+static void announce(struct sim_linearizability_listener *base)
+{
+    struct sim_text text = {0};
+    verdict_add_failure(&text, ((struct announcer *)base)->name);
+    print(&text);
+}
+
+static enum exit_code code_of(const struct verdict *verdict)
+{
+    if (verdict->operations.problem != NULL) {
+        return EXIT_BAD_INPUT;
+    }
+    return verdict->found.verdict == SIM_LINEARIZABLE ? EXIT_AS_EXPECTED
+                                                      : EXIT_UNEXPECTED;
+}
+
+static enum exit_code check(const char *path, struct verdict_options options,
+                            bool as_json)
+{
+    struct sim_text out = {0};
+    size_t size = 0;
+    char *text = input_read_any(path, MAX_BYTES, "history", &size);
+    if (text == NULL) {
+        if (as_json) {
+            verdict_add_json_unopened(&out, path, strerror(errno));
+        }
+        print(&out);
+        return EXIT_BAD_INPUT;
+    }
+    struct announcer announcer = {{announce}, sim_strdup(input_name(path))};
+    struct verdict verdict;
+    sim_utf8_clean(announcer.name);
+    options.listener = as_json ? NULL : &announcer.base;
+    verdict_check(&verdict, text, size, &options);
+    if (as_json) {
+        verdict_add_json(&out, &verdict, path);
+    } else {
+        verdict_add_text(&out, &verdict, announcer.name);
+    }
+    print(&out);
+    enum exit_code code = code_of(&verdict);
+    verdict_free(&verdict);
+    free(announcer.name);
+    free(text);
+    return code;
+}
+
+/* Reads one value in JSON or EDN. The shell takes quotes away, so any other
+ * word is a string. */
+static bool read_initial(const struct option_row *row, const char *text,
+                         void *field)
+{
+    struct data_value *value = field;
+    size_t size = strlen(text);
+    struct data_reader reader = {.at = text, .end = text + size};
+    struct data_value more;
+    if (!data_next(&reader, value) || data_next(&reader, &more) ||
+        reader.problem != NULL) {
+        return options_refuse(row->name, text,
+                              "expected one value in JSON or EDN, such as 0, "
+                              "'\"two words\"' or '[1, 2]'");
+    }
+    char *spelling = sim_calloc(size + NUMBER_MORE_BYTES, 1);
+    if (value->kind == DATA_WORD && number_spell(value, false, spelling) == 0 &&
+        !data_is(value, "true") && !data_is(value, "false")) {
+        value->kind = DATA_STRING;
+    }
+    free(spelling);
+    return true;
+}
+
+static const struct option_type initial_value = {.read = read_initial};
+
+struct command {
+    struct verdict_options verdict;
+    bool json;
+};
+
+static const struct option_row options[] = {
+    {.name = "initial-value",
+     .value = "VALUE",
+     .type = &initial_value,
+     .offset = offsetof(struct command, verdict.initial),
+     .help = "Let every key have VALUE at first, written as in FILE: 0, "
+             "'\"text\"', '[1,2]' (default: no value)."},
+    {.name = "max-steps",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, verdict.max_steps),
+     .max = OPTION_JSON_MAX,
+     .help = "Stop the search for an order of a key's operations after N steps "
+             "(default: a million, and ten for each operation). The key is "
+             "then not evaluated. The search for the smallest contradiction "
+             "takes a few times as many at most."},
+    {.name = "json",
+     .letter = 'j',
+     .type = &option_flag,
+     .offset = offsetof(struct command, json),
+     .help = "Print a line of JSON for each FILE, and nothing else, on "
+             "standard output."},
+    {0},
+};
+
+static enum exit_code cmd_check_history(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    enum exit_code code = EXIT_AS_EXPECTED;
+    for (int i = 0; i < line->n_operands; i++) {
+        enum exit_code one =
+            check(line->operands[i], command->verdict, command->json);
+        code = one > code ? one : code;
+    }
+    return code;
+}
+
+extern const struct help_section check_history_page[];
+
+const struct help_page help_check_history = {
+    .name = "check-history",
+    .chapter = '1',
+    .purpose = "check whether a recorded history is linearizable",
+    .run = cmd_check_history,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_FILES,
+    .needs = "a file with a history",
+    .sections = check_history_page,
+};

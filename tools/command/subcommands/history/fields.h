@@ -1,0 +1,52 @@
+/* The fields of a map that has an event, an operation or a record. */
+#ifndef TOOLS_HISTORY_FIELDS_H
+#define TOOLS_HISTORY_FIELDS_H
+
+#include "tools/command/subcommands/history/operations.h"
+
+/* The fields of all formats. */
+enum field {
+    FIELD_KEY,
+    FIELD_VALUE,
+    FIELD_TYPE,
+    FIELD_PROCESS,
+    FIELD_F,
+    FIELD_TIME,
+    FIELD_INDEX,
+    FIELD_ERROR,
+    FIELD_CLIENT,
+    FIELD_KIND,
+    FIELD_START,
+    FIELD_END,
+    FIELD_EXPECTED,
+    FIELD_SUCCEEDED,
+    FIELD_RECORD,
+    FIELD_OPERATION,
+    FIELD_TIME_US,
+    FIELD_COUNT
+};
+
+struct fields {
+    struct data_value map;
+    struct data_value of[FIELD_COUNT];
+    size_t n_all; /* including those that no format has */
+    bool is_json; /* the first name is a string */
+};
+
+/* Returns the reader of the map at its end, or at a problem. */
+struct data_reader fields_read(const struct data_value *map,
+                               struct fields *fields);
+
+/* Notes the fields that the file's format has no use for. */
+void fields_note_ignored(struct operations *operations,
+                         const struct fields *fields);
+
+/* Refuses the map unless it has the field, which `what` ("a read") needs. */
+bool fields_need(struct operations *operations, const struct fields *fields,
+                 enum field field, const char *what);
+
+/* Reads "succeeded" of a compare-and-set that ended, or refuses the map. */
+bool fields_succeeded(struct operations *operations,
+                      const struct fields *fields, bool *succeeded);
+
+#endif

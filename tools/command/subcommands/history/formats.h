@@ -1,0 +1,38 @@
+/* The formats of histories that can be read, a file for each. */
+#ifndef TOOLS_HISTORY_FORMATS_H
+#define TOOLS_HISTORY_FORMATS_H
+
+#include "tools/command/subcommands/history/fields.h"
+
+/* Reads the operations' whole text, whatever its format. Returns false if that
+ * is not possible; the reason is noted. */
+bool formats_read(struct operations *operations);
+
+/* Returns whether a line that begins here is a comment in some language. */
+bool formats_is_comment(const char *at, const char *end);
+
+/* --- one format each ------------------------------------------------------ */
+
+/* Reads Jepsen's logs from `begin` on: an event in a line of its own, after
+ * whatever the logger puts there. Returns false if one is refused. */
+bool log_read(struct operations *operations, const char *begin);
+
+/* The other formats consist of maps in EDN or JSON. Each function below takes
+ * one, and returns false if it is refused. */
+
+/* Reads one of Jepsen's events: {:type :invoke, :process 0, :f :read}. */
+bool event_take(struct operations *operations, const struct fields *fields);
+
+/* Reads a record of a trace of raftsim: {"record": "call", "operation": 7,
+ * ...}. Most can be skipped for their first field, without reading the
+ * others. */
+bool record_take(struct operations *operations, const struct fields *fields);
+bool record_skip(struct operations *operations, const struct data_value *map);
+
+/* Reads a whole operation with its times: {"client": 1, "kind": "read",
+ * "start": 5.25, "end": 5.5, ...}. The order is that of the times, once all are
+ * there. */
+bool span_take(struct operations *operations, const struct fields *fields);
+void spans_finish(struct operations *operations);
+
+#endif

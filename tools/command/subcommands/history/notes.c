@@ -1,0 +1,68 @@
+#undef NDEBUG
+#include "tools/command/subcommands/history/notes.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct {
+    const char *reason, *one, *many;
+} skips[SKIP_COUNT] = {
+    [SKIP_COMMENT] = {"comment", "comment", "comments"},
+    [SKIP_FAULT] = {"nemesis", "event of the nemesis", "events of the nemesis"},
+    [SKIP_INFO] = {"info", "info event that ends no operation",
+                   "info events that end no operation"},
+    [SKIP_LOG_LINE] = {"no_event", "line without an event",
+                       "lines without an event"},
+    [SKIP_ANALYSIS] = {"analysis", "event that the analysis repeats",
+                       "events that the analysis repeats"},
+    [SKIP_RECORD] = {"other_record", "record that is not a call or an answer",
+                     "records that are not calls or answers"},
+};
+
+void notes_skip(struct notes *notes, enum skip reason, const char *at)
+{
+    if (notes->skipped[reason].count++ == 0) {
+        notes->skipped[reason].first = at;
+    }
+}
+
+void notes_ignore(struct notes *notes, const struct data_value *name)
+{
+    size_t size = (size_t)(name->end - name->begin);
+    for (size_t i = 0; i < notes->n_ignored; i++) {
+        const struct data_value *known = &notes->ignored[i];
+        if ((size_t)(known->end - known->begin) == size &&
+            memcmp(known->begin, name->begin, size) == 0) {
+            return;
+        }
+    }
+    if (notes->n_ignored < NOTES_MOST_IGNORED) {
+        notes->ignored[notes->n_ignored++] = *name;
+    } else {
+        notes->ignores_more = true;
+    }
+}
+
+struct sim_text *notes_remark(struct notes *notes)
+{
+    assert(notes->n_remarks < NOTES_MOST_REMARKS);
+    return &notes->remarks[notes->n_remarks++];
+}
+
+const char *notes_reason(enum skip reason)
+{
+    return skips[reason].reason;
+}
+
+const char *notes_words(enum skip reason, size_t count)
+{
+    return count == 1 ? skips[reason].one : skips[reason].many;
+}
+
+void notes_free(struct notes *notes)
+{
+    for (size_t i = 0; i < notes->n_remarks; i++) {
+        free(notes->remarks[i].bytes);
+    }
+}

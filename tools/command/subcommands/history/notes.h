@@ -1,0 +1,53 @@
+/* The notes beside a verdict: all parts of a file that were not checked. */
+#ifndef TOOLS_HISTORY_NOTES_H
+#define TOOLS_HISTORY_NOTES_H
+
+#include "sim/base/text.h"
+#include "tools/command/subcommands/history/data.h"
+
+/* Why a line or a map is skipped. */
+enum skip {
+    SKIP_COMMENT,
+    SKIP_FAULT,    /* an event of the nemesis */
+    SKIP_INFO,     /* an info event of a client that waits for nothing */
+    SKIP_LOG_LINE, /* a line of a log that has no event */
+    SKIP_ANALYSIS, /* an event that is repeated after the run */
+    SKIP_RECORD,   /* a trace's record that is neither a call nor an answer */
+    SKIP_COUNT
+};
+
+/* This many ignored fields are named. */
+#define NOTES_MOST_IGNORED 16u
+
+/* More than there are kinds of remarks; each is made once at most. */
+#define NOTES_MOST_REMARKS 8u
+
+/* All zero: nothing to say. Positions are in the file's text. */
+struct notes {
+    struct skipped {
+        size_t count;
+        const char *first;
+    } skipped[SKIP_COUNT];
+    struct data_value ignored[NOTES_MOST_IGNORED];
+    size_t n_ignored;
+    bool ignores_more;
+    struct sim_text
+        remarks[NOTES_MOST_REMARKS]; /* sentences without their stop */
+    size_t n_remarks;
+};
+
+void notes_skip(struct notes *notes, enum skip reason, const char *at);
+
+/* Notes that a field of this name is ignored. */
+void notes_ignore(struct notes *notes, const struct data_value *name);
+
+/* Returns a new remark, which the caller writes. */
+struct sim_text *notes_remark(struct notes *notes);
+
+/* Return the reason's name for programs, and its noun for people. */
+const char *notes_reason(enum skip reason);
+const char *notes_words(enum skip reason, size_t count);
+
+void notes_free(struct notes *notes);
+
+#endif

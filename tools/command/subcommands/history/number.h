@@ -1,0 +1,16 @@
+/* Numbers of JSON and EDN, in one spelling for each value. */
+#ifndef TOOLS_HISTORY_NUMBER_H
+#define TOOLS_HISTORY_NUMBER_H
+
+#include "tools/command/subcommands/history/data.h"
+
+/* A spelling is at most this much longer than the word that it is made from. */
+#define NUMBER_MORE_BYTES 64u
+
+/* Writes the spelling of a word to `to`, and returns its size; 0 if the word is
+ * not a decimal number. All digits count, however many. In JSON, 1, 1.0 and 1e0
+ * are one number; in EDN, 1 and 1N are an integer, 1.0 and 1e0 a floating-point
+ * number, and 1M an exact decimal. */
+size_t number_spell(const struct data_value *word, bool is_json, char *to);
+
+#endif

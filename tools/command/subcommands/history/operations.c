@@ -1,0 +1,220 @@
+#include "tools/command/subcommands/history/operations.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/utf8.h"
+
+/* Finding a line's number scans at most this many bytes. */
+#define BLOCK_BYTES ((size_t)1024)
+
+static const uint8_t *bytes_of(const struct sim_history_contents *contents,
+                               uint64_t value, uint32_t *size)
+{
+    const struct operations *operations = (const struct operations *)contents;
+    return sim_intern_bytes(operations->names.table, value, size);
+}
+
+bool format_is_jepsen(enum format format)
+{
+    return format == FORMAT_EDN || format == FORMAT_JSON ||
+           format == FORMAT_LOG;
+}
+
+/* Counts line feeds, and carriage returns without one. */
+static uint32_t count_line_ends(const char *text, size_t size)
+{
+    uint32_t n = 0;
+    for (size_t i = 0; i < size; i++) {
+        n += text[i] == '\n' || (text[i] == '\r' && text[i + 1] != '\n');
+    }
+    return n;
+}
+
+struct operations operations_new(const char *text, size_t size)
+{
+    size_t n_blocks = size / BLOCK_BYTES + 1;
+    uint32_t *lines_before = sim_calloc(n_blocks, sizeof *lines_before);
+    for (size_t i = 1; i < n_blocks; i++) {
+        lines_before[i] =
+            lines_before[i - 1] +
+            count_line_ends(text + (i - 1) * BLOCK_BYTES, BLOCK_BYTES);
+    }
+    return (struct operations){
+        .contents = {bytes_of},
+        .text = text,
+        .size = size,
+        .lines_before = lines_before,
+        .names = names_new(),
+    };
+}
+
+void operations_free(struct operations *operations)
+{
+    names_free(&operations->names);
+    notes_free(&operations->notes);
+    free(operations->lines_before);
+    free(operations->items);
+    free(operations->times);
+    free(operations->values);
+}
+
+bool operations_refuse(struct operations *operations, const char *at,
+                       const char *format, ...)
+{
+    if (operations->problem == NULL) {
+        va_list arguments;
+        va_start(arguments, format);
+        vsnprintf(operations->problem_text, sizeof operations->problem_text,
+                  format, arguments);
+        va_end(arguments);
+        sim_utf8_clean(operations->problem_text);
+        operations->problem = operations->problem_text;
+        operations->problem_at = (size_t)(at - operations->text);
+    }
+    return false;
+}
+
+/* --- operations ----------------------------------------------------------- */
+
+uint64_t operations_name(struct operations *operations,
+                         const struct data_value *value)
+{
+    struct names *names = &operations->names;
+    uint64_t name = names_add(names, value);
+    if (names->problem != NULL) {
+        operations_refuse(operations, names->problem_at, "%s", names->problem);
+    }
+    return name;
+}
+
+bool operations_knows(const struct data_value *word,
+                      struct sim_history_request *request)
+{
+    static const struct {
+        const char *word;
+        enum sim_history_kind kind;
+    } kinds[] = {
+        {"read", SIM_HISTORY_READ},
+        {"get", SIM_HISTORY_READ},
+        {"write", SIM_HISTORY_WRITE},
+        {"put", SIM_HISTORY_WRITE},
+        {"set", SIM_HISTORY_WRITE},
+        {"append", SIM_HISTORY_WRITE},
+        {"cas", SIM_HISTORY_COMPARE_AND_SET},
+        {"compare-and-set", SIM_HISTORY_COMPARE_AND_SET},
+        {"compare_and_set", SIM_HISTORY_COMPARE_AND_SET},
+    };
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        if (data_is(word, kinds[i].word)) {
+            request->kind = kinds[i].kind;
+            request->appends = data_is(word, "append");
+            return true;
+        }
+    }
+    return false;
+}
+
+bool operations_kind(struct operations *operations,
+                     const struct data_value *word,
+                     struct sim_history_request *request)
+{
+    operations->has_gets = operations->has_gets || data_is(word, "get");
+    return operations_knows(word, request) ||
+           operations_refuse(
+               operations, word->begin,
+               "'%.*s' is not a known operation; only registers are checked, "
+               "with read, write, append and compare_and_set",
+               DATA_SHOWN(*word));
+}
+
+bool operations_key(struct operations *operations, const char *at,
+                    const struct data_value *key,
+                    struct sim_history_request *request)
+{
+    bool has_key = key->begin != NULL;
+    if (operations->count > 0 && has_key != operations->has_keys) {
+        return operations_refuse(
+            operations, at,
+            "this operation has %s \"key\", but the one in line %zu has %s",
+            has_key ? "a" : "no",
+            operations_line(operations, operations->items[0].began_at),
+            has_key ? "none" : "one");
+    }
+    operations->has_keys = has_key;
+    request->key = operations_name(operations, key);
+    return operations->problem == NULL;
+}
+
+uint32_t operations_add(struct operations *operations,
+                        const struct operation *operation)
+{
+    operations->items =
+        sim_grow(operations->items, &operations->capacity,
+                 operations->count + 1, sizeof *operations->items);
+    operations->items[operations->count] = *operation;
+    return (uint32_t)operations->count++;
+}
+
+size_t operations_count(const struct operations *operations,
+                        enum sim_history_outcome outcome)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < operations->count; i++) {
+        n += operations->items[i].outcome == outcome;
+    }
+    return n;
+}
+
+size_t operations_line(const struct operations *operations, size_t at)
+{
+    size_t in_block = at % BLOCK_BYTES;
+    return (size_t)1 + operations->lines_before[at / BLOCK_BYTES] +
+           count_line_ends(operations->text + at - in_block, in_block);
+}
+
+/* --- for the checker ------------------------------------------------------ */
+
+#define NO_MOMENT UINT32_MAX
+
+struct sim_history *operations_history(const struct operations *operations,
+                                       uint32_t **numbers)
+{
+    uint32_t *moments = sim_calloc(operations->n_moments, sizeof *moments);
+    uint32_t *ids = sim_calloc(operations->count, sizeof *ids);
+    struct sim_history *history = sim_history_new();
+    sim_history_set_contents(history, &operations->contents);
+    sim_history_set_initial(history, operations->initial);
+    for (uint64_t i = 0; i < operations->n_moments; i++) {
+        moments[i] = NO_MOMENT;
+    }
+    for (uint32_t i = 0; i < operations->count; i++) {
+        const struct operation *operation = &operations->items[i];
+        moments[operation->began] = i;
+        if (operation->outcome == SIM_HISTORY_RETURNED) {
+            moments[operation->ended] = i;
+        }
+    }
+    *numbers = sim_calloc(operations->count, sizeof **numbers);
+    for (uint64_t at = 0; at < operations->n_moments; at++) {
+        uint32_t i = moments[at];
+        if (i == NO_MOMENT) {
+            continue;
+        }
+        const struct operation *operation = &operations->items[i];
+        if (operation->began != at) {
+            sim_history_return(history, ids[i], at, &operation->result);
+            continue;
+        }
+        ids[i] = sim_history_invoke(history, 0, at, &operation->request);
+        (*numbers)[ids[i]] = i;
+        if (operation->outcome == SIM_HISTORY_FAILED) {
+            sim_history_fail(history, ids[i]);
+        }
+    }
+    free(moments);
+    free(ids);
+    return history;
+}

@@ -1,0 +1,120 @@
+/* A history of clients, as a file has it: operations, from whatever format.
+ *
+ * Readers of formats add operations here; the checker in sim/history/ gets them
+ * from here. A reader has three choices for each map or line: it becomes part
+ * of an operation, it is skipped with notes_skip(), or the file is refused with
+ * operations_refuse().
+ */
+#ifndef TOOLS_HISTORY_OPERATIONS_H
+#define TOOLS_HISTORY_OPERATIONS_H
+
+#include "sim/history/linearizability.h"
+#include "tools/command/subcommands/history/names.h"
+#include "tools/command/subcommands/history/notes.h"
+
+enum format {
+    FORMAT_UNKNOWN,
+    FORMAT_LINES, /* whole operations with their times */
+    FORMAT_EDN,   /* Jepsen's events */
+    FORMAT_JSON,  /* the same */
+    FORMAT_LOG,   /* the same, in lines of a log */
+    FORMAT_TRACE, /* a trace of raftsim */
+};
+
+/* A time as a decimal number, in whatever unit. */
+struct operation_time {
+    uint64_t whole;
+    uint64_t fraction; /* its first 18 digits */
+};
+
+/* The values of an operation's two events. */
+struct operation_values {
+    struct data_value invoked;
+    struct data_value ok;
+};
+
+struct operation {
+    uint64_t client;
+    struct sim_history_request request;
+    struct sim_history_result result; /* RETURNED */
+    enum sim_history_outcome outcome;
+    uint64_t began, ended; /* positions among all beginnings and ends, from 0;
+                              `ended` only if RETURNED */
+    size_t began_at, ended_at; /* where the file says so */
+};
+
+struct operations {
+    struct sim_history_contents contents;
+    const char *text; /* the file's, `size` bytes and a NUL: not owned */
+    size_t size;
+    uint32_t *lines_before; /* for each block of the text */
+    enum format format;
+    struct names names;
+    struct notes notes;
+    struct operation *items;
+    size_t count, capacity;
+    uint64_t n_moments; /* beginnings and ends so far */
+    uint64_t initial;   /* the value of each key at first */
+    bool has_keys;      /* the operations have a field for it */
+    bool has_gets;      /* a read is called "get" */
+
+    struct operation_time *times; /* FORMAT_LINES: two for each operation */
+    size_t times_capacity;
+    struct operation_values *values; /* Jepsen's formats: for each operation */
+    size_t values_capacity;
+
+    const char *problem; /* what cannot be read, or NULL; at `problem_at` */
+    size_t problem_at;
+    char problem_text[320];
+};
+
+bool format_is_jepsen(enum format format);
+
+/* Returns an empty set. The text must outlive it, and be below 4 GiB. */
+struct operations operations_new(const char *text, size_t size);
+void operations_free(struct operations *operations);
+
+/* Notes why the file cannot be read, as for printf(). The first reason counts.
+ * Returns false. */
+bool operations_refuse(struct operations *operations, const char *at,
+                       const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Returns the number of a value; 0 for nothing, and if it is refused. */
+uint64_t operations_name(struct operations *operations,
+                         const struct data_value *value);
+
+/* Sets what a word such as "read" or "cas" asks for. Returns false if the word
+ * is unknown. */
+bool operations_knows(const struct data_value *word,
+                      struct sim_history_request *request);
+
+/* Does the same, and refuses an unknown word. */
+bool operations_kind(struct operations *operations,
+                     const struct data_value *word,
+                     struct sim_history_request *request);
+
+/* Sets the key of the next operation, which stands at `at`. All have the field,
+ * or none. */
+bool operations_key(struct operations *operations, const char *at,
+                    const struct data_value *key,
+                    struct sim_history_request *request);
+
+/* Adds an operation, and returns its number. */
+uint32_t operations_add(struct operations *operations,
+                        const struct operation *operation);
+
+/* Returns how many operations have this outcome. */
+size_t operations_count(const struct operations *operations,
+                        enum sim_history_outcome outcome);
+
+/* Returns the line of a position in the text, from 1. */
+size_t operations_line(const struct operations *operations, size_t at);
+
+/* Returns the history for the checker, which has to be freed before the
+ * operations. `*numbers`, to be freed, maps each operation there to its number
+ * here. */
+struct sim_history *operations_history(const struct operations *operations,
+                                       uint32_t **numbers);
+
+#endif

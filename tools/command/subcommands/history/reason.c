@@ -1,0 +1,273 @@
+/* Explains why no order fits: what the last operation could have returned. */
+#include <assert.h>
+#include <string.h>
+
+#include "tools/command/subcommands/history/value.h"
+#include "tools/command/subcommands/history/verdict.h"
+
+/* A longer list would not explain anything. */
+#define MOST_VALUES 4u
+#define MOST_OPERATIONS 64u
+
+/* Returns an operation of the window. */
+static const struct operation *in_window(const struct verdict *verdict,
+                                         size_t i)
+{
+    return verdict_get(verdict, verdict->found.window[i]);
+}
+
+/* Returns the operation that ended last: up to there, an order exists. */
+static const struct operation *last_of(const struct verdict *verdict)
+{
+    const struct operation *last = in_window(verdict, 0);
+    for (size_t i = 1; i < verdict->found.n_window; i++) {
+        const struct operation *next = in_window(verdict, i);
+        last = next->ended > last->ended ? next : last;
+    }
+    return last;
+}
+
+/* Returns whether the operation shows which value it met, and sets `*value`. */
+static bool shows_value(const struct operation *operation, uint64_t *value)
+{
+    switch (operation->request.kind) {
+    case SIM_HISTORY_READ:
+        *value = operation->result.value;
+        return true;
+    case SIM_HISTORY_WRITE:
+        return false;
+    case SIM_HISTORY_COMPARE_AND_SET:
+        *value = operation->result.saw_value ? operation->result.value
+                                             : operation->request.expected;
+        return operation->result.saw_value || operation->result.succeeded;
+    }
+    return false;
+}
+
+/* --- values that grow ----------------------------------------------------- */
+
+/* The bytes of a value. The absent value has none. */
+struct bytes {
+    const uint8_t *at;
+    uint32_t size;
+};
+
+static struct bytes bytes_of(const struct verdict *verdict, uint64_t value)
+{
+    struct bytes bytes = {0};
+    if (value != 0) {
+        bytes.at = sim_intern_bytes(verdict->operations.names.table, value,
+                                    &bytes.size);
+    }
+    return bytes;
+}
+
+/* Returns whether the value contains the part; in a list, as whole items. */
+static bool contains(struct bytes value, struct bytes part)
+{
+    assert(part.at != NULL);
+    for (uint32_t i = 0; value.at != NULL && i + part.size <= value.size; i++) {
+        uint32_t end = i + part.size;
+        if (memcmp(value.at + i, part.at, part.size) == 0 &&
+            (part.at[0] != NAMES_ITEM || end == value.size ||
+             value.at[end] == NAMES_ITEM)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_appended_to(const struct operations *operations, uint64_t key)
+{
+    for (size_t i = 0; i < operations->count; i++) {
+        const struct sim_history_request *request =
+            &operations->items[i].request;
+        if (request->appends && request->key == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Describes an append that came before the last read and is missing from it.
+ * Returns false if there is none. */
+static bool add_missing(struct sim_text *text, const struct verdict *verdict,
+                        const struct operation *last)
+{
+    struct bytes seen = bytes_of(verdict, last->result.value);
+    for (size_t i = 0; i < verdict->found.n_window; i++) {
+        const struct operation *other = in_window(verdict, i);
+        uint64_t part = other->request.value;
+        if (other->request.appends && part != 0 && other->ended < last->began &&
+            !contains(seen, bytes_of(verdict, part))) {
+            sim_text_put(text, ": the last read lacks ");
+            value_add_part(text, &verdict->operations, part);
+            sim_text_put(text, ", which had been appended before");
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns where two values first differ, or in lists that item's start. */
+static uint32_t common_size(struct bytes a, struct bytes b)
+{
+    uint32_t size = 0;
+    while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
+        size++;
+    }
+    bool is_list = a.size > 0 && a.at[0] == NAMES_ITEM;
+    bool is_between = (size == a.size || a.at[size] == NAMES_ITEM) &&
+                      (size == b.size || b.at[size] == NAMES_ITEM);
+    while (is_list && !is_between && size > 0 && a.at[size - 1] != NAMES_ITEM) {
+        size--;
+    }
+    return is_list && !is_between && size > 0 ? size - 1 : size;
+}
+
+/* Appends how a value goes on from there: the next item of a list, or the rest
+ * of a string. */
+static void add_rest(struct sim_text *text, const struct verdict *verdict,
+                     struct bytes value, uint32_t from)
+{
+    assert(from < value.size);
+    const uint8_t *at = value.at + from;
+    uint32_t size = value.size - from;
+    if (*at == NAMES_ITEM) {
+        const uint8_t *next = memchr(at + 1, NAMES_ITEM, size - 1);
+        size = (next != NULL ? (uint32_t)(next - at) : size) - 1;
+        at++;
+    }
+    value_add_bytes(text, &verdict->operations, at, size);
+}
+
+/* Describes two reads that cannot both be right, because a value that only
+ * grows begins with what it was. */
+static void add_fork(struct sim_text *text, const struct verdict *verdict,
+                     const struct operation *last)
+{
+    struct bytes seen = bytes_of(verdict, last->result.value);
+    for (size_t i = 0; i < verdict->found.n_window; i++) {
+        const struct operation *other = in_window(verdict, i);
+        if (other->request.kind != SIM_HISTORY_READ || other == last) {
+            continue;
+        }
+        struct bytes before = bytes_of(verdict, other->result.value);
+        uint32_t common = common_size(before, seen);
+        if (common == before.size) {
+            continue;
+        }
+        sim_text_put(text, common == 0 ? ": one read begins with "
+                                       : ": after the same beginning, one read "
+                                         "goes on with ");
+        add_rest(text, verdict, before, common);
+        sim_text_put(text, common == seen.size ? ", and the last one ends"
+                                               : ", and the last one with ");
+        if (common < seen.size) {
+            add_rest(text, verdict, seen, common);
+        }
+        return;
+    }
+}
+
+/* Describes a missing append or a fork, unless a put may explain it. */
+static void add_growth(struct sim_text *text, const struct verdict *verdict,
+                       const struct operation *last)
+{
+    for (size_t i = 0; i < verdict->found.n_window; i++) {
+        const struct operation *other = in_window(verdict, i);
+        if (other->request.kind != SIM_HISTORY_READ &&
+            !other->request.appends) {
+            return;
+        }
+    }
+    if (!add_missing(text, verdict, last)) {
+        add_fork(text, verdict, last);
+    }
+}
+
+/* --- values that are put -------------------------------------------------- */
+
+/* Returns whether the operation met a value, which is then in `*value`, that
+ * was not there at first and that no client had begun to put. */
+static bool met_unwritten(const struct verdict *verdict,
+                          const struct operation *operation, uint64_t *value)
+{
+    const struct operations *operations = &verdict->operations;
+    if (!shows_value(operation, value) || *value == 0 ||
+        *value == operations->initial) {
+        return false;
+    }
+    for (size_t i = 0; i < operations->count; i++) {
+        const struct operation *other = &operations->items[i];
+        const struct sim_history_request *request = &other->request;
+        if (request->key == operation->request.key && other != operation &&
+            request->kind != SIM_HISTORY_READ &&
+            other->began < operation->ended &&
+            other->outcome != SIM_HISTORY_FAILED &&
+            (request->appends || request->value == *value)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void add_possible(struct sim_text *text, const struct verdict *verdict,
+                         const struct operation *last)
+{
+    uint64_t values[MOST_VALUES];
+    size_t n =
+        sim_linearizability_possible(verdict->history, &verdict->found,
+                                     verdict->max_steps, values, MOST_VALUES);
+    if (n == 0) {
+        return;
+    }
+    sim_text_put(text, ": when ");
+    verdict_add_action(text, &verdict->operations, last);
+    sim_text_put(text, ", the value could only be ");
+    for (size_t i = 0; i < n; i++) {
+        sim_text_put(text, i == 0 ? "" : i + 1 < n ? ", " : " or ");
+        value_add(text, &verdict->operations, values[i]);
+    }
+}
+
+void verdict_add_reason(struct sim_text *text, const struct verdict *verdict)
+{
+    const struct operation *last = last_of(verdict);
+    uint64_t value = 0;
+    if (met_unwritten(verdict, last, &value)) {
+        sim_text_put(text, ": no client had written ");
+        value_add(text, &verdict->operations, value);
+        sim_text_put(text, " by then");
+    } else if (!is_appended_to(&verdict->operations, last->request.key)) {
+        add_possible(text, verdict, last);
+    } else if (last->request.kind == SIM_HISTORY_READ &&
+               verdict->found.n_window <= MOST_OPERATIONS) {
+        add_growth(text, verdict, last);
+    }
+}
+
+/* --- hints at a misread history ------------------------------------------- */
+
+void verdict_hint(struct verdict *verdict)
+{
+    struct operations *operations = &verdict->operations;
+    const struct operation *last = last_of(verdict);
+    uint64_t value = 0;
+    if (verdict->found.from_start && operations->initial == 0 &&
+        operations->format != FORMAT_TRACE) {
+        struct sim_text *text = notes_remark(&operations->notes);
+        sim_text_put(text, "If every key has a value at first, give it with "
+                           "--initial-value");
+        if (met_unwritten(verdict, last, &value)) {
+            sim_text_put(text, ", such as ");
+            value_add(text, operations, value);
+        }
+    }
+    if (format_is_jepsen(operations->format) &&
+        last->request.kind == SIM_HISTORY_READ && last->result.value == 0) {
+        sim_text_put(notes_remark(&operations->notes),
+                     "A read of nil means that the key had no value; Knossos "
+                     "accepts it at any time");
+    }
+}

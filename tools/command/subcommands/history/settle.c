@@ -1,0 +1,211 @@
+#include "tools/command/subcommands/history/settle.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/subcommands/history/number.h"
+#include "tools/command/subcommands/history/value.h"
+
+/* --- numbers and strings in JSON Lines ------------------------------------ */
+
+/* The note of a name loses one of these bits when the file has it so. */
+enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
+
+static uint32_t *note_of(struct operations *operations, uint64_t name)
+{
+    return sim_intern_note(operations->names.table, name);
+}
+
+uint64_t settle_name(struct operations *operations,
+                     const struct data_value *value)
+{
+    struct names *names = &operations->names;
+    uint64_t name = operations_name(operations, value);
+    if (name == 0 || value->tag != NULL) {
+        return name;
+    }
+    if (value->kind == DATA_STRING) {
+        *note_of(operations, name) &= ~(uint32_t)NOT_A_STRING;
+    } else if (value->kind == DATA_WORD) {
+        size_t size = (size_t)(value->end - value->begin);
+        if (size != names->size ||
+            memcmp(names->bytes, value->begin, size) != 0) {
+            name = names_add_bytes(names, value->begin, size);
+        }
+        *note_of(operations, name) &= ~(uint32_t)NOT_A_NUMBER;
+    }
+    return name;
+}
+
+/* Returns the name of the number that is written so, or the same one. */
+static uint64_t as_number(struct operations *operations, uint64_t name)
+{
+    uint32_t size;
+    const char *bytes =
+        (const char *)sim_intern_bytes(operations->names.table, name, &size);
+    struct data_value word = {
+        .begin = bytes, .end = bytes + size, .kind = DATA_WORD};
+    char *spelling = sim_calloc((size_t)size + NUMBER_MORE_BYTES, 1);
+    size_t spelled = number_spell(&word, true, spelling);
+    if (spelled > 0 &&
+        (spelled != size || memcmp(spelling, bytes, size) != 0)) {
+        name = names_add_bytes(&operations->names, spelling, spelled);
+    }
+    free(spelling);
+    return name;
+}
+
+/* --- values that are the same --------------------------------------------- */
+
+/* Returns what each name stands for, to be freed. */
+static uint64_t *find_meanings(struct operations *operations, bool has_appends)
+{
+    static const uint8_t empty_list[] = {NAMES_OTHER, '[', ']'};
+    struct names *names = &operations->names;
+    bool is_lines = operations->format == FORMAT_LINES;
+    uint64_t empty[] = {names_add_bytes(names, NULL, 0),
+                        names_add_bytes(names, empty_list, sizeof empty_list)};
+    size_t n = sim_intern_count(names->table) + 1;
+    uint64_t *meanings = sim_calloc(n, sizeof *meanings);
+    uint64_t both = 0;
+    for (size_t name = 1; name < n; name++) {
+        uint32_t note = *note_of(operations, name);
+        bool is_number = is_lines && (note & NOT_A_NUMBER) == 0;
+        meanings[name] = is_number ? as_number(operations, name) : name;
+        if (is_number && both == 0 &&
+            (note & *note_of(operations, meanings[name]) & NOT_A_STRING) == 0) {
+            both = name;
+        }
+    }
+    if (is_lines || (format_is_jepsen(operations->format) &&
+                     (has_appends || operations->has_gets))) {
+        meanings[empty[0]] = 0;
+        meanings[empty[1]] = 0;
+    }
+    if (both != 0) {
+        struct sim_text *text = notes_remark(&operations->notes);
+        value_add(text, operations, both);
+        sim_text_put(text,
+                     " is in the file with and without quotes; in JSON Lines "
+                     "that is one value");
+    }
+    return meanings;
+}
+
+/* --- what is appended ----------------------------------------------------- */
+
+/* What the values of a key are, besides those that are appended. */
+enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
+
+static uint8_t shape_of(const struct operations *operations, uint64_t value)
+{
+    uint32_t size = 0;
+    const uint8_t *bytes =
+        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
+                   : NULL;
+    if (size == 0 || bytes[0] != NAMES_ITEM) {
+        return 0;
+    }
+    for (uint32_t i = 1; i + 1 < size; i++) {
+        if (bytes[i] == NAMES_OTHER && bytes[i + 1] == '[') {
+            return HAS_LISTS | HAS_LISTS_OF_LISTS;
+        }
+    }
+    return HAS_LISTS;
+}
+
+/* Returns whether the value is in EDN, and begins with these two characters. */
+static bool opens_with(const struct operations *operations, uint64_t value,
+                       const char *characters)
+{
+    uint32_t size = 0;
+    const uint8_t *bytes =
+        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
+                   : NULL;
+    return size > 2 && bytes[0] == NAMES_OTHER &&
+           memcmp(bytes + 1, characters, 2) == 0;
+}
+
+/* Returns the value as it is appended. A list adds its items, unless the key
+ * holds lists of lists. `value` is as in the file, and `meaning` is what that
+ * stands for. */
+static uint64_t as_appended(struct operations *operations, uint8_t shape,
+                            uint64_t value, uint64_t meaning)
+{
+    bool is_list = shape_of(operations, meaning) != 0 ||
+                   opens_with(operations, value, "[]");
+    if (is_list && (shape & HAS_LISTS_OF_LISTS) == 0) {
+        return meaning;
+    }
+    if ((shape & HAS_LISTS) == 0) {
+        return names_as_text(&operations->names, meaning);
+    }
+    return names_as_item(&operations->names, meaning != 0 ? meaning : value);
+}
+
+static bool settle_appends(struct operations *operations,
+                           const uint64_t *meanings)
+{
+    size_t n_names = sim_intern_count(operations->names.table) + 1;
+    uint8_t *shapes = sim_calloc(n_names, sizeof *shapes);
+    bool *grows = sim_calloc(n_names, sizeof *grows);
+    uint8_t at_first = shape_of(operations, operations->initial);
+    for (size_t i = 0; i < operations->count; i++) {
+        const struct operation *each = &operations->items[i];
+        const struct sim_history_request *request = &each->request;
+        grows[request->key] = grows[request->key] || request->appends;
+        shapes[request->key] |=
+            (uint8_t)(at_first | shape_of(operations, each->result.value) |
+                      shape_of(operations, request->expected) |
+                      shape_of(operations,
+                               request->appends ? 0 : request->value));
+    }
+    for (size_t i = 0; i < operations->count; i++) {
+        struct operation *each = &operations->items[i];
+        struct sim_history_request *request = &each->request;
+        if (request->appends) {
+            request->value =
+                as_appended(operations, shapes[request->key], request->value,
+                            meanings[request->value]);
+        } else if (grows[request->key] &&
+                   opens_with(operations, each->result.value, "#{")) {
+            operations_refuse(operations, operations->text + each->ended_at,
+                              "this reads a set, but clients append; only "
+                              "registers are checked");
+        }
+    }
+    free(shapes);
+    free(grows);
+    return operations->problem == NULL;
+}
+
+/* --- the whole history ---------------------------------------------------- */
+
+bool settle(struct operations *operations, const struct data_value *initial)
+{
+    struct names *names = &operations->names;
+    uint64_t first = names_add(names, initial);
+    if (names->problem != NULL) {
+        return operations_refuse(operations, operations->text,
+                                 "--initial-value does not suit this file: %s",
+                                 names->problem);
+    }
+    bool has_appends = false;
+    for (size_t i = 0; i < operations->count; i++) {
+        has_appends = has_appends || operations->items[i].request.appends;
+    }
+    uint64_t *meanings = find_meanings(operations, has_appends);
+    operations->initial = meanings[first];
+    for (size_t i = 0; i < operations->count; i++) {
+        struct operation *each = &operations->items[i];
+        each->result.value = meanings[each->result.value];
+        each->request.expected = meanings[each->request.expected];
+        if (!each->request.appends) {
+            each->request.value = meanings[each->request.value];
+        }
+    }
+    bool is_settled = !has_appends || settle_appends(operations, meanings);
+    free(meanings);
+    return is_settled;
+}

@@ -1,0 +1,23 @@
+/* What values mean, where that depends on the whole history.
+ *
+ * In JSON Lines, a number is the same as a string of the letters that it is
+ * written with anywhere in the file, because many a store gives back as a
+ * string what was written as a number. "" and [] are no value there, nor in a
+ * history of Jepsen's that has "get" or "append", as Porcupine's do. What is
+ * appended is an item on a key that holds lists, and text on any other.
+ */
+#ifndef TOOLS_HISTORY_SETTLE_H
+#define TOOLS_HISTORY_SETTLE_H
+
+#include "tools/command/subcommands/history/operations.h"
+
+/* Does what operations_name() does, for a value in JSON Lines. */
+uint64_t settle_name(struct operations *operations,
+                     const struct data_value *value);
+
+/* Settles the values once all operations are there. Each key starts with
+ * `initial`, which is not in the file. Returns false if the history is
+ * refused. */
+bool settle(struct operations *operations, const struct data_value *initial);
+
+#endif

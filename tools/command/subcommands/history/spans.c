@@ -1,0 +1,248 @@
+/* Operations with their times, in any order: what several clients wrote down
+ * can simply be put together. Only the order of the times counts, not their
+ * unit. Equal times have no known order, so a beginning then comes before an
+ * end. */
+#include <ctype.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/subcommands/history/formats.h"
+#include "tools/command/subcommands/history/settle.h"
+
+/* --- times ---------------------------------------------------------------- */
+
+#define FRACTION_DIGITS 18
+
+/* The digits of a number, with the point behind the first `n_whole`. */
+struct decimal {
+    char digits[48];
+    int n_digits;
+    int n_whole;
+};
+
+static bool read_decimal(const struct data_value *value,
+                         struct decimal *decimal)
+{
+    const char *at = value->begin;
+    bool behind_point = false;
+    *decimal = (struct decimal){0};
+    for (; at < value->end && *at != 'e' && *at != 'E'; at++) {
+        bool fits = decimal->n_digits < (int)sizeof decimal->digits;
+        if (*at == '.' && !behind_point) {
+            behind_point = true;
+        } else if (!isdigit((unsigned char)*at) || (!fits && !behind_point)) {
+            return false;
+        } else if (fits) {
+            decimal->digits[decimal->n_digits++] = *at;
+            decimal->n_whole += !behind_point;
+        }
+    }
+    if (at < value->end) {
+        char *end;
+        long exponent = strtol(at + 1, &end, 10);
+        if (end != value->end || end == at + 1 || exponent > 40 ||
+            exponent < -40) {
+            return false;
+        }
+        decimal->n_whole += (int)exponent;
+    }
+    return decimal->n_digits > 0;
+}
+
+/* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. */
+static bool read_time(const struct data_value *value,
+                      struct operation_time *time)
+{
+    struct decimal decimal;
+    *time = (struct operation_time){0};
+    if (!read_decimal(value, &decimal)) {
+        return false;
+    }
+    int end = decimal.n_whole + FRACTION_DIGITS;
+    for (int i = decimal.n_whole < 0 ? decimal.n_whole : 0; i < end; i++) {
+        uint64_t digit = i >= 0 && i < decimal.n_digits
+                             ? (uint64_t)(decimal.digits[i] - '0')
+                             : 0;
+        uint64_t *part = i < decimal.n_whole ? &time->whole : &time->fraction;
+        if (*part > (UINT64_MAX - digit) / 10) {
+            return false;
+        }
+        *part = *part * 10 + digit;
+    }
+    return true;
+}
+
+static int compare_times(const struct operation_time *a,
+                         const struct operation_time *b)
+{
+    if (a->whole != b->whole) {
+        return a->whole < b->whole ? -1 : 1;
+    }
+    return a->fraction < b->fraction ? -1 : a->fraction > b->fraction;
+}
+
+/* --- one operation -------------------------------------------------------- */
+
+/* Returns whether the field is there and is not null. */
+static bool has(const struct fields *fields, enum field field)
+{
+    return fields->of[field].kind != DATA_NOTHING;
+}
+
+static bool read_times(struct operations *operations,
+                       const struct fields *fields)
+{
+    size_t place = 2 * operations->count;
+    operations->times = sim_grow(operations->times, &operations->times_capacity,
+                                 place + 2, sizeof *operations->times);
+    struct operation_time *times = &operations->times[place];
+    times[1] = (struct operation_time){0};
+    if (!fields_need(operations, fields, FIELD_START, "an operation")) {
+        return false;
+    }
+    for (int i = 0; i < 1 + (has(fields, FIELD_END) ? 1 : 0); i++) {
+        const struct data_value *time =
+            &fields->of[i == 0 ? FIELD_START : FIELD_END];
+        if (!read_time(time, &times[i])) {
+            return operations_refuse(
+                operations, time->begin,
+                "the time '%.*s' is not a number from 0 up", DATA_SHOWN(*time));
+        }
+    }
+    if (has(fields, FIELD_END) && compare_times(&times[1], &times[0]) < 0) {
+        return operations_refuse(operations, fields->of[FIELD_END].begin,
+                                 "the operation ends before it starts");
+    }
+    return true;
+}
+
+/* Refuses a read or a write that "did not succeed". It may have been rejected
+ * or have timed out, and only the user knows which. */
+static bool check_plain(struct operations *operations,
+                        const struct fields *fields, bool has_ended)
+{
+    if (has(fields, FIELD_EXPECTED)) {
+        return operations_refuse(operations, fields->map.begin,
+                                 "only a compare_and_set has \"expected\"");
+    }
+    return !has_ended || !has(fields, FIELD_SUCCEEDED) ||
+           data_is(&fields->of[FIELD_SUCCEEDED], "true") ||
+           operations_refuse(
+               operations, fields->map.begin,
+               "only a compare_and_set can have \"succeeded\": %.*s; leave the "
+               "operation out if it did not happen, or leave out \"end\" if "
+               "that is not known",
+               DATA_SHOWN(fields->of[FIELD_SUCCEEDED]));
+}
+
+/* Refuses a result without an end, because such an operation is not checked. */
+static bool check_unended(struct operations *operations,
+                          const struct fields *fields,
+                          enum sim_history_kind kind)
+{
+    const char *what = NULL;
+    if (kind == SIM_HISTORY_READ && has(fields, FIELD_VALUE)) {
+        what = "a read with a value";
+    } else if (kind == SIM_HISTORY_COMPARE_AND_SET &&
+               data_is(&fields->of[FIELD_SUCCEEDED], "true")) {
+        what = "a compare_and_set that succeeded";
+    }
+    return what == NULL ||
+           (fields_need(operations, fields, FIELD_END, what) &&
+            operations_refuse(operations, fields->of[FIELD_END].begin,
+                              "%s needs a time as \"end\"; leave out its "
+                              "result if that is not known",
+                              what));
+}
+
+static bool read_result(struct operations *operations,
+                        const struct fields *fields,
+                        struct operation *operation)
+{
+    struct sim_history_request *request = &operation->request;
+    bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
+    bool reads = request->kind == SIM_HISTORY_READ;
+    if (!has_ended && !check_unended(operations, fields, request->kind)) {
+        return false;
+    }
+    if ((has_ended || !reads) &&
+        !fields_need(operations, fields, FIELD_VALUE,
+                     reads ? "a read that ended" : "this operation")) {
+        return false;
+    }
+    *(reads ? &operation->result.value : &request->value) =
+        settle_name(operations, &fields->of[FIELD_VALUE]);
+    if (request->kind != SIM_HISTORY_COMPARE_AND_SET) {
+        return check_plain(operations, fields, has_ended);
+    }
+    request->expected = settle_name(operations, &fields->of[FIELD_EXPECTED]);
+    return fields_need(operations, fields, FIELD_EXPECTED,
+                       "a compare_and_set") &&
+           (!has_ended ||
+            fields_succeeded(operations, fields, &operation->result.succeeded));
+}
+
+bool span_take(struct operations *operations, const struct fields *fields)
+{
+    struct operation new = {
+        .began_at = (size_t)(fields->map.begin - operations->text),
+        .ended_at = (size_t)(fields->map.begin - operations->text),
+        .outcome = has(fields, FIELD_END) ? SIM_HISTORY_RETURNED
+                                          : SIM_HISTORY_UNANSWERED,
+    };
+    fields_note_ignored(operations, fields);
+    if (!fields_need(operations, fields, FIELD_KIND, "an operation") ||
+        !operations_kind(operations, &fields->of[FIELD_KIND], &new.request) ||
+        !read_times(operations, fields) ||
+        !operations_key(operations, fields->map.begin, &fields->of[FIELD_KEY],
+                        &new.request) ||
+        !read_result(operations, fields, &new)) {
+        return false;
+    }
+    new.client = operations_name(operations, &fields->of[FIELD_CLIENT]);
+    operations_add(operations, &new);
+    return operations->problem == NULL;
+}
+
+/* --- their order ---------------------------------------------------------- */
+
+struct moment {
+    struct operation_time time;
+    uint32_t operation;
+    bool is_end;
+};
+
+static int by_time(const void *x, const void *y)
+{
+    const struct moment *a = x;
+    const struct moment *b = y;
+    int order = compare_times(&a->time, &b->time);
+    if (order != 0) {
+        return order;
+    }
+    if (a->is_end != b->is_end) {
+        return a->is_end ? 1 : -1;
+    }
+    return a->operation < b->operation ? -1 : a->operation > b->operation;
+}
+
+void spans_finish(struct operations *operations)
+{
+    struct moment *moments = sim_calloc(2 * operations->count, sizeof *moments);
+    size_t n = 0;
+    for (uint32_t i = 0; i < operations->count; i++) {
+        moments[n++] =
+            (struct moment){operations->times[(size_t)2 * i], i, false};
+        if (operations->items[i].outcome == SIM_HISTORY_RETURNED) {
+            moments[n++] =
+                (struct moment){operations->times[(size_t)2 * i + 1], i, true};
+        }
+    }
+    qsort(moments, n, sizeof *moments, by_time);
+    for (size_t at = 0; at < n; at++) {
+        struct operation *operation = &operations->items[moments[at].operation];
+        *(moments[at].is_end ? &operation->ended : &operation->began) = at;
+    }
+    operations->n_moments = n;
+    free(moments);
+}

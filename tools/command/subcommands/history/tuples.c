@@ -1,0 +1,220 @@
+/* The values of Jepsen's events, which may have a key in front.
+ *
+ * A test of independent registers writes each value as a tuple with its key:
+ * [3 nil] for a read, [3 5] for a write, [3 [5 6]] for a compare-and-set. One
+ * event does not tell a tuple from a list of two, so that is decided for the
+ * whole history, by its invocations. */
+#include <string.h>
+
+#include "tools/command/subcommands/history/events.h"
+
+/* Returns whether the value is a tuple, which is then in `tuple`. */
+static bool is_tuple(const struct operation *operation,
+                     const struct data_value *value, struct data_value *tuple)
+{
+    struct data_value change[2];
+    return data_items(value, tuple, 2) &&
+           (operation->request.kind != SIM_HISTORY_COMPARE_AND_SET ||
+            data_items(&tuple[1], change, 2));
+}
+
+/* --- whether there are keys ----------------------------------------------- */
+
+/* The first operation of each kind; NULL: none. */
+struct signs {
+    const struct operation *plain;      /* its value is not a tuple */
+    const struct operation *plain_put;  /* nor is it a read */
+    const struct operation *keyed_read; /* [3 nil] */
+    const struct operation *keyed_cas;  /* [3 [5 6]], where 3 is not a list */
+    const struct operation *unclear;    /* any other read or compare-and-set */
+    const struct operation *pair_put;   /* a write of a list of two */
+};
+
+static void sign(const struct operation **first,
+                 const struct operation *operation, bool applies)
+{
+    *first = *first == NULL && applies ? operation : *first;
+}
+
+static struct signs find_signs(const struct operations *operations)
+{
+    struct signs signs = {0};
+    for (size_t i = 0; i < operations->count; i++) {
+        const struct operation *each = &operations->items[i];
+        bool reads = each->request.kind == SIM_HISTORY_READ;
+        struct data_value tuple[2];
+        if (!is_tuple(each, &operations->values[i].invoked, tuple)) {
+            sign(&signs.plain, each, true);
+            sign(&signs.plain_put, each, !reads);
+        } else if (each->request.kind == SIM_HISTORY_WRITE) {
+            sign(&signs.pair_put, each, true);
+        } else if (reads ? tuple[1].kind == DATA_NOTHING
+                         : tuple[0].kind != DATA_LIST) {
+            sign(reads ? &signs.keyed_read : &signs.keyed_cas, each, true);
+        } else {
+            sign(&signs.unclear, each, true);
+        }
+    }
+    return signs;
+}
+
+static size_t line_of(const struct operations *operations,
+                      const struct operation *operation)
+{
+    return operations_line(operations, operation->began_at);
+}
+
+/* Refuses a history in which only some operations have a key. */
+static bool has_tuples(struct operations *operations)
+{
+    struct signs signs = find_signs(operations);
+    if (signs.plain != NULL && signs.keyed_read != NULL) {
+        return operations_refuse(
+            operations, operations->text + signs.plain->began_at,
+            "this value is not [key value], but that of the read in line %zu "
+            "is",
+            line_of(operations, signs.keyed_read));
+    }
+    if (signs.plain == NULL &&
+        (signs.keyed_read != NULL || signs.keyed_cas != NULL ||
+         signs.unclear == NULL)) {
+        return true;
+    }
+    if (signs.pair_put != NULL && signs.plain_put == NULL) {
+        sim_text_add(
+            notes_remark(&operations->notes),
+            "A list of two, as in line %zu, is taken for one value and not for "
+            "[key value], because not every read is invoked with [key nil]",
+            line_of(operations, signs.pair_put));
+    }
+    return false;
+}
+
+/* --- values --------------------------------------------------------------- */
+
+/* Splits the key off the values of an operation. */
+static bool take_key(struct operations *operations, struct operation *operation,
+                     struct operation_values *values)
+{
+    struct data_value tuple[2];
+    data_items(&values->invoked, tuple, 2);
+    operation->request.key = operations_name(operations, &tuple[0]);
+    values->invoked = tuple[1];
+    if (!is_tuple(operation, &values->ok, tuple)) {
+        return true;
+    }
+    values->ok = tuple[1];
+    return operations_name(operations, &tuple[0]) == operation->request.key ||
+           operations_refuse(operations, operations->text + operation->ended_at,
+                             "this is [key value] with another key than in "
+                             "line %zu",
+                             line_of(operations, operation));
+}
+
+/* Returns whether it begins as [[:r 1 nil] [:w 2 5]] does. */
+static bool is_transaction(const struct data_value *value)
+{
+    struct data_reader inside = data_inside(value);
+    struct data_value first;
+    struct data_value step[3];
+    return value->kind == DATA_LIST && data_next(&inside, &first) &&
+           data_items(&first, step, 3) &&
+           (data_is(&step[0], "r") || data_is(&step[0], "w") ||
+            data_is(&step[0], "append"));
+}
+
+/* Sets what a write or a compare-and-set puts. Returns false if the value does
+ * not say that. */
+static bool read_change(struct operations *operations,
+                        const struct data_value *value,
+                        struct sim_history_request *request)
+{
+    struct data_value change[2];
+    if (request->kind == SIM_HISTORY_WRITE) {
+        request->value = operations_name(operations, value);
+        return value->begin != NULL;
+    }
+    if (!data_items(value, change, 2)) {
+        return false;
+    }
+    request->expected = operations_name(operations, &change[0]);
+    request->value = operations_name(operations, &change[1]);
+    return true;
+}
+
+/* Returns whether the invocation asked for another change than this one. */
+static bool is_other(struct operations *operations,
+                     const struct operation *operation,
+                     const struct operation_values *values)
+{
+    const struct data_value *invoked = &values->invoked;
+    const struct data_value *ok = &values->ok;
+    if (operation->request.kind == SIM_HISTORY_READ || ok->begin == NULL ||
+        invoked->kind == DATA_NOTHING) {
+        return false;
+    }
+    size_t size = (size_t)(ok->end - ok->begin);
+    if (invoked->kind == ok->kind &&
+        (size_t)(invoked->end - invoked->begin) == size &&
+        memcmp(invoked->begin, ok->begin, size) == 0) {
+        return false;
+    }
+    struct sim_history_request asked = operation->request;
+    return !read_change(operations, invoked, &asked) ||
+           asked.value != operation->request.value ||
+           asked.expected != operation->request.expected;
+}
+
+static bool read_values(struct operations *operations,
+                        struct operation *operation,
+                        const struct operation_values *values)
+{
+    bool reads = operation->request.kind == SIM_HISTORY_READ;
+    bool is_told = values->ok.begin != NULL ||
+                   (reads && operation->outcome == SIM_HISTORY_RETURNED);
+    const char *at = operations->text +
+                     (is_told ? operation->ended_at : operation->began_at);
+    if (is_transaction(&values->invoked)) {
+        return operations_refuse(
+            operations, operations->text + operation->began_at,
+            "this is a transaction; only registers are checked");
+    }
+    if (reads) {
+        operation->result.value = operations_name(operations, &values->ok);
+        return !is_told || values->ok.begin != NULL ||
+               operations_refuse(operations, at,
+                                 "a read that is ok needs a value");
+    }
+    return read_change(operations, is_told ? &values->ok : &values->invoked,
+                       &operation->request) ||
+           operations_refuse(operations, at, "%s",
+                             operation->request.kind == SIM_HISTORY_WRITE
+                                 ? "this operation needs a value"
+                                 : "the value of a cas must be a list of two: "
+                                   "what is expected, and the new value");
+}
+
+bool tuples_read(struct operations *operations)
+{
+    bool is_keyed = !operations->has_keys && has_tuples(operations);
+    size_t n_other = 0;
+    size_t other_at = 0;
+    for (size_t i = 0; i < operations->count && operations->problem == NULL;
+         i++) {
+        struct operation *operation = &operations->items[i];
+        struct operation_values *values = &operations->values[i];
+        if ((!is_keyed || take_key(operations, operation, values)) &&
+            read_values(operations, operation, values) &&
+            is_other(operations, operation, values) && n_other++ == 0) {
+            other_at = operation->ended_at;
+        }
+    }
+    if (n_other > 0) {
+        sim_text_add(notes_remark(&operations->notes),
+                     "%zu %s ok with another value than invoked, first in "
+                     "line %zu; as in Knossos, the value of the ok counts",
+                     n_other, n_other == 1 ? "operation is" : "operations are",
+                     operations_line(operations, other_at));
+    }
+    return operations->problem == NULL;
+}

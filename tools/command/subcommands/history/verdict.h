@@ -1,0 +1,65 @@
+/* The verdict on a history, and its output for people and programs. */
+#ifndef TOOLS_HISTORY_VERDICT_H
+#define TOOLS_HISTORY_VERDICT_H
+
+#include "sim/base/text.h"
+#include "tools/command/subcommands/history/operations.h"
+
+/* All zero: as usual. */
+struct verdict_options {
+    uint64_t max_steps;
+    struct data_value initial; /* the value of each key at first */
+    struct sim_linearizability_listener *listener;
+};
+
+struct verdict {
+    struct operations operations; /* with the problem, if it is refused */
+    bool is_read;                 /* to its end, so that the notes are whole */
+    struct sim_history *history;  /* NULL if it was not checked */
+    struct sim_linearizability found;
+    struct sim_linearizability_proof proof; /* if it is not linearizable */
+    uint32_t *numbers; /* the operation of each number in the history */
+    uint64_t max_steps;
+};
+
+/* --- check.c -------------------------------------------------------------- */
+
+/* Reads and checks `size` bytes, which a NUL follows. They have to outlive the
+ * verdict, which must not be moved. */
+void verdict_check(struct verdict *verdict, const char *text, size_t size,
+                   const struct verdict_options *options);
+void verdict_free(struct verdict *verdict);
+
+/* Returns the operation of a number in the history. */
+const struct operation *verdict_get(const struct verdict *verdict, uint32_t id);
+
+/* --- reason.c: for a history that is not linearizable --------------------- */
+
+/* Adds why no order fits, after a colon, if that can be said briefly. */
+void verdict_add_reason(struct sim_text *text, const struct verdict *verdict);
+
+/* Makes remarks on what the user may have meant otherwise. */
+void verdict_hint(struct verdict *verdict);
+
+/* --- verdict.c: for people; `name` is the file's -------------------------- */
+
+/* Adds "client 2 read 5". */
+void verdict_add_action(struct sim_text *text,
+                        const struct operations *operations,
+                        const struct operation *operation);
+
+/* Adds the line that says "not linearizable", for which no more is needed. */
+void verdict_add_failure(struct sim_text *text, const char *name);
+
+/* Adds all lines but that one. */
+void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
+                      const char *name);
+
+/* --- verdict_json.c: one line for programs -------------------------------- */
+
+void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
+                      const char *path);
+void verdict_add_json_unopened(struct sim_text *text, const char *path,
+                               const char *why);
+
+#endif

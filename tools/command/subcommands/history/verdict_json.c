@@ -1,0 +1,220 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "tools/command/subcommands/history/value.h"
+#include "tools/command/subcommands/history/verdict.h"
+
+static void put_string(struct sim_json_writer *json, const char *name,
+                       const void *bytes, size_t size)
+{
+    struct sim_text text = {0};
+    value_add_quoted(&text, bytes, size);
+    sim_json_put_raw(json, name, text.bytes, text.size);
+    free(text.bytes);
+}
+
+/* Writes an item as a string: other values by their text, a keyword without its
+ * colon. */
+static void put_item(struct sim_json_writer *json, const char *name,
+                     const uint8_t *bytes, uint32_t size)
+{
+    uint32_t skipped = 0;
+    if (size > 1 && bytes[0] == NAMES_OTHER) {
+        skipped = bytes[1] == ':' ? 2 : 1;
+    }
+    put_string(json, name, bytes + skipped, size - skipped);
+}
+
+/* Writes a string, a list of strings, or null. */
+static void put_value(struct sim_json_writer *json, const char *name,
+                      const struct operations *operations, uint64_t value)
+{
+    uint32_t size;
+    if (value == 0) {
+        sim_json_put_null(json, name);
+        return;
+    }
+    const uint8_t *bytes =
+        sim_intern_bytes(operations->names.table, value, &size);
+    if (size == 0 || bytes[0] != NAMES_ITEM) {
+        put_item(json, name, bytes, size);
+        return;
+    }
+    sim_json_open_list(json, name);
+    for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
+        const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
+        end = next != NULL ? (uint32_t)(next - bytes) : size;
+        put_item(json, NULL, bytes + begin, end - begin);
+    }
+    sim_json_close_list(json);
+}
+
+static const char *kind_name(const struct sim_history_request *request)
+{
+    switch (request->kind) {
+    case SIM_HISTORY_READ:
+        return "read";
+    case SIM_HISTORY_WRITE:
+        return request->appends ? "append" : "write";
+    case SIM_HISTORY_COMPARE_AND_SET:
+        return "compare_and_set";
+    }
+    return "";
+}
+
+static void put_operation(struct sim_json_writer *json,
+                          const struct operations *operations,
+                          const struct operation *operation, bool is_source)
+{
+    bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
+    const struct sim_history_request *request = &operation->request;
+    bool reads = request->kind == SIM_HISTORY_READ;
+    sim_json_open_object(json, NULL);
+    put_value(json, "client", operations, operation->client);
+    sim_json_put_text(json, "kind", kind_name(request));
+    put_value(json, "value", operations,
+              reads ? operation->result.value : request->value);
+    if (request->kind == SIM_HISTORY_COMPARE_AND_SET) {
+        put_value(json, "expected", operations, request->expected);
+        if (has_ended) {
+            sim_json_put_bool(json, "succeeded", operation->result.succeeded);
+        } else {
+            sim_json_put_null(json, "succeeded");
+        }
+    }
+    sim_json_put_number(json, "first_line",
+                        operations_line(operations, operation->began_at));
+    sim_json_put_number(json, "last_line",
+                        operations_line(operations, has_ended
+                                                        ? operation->ended_at
+                                                        : operation->began_at));
+    sim_json_put_bool(json, "ended", has_ended);
+    sim_json_put_bool(json, "source", is_source);
+    sim_json_close_object(json);
+}
+
+static void put_contradiction(struct sim_json_writer *json,
+                              const struct verdict *verdict)
+{
+    const struct operations *operations = &verdict->operations;
+    const struct sim_linearizability *found = &verdict->found;
+    sim_json_open_object(json, "contradiction");
+    put_value(json, "key", operations, found->key);
+    sim_json_put_bool(json, "from_start", found->from_start);
+    sim_json_put_bool(json, "smallest", found->smallest);
+    sim_json_open_list(json, "operations");
+    for (size_t i = 0, n = 0; i < verdict->proof.n_operations; i++) {
+        uint32_t id = verdict->proof.operations[i];
+        bool is_in_window = n < found->n_window && found->window[n] == id;
+        n += is_in_window ? 1 : 0;
+        put_operation(json, operations, verdict_get(verdict, id),
+                      !is_in_window);
+    }
+    sim_json_close_list(json);
+    struct sim_text reason = {0};
+    sim_text_put(&reason, "no order fits");
+    verdict_add_reason(&reason, verdict);
+    sim_json_put_text(json, "message", reason.bytes);
+    free(reason.bytes);
+    sim_json_close_object(json);
+}
+
+static void put_problem(struct sim_json_writer *json, size_t line,
+                        const char *message)
+{
+    sim_json_open_object(json, "problem");
+    sim_json_put_number(json, "line", line);
+    sim_json_put_text(json, "message", message);
+    sim_json_close_object(json);
+}
+
+static void put_notes(struct sim_json_writer *json,
+                      const struct operations *operations)
+{
+    const struct notes *notes = &operations->notes;
+    sim_json_put_number(json, "unknown",
+                        operations_count(operations, SIM_HISTORY_UNANSWERED));
+    sim_json_put_number(json, "failed",
+                        operations_count(operations, SIM_HISTORY_FAILED));
+    sim_json_open_list(json, "skipped");
+    for (int i = 0; i < SKIP_COUNT; i++) {
+        const struct skipped *skipped = &notes->skipped[i];
+        if (skipped->count == 0) {
+            continue;
+        }
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "reason", notes_reason((enum skip)i));
+        sim_json_put_number(json, "count", skipped->count);
+        sim_json_put_number(
+            json, "first_line",
+            operations_line(operations,
+                            (size_t)(skipped->first - operations->text)));
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+    sim_json_open_list(json, "ignored_fields");
+    for (size_t i = 0; i < notes->n_ignored; i++) {
+        const struct data_value *name = &notes->ignored[i];
+        put_string(json, NULL, name->begin, (size_t)(name->end - name->begin));
+    }
+    sim_json_close_list(json);
+    sim_json_open_list(json, "remarks");
+    for (size_t i = 0; i < notes->n_remarks; i++) {
+        sim_json_put_text(json, NULL, notes->remarks[i].bytes);
+    }
+    sim_json_close_list(json);
+}
+
+static void end_line(struct sim_text *text, struct sim_json_writer *json)
+{
+    sim_json_close_object(json);
+    sim_json_end_line(json);
+    sim_json_put_end(json);
+    sim_text_put(text, json->text);
+    sim_json_writer_clear(json);
+}
+
+void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
+                      const char *path)
+{
+    const struct operations *operations = &verdict->operations;
+    const struct sim_linearizability *found = &verdict->found;
+    struct sim_json_writer json = {0};
+    bool is_checked = operations->problem == NULL;
+    sim_json_open_object(&json, NULL);
+    sim_json_put_text(&json, "history", path);
+    if (!is_checked || found->verdict == SIM_LINEARIZABILITY_UNDECIDED) {
+        sim_json_put_null(&json, "linearizable");
+    } else {
+        sim_json_put_bool(&json, "linearizable",
+                          found->verdict == SIM_LINEARIZABLE);
+    }
+    if (is_checked) {
+        sim_json_put_number(&json, "operations", operations->count);
+        sim_json_put_number(&json, "keys", found->n_keys);
+        sim_json_put_number(&json, "keys_not_evaluated", found->n_undecided);
+        sim_json_put_number(&json, "steps", found->work);
+        if (found->verdict == SIM_NOT_LINEARIZABLE) {
+            put_contradiction(&json, verdict);
+        }
+    } else {
+        put_problem(&json, operations_line(operations, operations->problem_at),
+                    operations->problem);
+    }
+    if (verdict->is_read) {
+        put_notes(&json, operations);
+    }
+    end_line(text, &json);
+}
+
+void verdict_add_json_unopened(struct sim_text *text, const char *path,
+                               const char *why)
+{
+    struct sim_json_writer json = {0};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_text(&json, "history", path);
+    sim_json_put_null(&json, "linearizable");
+    put_problem(&json, 0, why);
+    end_line(text, &json);
+}

@@ -1,0 +1,104 @@
+/* Repeats the run that found a mutant: without nemeses, and on the control. */
+#include "tools/command/subcommands/hunt/internal.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+static struct hunt_start *start_of(const struct task *task)
+{
+    return hunt_start_of(task->hunter->hunt, task->mutant, task->start);
+}
+
+static bool ends_alike(const struct task *task, const struct outcome *outcome)
+{
+    char what[FAILURE_WHAT_SIZE];
+    hunt__name(outcome, what);
+    return strcmp(what, start_of(task)->what) == 0;
+}
+
+/* --- ablation ------------------------------------------------------------- */
+
+static void take_ablation(struct task *task, const struct outcome *outcome);
+
+static void begin_ablation(const struct task *found, uint32_t nemesis)
+{
+    struct hunter *hunter = found->hunter;
+    struct hunt_start *at = start_of(found);
+    struct sim_text list = {0};
+    for (uint32_t i = 0; i < at->n_nemeses; i++) {
+        if (nemesis == ALL_NEMESES ? at->drawn[i] : i == nemesis) {
+            sim_text_add(&list, "%s/nemeses/%" PRIu32, list.size > 0 ? "," : "",
+                         i);
+        }
+    }
+    const struct task task = {.hunter = hunter,
+                              .mutant = found->mutant,
+                              .start = found->start,
+                              .nemesis = nemesis,
+                              .without = list.bytes,
+                              .take = take_ablation};
+    const char *program = hunter->hunt->corpus->mutants[task.mutant].executable;
+    at->n_open++;
+    driver_add(&hunter->driver, hunt__single_job(&task, program));
+}
+
+static void take_ablation(struct task *task, const struct outcome *outcome)
+{
+    struct hunt_start *at = start_of(task);
+    bool differs = !ends_alike(task, outcome);
+    at->n_open--;
+    if (task->nemesis == ALL_NEMESES) {
+        at->any_of_several = differs;
+    } else {
+        at->needed[task->nemesis] = differs;
+        at->n_needed += differs ? 1 : 0;
+        if (at->n_open == 0 && at->n_needed == 0) {
+            begin_ablation(task, ALL_NEMESES);
+        }
+    }
+    at->judged = at->n_open == 0;
+}
+
+/* --- the check ------------------------------------------------------------ */
+
+static void take_check(struct task *task, const struct outcome *outcome)
+{
+    struct hunter *hunter = task->hunter;
+    struct hunt_start *at = start_of(task);
+    if (hunt__has_left(outcome)) {
+        driver_give_up(&hunter->driver, task->job.executable,
+                       "the control did not report its run");
+        return;
+    }
+    at->checked = true;
+    at->shared = ends_alike(task, outcome);
+    hunter->n_found += at->shared ? 0 : 1;
+    hunt__print_mutant(hunter, task->mutant);
+}
+
+void hunt__examine(const struct task *found)
+{
+    struct hunter *hunter = found->hunter;
+    struct hunt_start *at = start_of(found);
+    const struct hunt_scenario *scenario =
+        &hunter->hunt->scenarios[at->scenario];
+    const struct task check = {.hunter = hunter,
+                               .mutant = found->mutant,
+                               .start = found->start,
+                               .take = take_check};
+    driver_add(&hunter->driver,
+               hunt__single_job(&check, hunter->hunt->options.control));
+    at->n_nemeses = scenario->n_nemeses;
+    at->drawn = sim_calloc(at->n_nemeses, sizeof *at->drawn);
+    at->needed = sim_calloc(at->n_nemeses, sizeof *at->needed);
+    hunt__draw(scenario, at, at->drawn);
+    for (uint32_t i = 0; i < at->n_nemeses; i++) {
+        if (at->drawn[i]) {
+            begin_ablation(found, i);
+        }
+    }
+    at->judged = at->n_open == 0;
+}

@@ -1,0 +1,435 @@
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/process/jobs_option.h"
+#include "tools/command/subcommands/hunt/hunt.h"
+#include "tools/command/subcommands/hunt/mechanical.h"
+
+static const char *const usual_scenarios[] = {
+    "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
+
+static const char *const programs_scenarios[] = {"test/elections",
+                                                 "test/replication",
+                                                 "test/partitions",
+                                                 "test/figure-8",
+                                                 "test/crashes",
+                                                 "test/disks",
+                                                 NULL};
+
+struct command {
+    struct hunt_options hunt;
+    const char *mutants, *build, *only, *output, *json, *node;
+    uint64_t starts, share_ppm, draw, runs;
+    struct option_number seed;
+    struct arguments scenarios, sources; /* as typed */
+};
+
+static const struct option_row options[] = {
+    {.name = "mutants",
+     .letter = 'm',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, mutants),
+     .hint = HINT_DIRECTORY,
+     .help = "Directory of the mutants: a patch NAME.patch for each, with a "
+             "header that describes the defect."},
+    {.name = "draw",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, draw),
+     .help = "Instead of --mutants: draw N mechanical mutants, and build them. "
+             "See MECHANICAL MUTANTS."},
+    {.name = "seed",
+     .value = "N",
+     .type = &option_number,
+     .offset = offsetof(struct command, seed),
+     .help = "Seed of the draw (default: 1)."},
+    {.name = "node",
+     .value = "FILE.py|FOLDER",
+     .type = &option_text,
+     .offset = offsetof(struct command, node),
+     .hint = HINT_FILE,
+     .help = "Draw from this Raft in Python or Go, instead of from raft/."},
+    {.name = "source",
+     .value = "FILE",
+     .type = &option_list,
+     .offset = offsetof(struct command, sources),
+     .hint = HINT_FILE,
+     .help = "File of that Raft to change; may be given several times. "
+             "Required with --node."},
+    {.name = "runs",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, runs),
+     .preset = "600",
+     .max = MECHANICAL_MAX_RUNS,
+     .help = "Runs for each mechanical mutant."},
+    {.name = "build",
+     .letter = 'b',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, build),
+     .hint = HINT_DIRECTORY,
+     .help = "Directory in which they were built, each as the command "
+             "raftsim-NAME; or in which to build mechanical ones. Required."},
+    {.name = "scenario",
+     .letter = 's',
+     .value = "FILE",
+     .type = &option_list,
+     .offset = offsetof(struct command, scenarios),
+     .hint = HINT_FILE,
+     .help = "Scenario to hunt all mutants with; may be given several times "
+             "(default: those that a mutant's header names, or else "
+             "scenarios/swarm.json and scenarios/swarm-leases.json; for "
+             "mechanical mutants, all swarms; with --node, six topics of "
+             "'raftsim test')."},
+    {.group = jobs_option, .offset = offsetof(struct command, hunt.workers)},
+    {.name = "budget",
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct command, hunt.budget_us),
+     .preset = "60s",
+     .help = "Processor time for each trial: 500ms, 1.5s, 5m or 1h."},
+    {.name = "starts",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, starts),
+     .preset = "10",
+     .max = HUNT_MAX_STARTS,
+     .help = "Number of independent trials for each mutant, each with its own "
+             "seeds."},
+    {.name = "share",
+     .value = "PERCENT",
+     .type = &option_share,
+     .offset = offsetof(struct command, share_ppm),
+     .preset = "90%",
+     .help = "Share of the trials, and at least one, that must find a mutant."},
+    {.name = "once",
+     .type = &option_flag,
+     .offset = offsetof(struct command, hunt.once),
+     .help = "Find each mutant only once. Its next trial runs only if it "
+             "escaped the one before."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, hunt.request)},
+    {.name = "only",
+     .value = "NAME,...",
+     .type = &option_text,
+     .offset = offsetof(struct command, only),
+     .help = "Hunt only these mutants. Without --mutants, they are mechanical "
+             "ones."},
+    {.name = "control",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, hunt.control),
+     .hint = HINT_FILE,
+     .help = "Command to use as the control, instead of this one."},
+    {.name = "output",
+     .letter = 'o',
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, output),
+     .hint = HINT_FILE,
+     .help = "Also write the tables to FILE, as Markdown."},
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, json),
+     .hint = HINT_FILE,
+     .help = "Also write the results of mechanical mutants to FILE, as JSON."},
+    {0},
+};
+
+/* Returns whether the number in this field is not its option's default. */
+static bool is_changed(const struct command *command, const uint64_t *field)
+{
+    const struct option_row *row = options;
+    uint64_t preset = 0;
+    while ((const char *)command + row->offset != (const char *)field) {
+        row++;
+    }
+    row->type->read(row, row->preset, &preset);
+    return *field != preset;
+}
+
+/* Returns an error for an option of the other kind of mutants, or NULL. */
+static const char *problem_of_kind(const struct command *command)
+{
+    const struct hunt_options *hunt = &command->hunt;
+    if (command->mutants != NULL &&
+        (command->draw > 0 || command->json != NULL ||
+         is_changed(command, &command->runs))) {
+        return "--draw, --runs and --json are for mechanical mutants; leave "
+               "out "
+               "--mutants";
+    }
+    if ((command->node != NULL) != (command->sources.count > 0) ||
+        (command->node != NULL && command->mutants != NULL)) {
+        return "--node and --source need each other, and are for mechanical "
+               "mutants";
+    }
+    if (command->seed.given && command->draw == 0) {
+        return "--seed is that of a draw; add --draw N";
+    }
+    if (command->mutants == NULL &&
+        (hunt->once || hunt->control != NULL || hunt->request.guided ||
+         is_changed(command, &hunt->budget_us) ||
+         is_changed(command, &command->starts) ||
+         is_changed(command, &command->share_ppm))) {
+        return "--budget, --starts, --share, --once, --guided and --control "
+               "need --mutants DIR; a mechanical mutant has one trial of "
+               "--runs N";
+    }
+    return NULL;
+}
+
+/* Returns why the command line is not valid, or NULL. */
+static const char *problem_of(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    for (size_t i = 0; i < command->scenarios.count; i++) {
+        if (scenario_files_is_stream(command->scenarios.argv[i])) {
+            return "hunt reads each scenario many times, which a stream such "
+                   "as standard input does not allow; save it to a file first";
+        }
+    }
+    if (line->n_operands > 0) {
+        return "hunt takes options only; scenarios are given with --scenario "
+               "FILE";
+    }
+    if (command->build == NULL ||
+        (command->mutants == NULL && command->draw == 0 &&
+         command->only == NULL)) {
+        return "hunt needs --mutants DIR or --draw N, and --build DIR";
+    }
+    if (command->json != NULL && command->output != NULL &&
+        (strcmp(command->json, command->output) == 0 ||
+         input_is_same_file(command->json, command->output))) {
+        return "--json and --output both write to the same file; give each its "
+               "own";
+    }
+    return problem_of_kind(command);
+}
+
+static void add_swarms(struct arguments *paths)
+{
+    struct arguments names = shipped_swarms();
+    for (size_t i = 0; i < names.count; i++) {
+        char *operand = sim_format("scenarios/%s.json", names.argv[i]);
+        char *path = shipped_find(operand);
+        arguments_add(paths, "%s", path);
+        free(path);
+        free(operand);
+    }
+    arguments_free(&names);
+}
+
+/* Returns the paths of the general scenarios, to be freed. */
+static struct arguments find_scenarios(const struct command *command)
+{
+    const struct arguments *given = &command->scenarios;
+    struct arguments paths = {0};
+    if (given->count == 0 && command->mutants == NULL &&
+        command->node == NULL) {
+        add_swarms(&paths);
+    }
+    if (paths.count > 0) {
+        return paths;
+    }
+    const char *const *name = given->count > 0        ? given->argv
+                              : command->node != NULL ? programs_scenarios
+                                                      : usual_scenarios;
+    for (; *name != NULL; name++) {
+        char *path = shipped_find(*name);
+        arguments_add(&paths, "%s", path);
+        free(path);
+    }
+    return paths;
+}
+
+/* Returns how many starts have to find a mutant, which is at least one. */
+static uint32_t enough_starts(const struct command *command)
+{
+    uint64_t enough = (command->starts * command->share_ppm + 999999) / 1000000;
+    return enough < 1 || command->hunt.once ? 1 : (uint32_t)enough;
+}
+
+static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
+{
+    bool good = hunt_false_alarms(hunt) == 0;
+    for (size_t m = 0; m < hunt->corpus->count; m++) {
+        good = good && (hunt->corpus->mutants[m].escapes != NULL ||
+                        hunt_found(hunt, m) >= enough);
+    }
+    for (uint32_t k = 0; k < hunt->n_controls; k++) {
+        good = good && hunt->controls[k].over == hunt->controls[k].begun;
+    }
+    return good;
+}
+
+/* The results of either kind of hunt. */
+struct results {
+    enum driver_end end;
+    const struct hunt *hunt; /* or else: */
+    const struct mechanical *mechanical;
+};
+
+static void print_results(const struct command *command,
+                          const struct results *results, bool markdown,
+                          FILE *out)
+{
+    if (results->hunt != NULL) {
+        hunt_print(results->hunt, enough_starts(command), markdown, out);
+    } else {
+        mechanical_print(results->mechanical, markdown, out);
+    }
+}
+
+/* Writes the page without a date, so that a new one can be compared. */
+static bool write_page(const struct command *command,
+                       const struct results *results, char **words)
+{
+    struct output_capture page;
+    output_capture_begin(&page);
+    FILE *file = page.file;
+    fputs("# What the hunt found\n\n    raftsim", file);
+    for (; *words != NULL; words++) {
+        fprintf(file, " %s", *words);
+    }
+    fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
+            results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
+            : results->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
+                                               : "");
+    print_results(command, results, true, file);
+    char *text = output_capture_end(&page);
+    bool good = atomic_file_write(command->output, text, page.size);
+    free(text);
+    return good;
+}
+
+static bool write_json(const char *path, const struct mechanical *hunt)
+{
+    char *json = mechanical_json(hunt);
+    char *line = sim_format("%s\n", json);
+    bool good = atomic_file_write(path, line, strlen(line));
+    free(line);
+    free(json);
+    return good;
+}
+
+/* Prints and writes the results, and returns the exit code. `is_good` says that
+ * they are as they should be. */
+static enum exit_code finish(const struct command_line *line,
+                             const struct results *results, bool is_good)
+{
+    const struct command *command = line->values;
+    if (results->end != DRIVER_DONE) {
+        printf("%s: these are the results so far\n\n",
+               results->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
+    }
+    print_results(command, results, false, stdout);
+    bool has_page =
+        command->output == NULL || write_page(command, results, line->words);
+    bool has_json =
+        command->json == NULL || write_json(command->json, results->mechanical);
+    if (results->end == DRIVER_INTERRUPTED) {
+        return EXIT_INTERRUPTED;
+    }
+    if (results->end == DRIVER_GIVEN_UP || !has_page || !has_json) {
+        return EXIT_BAD_INPUT;
+    }
+    return is_good ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
+}
+
+static enum exit_code hunt_corpus(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    struct corpus corpus = {0};
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
+        struct hunt hunt;
+        if (hunt_init(&hunt, &command->hunt, &corpus) &&
+            output_check("--output", command->output, FILE_HUNT)) {
+            hunt_run(&hunt);
+            code = finish(line, &(struct results){hunt.end, &hunt, NULL},
+                          is_as_expected(&hunt, enough_starts(command)));
+        }
+        hunt_free(&hunt);
+    }
+    corpus_free(&corpus);
+    return code;
+}
+
+static enum exit_code hunt_mechanical(const struct command_line *line)
+{
+    const struct command *command = line->values;
+    const struct mechanical_options wanted = {
+        .build = command->build,
+        .node = command->node,
+        .sources = &command->sources,
+        .count = command->draw,
+        .seed = command->seed.given ? command->seed.value : 1,
+        .only = command->only,
+        .runs = command->runs,
+        .executable = command->hunt.control,
+        .scenarios = command->hunt.scenarios,
+        .n_scenarios = command->hunt.n_scenarios,
+        .workers = command->hunt.workers,
+        .request = command->hunt.request,
+    };
+    struct mechanical hunt = {0};
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (output_check("--output", command->output, FILE_HUNT) &&
+        output_check("--json", command->json, FILE_HUNT) &&
+        mechanical_init(&hunt, &wanted)) {
+        mechanical_run(&hunt);
+        code = finish(line, &(struct results){hunt.end, NULL, &hunt},
+                      hunt.control.result == MECHANICAL_NO_EFFECT);
+    }
+    mechanical_free(&hunt);
+    return code;
+}
+
+static enum exit_code cmd_hunt(const struct command_line *line)
+{
+    struct command *command = line->values;
+    struct hunt_options *hunt = &command->hunt;
+    if (problem_of(line) != NULL) {
+        options_complain("hunt", problem_of(line));
+        return EXIT_BAD_INPUT;
+    }
+    struct arguments scenarios = find_scenarios(command);
+    char *self = self_path(line->program);
+    hunt->scenarios = scenarios.argv;
+    hunt->n_scenarios = (uint32_t)scenarios.count;
+    hunt->only_general = command->scenarios.count > 0;
+    hunt->starts = (uint32_t)command->starts;
+    if (hunt->control == NULL) {
+        hunt->control = self;
+    }
+    enum exit_code code =
+        command->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);
+    free(self);
+    arguments_free(&scenarios);
+    return code;
+}
+
+extern const struct help_section hunt_page[];
+
+const struct help_page help_hunt = {
+    .name = "hunt",
+    .chapter = '1',
+    .purpose = "measure how fast raftsim finds known defects (mutants)",
+    .run = cmd_hunt,
+    .usage = "--mutants DIR | --draw N --build DIR",
+    .options = options,
+    .size = sizeof(struct command),
+    .sections = hunt_page,
+};

@@ -1,0 +1,114 @@
+/* Figures of a hunt: how often, after how much, and medians. */
+#include "tools/command/subcommands/hunt/figures.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+bool hunt__is_found(const struct hunt_start *start)
+{
+    return start->state == HUNT_FOUND && start->checked && !start->shared;
+}
+
+uint32_t hunt_found(const struct hunt *hunt, size_t mutant)
+{
+    uint32_t found = 0;
+    for (uint32_t k = 0; k < hunt->options.starts; k++) {
+        found += hunt__is_found(hunt_start_of(hunt, mutant, k)) ? 1 : 0;
+    }
+    return found;
+}
+
+uint32_t hunt_begun(const struct hunt *hunt, size_t mutant)
+{
+    uint32_t begun = 0;
+    for (uint32_t k = 0; k < hunt->options.starts; k++) {
+        begun += hunt_start_of(hunt, mutant, k)->begun ? 1 : 0;
+    }
+    return begun;
+}
+
+uint32_t hunt__count_shared(const struct hunt *hunt)
+{
+    uint32_t shared = 0;
+    size_t count = hunt->corpus->count * hunt->options.starts;
+    for (size_t i = 0; i < count; i++) {
+        shared += hunt->starts[i].shared ? 1 : 0;
+    }
+    return shared;
+}
+
+uint32_t hunt_false_alarms(const struct hunt *hunt)
+{
+    uint32_t alarms = hunt__count_shared(hunt);
+    for (uint32_t k = 0; k < hunt->n_controls; k++) {
+        alarms += hunt->controls[k].what[0] != '\0' ? 1 : 0;
+    }
+    return alarms;
+}
+
+/* A start that did not find it needed more than any other. */
+#define NEVER UINT64_MAX
+
+static uint64_t figure_of(const struct hunt_start *start,
+                          enum hunt_figure figure)
+{
+    if (!hunt__is_found(start)) {
+        return NEVER;
+    }
+    switch (figure) {
+    case FIGURE_RUNS:
+        return start->runs;
+    case FIGURE_STEPS:
+        return start->steps;
+    case FIGURE_TIME:
+        return start->cpu_us;
+    }
+    return NEVER;
+}
+
+static int compare_numbers(const void *a, const void *b)
+{
+    uint64_t left = *(const uint64_t *)a;
+    uint64_t right = *(const uint64_t *)b;
+    return left < right ? -1 : left > right ? 1 : 0;
+}
+
+uint64_t hunt__median_of(uint64_t *numbers, size_t count)
+{
+    qsort(numbers, count, sizeof *numbers, compare_numbers);
+    return numbers[count / 2];
+}
+
+void hunt__measure(const struct hunt *hunt, size_t mutant,
+                   enum hunt_figure figure, uint64_t *median, uint64_t *worst)
+{
+    uint64_t *numbers = sim_calloc(hunt->options.starts, sizeof *numbers);
+    size_t count = 0;
+    *median = NEVER;
+    *worst = NEVER;
+    for (uint32_t k = 0; k < hunt->options.starts; k++) {
+        const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
+        if ((start->state == HUNT_FOUND && start->checked) ||
+            start->state == HUNT_ESCAPED) {
+            numbers[count++] = figure_of(start, figure);
+        }
+    }
+    if (count > 0) {
+        *median = hunt__median_of(numbers, count);
+        *worst = numbers[count - 1];
+    }
+    free(numbers);
+}
+
+struct sim_words hunt__words(uint64_t number, enum hunt_figure figure)
+{
+    if (number == NEVER) {
+        return sim_words("-");
+    }
+    return figure == FIGURE_TIME
+               ? sim_words("%s", sim_seconds_cut(number, 3).text)
+               : sim_words("%" PRIu64, number);
+}

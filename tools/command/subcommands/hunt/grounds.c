@@ -1,0 +1,92 @@
+/* Which mutant is hunted in which scenarios. */
+#include "tools/command/subcommands/hunt/internal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+/* Finds the scenario with this path, and reads it if it is new. Returns false
+ * if it is not valid. */
+static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
+{
+    for (*place = 0; *place < hunt->n_scenarios; ++*place) {
+        if (strcmp(hunt->scenarios[*place].path, path) == 0) {
+            return true;
+        }
+    }
+    hunt->n_scenarios++; /* to be freed in any case */
+    return hunt__read_scenario(&hunt->scenarios[*place], &hunt->options.request,
+                               path);
+}
+
+/* Finds or adds the ground with these scenarios, in this order. */
+static bool place_ground(struct hunt *hunt, const char *const *paths,
+                         size_t count, uint32_t *place)
+{
+    struct hunt_ground *new = &hunt->grounds[hunt->n_grounds];
+    free(new->scenarios); /* that ground was there already */
+    free(new->paths);
+    new->paths = sim_calloc(count, sizeof *new->paths);
+    new->scenarios = sim_calloc(count, sizeof *new->scenarios);
+    new->n_scenarios = (uint32_t)count;
+    for (size_t i = 0; i < count; i++) {
+        if (!place_scenario(hunt, paths[i], &new->scenarios[i])) {
+            return false;
+        }
+        new->paths[i] = paths[i];
+    }
+    for (*place = 0; *place < hunt->n_grounds; ++*place) {
+        const struct hunt_ground *known = &hunt->grounds[*place];
+        if (known->n_scenarios == count &&
+            memcmp(known->scenarios, new->scenarios,
+                   count * sizeof *new->scenarios) == 0) {
+            return true;
+        }
+    }
+    hunt->n_grounds++;
+    return true;
+}
+
+bool hunt__place_mutants(struct hunt *hunt)
+{
+    const struct hunt_options *options = &hunt->options;
+    const struct corpus *corpus = hunt->corpus;
+    size_t most = options->n_scenarios;
+    for (size_t m = 0; m < corpus->count; m++) {
+        most += corpus->mutants[m].scenarios.count;
+    }
+    hunt->scenarios = sim_calloc(most, sizeof *hunt->scenarios);
+    hunt->grounds = sim_calloc(corpus->count + 1, sizeof *hunt->grounds);
+    hunt->ground_of = sim_calloc(corpus->count, sizeof *hunt->ground_of);
+    for (size_t m = 0; m < corpus->count; m++) {
+        const struct corpus_mutant *mutant = &corpus->mutants[m];
+        bool general = options->only_general || mutant->scenarios.count == 0;
+        const char *const *paths =
+            general ? options->scenarios : mutant->scenarios.argv;
+        size_t count = general ? options->n_scenarios : mutant->scenarios.count;
+        if (!place_ground(hunt, paths, count, &hunt->ground_of[m])) {
+            if (!general) {
+                fprintf(stderr, "Mutant %s names this scenario.\n",
+                        mutant->name);
+            }
+            return false;
+        }
+    }
+    return true;
+}
+
+void hunt__free_grounds(struct hunt *hunt)
+{
+    for (uint32_t i = 0; i < hunt->n_scenarios; i++) {
+        hunt__free_scenario(&hunt->scenarios[i]);
+    }
+    for (size_t i = 0; hunt->grounds != NULL && i <= hunt->corpus->count; i++) {
+        free(hunt->grounds[i].scenarios);
+        free(hunt->grounds[i].paths);
+    }
+    free(hunt->scenarios);
+    free(hunt->grounds);
+    free(hunt->ground_of);
+}

@@ -1,0 +1,86 @@
+/* What the parts of a hunt share; inside the hunt only. */
+#ifndef TOOLS_HUNT_INTERNAL_H
+#define TOOLS_HUNT_INTERNAL_H
+
+#include "tools/command/subcommands/hunt/hunt.h"
+
+#define ALL_NEMESES UINT32_MAX
+#define NO_MUTANT UINT32_MAX
+
+/* A hunt while it runs. */
+struct hunter {
+    struct driver driver;
+    struct hunt *hunt;
+    size_t next, n_first; /* among the starts that wait for no other: the next
+                             to begin, and their count */
+    uint32_t n_found, n_escaped; /* starts; found ones were checked */
+    uint32_t n_tasks, n_done;
+};
+
+/* A job of a hunt. */
+struct task {
+    struct job job;
+    struct hunter *hunter;
+    uint32_t mutant; /* NO_MUTANT: a start of the control */
+    uint32_t ground, start;
+    uint32_t nemesis; /* an ablation's; or ALL_NEMESES */
+    char *without;    /* the same for its request; owned */
+    void (*take)(struct task *task, const struct outcome *outcome);
+    bool is_over; /* set by `take`: no further run is wanted */
+};
+
+/* --- hunt.c --------------------------------------------------------------- */
+
+struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
+                                      uint32_t start);
+
+/* Prints a line for a mutant once its starts are over and its finds checked,
+ * unless there is a terminal. */
+void hunt__print_mutant(struct hunter *hunter, uint32_t mutant);
+
+/* --- the same run again (again.c) ----------------------------------------- */
+
+/* Starts the check and the ablations of a start that has found its mutant. */
+void hunt__examine(const struct task *found);
+
+/* --- the control (control.c) ---------------------------------------------- */
+
+/* Begins one if all hunts of this start on this ground are over. */
+void hunt__begin_control(struct hunter *hunter, uint32_t ground,
+                         uint32_t start);
+
+/* --- jobs (jobs.c) -------------------------------------------------------- */
+
+/* Returns the job of a copy of `task`, which frees itself at its end. It runs
+ * all seeds of the start through the scenarios of the ground, for `cpu_us` (0:
+ * without end). */
+struct job *hunt__seeds_job(const struct task *task, const char *program,
+                            uint64_t cpu_us);
+
+/* Does the same for the one run that found the mutant. */
+struct job *hunt__single_job(const struct task *task, const char *program);
+
+/* Writes a word for how a run ended (hunt.h), or "" if it was as expected. */
+void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE]);
+
+/* Returns whether the worker has left without an error, and without a run. */
+bool hunt__has_left(const struct outcome *outcome);
+
+/* --- grounds (grounds.c) -------------------------------------------------- */
+
+/* Gives each mutant its ground, and reads their scenarios. Returns false, after
+ * printing why, if one is not valid. The caller frees them in any case. */
+bool hunt__place_mutants(struct hunt *hunt);
+void hunt__free_grounds(struct hunt *hunt);
+
+/* --- scenarios (scenarios.c) ---------------------------------------------- */
+
+bool hunt__read_scenario(struct hunt_scenario *scenario,
+                         const struct run_request *request, const char *path);
+
+/* Finds which of its nemeses were drawn in the run that found a mutant. */
+void hunt__draw(const struct hunt_scenario *scenario,
+                const struct hunt_start *at, bool *drawn);
+void hunt__free_scenario(struct hunt_scenario *scenario);
+
+#endif

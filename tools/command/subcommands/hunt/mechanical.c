@@ -1,0 +1,278 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/hunt/mechanical.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/subcommands/hunt/internal.h"
+
+/* A mutant hangs if a run takes this many times the longest of the control, and
+ * at least that long. */
+#define HANG_FACTOR 20u
+#define HANG_LEAST_US UINT64_C(5000000)
+
+/* --- building ------------------------------------------------------------- */
+
+/* Returns the command for the script, which is in the checkout that this
+ * command was built from. */
+static struct arguments builder_words(const struct mechanical_options *options)
+{
+    struct arguments words = {0};
+    char *script = self_beside(
+        "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
+    char *archive = self_beside("../sim/libraftsim.a");
+    arguments_add(&words, "python3");
+    arguments_add(&words, "-B"); /* leaves nothing in the checkout */
+    arguments_add(&words, "%s", script);
+    arguments_add(&words, "--jobs=%" PRIu32, options->workers);
+    if (options->count > 0) {
+        arguments_add(&words, "--draw=%" PRIu64, options->count);
+        arguments_add(&words, "--seed=%" PRIu64, options->seed);
+    }
+    if (options->only != NULL) {
+        arguments_add(&words, "--only=%s", options->only);
+    }
+    if (options->node != NULL) {
+        arguments_add(&words, "--node=%s", options->node);
+        arguments_add(&words, "--raftsim=%s", options->executable);
+    }
+    for (size_t i = 0; i < options->sources->count; i++) {
+        arguments_add(&words, "--source=%s", options->sources->argv[i]);
+    }
+    arguments_add(&words, "--");
+    arguments_add(&words, "%s", archive);
+    arguments_add(&words, "%s", options->build);
+    free(archive);
+    free(script);
+    return words;
+}
+
+/* Returns the script's output, or NULL if it failed and printed why. */
+static cJSON *call_builder(const struct arguments *words)
+{
+    const struct child_options options = {
+        .argv = (char *const *)words->argv, .on_path = true, .out = CHILD_PIPE};
+    struct child child;
+    struct sim_text text = {0};
+    bool ended = !child_start(&child, &options);
+    while (!ended) {
+        char bytes[4096];
+        ended = child_wait(&child, CHILD_TURN_US);
+        for (size_t n; (n = child_read(&child.out, bytes, sizeof bytes)) > 0;) {
+            sim_text_add(&text, "%.*s", (int)n, bytes);
+        }
+    }
+    if (child.end.kind == CHILD_NOT_STARTED) {
+        fprintf(stderr, "raftsim: python3, which builds the mutants: %s\n",
+                strerror(child.end.code));
+    } else {
+        child_finish(&child, CHILD_STOPPED);
+    }
+    cJSON *built = cJSON_Parse(text.bytes);
+    free(text.bytes);
+    return built;
+}
+
+static void init_mutant(struct mechanical_mutant *mutant,
+                        struct mechanical *hunt, const cJSON *change)
+{
+    char *path =
+        hunt->options.node != NULL
+            ? sim_strdup(json_text_or_empty(
+                  change != NULL ? change : hunt->built, "node"))
+            : sim_format("%s/%s.so", hunt->options.build,
+                         change != NULL ? json_text_or_empty(change, "name")
+                                        : "control");
+    *mutant = (struct mechanical_mutant){
+        .hunt = hunt, .change = change, .path = path};
+    if (cJSON_IsFalse(json_member(change, "built"))) {
+        mutant->result = MECHANICAL_NOT_BUILT;
+    }
+}
+
+/* Checks the scenarios before the minutes that building takes. */
+static bool can_read_scenarios(const struct mechanical_options *options)
+{
+    bool good = true;
+    for (uint32_t i = 0; good && i < options->n_scenarios; i++) {
+        struct hunt_scenario scenario = {0};
+        good = hunt__read_scenario(&scenario, &options->request,
+                                   options->scenarios[i]);
+        hunt__free_scenario(&scenario);
+    }
+    return good;
+}
+
+bool mechanical_init(struct mechanical *hunt,
+                     const struct mechanical_options *options)
+{
+    *hunt = (struct mechanical){.options = *options};
+    if (!driver_can_afford(options->workers) || !can_read_scenarios(options)) {
+        return false;
+    }
+    struct arguments words = builder_words(options);
+    if (access(words.argv[2], R_OK) == 0) {
+        hunt->built = call_builder(&words);
+    } else {
+        fputs("raftsim: mechanical mutants are built from the sources of "
+              "raftsim; use the command in the build folder of a checkout\n",
+              stderr);
+    }
+    arguments_free(&words);
+    if (!json_number(json_member(hunt->built, "possible"), &hunt->possible)) {
+        return false;
+    }
+    const cJSON *changes = json_member(hunt->built, "mutants");
+    hunt->mutants =
+        sim_calloc((size_t)cJSON_GetArraySize(changes), sizeof *hunt->mutants);
+    for (const cJSON *at = changes->child; at != NULL; at = at->next) {
+        init_mutant(&hunt->mutants[hunt->n_mutants++], hunt, at);
+    }
+    init_mutant(&hunt->control, hunt, NULL);
+    hunt->hashes = sim_calloc((size_t)options->runs, RUN_HASH_SIZE);
+    return true;
+}
+
+void mechanical_free(struct mechanical *hunt)
+{
+    for (size_t i = 0; i < hunt->n_mutants; i++) {
+        free(hunt->mutants[i].path);
+    }
+    free(hunt->mutants);
+    free(hunt->control.path);
+    free(hunt->hashes);
+    cJSON_Delete(hunt->built);
+}
+
+/* --- running -------------------------------------------------------------- */
+
+static void note_run(struct mechanical_mutant *mutant,
+                     const struct outcome *outcome)
+{
+    mutant->scenario = mutant->job.files[outcome->file];
+    mutant->seed = outcome->seed;
+}
+
+static void note_failure(struct mechanical_mutant *mutant,
+                         const struct outcome *outcome)
+{
+    const struct failure *id = &outcome->failure->id;
+    note_run(mutant, outcome);
+    if (id->type == FAILURE_DIED) {
+        mutant->result = MECHANICAL_DIED;
+        hunt__name(outcome, mutant->found_by);
+    } else {
+        mutant->result = MECHANICAL_FOUND;
+        snprintf(mutant->found_by, sizeof mutant->found_by, "%.*s",
+                 (int)sizeof mutant->found_by - 1,
+                 id->rule[0] != '\0' || id->kind[0] == '\0'
+                     ? failure_name(id)
+                     : failure_exactly(id));
+    }
+}
+
+static void note_control(struct mechanical *hunt, const struct outcome *outcome)
+{
+    uint64_t now_us = wall_clock_us();
+    if (now_us - hunt->heard_us > hunt->longest_us) {
+        hunt->longest_us = now_us - hunt->heard_us;
+    }
+    hunt->heard_us = now_us;
+    memcpy(hunt->hashes[hunt->control.job.n_done - 1], outcome->hash,
+           RUN_HASH_SIZE);
+}
+
+static bool take_outcome(struct job *self, struct outcome *outcome)
+{
+    struct mechanical_mutant *mutant = (struct mechanical_mutant *)self;
+    struct mechanical *hunt = mutant->hunt;
+    if (outcome->failure != NULL) {
+        note_failure(mutant, outcome);
+    } else if (mutant == &hunt->control) {
+        note_control(hunt, outcome);
+    } else if (strcmp(hunt->hashes[self->n_done - 1], outcome->hash) != 0 &&
+               mutant->n_changed++ == 0) {
+        note_run(mutant, outcome);
+    }
+    if (outcome->failure == NULL && self->n_done == hunt->options.runs) {
+        mutant->result =
+            mutant->n_changed > 0 ? MECHANICAL_UNNOTICED : MECHANICAL_NO_EFFECT;
+    }
+    outcome_clear(outcome);
+    return mutant->result == MECHANICAL_UNDECIDED;
+}
+
+static void end_job(struct job *self)
+{
+    ((struct mechanical_mutant *)self)->hunt->n_ended++;
+}
+
+static struct job *job_of(struct mechanical_mutant *mutant, uint64_t silence_us)
+{
+    const struct mechanical_options *options = &mutant->hunt->options;
+    mutant->job = (struct job){
+        .request = options->request,
+        .executable = options->executable,
+        .files = options->scenarios,
+        .n_files = options->n_scenarios,
+        .limits = {.silence_us = silence_us,
+                   .memory_bytes = WORKERS_MEMORY_BYTES},
+        /* A kit refuses a mutant that cannot start; the hunt goes on. */
+        .refusal = options->node != NULL && mutant->change != NULL
+                       ? REFUSAL_NEVER
+                       : REFUSAL_WITH_REASON,
+        .take = take_outcome,
+        .end = end_job,
+    };
+    mutant->job.request.node = mutant->path;
+    mutant->job.request.portable = options->node != NULL;
+    mutant->job.request.until_failure = true;
+    mutant->job.request.seeds = (struct option_seeds){
+        .given = true,
+        .range = {1, (options->runs - 1) / options->n_scenarios + 1}};
+    return &mutant->job;
+}
+
+static struct job *next_job(struct driver *self)
+{
+    struct mechanical *hunt = (struct mechanical *)self;
+    if (hunt->control.job.take == NULL) {
+        hunt->heard_us = wall_clock_us();
+        return job_of(&hunt->control, WORKERS_SILENCE_US);
+    }
+    uint64_t silence_us = HANG_FACTOR * hunt->longest_us;
+    while (hunt->control.result == MECHANICAL_NO_EFFECT &&
+           hunt->n_begun < hunt->n_mutants) {
+        struct mechanical_mutant *mutant = &hunt->mutants[hunt->n_begun++];
+        if (mutant->result != MECHANICAL_NOT_BUILT) {
+            return job_of(mutant, silence_us > HANG_LEAST_US ? silence_us
+                                                             : HANG_LEAST_US);
+        }
+        hunt->n_ended++;
+    }
+    return NULL;
+}
+
+static void draw_bar(struct driver *self)
+{
+    const struct mechanical *hunt = (const struct mechanical *)self;
+    if (progress_bar_due(&self->bar)) {
+        char text[64];
+        snprintf(text, sizeof text, "%" PRIu64 " runs, %" PRIu64 " found",
+                 self->n_runs, self->n_failed);
+        progress_bar_draw(&self->bar, hunt->n_ended, hunt->n_mutants + 1, text);
+    }
+}
+
+void mechanical_run(struct mechanical *hunt)
+{
+    hunt->driver = (struct driver){
+        .n_workers = hunt->options.workers, .next = next_job, .turn = draw_bar};
+    hunt->end = driver_run(&hunt->driver);
+}

@@ -1,0 +1,150 @@
+/* The tables of a hunt, mutant by mutant and nemesis by nemesis. */
+#include "tools/command/subcommands/hunt/figures.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "tools/command/cli/grid.h"
+#include "tools/command/cli/tally.h"
+
+/* --- the mutants ---------------------------------------------------------- */
+
+/* Appends what ended the hunts, and whether the most frequent was expected. */
+static void add_catchers(const struct hunt *hunt, size_t mutant,
+                         struct grid *grid)
+{
+    const struct corpus_mutant *known = &hunt->corpus->mutants[mutant];
+    struct tally tally = {0};
+    char cell[HUNT_CELL_SIZE];
+    for (uint32_t k = 0; k < hunt->options.starts; k++) {
+        const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
+        if (hunt__is_found(start)) {
+            tally_add(&tally, start->what);
+        }
+    }
+    tally_print(&tally, hunt_found(hunt, mutant), cell, sizeof cell);
+    grid_add(grid, "%s", cell);
+    cell[strcspn(cell, " ,")] = '\0'; /* the first of them */
+    grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
+}
+
+/* Counts each action once a start, however many such nemeses it needed. */
+static void add_needs_of(const struct hunt *hunt,
+                         const struct hunt_start *start, struct tally *tally)
+{
+    const struct hunt_scenario *scenario = &hunt->scenarios[start->scenario];
+    if (start->n_needed == 0) {
+        tally_add(tally, start->any_of_several ? "any of several" : "none");
+    }
+    for (uint32_t i = 0; i < start->n_nemeses; i++) {
+        bool first = start->needed[i];
+        for (uint32_t j = 0; j < i && first; j++) {
+            first = !start->needed[j] ||
+                    strcmp(scenario->actions[j], scenario->actions[i]) != 0;
+        }
+        if (first) {
+            tally_add(tally, scenario->actions[i]);
+        }
+    }
+}
+
+static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
+{
+    struct tally tally = {0};
+    char cell[HUNT_CELL_SIZE];
+    uint32_t judged = 0;
+    for (uint32_t k = 0; k < hunt->options.starts; k++) {
+        const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
+        if (hunt__is_found(start) && start->judged) {
+            judged++;
+            add_needs_of(hunt, start, &tally);
+        }
+    }
+    tally_print(&tally, judged, cell, sizeof cell);
+    grid_add(grid, "%s", cell);
+}
+
+static void add_mutant(const struct hunt *hunt, size_t mutant,
+                       struct grid *grid)
+{
+    static const enum hunt_figure figures[] = {FIGURE_RUNS, FIGURE_STEPS,
+                                               FIGURE_TIME};
+    grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
+    grid_add(grid, "%" PRIu32 " of %" PRIu32, hunt_found(hunt, mutant),
+             hunt_begun(hunt, mutant));
+    add_catchers(hunt, mutant, grid);
+    for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++) {
+        uint64_t median;
+        uint64_t worst;
+        hunt__measure(hunt, mutant, figures[i], &median, &worst);
+        grid_add(grid, "%s", hunt__words(median, figures[i]).text);
+        grid_add(grid, "%s", hunt__words(worst, figures[i]).text);
+    }
+    add_needs(hunt, mutant, grid);
+}
+
+static void print_mutants(const struct hunt *hunt, bool markdown, FILE *out)
+{
+    static const char *const heads[] = {
+        "mutant", ">found", "caught by",       "expected",
+        ">seeds", ">worst", ">steps",          ">worst",
+        ">time",  ">worst", "required nemeses"};
+    struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
+    for (size_t m = 0; m < hunt->corpus->count; m++) {
+        add_mutant(hunt, m, grid);
+    }
+    grid_finish(grid, markdown, out);
+}
+
+/* --- the nemeses ---------------------------------------------------------- */
+
+static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
+                        struct grid *grid)
+{
+    const struct hunt_scenario *known = &hunt->scenarios[scenario];
+    uint32_t drawn = 0;
+    uint32_t needed = 0;
+    uint32_t mutants = 0;
+    for (size_t m = 0; m < hunt->corpus->count; m++) {
+        uint32_t before = needed;
+        for (uint32_t k = 0; k < hunt->options.starts; k++) {
+            const struct hunt_start *start = hunt_start_of(hunt, m, k);
+            if (hunt__is_found(start) && start->judged &&
+                start->scenario == scenario) {
+                drawn += start->drawn[i] ? 1 : 0;
+                needed += start->needed[i] ? 1 : 0;
+            }
+        }
+        mutants += needed > before ? 1 : 0;
+    }
+    grid_add(grid, "%s", known->path);
+    grid_add(grid, "/nemeses/%" PRIu32, i);
+    grid_add(grid, "%s", known->nemeses[i]);
+    grid_add(grid, "%" PRIu32, drawn);
+    grid_add(grid, "%" PRIu32, needed);
+    grid_add(grid, "%" PRIu32, mutants);
+}
+
+static void print_nemeses(const struct hunt *hunt, bool markdown, FILE *out)
+{
+    static const char *const heads[] = {"scenario", "position",  "nemesis",
+                                        ">drawn",   ">required", ">mutants"};
+    struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
+    uint32_t count = 0;
+    for (uint32_t s = 0; s < hunt->n_scenarios; s++) {
+        for (uint32_t i = 0; i < hunt->scenarios[s].n_nemeses; i++, count++) {
+            add_nemesis(hunt, s, i, grid);
+        }
+    }
+    if (count > 0) {
+        grid_finish(grid, markdown, out);
+    } else {
+        grid_free(grid);
+    }
+}
+
+void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out)
+{
+    print_mutants(hunt, markdown, out);
+    print_nemeses(hunt, markdown, out);
+}

@@ -1,0 +1,194 @@
+#include "tools/command/subcommands/measure/beside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/runner/settings.h"
+
+/* The name heads several columns. */
+#define MAX_NAME 16u
+
+/* In thousandths, figures stay exact. */
+#define MAX_FIGURE 9e12
+
+static bool refuse(const char *operand, const char *problem)
+{
+    char *plain = sim_strdup(problem);
+    terminal_make_plain(plain, TERMINAL_ONE_LINE);
+    options_refuse("beside", operand, "%s", plain);
+    free(plain);
+    return false;
+}
+
+cJSON *beside_read(const char *operand)
+{
+    char *path = shipped_find(operand);
+    size_t size = 0;
+    char *text = input_read_any(path, SIM_JSON_MAX_BYTES, "report", &size);
+    cJSON *file = text != NULL ? cJSON_ParseWithLength(text, size) : NULL;
+    const cJSON *rows = json_member(file, "rows");
+    if (text != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
+        refuse(operand, "expected what 'raftsim measure --json' writes: an "
+                        "object of JSON with a list of \"rows\"");
+        cJSON_Delete(file);
+        file = NULL;
+    }
+    free(text);
+    free(path);
+    return file;
+}
+
+/* --- its rows as an axis -------------------------------------------------- */
+
+/* Returns whether an earlier row has the same settings, as rows that differ
+ * only in their node do. */
+static bool is_repeated(const cJSON *rows, const cJSON *row)
+{
+    const cJSON *settings = json_member(row, "settings");
+    for (const cJSON *other = rows->child; other != row; other = other->next) {
+        if (cJSON_Compare(json_member(other, "settings"), settings, 1)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void take_settings(const cJSON *settings, struct axes *axes,
+                          struct sim_text *problem)
+{
+    for (size_t i = 0; i < axes->count && problem->size == 0; i++) {
+        struct axes_column *column = &axes->columns[i];
+        const cJSON *value = json_member(settings, column->key);
+        struct key_path path;
+        if (value == NULL ||
+            (size_t)cJSON_GetArraySize(settings) > axes->count) {
+            sim_text_put(problem, "its rows set different keys; say with "
+                                  "--vary which rows to measure");
+        } else if (key_path_read(&path, column->key, strlen(column->key),
+                                 problem)) {
+            char *setting = settings_write(column->key, value);
+            cJSON_Delete(settings_read(setting, &path, problem));
+            arguments_add(&column->settings, "%s", setting);
+            free(setting);
+        }
+    }
+}
+
+bool beside_take_axis(const cJSON *file, const char *operand, struct axes *axes)
+{
+    const cJSON *rows = json_member(file, "rows");
+    const cJSON *first = json_member(rows->child, "settings");
+    struct sim_text problem = {0};
+    for (const cJSON *key = cJSON_IsObject(first) ? first->child : NULL;
+         key != NULL; key = key->next) {
+        axes_add(axes, key->string, key != first->child);
+    }
+    for (const cJSON *row = rows->child;
+         row != NULL && axes_count_rows(axes) <= AXES_MAX_ROWS;
+         row = row->next) {
+        if (!is_repeated(rows, row)) {
+            take_settings(json_member(row, "settings"), axes, &problem);
+        }
+    }
+    bool good = problem.size == 0 || refuse(operand, problem.bytes);
+    free(problem.bytes);
+    return good;
+}
+
+/* --- its figures ---------------------------------------------------------- */
+
+static bool agrees(const struct axes *axes, const cJSON *own,
+                   const cJSON *other)
+{
+    for (size_t i = 0; i < axes->count; i++) {
+        const char *key = axes->columns[i].key;
+        const cJSON *value = json_member(json_member(other, "settings"), key);
+        if (value != NULL && !cJSON_Compare(value, json_member(own, key), 1)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
+                             const struct row *row)
+{
+    cJSON *own = axes_settings(axes, row->place);
+    const cJSON *found[2] = {NULL, NULL}; /* for any node, and for the same */
+    size_t counts[2] = {0, 0};
+    for (const cJSON *other = rows->child; other != NULL; other = other->next) {
+        bool is_same_node =
+            strcmp(json_text_or_empty(other, "node"), row->request.node) == 0;
+        if (agrees(axes, own, other)) {
+            found[is_same_node] = other;
+            counts[is_same_node]++;
+        }
+    }
+    cJSON_Delete(own);
+    size_t which = counts[1] > 0 ? 1 : 0;
+    return counts[which] == 1 ? found[which] : NULL;
+}
+
+static struct figure read_figure(const cJSON *object, const char *name)
+{
+    const cJSON *number = json_member(object, name);
+    const cJSON *bound;
+    if (!cJSON_IsNumber(number) || number->valuedouble < 0 ||
+        number->valuedouble > MAX_FIGURE) {
+        return (struct figure){FIGURE_NONE, 0};
+    }
+    struct figure figure = {FIGURE_EXACT,
+                            (uint64_t)(number->valuedouble * 1000 + 0.5)};
+    cJSON_ArrayForEach(bound, json_member(object, "lower_bounds"))
+    {
+        if (cJSON_IsString(bound) && strcmp(bound->valuestring, name) == 0) {
+            figure.kind = FIGURE_ABOVE;
+        }
+    }
+    return figure;
+}
+
+static char *name_of(const cJSON *file, const char *operand)
+{
+    const char *name = json_text_or_empty(file, "name");
+    size_t size = strlen(name);
+    if (size == 0) {
+        name = artifact_name(operand, &size);
+    }
+    char *copy = size <= MAX_NAME ? sim_format("%.*s", (int)size, name)
+                                  : sim_strdup("beside");
+    terminal_make_plain(copy, TERMINAL_ONE_LINE);
+    return copy;
+}
+
+bool beside_fill(const cJSON *file, const char *operand,
+                 struct measurement *measurement)
+{
+    const char *source = json_text(file, "source");
+    bool any = false;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        struct row *row = &measurement->rows[i];
+        const cJSON *other =
+            find_row(json_member(file, "rows"), &measurement->axes, row);
+        for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+            for (size_t s = 0; s < STATISTIC_COUNT; s++) {
+                row->beside[q][s] = read_figure(
+                    json_member(other, quantities[q].name), statistic_names[s]);
+                any = any || row->beside[q][s].kind != FIGURE_NONE;
+            }
+        }
+    }
+    measurement->beside_name = name_of(file, operand);
+    measurement->beside_source = source != NULL ? sim_strdup(source) : NULL;
+    return any ||
+           refuse(operand, "it has figures for none of these rows; vary the "
+                           "same keys with the same values, or leave --vary "
+                           "out to measure its rows");
+}

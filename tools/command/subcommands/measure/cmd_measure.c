@@ -1,0 +1,255 @@
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/process/jobs_option.h"
+#include "tools/command/subcommands/measure/beside.h"
+
+/* Each wait after a fault is kept until its row is done. */
+#define MAX_SEEDS 1000000u
+
+enum { CSV, JSON, HTML, N_OUTPUTS };
+
+static char *(*const writers[N_OUTPUTS])(const struct measurement *) = {
+    [CSV] = measure_csv, [JSON] = measure_json, [HTML] = measure_page};
+
+struct command {
+    struct measurement measurement;
+    const char *beside;
+    const char *paths[N_OUTPUTS]; /* NULL: not wanted */
+};
+
+static const struct option_row options[] = {
+    {.name = "vary",
+     .value = "KEY=A,B,C",
+     .type = &axes_vary,
+     .offset = offsetof(struct command, measurement.axes),
+     .hint = HINT_KEY,
+     .help = "Make a row for each of these values of KEY, written as for "
+             "--set. For a key that takes a whole number, 3..7 is each of "
+             "them. Several --vary make a grid."},
+    {.name = "with",
+     .value = "KEY=A,B,C",
+     .type = &axes_with,
+     .offset = offsetof(struct command, measurement.axes),
+     .hint = HINT_KEY,
+     .help = "Change KEY in step with the --vary before it: one value for each "
+             "of that one's, and no further rows."},
+    {.name = "seeds",
+     .value = "A..B",
+     .type = &option_seeds,
+     .offset = offsetof(struct command, measurement.seeds),
+     .preset = "1..100",
+     .help = "Run each row with the seeds from A to B, both included."},
+    {.name = "node",
+     .value = "NAME|FILE.so",
+     .type = &option_list,
+     .offset = offsetof(struct command, measurement.nodes),
+     .hint = HINT_NODE,
+     .help = "An implementation to measure, as for 'raftsim run'. Several "
+             "stand side by side (default: 'builtin')."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, measurement.request)},
+    {.name = "beside",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, beside),
+     .hint = HINT_FILE,
+     .help = "Show the figures of FILE beside the new ones: an earlier --json, "
+             "or published figures in that form. Without --vary, measure the "
+             "rows of FILE."},
+    {.name = "csv",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, paths[CSV]),
+     .hint = HINT_FILE,
+     .help = "Write the figures as CSV, a line for each row. Here and below, "
+             "'-' is standard output; the text for people then goes to "
+             "standard error."},
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, paths[JSON]),
+     .hint = HINT_FILE,
+     .help = "Write the figures as JSON, for programs and for --beside."},
+    {.name = "html",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, paths[HTML]),
+     .hint = HINT_FILE,
+     .help = "Write one page with plots of the distributions, and the command "
+             "that shows the worst run of each row."},
+    {.name = "failures",
+     .letter = 'f',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, measurement.failures),
+     .hint = HINT_DIRECTORY,
+     .preset = "raftsim-failures",
+     .help = "Save the first failure of each kind in each row in DIR."},
+    {.name = "quiet",
+     .letter = 'q',
+     .type = &option_flag,
+     .offset = offsetof(struct command, measurement.request.quiet),
+     .help = "Print no progress."},
+    {.group = jobs_option,
+     .offset = offsetof(struct command, measurement.plan.n_workers)},
+    {.group = plan_rows, .offset = offsetof(struct command, measurement.plan)},
+    {0},
+};
+
+/* --- before the first run ------------------------------------------------- */
+
+static bool check(const struct command *command)
+{
+    const struct measurement *measurement = &command->measurement;
+    const struct seeds *seeds = &measurement->seeds.range;
+    if (seeds->last - seeds->first >= MAX_SEEDS) {
+        fprintf(stderr, "raftsim: --seeds: measure runs %u seeds at most\n",
+                MAX_SEEDS);
+        return false;
+    }
+    if (scenario_files_is_stream(measurement->path)) {
+        return options_complain(
+            "measure", "measure reads the scenario many times, which a stream "
+                       "such as standard input does not allow; save it to a "
+                       "file first");
+    }
+    const struct output_file files[N_OUTPUTS] = {
+        {"--csv", command->paths[CSV], FILE_MEASURED_CSV},
+        {"--json", command->paths[JSON], FILE_MEASURED},
+        {"--html", command->paths[HTML], FILE_MEASURED_PAGE}};
+    return output_check_all(files, N_OUTPUTS) &&
+           artifact_probe(measurement->failures) &&
+           driver_can_afford(measurement->plan.n_workers);
+}
+
+static void add_option(struct sim_text *line, const char *name,
+                       const char *value)
+{
+    sim_text_add(line, " --%s", name);
+    quoting_add(line, value);
+}
+
+/* Returns the command with what decides the figures: without -j and outputs. */
+static char *command_of(const struct command *command)
+{
+    const struct measurement *measurement = &command->measurement;
+    struct sim_text line = {0};
+    char *start =
+        run_request_command(&measurement->request, measurement->program,
+                            "measure", measurement->operand);
+    sim_text_put(&line, start);
+    free(start);
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        const struct axes_column *column = &measurement->axes.columns[i];
+        struct sim_text list = {0};
+        sim_text_put(&list, column->settings.argv[0]);
+        for (size_t k = 1; k < column->settings.count; k++) {
+            sim_text_add(&list, ",%s",
+                         strchr(column->settings.argv[k], '=') + 1);
+        }
+        add_option(&line, column->follows ? "with" : "vary", list.bytes);
+        free(list.bytes);
+    }
+    for (size_t i = 0; i < measurement->nodes.count; i++) {
+        add_option(&line, "node", measurement->nodes.argv[i]);
+    }
+    if (command->beside != NULL) {
+        add_option(&line, "beside", command->beside);
+    }
+    sim_text_add(&line, " --seeds %" PRIu64 "..%" PRIu64,
+                 measurement->seeds.range.first, measurement->seeds.range.last);
+    return line.bytes;
+}
+
+static enum exit_code prepare(struct command *command)
+{
+    struct measurement *measurement = &command->measurement;
+    const char *operand = command->beside;
+    measurement->command = command_of(command);
+    if (!check(command)) {
+        return EXIT_BAD_INPUT;
+    }
+    if (operand == NULL) {
+        return measure_prepare(measurement);
+    }
+    cJSON *beside = beside_read(operand);
+    enum exit_code code =
+        beside != NULL &&
+                (measurement->axes.count > 0 ||
+                 beside_take_axis(beside, operand, &measurement->axes))
+            ? measure_prepare(measurement)
+            : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED &&
+        !beside_fill(beside, operand, measurement)) {
+        code = EXIT_BAD_INPUT;
+    }
+    cJSON_Delete(beside);
+    return code;
+}
+
+/* --- the measurement ------------------------------------------------------ */
+
+static enum exit_code go(struct command *command)
+{
+    struct measurement *measurement = &command->measurement;
+    FILE *out = stdout;
+    for (size_t i = 0; i < N_OUTPUTS; i++) {
+        out = output_is_stdout(command->paths[i]) ? stderr : out;
+    }
+    measure_run(measurement);
+    measure_print(measurement, out);
+    fflush(out);
+    bool good = measurement->end != DRIVER_GIVEN_UP;
+    for (size_t i = 0; i < N_OUTPUTS; i++) {
+        good = (command->paths[i] == NULL ||
+                output_put(command->paths[i], writers[i](measurement))) &&
+               good;
+    }
+    enum exit_code code = measure_code(measurement);
+    return measurement->end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED
+           : !good && code < EXIT_BAD_INPUT       ? EXIT_BAD_INPUT
+                                                  : code;
+}
+
+static enum exit_code cmd_measure(const struct command_line *line)
+{
+    struct command *command = line->values;
+    struct measurement *measurement = &command->measurement;
+    char *self = self_path(line->program);
+    measurement->program = line->program;
+    measurement->operand = line->operands[0];
+    measurement->path = shipped_find(measurement->operand);
+    measurement->plan.executable = self;
+    enum exit_code code = prepare(command);
+    if (code == EXIT_AS_EXPECTED) {
+        code = go(command);
+    }
+    measure_clear(measurement);
+    free(self);
+    return code;
+}
+
+extern const struct help_section measure_help[];
+
+const struct help_page help_measure = {
+    .name = "measure",
+    .chapter = '1',
+    .purpose = "measure recovery, latency and throughput across settings",
+    .run = cmd_measure,
+    .usage = "FILE",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "exactly one scenario file",
+    .needs_one = true,
+    .sections = measure_help,
+};

@@ -1,0 +1,134 @@
+/* A measurement as CSV (RFC 4180): a line of titles, and one for each row. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/subcommands/measure/measure.h"
+
+/* A spreadsheet rounds numbers with more digits. */
+#define EXACT_DIGITS 15u
+
+/* Returns whether a spreadsheet would take the text for a formula, or change it
+ * into a date, a time or another number. A whole number and a percentage show
+ * as they are written. */
+static bool needs_mark(const char *text)
+{
+    size_t digits = strspn(text, "0123456789");
+    size_t decimal = strspn(text, "0123456789.");
+    if (text[0] != '\0' && strchr("=+-@' \t\r\n", text[0]) != NULL) {
+        return true;
+    }
+    if (text[digits] == '\0') {
+        return digits > EXACT_DIGITS || (digits > 1 && text[0] == '0');
+    }
+    return strcmp(text + decimal, "%") != 0 &&
+           text[strspn(text, "0123456789.,:/-+eE ")] == '\0' &&
+           strpbrk(text, "0123456789") != NULL;
+}
+
+/* Appends a cell and its comma. The last comma goes when the line ends. */
+static void add_text(struct sim_text *csv, const char *text)
+{
+    bool is_quoted = strpbrk(text, ",;\"\t\r\n") != NULL;
+    sim_text_add(csv, "%s%s", is_quoted ? "\"" : "",
+                 needs_mark(text) ? "'" : "");
+    for (size_t size; *text != '\0'; text += size) {
+        size = strcspn(text, "\"");
+        size += text[size] == '"';
+        sim_text_add(csv, "%.*s%s", (int)size, text,
+                     text[size - 1] == '"' ? "\"" : "");
+    }
+    sim_text_put(csv, is_quoted ? "\"," : ",");
+}
+
+static void add_taken(struct sim_text *csv, char *text)
+{
+    add_text(csv, text);
+    free(text);
+}
+
+static void add_figure(struct sim_text *csv, struct figure figure)
+{
+    sim_text_add(csv, "%s%s,", figure.kind == FIGURE_ABOVE ? ">" : "",
+                 figure.kind == FIGURE_NONE ? ""
+                                            : measure_exact(figure.value).text);
+}
+
+static void end_line(struct sim_text *csv)
+{
+    csv->bytes[csv->size - 1] = '\n';
+}
+
+static void add_titles(struct sim_text *csv,
+                       const struct measurement *measurement)
+{
+    sim_text_put(csv, "scenario,node,");
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        add_text(csv, measurement->axes.columns[i].key);
+    }
+    sim_text_put(csv, "runs,failed,unrecovered,");
+    for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+        const char *name = quantities[q].name;
+        for (unsigned s = 0; s < STATISTIC_COUNT; s++) {
+            sim_text_add(csv, "%s_%s,", name, statistic_names[s]);
+            if (measure_has_beside(measurement, q, (enum statistic)s)) {
+                sim_text_add(csv, "%s_%s_beside,", name, statistic_names[s]);
+            }
+        }
+        sim_text_add(csv, "%s_samples,%s_censored,%s_worst_seed,", name, name,
+                     name);
+    }
+    sim_text_put(csv, "worst_command,");
+    end_line(csv);
+}
+
+static void add_quantity(struct sim_text *csv,
+                         const struct measurement *measurement,
+                         const struct row *row, size_t quantity)
+{
+    const struct summary *summary = &row->summaries[quantity];
+    for (unsigned s = 0; s < STATISTIC_COUNT; s++) {
+        add_figure(csv, summary->figures[s]);
+        if (measure_has_beside(measurement, quantity, (enum statistic)s)) {
+            add_figure(csv, row->beside[quantity][s]);
+        }
+    }
+    sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",", summary->n_samples,
+                 summary->n_censored);
+    add_text(csv, summary->n_samples > 0
+                      ? sim_words("%" PRIu64, summary->worst_seed).text
+                      : "");
+}
+
+static void add_row(struct sim_text *csv, const struct measurement *measurement,
+                    const struct row *row)
+{
+    size_t lead = measure_lead(row);
+    add_text(csv, measurement->operand);
+    add_text(csv, row->request.node);
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        add_text(csv, axes_value(&measurement->axes, row->place, i));
+    }
+    sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",", row->n_runs,
+                 row->n_failed, row->n_unrecovered);
+    for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+        add_quantity(csv, measurement, row, q);
+    }
+    if (lead < QUANTITY_COUNT) {
+        add_taken(csv, measure_view_command(measurement, row,
+                                            row->summaries[lead].worst_seed));
+    } else {
+        add_text(csv, "");
+    }
+    end_line(csv);
+}
+
+char *measure_csv(const struct measurement *measurement)
+{
+    struct sim_text csv = {0};
+    add_titles(&csv, measurement);
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        add_row(&csv, measurement, &measurement->rows[i]);
+    }
+    return csv.bytes;
+}

@@ -1,0 +1,295 @@
+/* Runs a measurement as a plan with an item for each row. */
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/measure/measure.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/failure/artifact.h"
+
+/* With more runs than this, neighbours form one group (statistics.h). */
+#define MAX_GROUPS 1000u
+
+/* --- before the first run ------------------------------------------------- */
+
+/* Applies the settings. Those that are varied come last, so that they win. */
+static void set_up(const struct measurement *measurement, struct row *row)
+{
+    const struct arguments *common = &measurement->request.set;
+    struct run_request *request = &row->request;
+    request->set = (struct arguments){0};
+    for (size_t i = 0; i < common->count; i++) {
+        arguments_add(&request->set, "%s", common->argv[i]);
+    }
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        arguments_add(&request->set, "%s",
+                      axes_setting(&measurement->axes, row->place, i));
+    }
+    request->seeds = measurement->seeds;
+    request->brief = true;
+    request->samples = true;
+    row->sample_sets[QUANTITY_COMMITS].lower_is_worse = true;
+}
+
+static bool read_scenario(struct measurement *measurement, struct row *row)
+{
+    size_t size = 0;
+    row->text = run_request_read(&row->request, measurement->path, &size);
+    struct sim_scenario *scenario =
+        row->text != NULL
+            ? input_parse(measurement->path, row->text, size, NULL)
+            : NULL;
+    if (scenario == NULL) {
+        return false;
+    }
+    if (measurement->description == NULL) {
+        measurement->description = sim_strdup(scenario->description);
+    }
+    sim_scenario_free(scenario);
+    return true;
+}
+
+enum exit_code measure_prepare(struct measurement *measurement)
+{
+    const struct arguments *nodes = &measurement->nodes;
+    size_t n_nodes = nodes->count > 0 ? nodes->count : 1;
+    size_t n_rows = axes_count_rows(&measurement->axes) * n_nodes;
+    if (n_rows > AXES_MAX_ROWS) {
+        fprintf(stderr,
+                "raftsim: --vary and --node make more than %u rows; give fewer "
+                "values\n",
+                AXES_MAX_ROWS);
+        return EXIT_BAD_INPUT;
+    }
+    axes_find_distinguishing(&measurement->axes);
+    measurement->rows = sim_calloc(n_rows, sizeof *measurement->rows);
+    for (size_t i = 0; i < n_rows; i++) {
+        struct row *row = &measurement->rows[measurement->n_rows++];
+        row->place = i / n_nodes;
+        row->request = i < n_nodes ? measurement->request
+                                   : measurement->rows[i % n_nodes].request;
+        set_up(measurement, row);
+        if (i < n_nodes) {
+            const struct sim_node_type *type = NULL;
+            row->request.node = nodes->count > 0 ? nodes->argv[i] : NULL;
+            enum exit_code code =
+                run_request_load(&row->request, NULL, NULL, NULL, &type);
+            if (code != EXIT_AS_EXPECTED) {
+                return code;
+            }
+        }
+        if (!read_scenario(measurement, row)) {
+            return EXIT_BAD_INPUT;
+        }
+    }
+    return EXIT_AS_EXPECTED;
+}
+
+/* --- outcomes ------------------------------------------------------------- */
+
+/* Returns the folder for a row's failures. Each node has its own, because the
+ * same seed may fail with two, and the names of files do not tell them
+ * apart. */
+static char *folder_of(const struct measurement *measurement,
+                       const struct row *row)
+{
+    size_t n_nodes = measurement->nodes.count;
+    if (n_nodes < 2) {
+        return sim_strdup(measurement->failures);
+    }
+    mkdir(measurement->failures, 0777); /* saving says what is wrong */
+    return sim_format("%s/node-%zu", measurement->failures,
+                      (size_t)(row - measurement->rows) % n_nodes + 1);
+}
+
+static void save(const struct measurement *measurement, const struct row *row,
+                 struct failed_run *run)
+{
+    const struct input_text text = {row->text, strlen(row->text)};
+    struct run_request request = row->request;
+    char *folder = folder_of(measurement, row);
+    char *path = artifact_path(folder, measurement->path, &text, run->seed,
+                               run->id.what);
+    request.failures = folder;
+    if (failed_run_save(run, &request, measurement->path, &text)) {
+        run->saved = sim_strdup(path);
+    }
+    free(path);
+    free(folder);
+}
+
+static void take_failure(const struct measurement *measurement, struct row *row,
+                         const struct outcome *outcome)
+{
+    row->n_failed++;
+    for (size_t i = 0; i < row->n_failures; i++) {
+        if (failure_equal(&row->failures[i].first.id, &outcome->failure->id)) {
+            row->failures[i].count++;
+            return;
+        }
+    }
+    row->failures = sim_grow(row->failures, &row->failures_capacity,
+                             row->n_failures + 1, sizeof *row->failures);
+    struct row_failure *failure = &row->failures[row->n_failures++];
+    *failure = (struct row_failure){failed_run_copy(outcome->failure), 1};
+    save(measurement, row, &failure->first);
+}
+
+static void take_samples(struct row *row, struct origin origin,
+                         const struct outcome *outcome)
+{
+    const struct sim_samples *samples = outcome->samples;
+    bool is_unrecovered = false;
+    for (size_t kind = 0; kind < SIM_SAMPLED_COUNT; kind++) {
+        const struct sim_sample_list *list = &samples->waits[kind];
+        for (size_t i = 0; i < list->count; i++) {
+            const struct sim_sample *sample = &list->items[i];
+            sample_set_add(&row->sample_sets[kind], origin, sample->us,
+                           sample->count, sample->is_censored);
+            if (sample->is_censored && kind != SIM_SAMPLED_LATENCY) {
+                is_unrecovered = true;
+            }
+        }
+    }
+    row->n_unrecovered += is_unrecovered ? 1 : 0;
+    if (samples->shows_commits && outcome->figures.observed_us > 0) {
+        double rate = 1e9 * (double)samples->commits /
+                      (double)outcome->figures.observed_us;
+        sample_set_add(&row->sample_sets[QUANTITY_COMMITS], origin,
+                       (uint64_t)(rate + 0.5), 1, false);
+    }
+    if (samples->shows_leaders) {
+        sample_set_add(&row->sample_sets[QUANTITY_NEEDLESS], origin,
+                       1000 * samples->needless_elections, 1, false);
+    }
+}
+
+/* Computes a row's figures. A run that has not recovered may be the worst,
+ * however short its wait was. That does not apply to latencies, because nearly
+ * every run leaves some open. */
+static void summarize(struct row *row)
+{
+    for (size_t i = 0; i < QUANTITY_COUNT; i++) {
+        struct summary *summary = &row->summaries[i];
+        if (row->sample_sets[i].n_points > 0) {
+            *summary = sample_set_summarize(&row->sample_sets[i]);
+        }
+        if (summary->n_censored > 0 && i != SIM_SAMPLED_LATENCY) {
+            summary->figures[STATISTIC_WORST].kind = FIGURE_ABOVE;
+        }
+    }
+}
+
+struct measurer {
+    struct plan plan;
+    struct measurement *measurement;
+};
+
+/* Takes a batch. The runs of a row come in the order of their seeds. */
+static void take_batch(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    struct measurement *measurement = ((struct measurer *)self)->measurement;
+    struct row *row = &measurement->rows[batch->item];
+    const struct seeds *seeds = &measurement->seeds.range;
+    uint64_t n_seeds = seeds->last - seeds->first + 1;
+    uint64_t group_size = (n_seeds - 1) / MAX_GROUPS + 1;
+    (void)driver;
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        const struct outcome *outcome = &batch->outcomes[i];
+        const struct origin origin = {(uint32_t)(row->n_runs++ / group_size),
+                                      outcome->seed};
+        row->lacks |= outcome->lacks | outcome->is_without;
+        if (outcome->failure != NULL) {
+            take_failure(measurement, row, outcome);
+        }
+        if (outcome->samples != NULL) { /* a run that died has none */
+            take_samples(row, origin, outcome);
+        }
+    }
+    if (row->n_runs == n_seeds) {
+        summarize(row);
+    }
+}
+
+/* --- running and clearing ------------------------------------------------- */
+
+static void look_for_changes(struct measurement *measurement)
+{
+    const struct row *row = &measurement->rows[0];
+    size_t size = 0;
+    char *now = run_request_read(&row->request, measurement->path, &size);
+    if ((now == NULL || strcmp(now, row->text) != 0) &&
+        measurement->end != DRIVER_INTERRUPTED) {
+        measurement->end = DRIVER_GIVEN_UP;
+        fprintf(stderr,
+                "raftsim: %s changed meanwhile, so the figures mix two "
+                "versions of it\n",
+                measurement->path);
+    }
+    free(now);
+}
+
+void measure_run(struct measurement *measurement)
+{
+    struct measurer measurer = {measurement->plan, measurement};
+    struct plan_item *items = sim_calloc(measurement->n_rows, sizeof *items);
+    measurer.plan.items = items;
+    measurer.plan.n_items = measurement->n_rows;
+    measurer.plan.take = take_batch;
+    measurer.plan.progress =
+        measurement->request.quiet ? PLAN_QUIET : PLAN_LINES;
+    measurer.plan.is_item_by_item = true;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct run_request *request = &measurement->rows[i].request;
+        items[i] = (struct plan_item){.request = *request,
+                                      .type = request->type,
+                                      .path = measurement->path};
+    }
+    measurement->end = plan_run(&measurer.plan);
+    look_for_changes(measurement);
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        summarize(&measurement->rows[i]);
+    }
+    free(items);
+}
+
+enum exit_code measure_code(const struct measurement *measurement)
+{
+    enum exit_code worst = EXIT_AS_EXPECTED;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        for (size_t k = 0; k < row->n_failures; k++) {
+            enum exit_code code =
+                failure_exit_code(row->failures[k].first.id.type);
+            worst = code > worst ? code : worst;
+        }
+    }
+    return worst;
+}
+
+void measure_clear(struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        struct row *row = &measurement->rows[i];
+        for (size_t k = 0; k < QUANTITY_COUNT; k++) {
+            free(row->summaries[k].masses);
+        }
+        for (size_t k = 0; k < row->n_failures; k++) {
+            failed_run_free(&row->failures[k].first);
+        }
+        free(row->failures);
+        free(row->text);
+        arguments_free(&row->request.set);
+    }
+    free(measurement->rows);
+    free(measurement->command);
+    free(measurement->path);
+    free(measurement->description);
+    free(measurement->beside_name);
+    free(measurement->beside_source);
+}

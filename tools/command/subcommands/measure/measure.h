@@ -1,0 +1,134 @@
+/* A measurement: one scenario with the same seeds in each row of a grid of
+ * settings, for each of some implementations. Nothing in it depends on the
+ * number of workers, or on the clock. */
+#ifndef TOOLS_MEASURE_H
+#define TOOLS_MEASURE_H
+
+#include "sim/base/text.h"
+#include "tools/command/jobs/plan.h"
+#include "tools/command/subcommands/measure/axes.h"
+#include "tools/command/subcommands/measure/statistics.h"
+
+/* What is measured. The waits come first, as sim/run/samples.h has them. Values
+ * are in thousandths of the unit. */
+enum quantity {
+    QUANTITY_COMMITS = SIM_SAMPLED_COUNT,
+    QUANTITY_NEEDLESS,
+    QUANTITY_COUNT,
+};
+
+struct quantity_words {
+    const char *name;  /* in JSON and CSV */
+    const char *title; /* for people */
+    const char *brief; /* the same, for the head of a column */
+    const char *meaning;
+    const char *if_none; /* why there may be no samples */
+};
+
+extern const struct quantity_words quantities[QUANTITY_COUNT];
+
+/* In JSON and CSV. */
+extern const char *const statistic_names[STATISTIC_COUNT];
+
+/* The runs of a row that failed in the same way. */
+struct row_failure {
+    struct failed_run first;
+    uint64_t count;
+};
+
+struct row {
+    size_t place;               /* its position in the grid of the axes */
+    struct run_request request; /* owns its `set` */
+    char *text;                 /* the scenario, as it is run */
+    uint64_t n_runs, n_failed;
+    uint64_t n_unrecovered; /* runs that ended in a wait after a fault */
+    uint32_t lacks;         /* SIM_FEATURE_... that the scenario would use */
+    struct sample_set sample_sets[QUANTITY_COUNT];
+    struct summary summaries[QUANTITY_COUNT];
+    struct figure beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* see beside.h */
+    struct row_failure *failures;
+    size_t n_failures, failures_capacity;
+};
+
+struct measurement {
+    /* As the command line says. */
+    struct run_request request;
+    struct plan plan;
+    struct axes axes;
+    struct arguments nodes; /* empty: the built-in one */
+    struct option_seeds seeds;
+    const char *failures; /* a directory */
+    const char *program;  /* as typed, */
+    const char *operand;  /* and the scenario */
+    char *command;        /* that makes these figures again */
+
+    char *path, *description; /* the scenario's */
+    char *beside_name;        /* NULL: no other figures stand beside */
+    char *beside_source;      /* where they are from; or NULL */
+    struct row *rows;         /* ordered by the grid, then by the node */
+    size_t n_rows;
+    enum driver_end end;
+};
+
+/* Makes the rows, loads their nodes and reads their scenarios. Returns
+ * EXIT_AS_EXPECTED, or another code after printing why. The caller clears the
+ * measurement in any case. */
+enum exit_code measure_prepare(struct measurement *measurement);
+
+void measure_run(struct measurement *measurement);
+
+/* Returns the worst exit code of all runs. */
+enum exit_code measure_code(const struct measurement *measurement);
+
+void measure_clear(struct measurement *measurement);
+
+/* --- words that the outputs share (words.c) ------------------------------- */
+
+/* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
+struct sim_words measure_rounded(struct figure figure);
+
+/* Returns the interval of a median: "281..295". */
+struct sim_words measure_interval(const struct figure *figures);
+
+/* Returns all digits of a value: "287.125". */
+struct sim_words measure_exact(uint64_t value);
+
+/* Returns the command that shows a run of the row, to be freed. */
+char *measure_view_command(const struct measurement *measurement,
+                           const struct row *row, uint64_t seed);
+
+/* Returns the command that reproduces a failure, to be freed. */
+char *measure_run_command(const struct measurement *measurement,
+                          const struct row *row, uint64_t seed);
+
+/* Returns what tells the row from the others, to be freed: "300ms, 5, etcd". If
+ * `row` is NULL, it returns the keys of these values. */
+char *measure_label(const struct measurement *measurement,
+                    const struct row *row);
+
+/* Returns the words for all its implementations
+ * (report/implementation.h), to be freed. */
+char *measure_implementations(const struct measurement *measurement);
+
+/* Returns a sentence, to be freed, on the features that this one of `nodes`
+ * lacks and the scenario would use, or NULL if there are none. */
+char *measure_lacks(const struct measurement *measurement, size_t node);
+
+/* Return whether any row has samples of it, and whether any has a figure beside
+ * its own. */
+bool measure_has(const struct measurement *measurement, size_t quantity);
+bool measure_has_beside(const struct measurement *measurement, size_t quantity,
+                        enum statistic statistic);
+
+/* Returns the quantity that decides which run of the row is the worst: the
+ * first that has samples, or QUANTITY_COUNT. */
+size_t measure_lead(const struct row *row);
+
+/* --- the outputs; texts are to be freed ----------------------------------- */
+
+void measure_print(const struct measurement *measurement, FILE *out);
+char *measure_csv(const struct measurement *measurement);
+char *measure_json(const struct measurement *measurement);
+char *measure_page(const struct measurement *measurement);
+
+#endif

@@ -1,0 +1,421 @@
+/* A measurement as one page of HTML, which has no script and loads nothing. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/report.h"
+#include "tools/command/subcommands/measure/plot.h"
+
+/* page.css */
+extern const char measure_page_style[];
+
+struct page {
+    struct sim_text html;
+    const struct measurement *measurement;
+};
+
+static void put(struct page *page, const char *markup)
+{
+    sim_text_put(&page->html, markup);
+}
+
+/* Escapes what a user or a node wrote, and puts it between two tags. */
+static void put_text(struct page *page, const char *before, const char *text,
+                     const char *after)
+{
+    char *plain = sim_format("%s", text);
+    terminal_make_plain(plain, TERMINAL_LINES);
+    put(page, before);
+    for (const char *at = plain; *at != '\0';) {
+        size_t size = strcspn(at, "<>&\"");
+        sim_text_add(&page->html, "%.*s", (int)size, at);
+        at += size;
+        if (*at != '\0') {
+            sim_text_add(&page->html, "&#%d;", *at++);
+        }
+    }
+    put(page, after);
+    free(plain);
+}
+
+static void put_taken(struct page *page, const char *before, char *text,
+                      const char *after)
+{
+    put_text(page, before, text, after);
+    free(text);
+}
+
+static void put_count(struct page *page, const char *before, uint64_t count,
+                      const char *after)
+{
+    char digits[REPORT_NUMBER_SIZE];
+    put_text(page, before, report_grouped(digits, count), after);
+}
+
+static void put_label(struct page *page, const struct row *row)
+{
+    put_taken(page, "<span class=\"label\">",
+              measure_label(page->measurement, row), "</span>");
+}
+
+/* Opens a tag with the row's colour, and with which curve is its own. */
+static void open_row(struct page *page, const char *tag, const struct row *row)
+{
+    size_t place = (size_t)(row - page->measurement->rows);
+    sim_text_add(&page->html, "<%s class=\"row row%zu\">", tag,
+                 page->measurement->n_rows <= PLOT_COLOURS ? place : 0);
+}
+
+static void put_figure(struct page *page, struct figure figure)
+{
+    put_text(page, figure.kind == FIGURE_ABOVE ? "<b class=\"bad\">" : "<b>",
+             measure_rounded(figure).text, "</b>");
+}
+
+/* --- the head ------------------------------------------------------------- */
+
+static void put_head(struct page *page)
+{
+    const struct measurement *measurement = page->measurement;
+    put(page,
+        "<!doctype html>\n<!-- raftsim measure: open it in a browser; it "
+        "loads nothing. -->\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
+        "<meta http-equiv=\"Content-Security-Policy\" "
+        "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
+        "<meta name=\"viewport\" content=\"width=device-width, "
+        "initial-scale=1\">\n");
+    put_text(page, "<title>", measurement->operand,
+             ": raftsim measure</title>");
+    sim_text_add(&page->html, "\n<style>\n%s", measure_page_style);
+    for (unsigned i = 0; i < PLOT_COLOURS; i++) {
+        sim_text_add(&page->html,
+                     "section:has(.row%u.row:hover) .curve:not(.row%u) "
+                     "{ opacity: 0.12; }\n",
+                     i, i);
+    }
+    put(page, "</style>\n<header>\n");
+    put_text(page, "<h1>", measurement->operand, "</h1>\n");
+    put_text(page, "<p>", measurement->description, "</p>\n");
+    char *implementations = measure_implementations(measurement);
+    put_text(page, "<p>Measured with ", implementations, ".</p>\n");
+    free(implementations);
+    put_text(page, "<code>", measurement->command, "</code>\n");
+    if (measurement->end != DRIVER_DONE) {
+        put(page, "<p class=\"alarm\">The measurement was cut short. These are "
+                  "the runs so far.</p>\n");
+    }
+    if (measure_code(measurement) != EXIT_AS_EXPECTED) {
+        put(page, "<p class=\"alarm\">Some runs <a href=\"#failures\">failed"
+                  "</a>. Their samples count as far as they came, unless their "
+                  "process died or hung.</p>\n");
+    }
+    put(page, "</header>\n");
+}
+
+/* --- the overview --------------------------------------------------------- */
+
+/* Appends a figure, with the one that stands beside it. */
+static void put_figures(struct page *page, const struct row *row,
+                        size_t quantity, enum statistic statistic)
+{
+    struct figure beside = row->beside[quantity][statistic];
+    put_figure(page, row->summaries[quantity].figures[statistic]);
+    if (measure_has_beside(page->measurement, quantity, statistic)) {
+        put_text(page, "<small class=\"other\">", measure_rounded(beside).text,
+                 "</small>");
+    }
+}
+
+static void put_beside_name(struct page *page, size_t quantity,
+                            enum statistic statistic)
+{
+    if (measure_has_beside(page->measurement, quantity, statistic)) {
+        put_text(page, "<small class=\"other\">",
+                 page->measurement->beside_name, "</small>");
+    }
+}
+
+/* Returns the median, or the mean for a rare event, whose median is 0. */
+static enum statistic typical_of(size_t quantity)
+{
+    return quantity == QUANTITY_NEEDLESS ? STATISTIC_MEAN : STATISTIC_MEDIAN;
+}
+
+static void put_overview_row(struct page *page, const struct row *row)
+{
+    open_row(page, "tr", row);
+    put(page, "<th>");
+    put_label(page, row);
+    for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+        if (measure_has(page->measurement, q)) {
+            put(page, "<td class=\"first\">");
+            put_figures(page, row, q, typical_of(q));
+            put(page, "<td>");
+            put_figures(page, row, q, STATISTIC_P99);
+        }
+    }
+    put_count(page, "<td class=\"first\">", row->n_runs, "");
+    put_count(page, row->n_unrecovered > 0 ? "<td class=\"bad\">" : "<td>",
+              row->n_unrecovered, "");
+    put_count(page, row->n_failed > 0 ? "<td class=\"bad\">" : "<td>",
+              row->n_failed, "</tr>\n");
+}
+
+static void put_overview(struct page *page)
+{
+    const struct measurement *measurement = page->measurement;
+    put_taken(page,
+              "<div class=\"overview\" tabindex=\"0\"><table>\n<thead><tr><th "
+              "rowspan=\"2\">",
+              measure_label(measurement, NULL), "");
+    for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+        if (measure_has(measurement, q)) {
+            sim_text_add(
+                &page->html,
+                "<th colspan=\"2\" class=\"first\"><a href=\"#%s\">%s%s"
+                "</a>",
+                quantities[q].name, quantities[q].brief,
+                q < SIM_SAMPLED_COUNT ? ", ms" : "");
+        }
+    }
+    put(page, "<th colspan=\"3\" class=\"first\">Runs</tr>\n<tr>");
+    for (size_t q = 0; q < QUANTITY_COUNT; q++) {
+        if (measure_has(measurement, q)) {
+            put(page, q == QUANTITY_NEEDLESS ? "<td class=\"first\">mean"
+                                             : "<td class=\"first\">median");
+            put_beside_name(page, q, typical_of(q));
+            put(page, "<td>99%");
+            put_beside_name(page, q, STATISTIC_P99);
+        }
+    }
+    put(page,
+        "<td class=\"first\">all<td>not recovered<td>failed</tr></thead>\n");
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        put_overview_row(page, &measurement->rows[i]);
+    }
+    put(page, "</table></div>\n");
+}
+
+static void put_notes(struct page *page)
+{
+    const struct measurement *measurement = page->measurement;
+    const char *source = measurement->beside_source;
+    if (measurement->beside_name != NULL) {
+        put_text(page, "<p class=\"note\"><span class=\"other\">",
+                 measurement->beside_name, "</span>: ");
+        put_text(page, "", source != NULL ? source : "the figures of --beside.",
+                 "</p>\n");
+    }
+    for (size_t i = 0; i < measurement->nodes.count; i++) {
+        char *lacks = measure_lacks(measurement, i);
+        if (lacks != NULL) {
+            put_taken(page, "<p class=\"note\">", lacks, "</p>\n");
+        }
+    }
+}
+
+/* --- one quantity --------------------------------------------------------- */
+
+static void put_cell(struct page *page, const struct row *row, size_t quantity,
+                     enum statistic statistic)
+{
+    put(page, "<span class=\"cell\">");
+    put_figures(page, row, quantity, statistic);
+    put(page, "</span>");
+}
+
+static void widen(size_t *width, const char *text)
+{
+    *width = strlen(text) > *width ? strlen(text) : *width;
+}
+
+/* Opens the rows with the widths of the longest label, interval and figure,
+ * because each row is a grid of its own. */
+static void open_rows(struct page *page, size_t quantity)
+{
+    size_t widths[3] = {0, 0, 0};
+    for (size_t i = 0; i < page->measurement->n_rows; i++) {
+        const struct row *row = &page->measurement->rows[i];
+        const struct figure *figures = row->summaries[quantity].figures;
+        char *label = measure_label(page->measurement, row);
+        widen(&widths[0], label);
+        widen(&widths[1], measure_interval(figures).text);
+        for (size_t k = 0; k < STATISTIC_COUNT; k++) {
+            widen(&widths[2], measure_rounded(figures[k]).text);
+            widen(&widths[2], measure_rounded(row->beside[quantity][k]).text);
+        }
+        free(label);
+    }
+    sim_text_add(&page->html,
+                 "<div class=\"rows\" style=\"--label:%zu;--interval:%zu;"
+                 "--figure:%zu\">",
+                 widths[0], widths[1], widths[2]);
+}
+
+static void put_row(struct page *page, const struct plot_axis *axis,
+                    const struct row *row)
+{
+    const struct summary *summary = &row->summaries[axis->quantity];
+    open_row(page, "details", row);
+    put(page, "<summary class=\"line\"><span>");
+    put_label(page, row);
+    /* Nearly each run ends with some operation under way. */
+    if (summary->beyond > 0 ||
+        (summary->n_censored > 0 && axis->quantity != SIM_SAMPLED_LATENCY)) {
+        put_count(page, "<small class=\"bad\">", summary->n_censored, " of ");
+        put_count(page, "", summary->n_samples, " censored</small>");
+    }
+    put(page, "</span>");
+    plot_add_histogram(&page->html, axis, row);
+    put_cell(page, row, axis->quantity, STATISTIC_MEDIAN);
+    put_text(page, "<span class=\"cell\"><small>",
+             measure_interval(summary->figures).text, "</small></span>");
+    put_cell(page, row, axis->quantity, STATISTIC_P99);
+    put_cell(page, row, axis->quantity, STATISTIC_WORST);
+    put_count(page, "</summary>\n<p>", summary->n_samples, " samples");
+    if (summary->n_samples == 0) {
+        put(page, ".</p></details>\n");
+        return;
+    }
+    put_count(page, ", ", summary->n_censored, " of them censored; mean ");
+    put_figure(page, summary->figures[STATISTIC_MEAN]);
+    put_taken(page, ". The worst is in this run:</p><code>",
+              measure_view_command(page->measurement, row, summary->worst_seed),
+              "</code></details>\n");
+}
+
+static void put_legend(struct page *page, const struct plot_axis *axis)
+{
+    const struct measurement *measurement = page->measurement;
+    bool has_beyond = false;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        has_beyond = has_beyond ||
+                     measurement->rows[i].summaries[axis->quantity].beyond > 0;
+    }
+    put(page, "<p class=\"legend\"><span class=\"median\">median, in its 95% "
+              "interval</span> <span class=\"p99\">99%</span>");
+    if (has_beyond) {
+        put(page, " <span class=\"beyond\">still waiting at this time</span>");
+    }
+    if (measure_has_beside(measurement, axis->quantity, STATISTIC_MEDIAN)) {
+        put_text(page, " <span class=\"beside other\">",
+                 measurement->beside_name, "</span>");
+    }
+    put(page, " <span>Open a row for its worst run.</span></p>\n");
+}
+
+static void put_quantity(struct page *page, size_t quantity)
+{
+    const struct measurement *measurement = page->measurement;
+    const struct plot_axis axis = plot_axis_of(measurement, quantity);
+    sim_text_add(&page->html,
+                 "<section id=\"%s\">\n<h2>%s</h2>\n<p class=\"note\">%s</p>\n"
+                 "<div class=\"plots\">\n",
+                 quantities[quantity].name, quantities[quantity].title,
+                 quantities[quantity].meaning);
+    if (measurement->n_rows <= PLOT_COLOURS) {
+        put(page, "<figure><figcaption>Share of the samples up to each "
+                  "value</figcaption><div class=\"shares\" "
+                  "aria-hidden=\"true\"><span>100%</span><span>75%</span><span>"
+                  "50%</span><span>25%</span><span>0%</span></div>");
+        plot_add_curves(&page->html, &axis);
+        plot_add_labels(&page->html, &axis);
+        put(page, "</figure>\n");
+    }
+    open_rows(page, quantity);
+    put_taken(page, "<div class=\"line titles\"><span>",
+              measure_label(measurement, NULL), "</span>");
+    plot_add_labels(&page->html, &axis);
+    put(page, "<span class=\"cell\">median</span><span class=\"cell\">95% "
+              "interval</span>"
+              "<span class=\"cell\">99%</span><span "
+              "class=\"cell\">worst</span></div>\n");
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        put_row(page, &axis, &measurement->rows[i]);
+    }
+    put_legend(page, &axis);
+    put(page, "</div></div></section>\n");
+}
+
+/* --- single runs ---------------------------------------------------------- */
+
+static void put_worst_runs(struct page *page)
+{
+    const struct measurement *measurement = page->measurement;
+    put(page, "<section id=\"worst\">\n<h2>The worst run of each row</h2>\n");
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        size_t lead = measure_lead(row);
+        if (lead == QUANTITY_COUNT) {
+            continue;
+        }
+        const struct summary *summary = &row->summaries[lead];
+        open_row(page, "div", row);
+        put(page, "<p>");
+        put_label(page, row);
+        put_text(page, " <span class=\"note\">", quantities[lead].brief, ": ");
+        put_figure(page, summary->figures[STATISTIC_WORST]);
+        put(page, lead < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
+        put_taken(page, "</p><code>",
+                  measure_view_command(measurement, row, summary->worst_seed),
+                  "</code></div>\n");
+    }
+    put(page, "</section>\n");
+}
+
+static void put_failures(struct page *page)
+{
+    const struct measurement *measurement = page->measurement;
+    put(page, "<section id=\"failures\">\n<h2>Runs that failed</h2>\n");
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        for (size_t k = 0; k < row->n_failures; k++) {
+            const struct row_failure *failure = &row->failures[k];
+            open_row(page, "div", row);
+            put(page, "<p>");
+            put_label(page, row);
+            put_text(page, " <span class=\"bad\">",
+                     sim_count(failure->count, "run").text, ", the first: ");
+            put_text(page, "", failure->first.problem, "</span></p>");
+            put_taken(
+                page, "<code>",
+                measure_run_command(measurement, row, failure->first.seed),
+                "</code></div>\n");
+        }
+    }
+    put(page, "</section>\n");
+}
+
+static void put_foot(struct page *page)
+{
+    put(page,
+        "<footer>\n<p>All times are virtual, and all rows have the same seeds. "
+        "A "
+        "censored "
+        "wait was given up, or had not ended when its run did; it counts as "
+        "longer than it was seen to be (Kaplan-Meier), and &gt; marks a figure "
+        "that is therefore a lower bound. The interval of a median assumes no "
+        "distribution, and takes runs as independent, but not the samples "
+        "within one.</p>\n</footer>\n");
+}
+
+char *measure_page(const struct measurement *measurement)
+{
+    struct page page = {.measurement = measurement};
+    put_head(&page);
+    put(&page, "<main>\n");
+    put_overview(&page);
+    put_notes(&page);
+    if (measure_code(measurement) != EXIT_AS_EXPECTED) {
+        put_failures(&page);
+    }
+    for (size_t i = 0; i < QUANTITY_COUNT; i++) {
+        if (measure_has(measurement, i)) {
+            put_quantity(&page, i);
+        }
+    }
+    put_worst_runs(&page);
+    put(&page, "</main>\n");
+    put_foot(&page);
+    return page.html.bytes;
+}

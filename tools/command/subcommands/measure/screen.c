@@ -1,0 +1,306 @@
+/* A measurement on the terminal: a table for each quantity, and one of runs. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "tools/command/cli/grid.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/measure/measure.h"
+
+/* This many kinds of failures are printed, for all rows together. */
+#define MAX_FAILURES 10u
+
+static const struct column {
+    enum statistic statistic;
+    const char *head;
+} columns[] = {
+    {STATISTIC_MEDIAN, "median"},
+    {STATISTIC_P99, "99%"},
+    {STATISTIC_WORST, "worst"},
+    {STATISTIC_MEAN, "mean"},
+};
+
+#define N_COLUMNS (sizeof columns / sizeof *columns)
+
+static void print_plain(char *line, FILE *out)
+{
+    terminal_make_plain(line, TERMINAL_ONE_LINE);
+    fprintf(out, "%s\n", line);
+    free(line);
+}
+
+/* --- the tables ----------------------------------------------------------- */
+
+static bool shows_node(const struct measurement *measurement)
+{
+    return measurement->nodes.count > 1 || measurement->axes.count == 0;
+}
+
+static struct arguments key_heads(const struct measurement *measurement,
+                                  bool all)
+{
+    struct arguments heads = {0};
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        if (all || measurement->axes.columns[i].is_distinguishing) {
+            arguments_add(&heads, "%s", measurement->axes.columns[i].key);
+        }
+    }
+    if (shows_node(measurement)) {
+        arguments_add(&heads, "node");
+    }
+    return heads;
+}
+
+static void add_plain(struct grid *grid, const char *text)
+{
+    char *copy = sim_format("%s", text);
+    terminal_make_plain(copy, TERMINAL_ONE_LINE);
+    grid_add(grid, "%s", copy);
+    free(copy);
+}
+
+static void add_keys(struct grid *grid, const struct measurement *measurement,
+                     const struct row *row, bool all)
+{
+    for (size_t i = 0; i < measurement->axes.count; i++) {
+        if (all || measurement->axes.columns[i].is_distinguishing) {
+            add_plain(grid, axes_value(&measurement->axes, row->place, i));
+        }
+    }
+    if (shows_node(measurement)) {
+        add_plain(grid, row->request.node);
+    }
+}
+
+static struct grid *new_table(const struct measurement *measurement,
+                              size_t quantity)
+{
+    struct arguments heads = key_heads(measurement, false);
+    for (size_t i = 0; i < N_COLUMNS; i++) {
+        arguments_add(&heads, ">%s", columns[i].head);
+        if (columns[i].statistic == STATISTIC_MEDIAN) {
+            arguments_add(&heads, ">95%% interval");
+        }
+        if (measure_has_beside(measurement, quantity, columns[i].statistic)) {
+            arguments_add(&heads, ">(%s)", measurement->beside_name);
+        }
+    }
+    if (quantity < SIM_SAMPLED_COUNT) {
+        arguments_add(&heads, ">censored");
+    }
+    struct grid *grid = grid_new(heads.argv, heads.count);
+    arguments_free(&heads);
+    return grid;
+}
+
+static void add_figures(struct grid *grid,
+                        const struct measurement *measurement,
+                        const struct row *row, size_t quantity)
+{
+    const struct summary *summary = &row->summaries[quantity];
+    for (size_t i = 0; i < N_COLUMNS; i++) {
+        enum statistic statistic = columns[i].statistic;
+        grid_add(grid, "%s", measure_rounded(summary->figures[statistic]).text);
+        if (statistic == STATISTIC_MEDIAN) {
+            grid_add(grid, "%s", measure_interval(summary->figures).text);
+        }
+        if (measure_has_beside(measurement, quantity, statistic)) {
+            grid_add(grid, "(%s)",
+                     measure_rounded(row->beside[quantity][statistic]).text);
+        }
+    }
+    if (quantity < SIM_SAMPLED_COUNT) {
+        grid_add(grid, "%" PRIu64 "/%" PRIu64, summary->n_censored,
+                 summary->n_samples);
+    }
+}
+
+static void print_quantity(const struct measurement *measurement,
+                           size_t quantity, FILE *out)
+{
+    terminal_print(out, TERMINAL_TITLE, quantities[quantity].title);
+    if (!measure_has(measurement, quantity)) {
+        fprintf(out, "\nnone: %s\n\n", quantities[quantity].if_none);
+        return;
+    }
+    fputc('\n', out);
+    struct grid *grid = new_table(measurement, quantity);
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        add_keys(grid, measurement, &measurement->rows[i], false);
+        add_figures(grid, measurement, &measurement->rows[i], quantity);
+    }
+    grid_finish(grid, false, out);
+}
+
+static void print_runs(const struct measurement *measurement, FILE *out)
+{
+    struct arguments heads = key_heads(measurement, true);
+    arguments_add(&heads, ">runs");
+    arguments_add(&heads, ">not recovered");
+    arguments_add(&heads, ">failed");
+    arguments_add(&heads, ">worst seed");
+    struct grid *grid = grid_new(heads.argv, heads.count);
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        size_t lead = measure_lead(row);
+        add_keys(grid, measurement, row, true);
+        grid_add(grid, "%" PRIu64, row->n_runs);
+        grid_add(grid, "%" PRIu64, row->n_unrecovered);
+        grid_add(grid, "%" PRIu64, row->n_failed);
+        if (lead < QUANTITY_COUNT) {
+            grid_add(grid, "%" PRIu64, row->summaries[lead].worst_seed);
+        } else {
+            grid_add(grid, "-");
+        }
+    }
+    terminal_print(out, TERMINAL_TITLE, "Runs");
+    fputc('\n', out);
+    grid_finish(grid, false, out);
+    arguments_free(&heads);
+}
+
+/* --- below them ----------------------------------------------------------- */
+
+static void print_notes(const struct measurement *measurement, FILE *out)
+{
+    bool has_bounds = false;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        for (size_t k = 0; k < QUANTITY_COUNT; k++) {
+            has_bounds =
+                has_bounds || measurement->rows[i].summaries[k].n_censored > 0;
+        }
+    }
+    if (has_bounds) {
+        terminal_wrap(out,
+                      "A censored wait was given up, or had not ended when its "
+                      "run did. It counts as longer than it was seen to be; "
+                      "'>' marks a figure that is therefore a lower bound.",
+                      0, terminal_width(out));
+    }
+    if (measurement->beside_source != NULL) {
+        char *note = sim_format("(%s): %s", measurement->beside_name,
+                                measurement->beside_source);
+        terminal_wrap(out, note, 0, terminal_width(out));
+        free(note);
+    }
+    for (size_t i = 0; i < measurement->nodes.count; i++) {
+        char *lacks = measure_lacks(measurement, i);
+        if (lacks != NULL) {
+            print_plain(lacks, out);
+        }
+    }
+}
+
+/* Prints the worst run of the worst row, in the first quantity that any has. */
+static void print_worst(const struct measurement *measurement, FILE *out)
+{
+    const struct row *worst = &measurement->rows[0];
+    size_t lead = measure_lead(worst);
+    for (size_t i = 1; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        size_t own = measure_lead(row);
+        if (own < lead ||
+            (own == lead && lead < SIM_SAMPLED_COUNT &&
+             row->summaries[lead].figures[STATISTIC_WORST].value >
+                 worst->summaries[lead].figures[STATISTIC_WORST].value)) {
+            worst = row;
+            lead = own;
+        }
+    }
+    if (lead < SIM_SAMPLED_COUNT) {
+        fputs("To see the worst run: ", out);
+        print_plain(measure_view_command(measurement, worst,
+                                         worst->summaries[lead].worst_seed),
+                    out);
+    }
+}
+
+static void print_failure(const struct measurement *measurement,
+                          const struct row *row,
+                          const struct row_failure *failure, FILE *out)
+{
+    char *label = measure_label(measurement, row);
+    print_plain(sim_format("%s: %s failed like seed %" PRIu64 ": %s", label,
+                           sim_count(failure->count, "run").text,
+                           failure->first.seed, failure->first.problem),
+                out);
+    fputs("  To reproduce it: ", out);
+    print_plain(measure_run_command(measurement, row, failure->first.seed),
+                out);
+    if (failure->first.saved != NULL) {
+        print_plain(sim_format("  Saved in: %s", failure->first.saved), out);
+    }
+    free(label);
+}
+
+/* Prints the unmet expectations, or else the graver failures. Returns the count
+ * so far. */
+static size_t print_failures(const struct measurement *measurement,
+                             bool of_expectations, size_t n_printed, FILE *out)
+{
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        for (size_t k = 0; k < row->n_failures; k++) {
+            const struct row_failure *failure = &row->failures[k];
+            if ((failure->first.id.type == FAILURE_EXPECTATION) ==
+                    of_expectations &&
+                n_printed++ < MAX_FAILURES) {
+                print_failure(measurement, row, failure, out);
+            }
+        }
+    }
+    return n_printed;
+}
+
+static void print_end(const struct measurement *measurement, FILE *out)
+{
+    uint64_t runs = 0;
+    uint64_t failed = 0;
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        runs += measurement->rows[i].n_runs;
+        failed += measurement->rows[i].n_failed;
+    }
+    fputs(failed > 0 ? "\n" : "", out);
+    size_t grave = print_failures(measurement, false, 0, out);
+    size_t all = print_failures(measurement, true, grave, out);
+    if (all > MAX_FAILURES) {
+        fprintf(out, "... and %zu more, which --json and --html list\n",
+                all - MAX_FAILURES);
+    }
+    if (all > grave) {
+        fputs("To measure without the scenario's expectations, add --set "
+              "expect=null.\n",
+              out);
+    }
+    if (measurement->end != DRIVER_DONE) {
+        terminal_print(out, TERMINAL_CAUTION,
+                       measurement->end == DRIVER_INTERRUPTED ? "INTERRUPTED"
+                                                              : "GIVEN UP");
+        fputs(": these are the runs so far\n", out);
+    }
+    if (failed > 0) {
+        terminal_print(out, TERMINAL_BAD, "FAILED");
+        fputs(": ", out);
+    }
+    char *implementations = measure_implementations(measurement);
+    fprintf(out, "%" PRIu64 " of %s %s (%s)\n", failed > 0 ? failed : runs,
+            sim_count(runs, "run").text, failed > 0 ? "failed" : "as expected",
+            implementations);
+    free(implementations);
+}
+
+void measure_print(const struct measurement *measurement, FILE *out)
+{
+    const struct seeds *seeds = &measurement->seeds.range;
+    print_plain(sim_format("%s, seeds %" PRIu64 "..%" PRIu64,
+                           measurement->operand, seeds->first, seeds->last),
+                out);
+    terminal_wrap(out, measurement->description, 2, terminal_width(out));
+    fputc('\n', out);
+    for (size_t i = 0; i < QUANTITY_COUNT; i++) {
+        print_quantity(measurement, i, out);
+    }
+    print_runs(measurement, out);
+    print_notes(measurement, out);
+    print_worst(measurement, out);
+    print_end(measurement, out);
+}

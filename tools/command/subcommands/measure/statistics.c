@@ -1,0 +1,266 @@
+#include "tools/command/subcommands/measure/statistics.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+
+/* The quantile of the normal distribution for 5% on both sides together. */
+#define Z 1.96
+
+/* The rounding error that sums of weights may have, in samples. */
+#define SLACK 1e-6
+
+#define FIRST_SLOTS 64u
+
+/* The samples with one value, censored or not. */
+struct sample_point {
+    uint64_t key; /* twice the value, and 1 if censored: their order */
+    uint64_t count;
+    uint64_t seed;   /* the first sample's */
+    uint32_t latest; /* its latest entry, from 1 */
+};
+
+/* Those of them in one group. */
+struct sample_entry {
+    uint64_t count;
+    uint32_t group;
+    uint32_t before; /* the point's entry before it, from 1; 0: none */
+};
+
+/* --- gathering ------------------------------------------------------------ */
+
+static uint32_t *slot_of(const struct sample_set *samples, uint64_t key)
+{
+    size_t mask = samples->n_slots - 1;
+    size_t at = (size_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & mask;
+    while (samples->slots[at] != 0 &&
+           samples->points[samples->slots[at] - 1].key != key) {
+        at = (at + 1) & mask;
+    }
+    return &samples->slots[at];
+}
+
+static void add_slots(struct sample_set *samples)
+{
+    free(samples->slots);
+    samples->n_slots =
+        samples->n_slots > 0 ? 2 * samples->n_slots : FIRST_SLOTS;
+    samples->slots = sim_calloc(samples->n_slots, sizeof *samples->slots);
+    for (size_t i = 0; i < samples->n_points; i++) {
+        *slot_of(samples, samples->points[i].key) = (uint32_t)i + 1;
+    }
+}
+
+void sample_set_add(struct sample_set *samples, struct origin origin,
+                    uint64_t value, uint64_t count, bool is_censored)
+{
+    uint64_t key = 2 * value + (is_censored ? 1 : 0);
+    if (2 * samples->n_points >= samples->n_slots) {
+        add_slots(samples);
+    }
+    uint32_t *slot = slot_of(samples, key);
+    if (*slot == 0) {
+        samples->points =
+            sim_grow(samples->points, &samples->points_capacity,
+                     samples->n_points + 1, sizeof *samples->points);
+        samples->points[samples->n_points++] =
+            (struct sample_point){.key = key, .seed = origin.seed};
+        *slot = (uint32_t)samples->n_points;
+    }
+    struct sample_point *point = &samples->points[*slot - 1];
+    if (point->latest == 0 ||
+        samples->entries[point->latest - 1].group != origin.group) {
+        samples->entries =
+            sim_grow(samples->entries, &samples->entries_capacity,
+                     samples->n_entries + 1, sizeof *samples->entries);
+        samples->entries[samples->n_entries++] = (struct sample_entry){
+            .group = origin.group, .before = point->latest};
+        point->latest = (uint32_t)samples->n_entries;
+    }
+    samples->entries[point->latest - 1].count += count;
+    point->count += count;
+    samples->n_groups = origin.group + 1;
+}
+
+/* --- the sign test -------------------------------------------------------- */
+
+/* What one group has, at a point of the walk from the best to the worst. */
+struct group {
+    double all, left; /* samples */
+    double passed;    /* the influence of those that are not left */
+};
+
+struct walk {
+    const struct sample_set *samples;
+    double all, left; /* samples */
+    double weight;    /* for each that is left; 1 until one is censored */
+    double reached;   /* the weight of those that have ended */
+    double greenwood; /* the sum in Greenwood's formula */
+    struct group *groups;
+    double limit; /* for the squared sum of scores, over their squares */
+};
+
+static struct walk begin_walk(const struct sample_set *samples)
+{
+    struct walk walk = {.samples = samples, .weight = 1};
+    double n_groups = 0;
+    walk.groups = sim_calloc(samples->n_groups, sizeof *walk.groups);
+    for (size_t i = 0; i < samples->n_entries; i++) {
+        struct group *group = &walk.groups[samples->entries[i].group];
+        n_groups += group->all > 0 ? 0 : 1;
+        group->all += (double)samples->entries[i].count;
+        group->left = group->all;
+        walk.all += (double)samples->entries[i].count;
+    }
+    double limit = Z + 1 / sqrt(n_groups);
+    walk.left = walk.all;
+    walk.limit = limit * limit;
+    return walk;
+}
+
+static void pass(struct walk *walk, const struct sample_point *point)
+{
+    double count = (double)point->count;
+    double rest = walk->left - count;
+    double own = 0;
+    if (point->key % 2 == 1) {
+        walk->weight *= rest > 0 ? walk->left / rest : 0;
+    } else {
+        walk->reached += count * walk->weight;
+        own = rest > 0 ? 1 / rest : 0;
+        walk->greenwood += own * count / walk->left;
+    }
+    walk->left = rest;
+    for (uint32_t i = point->latest; i != 0;) {
+        const struct sample_entry *entry = &walk->samples->entries[i - 1];
+        struct group *group = &walk->groups[entry->group];
+        group->left -= (double)entry->count;
+        group->passed += (double)entry->count * (own - walk->greenwood);
+        i = entry->before;
+    }
+}
+
+/* Returns whether the share that has ended is surely below a half (-1), or
+ * above (1). How many of a group's samples have ended follows from its
+ * influence on that share (the infinitesimal jackknife); without censoring that
+ * is their count. */
+static int test(const struct walk *walk)
+{
+    double sum = walk->reached - walk->all / 2;
+    double rest = walk->all - walk->reached;
+    double excess = sum / walk->all;
+    double squares = 0;
+    for (uint32_t i = 0; i < walk->samples->n_groups; i++) {
+        const struct group *group = &walk->groups[i];
+        double score = group->all * excess +
+                       rest * (group->passed - group->left * walk->greenwood);
+        squares += score * score;
+    }
+    if (sum * sum <= walk->limit * squares + SLACK) {
+        return 0;
+    }
+    return sum < 0 ? -1 : 1;
+}
+
+/* --- the summary ---------------------------------------------------------- */
+
+static int by_key(const void *a, const void *b)
+{
+    uint64_t one = ((const struct sample_point *)a)->key;
+    uint64_t other = ((const struct sample_point *)b)->key;
+    return (one > other) - (one < other);
+}
+
+static void reach(struct figure *figure, bool is_reached, uint64_t value)
+{
+    if (is_reached && figure->kind == FIGURE_ABOVE) {
+        *figure = (struct figure){FIGURE_EXACT, value};
+    }
+}
+
+/* Updates the figures after the samples of this value, which have ended. */
+static void note_figures(const struct walk *walk, uint64_t value,
+                         struct figure *figures)
+{
+    double reached = walk->reached + SLACK;
+    reach(&figures[STATISTIC_MEDIAN], reached >= walk->all * 0.5, value);
+    reach(&figures[STATISTIC_P99], reached >= walk->all * 0.99, value);
+    reach(&figures[STATISTIC_WORST], walk->left < 1, value);
+    if (figures[STATISTIC_MEDIAN_HIGH].kind == FIGURE_ABOVE) {
+        int side = test(walk);
+        reach(&figures[STATISTIC_MEDIAN_LOW], side >= 0, value);
+        reach(&figures[STATISTIC_MEDIAN_HIGH], side > 0, value);
+    }
+}
+
+/* Returns the point at a position in the order from the best to the worst. */
+static const struct sample_point *point_at(const struct sample_set *samples,
+                                           size_t place)
+{
+    return &samples
+                ->points[samples->lower_is_worse ? samples->n_points - 1 - place
+                                                 : place];
+}
+
+static void walk_all(const struct sample_set *samples, struct summary *summary)
+{
+    const struct sample_point *worst = point_at(samples, samples->n_points - 1);
+    const struct figure above = {FIGURE_ABOVE, worst->key / 2};
+    struct figure *figures = summary->figures;
+    struct walk walk = begin_walk(samples);
+    double mean = 0;
+    for (size_t i = 0; i < STATISTIC_COUNT; i++) {
+        figures[i] = above;
+    }
+    if (test(&walk) == 0) { /* too few groups to reject anything */
+        figures[STATISTIC_MEDIAN_LOW] = (struct figure){FIGURE_NONE, 0};
+        figures[STATISTIC_MEDIAN_HIGH] = (struct figure){FIGURE_NONE, 0};
+    }
+    for (size_t i = 0; i < samples->n_points; i++) {
+        const struct sample_point *point = point_at(samples, i);
+        const struct mass mass = {point->key / 2, (double)point->count *
+                                                      walk.weight / walk.all};
+        pass(&walk, point);
+        summary->n_samples += point->count;
+        if (point->key % 2 == 1) {
+            summary->n_censored += point->count;
+            continue;
+        }
+        summary->masses[samples->lower_is_worse ? samples->n_points - 1 - i
+                                                : summary->n_masses] = mass;
+        summary->n_masses++;
+        mean += mass.share * (double)mass.value;
+        note_figures(&walk, mass.value, figures);
+    }
+    if (figures[STATISTIC_WORST].kind == FIGURE_ABOVE) {
+        summary->beyond = 1 - walk.reached / walk.all;
+    }
+    mean += summary->beyond * (double)above.value;
+    figures[STATISTIC_MEAN] =
+        (struct figure){figures[STATISTIC_WORST].kind, (uint64_t)(mean + 0.5)};
+    summary->worst_seed = worst->seed;
+    free(walk.groups);
+}
+
+struct summary sample_set_summarize(struct sample_set *samples)
+{
+    struct summary summary = {.n_samples = 0};
+    struct figure *figures = summary.figures;
+    if (samples->n_points > 0) {
+        qsort(samples->points, samples->n_points, sizeof *samples->points,
+              by_key);
+        summary.masses = sim_calloc(samples->n_points, sizeof *summary.masses);
+        walk_all(samples, &summary);
+    }
+    if (samples->lower_is_worse) {
+        struct figure high = figures[STATISTIC_MEDIAN_LOW];
+        figures[STATISTIC_MEDIAN_LOW] = figures[STATISTIC_MEDIAN_HIGH];
+        figures[STATISTIC_MEDIAN_HIGH] = high;
+    }
+    free(samples->points);
+    free(samples->slots);
+    free(samples->entries);
+    *samples = (struct sample_set){.lower_is_worse = samples->lower_is_worse};
+    return summary;
+}

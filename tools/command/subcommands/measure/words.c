@@ -1,0 +1,207 @@
+/* What the outputs of a measurement share. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/report.h"
+#include "tools/command/subcommands/measure/measure.h"
+
+const struct quantity_words quantities[QUANTITY_COUNT] = {
+    [SIM_SAMPLED_TO_LEADER] =
+        {"to_leader_ms", "From a fault to the next leader, in ms",
+         "To a leader",
+         "For each fault that costs the leader its place: the time until "
+         "another one is elected.",
+         "no fault cost a leader its place, or the nodes do not show who "
+         "leads"},
+    [SIM_SAMPLED_TO_ANSWER] =
+        {"to_answer_ms", "From a fault to the next answer, in ms",
+         "To an answer",
+         "For each fault: the time until a client has an answer to a request "
+         "that it sent after the fault.",
+         "no client asked for anything after a fault"},
+    [SIM_SAMPLED_LATENCY] =
+        {"latency_ms", "Client latency, in ms", "Latency",
+         "For each operation: the time from the client's first request until "
+         "its answer, retries included.",
+         "no client asked for anything"},
+    [QUANTITY_COMMITS] =
+        {"commits_per_second", "Commits a second (the worst is the lowest)",
+         "Commits/s",
+         "For each run: the entries that were committed, over its duration. "
+         "99% of the runs reach the figure under 99%.",
+         "no run came to a result, or the nodes do not show their commits"},
+    [QUANTITY_NEEDLESS] =
+        {"needless_elections", "Needless elections in a run",
+         "Needless elections",
+         "For each run: the leaders elected in place of one that was running "
+         "and could reach a majority.",
+         "the nodes do not show who leads"},
+};
+
+const char *const statistic_names[STATISTIC_COUNT] = {
+    [STATISTIC_MEDIAN] = "median",
+    [STATISTIC_MEDIAN_LOW] = "median_low",
+    [STATISTIC_MEDIAN_HIGH] = "median_high",
+    [STATISTIC_P99] = "p99",
+    [STATISTIC_WORST] = "worst",
+    [STATISTIC_MEAN] = "mean",
+};
+
+/* --- numbers -------------------------------------------------------------- */
+
+struct sim_words measure_exact(uint64_t value)
+{
+    struct sim_words words =
+        sim_words("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
+    char *end = words.text + strlen(words.text);
+    while (end[-1] == '0') {
+        end--;
+    }
+    end[end[-1] == '.' ? -1 : 0] = '\0';
+    return words;
+}
+
+/* Rounds a lower bound down, so that it stays one. */
+struct sim_words measure_rounded(struct figure figure)
+{
+    const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
+    char digits[REPORT_NUMBER_SIZE];
+    uint64_t step = 1;
+    if (figure.kind == FIGURE_NONE) {
+        return sim_words("-");
+    }
+    while (step < 1000 && figure.value >= 1000 * step) {
+        step *= 10;
+    }
+    uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
+    uint64_t value = (figure.value + up) / step * step;
+    if (value >= 100000) {
+        return sim_words("%s%s", sign, report_grouped(digits, value / 1000));
+    }
+    if (value == figure.value) { /* zeros at its end would claim nothing */
+        return sim_words("%s%s", sign, measure_exact(value).text);
+    }
+    return sim_words("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
+                     step == 10 ? 2 : 1, value % 1000 / step);
+}
+
+struct sim_words measure_interval(const struct figure *figures)
+{
+    struct figure low = figures[STATISTIC_MEDIAN_LOW];
+    if (low.kind != FIGURE_EXACT) {
+        return measure_rounded(low);
+    }
+    return sim_words("%s..%s", measure_rounded(low).text,
+                     measure_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
+}
+
+/* --- rows ----------------------------------------------------------------- */
+
+static char *command_for(const struct measurement *measurement,
+                         const struct row *row, uint64_t seed,
+                         const char *command)
+{
+    struct run_request single = run_request_single(&row->request, seed, false);
+    return run_request_command(&single, measurement->program, command,
+                               measurement->operand);
+}
+
+char *measure_view_command(const struct measurement *measurement,
+                           const struct row *row, uint64_t seed)
+{
+    return command_for(measurement, row, seed,
+                       cmd_view_lacks == NULL ? "view" : "run");
+}
+
+char *measure_run_command(const struct measurement *measurement,
+                          const struct row *row, uint64_t seed)
+{
+    return command_for(measurement, row, seed, "run");
+}
+
+char *measure_label(const struct measurement *measurement,
+                    const struct row *row)
+{
+    const struct axes *axes = &measurement->axes;
+    struct sim_text label = {0};
+    for (size_t i = 0; i < axes->count; i++) {
+        if (axes->columns[i].is_distinguishing) {
+            sim_text_add(&label, "%s%s", label.size > 0 ? ", " : "",
+                         row != NULL ? axes_value(axes, row->place, i)
+                                     : axes->columns[i].key);
+        }
+    }
+    if (measurement->nodes.count > 1 || label.size == 0) {
+        sim_text_add(&label, "%s%s", label.size > 0 ? ", " : "",
+                     row != NULL ? row->request.node : "node");
+    }
+    terminal_make_plain(label.bytes, TERMINAL_ONE_LINE);
+    return label.bytes;
+}
+
+char *measure_implementations(const struct measurement *measurement)
+{
+    struct sim_text text = {0};
+    for (size_t i = 0;
+         i < measurement->n_rows && measurement->rows[i].place == 0; i++) {
+        const struct run_request *request = &measurement->rows[i].request;
+        char *words = implementation_words(
+            request->node, implementation_substituted(request->type));
+        sim_text_add(&text, "%s%s", i > 0 ? " and " : "", words);
+        free(words);
+    }
+    return text.bytes;
+}
+
+char *measure_lacks(const struct measurement *measurement, size_t node)
+{
+    struct sim_text text = {0};
+    uint32_t lacks = 0;
+    for (size_t i = node; i < measurement->n_rows;
+         i += measurement->nodes.count) {
+        lacks |= measurement->rows[i].lacks;
+    }
+    if (lacks != 0) {
+        sim_text_add(&text, "%s was measured without ",
+                     measurement->nodes.argv[node]);
+        features_add(&text, lacks);
+        sim_text_put(&text, ", which it lacks.");
+    }
+    return text.bytes;
+}
+
+bool measure_has(const struct measurement *measurement, size_t quantity)
+{
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        if (measurement->rows[i].summaries[quantity].n_samples > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool measure_has_beside(const struct measurement *measurement, size_t quantity,
+                        enum statistic statistic)
+{
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        if (measurement->rows[i].beside[quantity][statistic].kind !=
+            FIGURE_NONE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+size_t measure_lead(const struct row *row)
+{
+    size_t quantity = 0;
+    while (quantity < QUANTITY_COUNT &&
+           row->summaries[quantity].n_samples == 0) {
+        quantity++;
+    }
+    return quantity;
+}

@@ -1,0 +1,53 @@
+/* The page 'raftsim help merge', without its options. */
+#include "tools/command/cli/help.h"
+
+static const struct help_line description[] = {
+    {NULL,
+     "Reads reports that 'raftsim sweep --json' wrote, from the shards of one "
+     "sweep or from several sweeps of the same scenarios, and prints their "
+     "joined result. Seeds that occur in several reports count once, so the "
+     "order of the reports does not matter, and a report may be given twice or "
+     "have been merged before. Missing shards and seeds are named."},
+    {NULL,
+     "When all shards are there, the joined report is byte-identical to that "
+     "of "
+     "the sweep without shards. The results of a corpus are joined by file "
+     "name."},
+    {NULL,
+     "The same scenario and seed must have given the same result everywhere. "
+     "If they did not, nothing is joined, and 'merge' says so and exits with "
+     "3, "
+     "because a run that is not reproducible is a finding. Reports of other "
+     "scenarios, or of scenario files that changed in between, are rejected."},
+    {NULL, "The reports of the shards of 'raftsim test' are joined to one "
+           "verdict, with the exit codes of that command. Give each shard "
+           "once."},
+    {NULL, NULL},
+};
+
+static const struct help_line exit_status[] = {
+    {"0", "Every shard and seed is there, and every run met the scenarios' "
+          "expectations."},
+    {"1", "A run failed, or a shard or seed is missing; with --strict, also: a "
+          "part of a scenario tested nothing."},
+    {"2", "Wrong usage, a file that cannot be read or written, or reports that "
+          "cannot be joined."},
+    {"3", "A run broke a contract or was not reproducible, or a worker died."},
+    {NULL, "These exit codes are stable."},
+    {NULL, NULL},
+};
+
+static const struct help_line examples[] = {
+    {NULL, "Run a sweep in two shards, and join their reports:"},
+    {"raftsim sweep swarm --seeds 1..1000 --shard 1/2 --json 1.json", NULL},
+    {"raftsim sweep swarm --seeds 1..1000 --shard 2/2 --json 2.json", NULL},
+    {"raftsim merge 1.json 2.json --json all.json", NULL},
+    {NULL, NULL},
+};
+
+const struct help_section merge_page[] = {
+    {"DESCRIPTION", description},
+    {"EXIT STATUS", exit_status},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
+};

@@ -1,0 +1,414 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <inttypes.h>
+#include <libgen.h>
+#include <limits.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/failure/died.h"
+#include "tools/command/failure/replay.h"
+#include "tools/command/report/origin.h"
+#include "tools/command/report/report.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/subcommands/replay/debug.h"
+
+/* These runs take a Raft in Python a minute or two. */
+#define USUAL_SEARCH_RUNS 100u
+
+struct replaying {
+    struct run_request request;
+    const char *program;
+    struct runner_options runner;
+    bool is_strict, debugs;
+    struct program_stop stop;
+    bool is_brief;    /* print only what became of each failure */
+    uint64_t *counts; /* by enum replay_state; shared with child processes */
+};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct replaying, request)},
+    {.name = "strict",
+     .type = &option_flag,
+     .offset = offsetof(struct replaying, is_strict),
+     .help = "Exit with 1 if a failure is undecided, so that 0 means that all "
+             "are fixed."},
+    {.name = "debug",
+     .type = &option_flag,
+     .offset = offsetof(struct replaying, debugs),
+     .help = "Stop in the node's debugger, pdb or gdb, at the guilty step."},
+    {.name = "step",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct replaying, stop.step),
+     .help = "With --debug, stop at the beginning of step N instead."},
+    {0},
+};
+
+/* Prints the run's own words on its failure, or else the check. */
+static void print_failure(const struct replay *replay, const char *words)
+{
+    char text[FAILURE_TEXT_SIZE];
+    terminal_wrap(stdout,
+                  words[0] != '\0' ? words
+                                   : failure_print(&replay->failure, text),
+                  4, terminal_width(stdout));
+}
+
+/* `words` say how the run failed now; without a report, they are printed. */
+static void print_end(const struct replaying *replaying, const char *path,
+                      const struct artifact *artifact,
+                      const struct replay *replay, const char *words)
+{
+    char *implementation = report_implementation(&replaying->runner);
+    fputs(replaying->is_brief ? "" : "\n", stdout);
+    replay_print(artifact, replay, implementation, stdout);
+    free(implementation);
+    if (replaying->is_brief && replay_has_failure(replay->end)) {
+        puts("  The failure of this run:");
+        print_failure(replay, words);
+    }
+    origin_print(origin_of_node(replaying->runner.node,
+                                replaying->runner.simulation.node_type,
+                                replaying->program, "replay", path, artifact),
+                 stdout);
+}
+
+static void print_report(const struct replaying *replaying, const char *path,
+                         const struct artifact *artifact,
+                         const struct replay *replay, struct report *report)
+{
+    report->replay = replay;
+    if (replaying->request.json) {
+        report_print_json(report, stdout);
+        return;
+    }
+    if (!replaying->is_brief) {
+        report_print(report, stdout);
+    }
+    print_end(replaying, path, artifact, replay,
+              replay->differs ? "" : failure_words(&report->outcome->result));
+}
+
+/* Searches if need be, saves what it finds beside the file at `path`, and
+ * counts the result. */
+static void settle(const struct replaying *replaying, const char *path,
+                   const struct artifact *artifact, struct replay *replay)
+{
+    const struct option_number *runs = &replaying->request.search;
+    char *copy = sim_strdup(path);
+    replay_search(artifact, &replaying->runner,
+                  runs->given ? runs->value : USUAL_SEARCH_RUNS,
+                  scenario_files_is_stream(path) ? "raftsim-failures"
+                                                 : dirname(copy),
+                  replay);
+    free(copy);
+    replay->is_strict = replaying->is_strict;
+    replaying->counts[replay_state(replay)]++;
+}
+
+static enum exit_code replay_artifact(struct replaying *replaying,
+                                      struct artifact *artifact,
+                                      const char *path)
+{
+    struct runner_outcome outcome;
+    struct replay replay;
+    char words[FAILURE_TEXT_SIZE];
+    if (artifact->recording == NULL && !replaying->request.json &&
+        !replaying->is_brief) {
+        printf("%s: no decisions are recorded (%s), so it is run again from "
+               "its seed\n",
+               path, failure_print(&artifact->failure, words));
+        fflush(stdout);
+    }
+    replay_run(artifact, &replaying->runner, &outcome, &replay);
+    if (outcome.trace_error != 0) {
+        output_complain(replaying->request.trace, outcome.trace_error);
+        replay_clear(&replay);
+        return EXIT_BAD_INPUT;
+    }
+    char *repeat = quoting_with_node(replaying->program, "replay", path,
+                                     replaying->request.node);
+    char *explain = quoting_with_node(replaying->program, "explain", path,
+                                      replaying->request.node);
+    struct report report = {.path = artifact->file,
+                            .scenario = artifact->scenario,
+                            .options = &replaying->runner,
+                            .outcome = &outcome,
+                            .twice = replay.twice,
+                            .differs = replay.differs,
+                            .difference =
+                                replay.differs ? &replay.difference : NULL,
+                            .repeat = repeat,
+                            .explain = explain,
+                            .reads_stream = scenario_files_is_stream(path)};
+    char *last_steps = NULL;
+    if (!replay.differs && (outcome.result.violated ||
+                            outcome.result.verdict == SIM_VERDICT_CONTRACT)) {
+        if (replay.follows) {
+            sim_recording_follow(artifact->recording);
+        }
+        last_steps = runner_story(artifact->scenario, &replaying->runner,
+                                  &outcome, REPORT_LAST_STEPS, &report.differs);
+        if (report.differs) {
+            replay_differs(artifact, &outcome.result, &replay);
+        }
+    }
+    report.last_steps = last_steps;
+    settle(replaying, path, artifact, &replay);
+    print_report(replaying, path, artifact, &replay, &report);
+    enum exit_code code = report_exit_code(&report);
+    free(last_steps);
+    free(explain);
+    free(repeat);
+    replay_clear(&replay);
+    return code;
+}
+
+/* --- a node that ended its process ---------------------------------------- */
+
+struct replay_work {
+    struct died_work base;
+    struct replaying *replaying;
+    struct artifact *artifact;
+    const char *path;
+};
+
+static enum exit_code go_isolated(struct died_work *self)
+{
+    struct replay_work *work = (struct replay_work *)self;
+    return replay_artifact(work->replaying, work->artifact, work->path);
+}
+
+static enum exit_code replay_death(struct replaying *replaying,
+                                   struct artifact *artifact, const char *path)
+{
+    struct replay_work work = {{go_isolated}, replaying, artifact, path};
+    struct replay replay = {.follows = false};
+    struct death death;
+    enum exit_code code;
+    if (died_run(&work.base, &code, &death)) {
+        return code;
+    }
+    replay.failure = death.failure;
+    replay.binary_changed = artifact_has_other_binary(
+        artifact, replaying->runner.simulation.node_type);
+    replay.end = failure_equal(&replay.failure, &artifact->failure)
+                     ? REPLAY_SAME
+                     : REPLAY_OTHER;
+    replaying->counts[replay_state(&replay)]++;
+    if (replaying->request.json) {
+        char *repeat = quoting_with_node(replaying->program, "replay", path,
+                                         replaying->request.node);
+        const struct death_report report = {.path = artifact->file,
+                                            .options = &replaying->runner,
+                                            .seed = artifact->seed,
+                                            .steps = artifact->steps,
+                                            .failure = &death.failure,
+                                            .last_steps = artifact->last_steps,
+                                            .replay = &replay,
+                                            .repeat = repeat};
+        report_print_death_json(&report, stdout);
+        free(repeat);
+    } else {
+        char *implementation = report_implementation(&replaying->runner);
+        char words[DIED_WORDS_SIZE];
+        if (!replaying->is_brief) {
+            died_print(artifact, &replay.failure, implementation, stdout);
+        }
+        free(implementation);
+        print_end(replaying, path, artifact, &replay,
+                  died_words(&death, words));
+    }
+    return EXIT_BROKEN;
+}
+
+/* --- one file ------------------------------------------------------------- */
+
+/* Says nothing of a fix, because the user may have changed the run. */
+static enum exit_code debug_artifact(struct replaying *replaying,
+                                     struct artifact *artifact,
+                                     const char *path)
+{
+    struct runner_options *runner = &replaying->runner;
+    struct runner_outcome outcome;
+    struct replay replay;
+    enum exit_code code = debug_begin(&replaying->stop, artifact, runner,
+                                      replaying->program, path);
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    replay_run(artifact, runner, &outcome, &replay);
+    if (replay_has_failure(replay.end)) {
+        printf("The run failed after %s%s:\n",
+               sim_count(outcome.result.steps, "step").text,
+               replay.same_hash ? ", as recorded" : "");
+        print_failure(&replay, failure_words(&outcome.result));
+    } else if (!outcome.interrupted) {
+        printf("The run ended after %s, without a failure.\n",
+               sim_count(outcome.result.steps, "step").text);
+    }
+    code = outcome.interrupted ? EXIT_INTERRUPTED
+                               : failure_exit_code(replay.failure.type);
+    replay_clear(&replay);
+    return debug_end(&replaying->stop, runner) ? code : EXIT_BAD_INPUT;
+}
+
+static enum exit_code replay_file(const struct command_line *line,
+                                  const char *path)
+{
+    struct replaying *replaying = line->values;
+    struct run_request request = replaying->request;
+    struct artifact artifact;
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (artifact_read(path, &artifact)) {
+        request.may_not_start = artifact_fails_at_start(&artifact);
+        code = run_request_load(&request, artifact.node, path, line,
+                                &replaying->runner.simulation.node_type);
+        replaying->runner.node = request.node;
+    }
+    if (code == EXIT_AS_EXPECTED) {
+        code = replaying->debugs ? debug_artifact(replaying, &artifact, path)
+               : died_needs_child(&artifact, &replaying->runner)
+                   ? replay_death(replaying, &artifact, path)
+                   : replay_artifact(replaying, &artifact, path);
+    }
+    artifact_clear(&artifact);
+    return code;
+}
+
+/* --- all files ------------------------------------------------------------ */
+
+/* Prints "3 saved failures: 1 still failing, 2 fixed". */
+static void print_sum(const struct replaying *replaying, uint64_t n_files)
+{
+    static const char *const words[REPLAY_STATES] = {
+        [REPLAY_STATE_STILL_FAILING] = "still failing",
+        [REPLAY_STATE_FAILS_OTHERWISE] = "failing differently",
+        [REPLAY_STATE_FIXED] = "fixed",
+        [REPLAY_STATE_UNDECIDED] = "undecided",
+        [REPLAY_STATE_INTERRUPTED] = "interrupted",
+    };
+    const char *before = ": ";
+    fputs(sim_count(n_files, "saved failure").text, stdout);
+    for (size_t i = 0; i < REPLAY_STATES; i++) {
+        if (replaying->counts[i] > 0) {
+            printf("%s%" PRIu64 " %s", before, replaying->counts[i], words[i]);
+            n_files -= replaying->counts[i];
+            before = ", ";
+        }
+    }
+    if (n_files > 0) {
+        printf("%s%" PRIu64 " not replayed", before, n_files);
+    }
+    putchar('\n');
+}
+
+/* Returns false, after printing why, if a folder has no files. */
+static bool list_files(const struct command_line *line, struct arguments *files)
+{
+    struct replaying *replaying = line->values;
+    bool good = true;
+    for (int i = 0; i < line->n_operands; i++) {
+        const char *path = line->operands[i];
+        if (scenario_files_is_folder(path)) {
+            replaying->is_brief = !replaying->request.json;
+            good = scenario_files_add_folder(files, path, "saved failures") &&
+                   good;
+        } else {
+            arguments_add(files, "%s", path);
+        }
+    }
+    return good;
+}
+
+static enum exit_code replay_all(const struct command_line *line)
+{
+    struct replaying *replaying = line->values;
+    struct arguments files = {0};
+    size_t shared = REPLAY_STATES * sizeof *replaying->counts;
+    enum exit_code code =
+        list_files(line, &files) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    replaying->counts = child_share(shared);
+    for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
+        if (replaying->is_brief) {
+            terminal_hang(stdout, TERMINAL_TITLE, files.argv[i], 0, UINT_MAX);
+            fflush(stdout);
+        }
+        enum exit_code one = replay_file(line, files.argv[i]);
+        code = one > code ? one : code;
+        fputs(replaying->is_brief ? "\n" : "", stdout);
+    }
+    if (replaying->is_brief && files.count > 0) {
+        print_sum(replaying, files.count);
+    }
+    child_unshare(replaying->counts, shared);
+    arguments_free(&files);
+    return code;
+}
+
+static bool check_debug(const struct command_line *line)
+{
+    const struct replaying *replaying = line->values;
+    const char *path = line->operands[0];
+    if (!replaying->debugs) {
+        return replaying->stop.step == 0 ||
+               options_complain("replay", "--step needs --debug");
+    }
+    if (line->n_operands > 1 || scenario_files_is_folder(path) ||
+        scenario_files_is_stream(path)) {
+        return options_complain("replay", "--debug needs exactly one file");
+    }
+    const struct run_request *request = &replaying->request;
+    return (!request->json && !request->verbose && request->trace == NULL) ||
+           options_complain("replay", "--debug cannot be combined with --json, "
+                                      "--trace or --verbose");
+}
+
+static enum exit_code cmd_replay(const struct command_line *line)
+{
+    struct replaying *replaying = line->values;
+    struct runner_options *runner = &replaying->runner;
+    if (!check_debug(line)) {
+        return EXIT_BAD_INPUT;
+    }
+    replaying->program = line->program;
+    runner->simulation = run_request_simulation(&replaying->request);
+    runner->verbose = replaying->request.verbose;
+    runner->tells_death = !replaying->request.json;
+    if (replaying->request.trace != NULL) {
+        runner->trace = output_open_trace(replaying->request.trace);
+        if (runner->trace == NULL) {
+            return EXIT_BAD_INPUT;
+        }
+    }
+    runner_catch_interrupt();
+    enum exit_code code = replay_all(line);
+    if (runner->trace != NULL && runner->trace != stdout &&
+        fclose(runner->trace) != 0) {
+        output_complain(replaying->request.trace, errno);
+        code = EXIT_BAD_INPUT;
+    }
+    return code;
+}
+
+extern const struct help_section replay_page[];
+
+const struct help_page help_replay = {
+    .name = "replay",
+    .chapter = '1',
+    .purpose = "replay saved failures",
+    .run = cmd_replay,
+    .usage = "FILE|FOLDER...",
+    .options = options,
+    .size = sizeof(struct replaying),
+    .operands = OPERANDS_FILES,
+    .needs = "a saved failure",
+    .sections = replay_page,
+};

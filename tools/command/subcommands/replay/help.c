@@ -1,0 +1,104 @@
+/* The page 'raftsim help replay', without its options. */
+#include "tools/command/cli/help.h"
+
+static const struct help_line description[] = {
+    {NULL,
+     "A FILE is what 'test', 'sweep' and 'run --failures DIR' save of a "
+     "run that failed. It holds the scenario, the seed, and every random "
+     "decision: which message was lost or how long it took, when each fault "
+     "struck, and which node it hit. The run is repeated from these decisions "
+     "alone, so it still shows the failure after the code that draws them has "
+     "changed."},
+    {NULL,
+     "For a FILE, raftsim prints the summary of 'raftsim run', and then what "
+     "became of the failure. A FOLDER stands for its .json files; raftsim "
+     "prints only what became of each, and a total. If --node is not the one "
+     "that failed, or its binary has changed, a note says so."},
+    {NULL, NULL},
+};
+
+static const struct help_line results[] = {
+    {"STILL FAILING", "The same check fails, in the replay or with another "
+                      "seed of its scenario."},
+    {"FAILS DIFFERENTLY", "The replay fails another check."},
+    {"FIXED", "In each recorded step, the same node got the same kind of input "
+              "at the same time, and the run did not fail."},
+    {"UNDECIDED", "The run did not fail, but it took another way, or the file "
+                  "has no steps to compare it with. A search did not find the "
+                  "failure either."},
+    {NULL,
+     "A run takes another way after most changes to the messages, writes or "
+     "timers of the nodes. raftsim names the first step that differs. From "
+     "there on, the recorded decisions are used as far as they fit, and the "
+     "seed draws the rest. A run behind a kit also takes another way if the "
+     "file is from a raftsim that simulated streams, files and clocks "
+     "differently."},
+    {NULL,
+     "If the failure does not occur in such a run, raftsim runs its scenario "
+     "with the seeds that follow (see --search). The first run that fails the "
+     "same check is saved beside FILE. It does not search for a hang."},
+    {NULL,
+     "With --json, each line has the member \"replay\". Its \"state\" is "
+     "\"still_failing\", \"fails_otherwise\", \"fixed\", \"undecided\" or "
+     "\"interrupted\", and \"search\" describes the search. Its \"end\" is "
+     "about the replay's own run only: \"same\", \"other\", \"fixed\" for any "
+     "run that did not fail, or \"outdated\" in its place if "
+     "\"raftsim_changed\". It has \"binary_changed\" if the node names another "
+     "build than the file."},
+    {NULL, NULL},
+};
+
+static const struct help_line debugging[] = {
+    {NULL,
+     "--debug stops the replay at the step that 'raftsim explain' blames, or "
+     "else at the step that fails. After a stall, that is the last one. It "
+     "needs a terminal. Virtual time stands still for as long as you look, and "
+     "there is no limit on wall-clock time. To debug a scenario, such as a "
+     "shrunk one, first save its failure with 'raftsim run --failures DIR'."},
+    {"pdb",
+     "For a Raft behind the Python kit. It stops before the guilty statement, "
+     "in the thread that runs it. If that is not known, or with --step, it "
+     "stops at the first line of the Raft that the node runs from that step "
+     "on. It skips the kit and libraries, and breakpoints hold in all threads "
+     "of that node until it crashes. Ctrl-C quits."},
+    {"gdb",
+     "For an adapter or the built-in library. It stops in the node's step(); "
+     "build that with -g -O0, or it may stop in the first function that step() "
+     "calls. 'run' repeats the replay up to there. The exit status is gdb's."},
+    {NULL, NULL},
+};
+
+static const struct help_line exit_status[] = {
+    {"0", "Each failure is fixed or undecided."},
+    {"1", "A failure still occurs, or a replay fails differently; or a failure "
+          "is undecided, and either --strict is given or raftsim has changed."},
+    {"2", "Wrong usage, or a FILE that cannot be read; or the file names a "
+          "node that you have not given (see 'raftsim help nodes'), or a "
+          "program that does not start."},
+    {"3", "The contract between node and simulator was broken, a node ended "
+          "its process, or a run was not "
+          "reproducible."},
+    {"130", "Interrupted (Ctrl-C), or you have quit pdb."},
+    {NULL, "With several files, the exit status is the highest of theirs."},
+    {NULL, NULL},
+};
+
+static const struct help_line examples[] = {
+    {NULL, "Save the failures of ten seeds:"},
+    {help_failing_scenario, NULL},
+    {help_failing_scenario_end, NULL},
+    {"raftsim run lost.json --seeds 1..10 --failures failures", NULL},
+    {NULL, "After a change to the code, see which of them still fail:"},
+    {"raftsim replay failures", NULL},
+    {NULL, NULL},
+};
+
+const struct help_section replay_page[] = {
+    {"DESCRIPTION", description},
+    {"RESULTS", results},
+    {"DEBUGGING", debugging},
+    {"EXIT STATUS", exit_status},
+    {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
+};

@@ -1,0 +1,258 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/github.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/subcommands/run/run.h"
+
+/* The longest line of JSON that is written at once, in bytes. */
+#define LINE_ROOM (1u << 20)
+
+/* --- the command line ----------------------------------------------------- */
+
+static const char *const trace_formats[] = {
+    [SIM_TRACE_STORY] = "story",
+    [SIM_TRACE_JSONL] = "jsonl",
+    [SIM_TRACE_ETCD_TLA] = "etcd-tla",
+    NULL,
+};
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct run, request)},
+    {.name = "trace-format",
+     .value = "story|jsonl|etcd-tla",
+     .type = &option_choice,
+     .offset = offsetof(struct run, trace_format),
+     .choices = trace_formats,
+     .help = "Format of the trace: 'story' is text for people (default); "
+             "'jsonl' is JSON Lines with all that is needed to check the run "
+             "with another program; 'etcd-tla' is the input of the TLA+ trace "
+             "specification of etcd-io/raft, for one run only."},
+    {.name = "situations",
+     .type = &option_flag,
+     .offset = offsetof(struct run, runner.situations),
+     .help = "List every coverage point in the summary, with the number of "
+             "times the run reached it. See 'raftsim help situations'."},
+    {0},
+};
+
+/* Returns why the options conflict, or NULL. */
+static const char *conflict(const struct run *run)
+{
+    const struct run_request *request = &run->request;
+    bool is_partial = request->without != NULL || request->no_checks;
+    if (request->verbose && run->trace_format != SIM_TRACE_STORY) {
+        return "--verbose prints the trace in the format 'story' only; for "
+               "another --trace-format, use --trace FILE";
+    }
+    if (request->json && request->trace != NULL &&
+        strcmp(request->trace, "-") == 0) {
+        return "--json and --trace - both write to standard output; give "
+               "--trace a file";
+    }
+    if (request->failures != NULL && is_partial) {
+        return "--failures cannot be combined with --without or --no-checks, "
+               "because it saves checked runs of whole scenarios";
+    }
+    if (request->strict && is_partial) {
+        return "--strict cannot be combined with --without or --no-checks, "
+               "which leave out what it asks for";
+    }
+    if (request->samples && (!request->json || request->double_check > 0)) {
+        return "--samples needs --json, and cannot be combined with "
+               "--double-check";
+    }
+    if (guide_conflict(request) != NULL) {
+        return guide_conflict(request);
+    }
+    if (request->draws[0] != '\0' && run->many) {
+        return "--draws is for a single run; give one --seed, without --seeds "
+               "and --until-failure";
+    }
+    if (request->seeds.given && request->seed.given) {
+        return "--seed and --seeds cannot be combined; give one of them";
+    }
+    return NULL;
+}
+
+/* Returns whether the options allow this many files, and prints why if not. */
+static bool check_files(const struct run *run, int n_files)
+{
+    const struct run_request *request = &run->request;
+    struct seeds seeds;
+    if (request->seeds.from_input &&
+        (n_files > 0 || !request->json || request->trace != NULL)) {
+        return seeds_parse("seeds", "-",
+                           &seeds); /* only a worker may give "-" */
+    }
+    if (n_files == 0 && !request->seeds.from_input) {
+        return options_complain(
+            "run", "run needs a scenario file, or a folder of them");
+    }
+    if (run->trace_format == SIM_TRACE_ETCD_TLA && (run->many || n_files > 1)) {
+        return options_complain(
+            "run", "--trace-format etcd-tla is for a single run; give one "
+                   "FILE, without --seeds and --until-failure");
+    }
+    return true;
+}
+
+/* --- the runs ------------------------------------------------------------- */
+
+/* Notes for the closing list a file that could not be run. */
+static void note_bad_file(struct run *run, const char *path,
+                          const char *problem)
+{
+    char *check =
+        run_request_command(&run->request, run->program, "check", path);
+    ending_add(run->ending, path, "", problem, check);
+    free(check);
+}
+
+struct file_work {
+    struct died_work base;
+    struct run *run;
+    const struct sim_scenario *scenario;
+};
+
+static enum exit_code run_noted(struct died_work *self)
+{
+    struct file_work *work = (struct file_work *)self;
+    const struct run_state *state = work->run->state;
+    return run_scenario(work->run, state->path, state->text, work->scenario,
+                        state->seed);
+}
+
+static enum exit_code run_file(struct run *run, const char *const *files, int i)
+{
+    const uint64_t *seed =
+        run->request.seed.given ? &run->request.seed.value : NULL;
+    struct input_text text;
+    char *bytes = run_request_read(&run->request, files[i], &text.size);
+    text.bytes = bytes;
+    struct sim_scenario *scenario =
+        bytes == NULL
+            ? NULL
+            : draws_scenario(files[i], &text, seed, run->request.draws);
+    if (scenario == NULL) {
+        note_bad_file(run, files[i],
+                      bytes != NULL                ? "not valid"
+                      : run->request.set.count > 0 ? "cannot be read, or --set "
+                                                     "does not fit it"
+                                                   : "cannot be read");
+        free(bytes);
+        return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_BAD_INPUT;
+    }
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (!without_apply(run->request.without, scenario, files[i])) {
+        note_bad_file(run, files[i], "--without names a nemesis that it lacks");
+    } else if (run_open_trace(run)) {
+        if (i > 0 && !run->request.json && !run->request.quiet) {
+            putchar('\n');
+        }
+        run_keep_origin(run, files[i], scenario);
+        struct file_work work = {{run_noted}, run, scenario};
+        run_note(run, files[i], &text, seed != NULL ? *seed : scenario->seed);
+        run_isolated(run, &work.base, &code);
+    }
+    sim_scenario_free(scenario);
+    free(bytes);
+    return code;
+}
+
+static enum exit_code run_files(struct run *run, const char *const *files,
+                                int count)
+{
+    enum exit_code code = EXIT_AS_EXPECTED;
+    int good = 0;
+    for (int i = 0;
+         i < count && !run->state->failed && code != EXIT_INTERRUPTED; i++) {
+        enum exit_code one = run_file(run, files, i);
+        code = one > code ? one : code;
+        good += one == EXIT_AS_EXPECTED ? 1 : 0;
+    }
+    if (!run->request.json && count > 1) {
+        ending_print(run->ending, stdout);
+        fputs(run->request.quiet ? "" : "\n", stdout);
+        run_print_origins(run);
+        printf("%d of %d scenarios as expected", good, count);
+        report_end_verdict(&run->runner, stdout);
+    } else if (!run->request.json && run->request.quiet && good == 1) {
+        run_print_origins(run);
+        fputs("1 of 1 scenario as expected", stdout);
+        report_end_verdict(&run->runner, stdout);
+    }
+    return code;
+}
+
+/* Runs the scenarios, at least one, and reports them in the order given. */
+static enum exit_code go(struct run *run, const char *const *files, int count)
+{
+    struct runner_options *runner = &run->runner;
+    runner->simulation = run_request_simulation(&run->request);
+    runner->simulation.trace_format = run->trace_format;
+    runner->node = run_request_node(&run->request);
+    runner->verbose = run->request.verbose;
+    runner->tells_death = !run->request.json;
+    enum exit_code code =
+        check_files(run, count)
+            ? run_request_load(&run->request, NULL, NULL, NULL,
+                               &runner->simulation.node_type)
+            : EXIT_BAD_INPUT;
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    if (run->request.json) {
+        static char room[LINE_ROOM]; /* until the very end */
+        setvbuf(stdout, room, _IOFBF, sizeof room);
+    }
+    /* With many seeds, the first failures are enough. */
+    run->ending =
+        ending_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
+    run->state = child_share(sizeof *run->state);
+    code = run_finish(run, run->request.seeds.from_input ? run_batches(run)
+                           : run->many ? run_seeds(run, files, count)
+                                       : run_files(run, files, count));
+    child_unshare(run->state, sizeof *run->state);
+    ending_free(run->ending);
+    return code;
+}
+
+static enum exit_code cmd_run(const struct command_line *line)
+{
+    struct run *run = line->values;
+    struct arguments files = {0};
+    run->program = line->program;
+    run->many = run->request.seeds.given || run->request.until_failure;
+    if (conflict(run) != NULL) {
+        options_complain("run", conflict(run));
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code =
+        scenario_files_add(&files, line->operands, line->n_operands)
+            ? go(run, files.argv, (int)files.count)
+            : EXIT_BAD_INPUT;
+    alike_clear(&run->alike);
+    free(run->origins.bytes);
+    arguments_free(&files);
+    return code;
+}
+
+extern const struct help_section run_page[];
+
+const struct help_page help_run = {
+    .name = "run",
+    .chapter = '1',
+    .purpose = "run scenarios and report the results",
+    .run = cmd_run,
+    .usage = "FILE...",
+    .options = options,
+    .size = sizeof(struct run),
+    .operands = OPERANDS_SCENARIOS,
+    .sections = run_page,
+};

@@ -1,0 +1,101 @@
+/* What the parts of `raftsim run` share. */
+#ifndef TOOLS_RUN_H
+#define TOOLS_RUN_H
+
+#include "tools/command/cli/progress_bar.h"
+#include "tools/command/failure/alike.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/failure/died.h"
+#include "tools/command/report/ending.h"
+#include "tools/command/report/remark_counts.h"
+#include "tools/command/report/report.h"
+#include "tools/command/runner/guide.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/runner/without.h"
+
+/* What has to be known when a node has ended the process of the runs. It is in
+ * memory that this process shares with that one. */
+struct run_state {
+    const char *path; /* the scenario of the present run */
+    const struct input_text *text;
+    uint64_t seed;
+    char draws[DRAWS_SIZE];
+    uint64_t done, good; /* the runs before it, with many seeds */
+    bool failed; /* the trace, or standard output, could not be written */
+};
+
+struct run {
+    const char *program;
+    struct run_request request; /* its draws are those of the present run */
+    enum sim_trace_format trace_format;
+    bool many;           /* --seeds: only a line for each failure is printed */
+    struct guide *guide; /* learns from the present run; NULL: none does */
+    FILE *trace;         /* opened with the first run */
+    struct remark_counts *counts; /* with `many`: gets the remarks of each run
+                                     of the present file */
+    struct alike alike;
+    struct ending *ending;
+    struct run_state *state;
+    struct progress_bar bar; /* for many runs together, or for each */
+    char *first_repeat;  /* with `many`: repeats the first failure; or NULL */
+    char *first_explain; /* explains it; NULL: it cannot be explained */
+    bool repeat_reads_stream;
+    struct sim_text origins; /* the notes of the files, for the totals */
+    struct runner_options runner;
+};
+
+/* --- run_scenario.c ------------------------------------------------------- */
+
+/* Opens the trace, if one is wanted and none is open, once a scenario is known
+ * to be valid. It overwrites only a trace. Returns false if that fails. */
+bool run_open_trace(struct run *run);
+
+/* Closes the trace after the last run. Returns the exit code, given that the
+ * worst result was `code`. */
+enum exit_code run_finish(struct run *run, enum exit_code code);
+
+/* Returns the note of origin.h for the scenario at `path`. */
+char *run_origin(const struct run *run, const char *path,
+                 const struct sim_scenario *scenario);
+
+/* Keeps that note for run_print_origins(), which prints before the totals. */
+void run_keep_origin(struct run *run, const char *path,
+                     const struct sim_scenario *scenario);
+void run_print_origins(const struct run *run);
+
+/* Returns whether little more than the verdict of each run is printed. */
+bool run_is_brief(const struct run *run);
+
+/* Runs and reports a scenario, which was parsed from `text` with `seed`.
+ * Returns its exit code. */
+enum exit_code run_scenario(struct run *run, const char *path,
+                            const struct input_text *text,
+                            const struct sim_scenario *scenario, uint64_t seed);
+
+/* --- run_isolated.c ------------------------------------------------------- */
+
+/* Notes the run that begins, with the draws of the request. */
+void run_note(struct run *run, const char *path, const struct input_text *text,
+              uint64_t seed);
+
+/* Does work that makes runs, in a child process if a node might end it. Returns
+ * false if one did. The run that was noted last, which there has to be, is then
+ * saved, printed and listed as one more failure. */
+bool run_isolated(struct run *run, struct died_work *work,
+                  enum exit_code *code);
+
+/* --- run_seeds.c, run_batches.c ------------------------------------------- */
+
+/* Prints a line for a run among many, unless it was as expected. */
+void run_print_short(struct run *run, const struct report *report);
+
+/* Runs all files with the first seed, then all with the next, until the last
+ * seed or, if that is wanted, the first failure. */
+enum exit_code run_seeds(struct run *run, const char *const *files, int count);
+
+/* Works for a sweep: runs what standard input asks for until it ends, each time
+ * as run_seeds() would in a process of its own. A request is "A..B FILE" with a
+ * zero byte at its end. */
+enum exit_code run_batches(const struct run *run);
+
+#endif

@@ -1,0 +1,84 @@
+/* Runs of `raftsim run` whose node may end its process. They happen in a
+ * process of their own, so that this one can report the death and the totals.
+ */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/input.h"
+#include "tools/command/subcommands/run/run.h"
+
+void run_note(struct run *run, const char *path, const struct input_text *text,
+              uint64_t seed)
+{
+    run->state->path = path;
+    run->state->text = text;
+    run->state->seed = seed;
+    memcpy(run->state->draws, run->request.draws, DRAWS_SIZE);
+}
+
+static void print_death(struct run *run, const struct death *death,
+                        bool is_allowed)
+{
+    const char *path = run->state->path;
+    uint64_t seed = run->state->seed;
+    char words[DIED_WORDS_SIZE];
+    char title[32];
+    memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
+    died_words(death, words);
+    if (run->request.failures != NULL && !is_allowed) {
+        struct input_text made =
+            draws_make(run->state->text, seed, run->request.draws);
+        run->state->failed =
+            !artifact_keep_told(run->request.failures, path, &made, seed,
+                                &run->runner, &death->failure, words, "") ||
+            run->state->failed;
+        free((char *)made.bytes);
+    }
+    struct run_request single = run_request_single(
+        &run->request, seed, run_request_is_twice(&run->request, seed));
+    char *repeat = run_request_command(&single, run->program, "run", path);
+    snprintf(title, sizeof title, "seed %" PRIu64, seed);
+    if (run->request.json) {
+        report_print_death_json(
+            &(struct death_report){.path = path,
+                                   .options = &run->runner,
+                                   .seed = seed,
+                                   .steps = death->at.step,
+                                   .failure = &death->failure,
+                                   .is_allowed = is_allowed,
+                                   .repeat = repeat},
+            stdout);
+    } else if (is_allowed) {
+        printf("%s, %s: %s\nALLOWED: died is waived by --allow",
+               input_name(path), title, words);
+        report_end_verdict(&run->runner, stdout);
+    } else {
+        printf("%s, %s: %s", input_name(path), title, words);
+        report_end_verdict(&run->runner, stdout);
+        if (run->request.failures != NULL && !run->state->failed) {
+            printf("The failure is saved in %s.\n", run->request.failures);
+        }
+        printf("To see the steps before it: %s --trace -\n", repeat);
+    }
+    if (!is_allowed) {
+        ending_add(run->ending, path, title, words, repeat);
+    }
+    free(repeat);
+}
+
+bool run_isolated(struct run *run, struct died_work *work, enum exit_code *code)
+{
+    struct death death;
+    if (!died_is_possible(&run->runner)) {
+        *code = work->go(work);
+    } else if (!died_run(work, code, &death)) {
+        /* Later seeds are not run, and must not seem to have passed. */
+        bool is_allowed = !run->many && failure_is_allowed(&death.failure,
+                                                           &run->request.allow);
+        print_death(run, &death, is_allowed);
+        *code = is_allowed ? EXIT_AS_EXPECTED : EXIT_BROKEN;
+        return false;
+    }
+    return true;
+}

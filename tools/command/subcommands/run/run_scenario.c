@@ -1,0 +1,317 @@
+#define _POSIX_C_SOURCE 200809L
+
+/* One run of `raftsim run`: makes it, saves its failure and reports it. */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/origin.h"
+#include "tools/command/subcommands/run/run.h"
+
+/* --- the trace ------------------------------------------------------------ */
+
+static void complain(struct run *run, const char *file, int error)
+{
+    run->state->failed = true;
+    output_complain(file, error);
+}
+
+bool run_open_trace(struct run *run)
+{
+    if (run->request.trace == NULL || run->trace != NULL) {
+        return true;
+    }
+    run->trace = output_open_trace(run->request.trace);
+    run->state->failed = run->state->failed || run->trace == NULL;
+    return run->trace != NULL;
+}
+
+static void close_trace(struct run *run)
+{
+    if (run->trace == NULL || run->trace == stdout) {
+        return;
+    }
+    if (fclose(run->trace) != 0 && !run->state->failed) {
+        complain(run, run->request.trace, errno);
+    }
+}
+
+enum exit_code run_finish(struct run *run, enum exit_code code)
+{
+    close_trace(run);
+    if (!run->request.json) {
+        ending_annotate(run->ending, stdout);
+    }
+    return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
+}
+
+/* --- files that were shrunk with another node ----------------------------- */
+
+char *run_origin(const struct run *run, const char *path,
+                 const struct sim_scenario *scenario)
+{
+    return origin_of_scenario(&run->request, run->program, "run", path,
+                              scenario->shrunk_with, scenario->machine_version);
+}
+
+void run_keep_origin(struct run *run, const char *path,
+                     const struct sim_scenario *scenario)
+{
+    char *note = run_origin(run, path, scenario);
+    if (note != NULL) {
+        sim_text_put(&run->origins, note);
+    }
+    free(note);
+}
+
+void run_print_origins(const struct run *run)
+{
+    if (run->origins.size > 0) {
+        terminal_print(stdout, TERMINAL_CAUTION, run->origins.bytes);
+    }
+}
+
+/* --- the run -------------------------------------------------------------- */
+
+/* Prints the report. `surplus` says that there were enough of its kind. */
+static void print_report(struct run *run, const struct report *report,
+                         bool surplus)
+{
+    bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
+    bool is_quiet = run->request.quiet && !report->is_allowed;
+    if (!run->request.json && (surplus || (good && (run->many || is_quiet)))) {
+        return; /* and the progress bar stays */
+    }
+    progress_bar_clear(&run->bar);
+    if (run->request.quiet && !run->request.json && !run->many &&
+        run->ending->count > 0) {
+        putchar('\n');
+    }
+    if (run->request.json) {
+        report_print_json(report, stdout);
+    } else if (run->many) {
+        run_print_short(run, report);
+    } else {
+        struct report noted = *report;
+        char *origin = run_origin(run, report->path, report->scenario);
+        noted.origin = origin;
+        report_print(&noted, stdout);
+        free(origin);
+    }
+    if (fflush(stdout) != 0) {
+        complain(run, "-", errno);
+    }
+}
+
+/* Returns whether there were enough failures of its kind without this one. */
+static bool is_surplus(struct run *run, const char *path,
+                       const struct report *report)
+{
+    struct failure failure;
+    failure_of(&failure, &report->outcome->result, report->differs);
+    if (failure.type == FAILURE_NONE || report->is_allowed) {
+        return false;
+    }
+    uint64_t count =
+        alike_add(&run->alike, path, &failure, report->outcome->result.seed);
+    return run->many &&
+           (count > run->request.max_alike || alike_is_enough(path, &failure));
+}
+
+static void note_failure(struct run *run, const struct report *report)
+{
+    char problem[REPORT_PROBLEM_SIZE];
+    if (report_exit_code(report) == EXIT_AS_EXPECTED) {
+        return;
+    }
+    report_problem(report, problem);
+    ending_add(run->ending, report->path,
+               sim_words("seed %" PRIu64, report->outcome->result.seed).text,
+               problem, report->repeat);
+}
+
+/* Saves a failure, before it is printed. Returns its path, or NULL. */
+static char *save_failure(struct run *run, const char *path,
+                          const struct input_text *text,
+                          const struct report *report)
+{
+    char *kept = NULL;
+    enum exit_code code = report_exit_code(report);
+    if (run->request.failures == NULL || report_is_too_idle(report) ||
+        (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
+        return NULL;
+    }
+    struct input_text made =
+        draws_make(text, run->runner.simulation.seed, run->request.draws);
+    if (!artifact_keep(run->request.failures, path, &made, &run->runner,
+                       report->outcome, report->differs, &kept)) {
+        run->state->failed = true;
+    }
+    free((char *)made.bytes);
+    return kept;
+}
+
+/* Prints the report with the commands that repeat the run. They use the saved
+ * file if the scenario came from a stream and cannot be read again. */
+static void print_with_commands(struct run *run, struct report *report,
+                                bool surplus)
+{
+    bool is_stream = scenario_files_is_stream(report->path);
+    char *repeat;
+    char *explain;
+    if (is_stream && report->kept != NULL && !run->request.json) {
+        repeat = quoting_command(run->program, "replay", report->kept);
+        explain = quoting_command(run->program, "explain", report->kept);
+    } else {
+        struct run_request single =
+            run_request_single(&run->request, run->runner.simulation.seed,
+                               report->difference != NULL);
+        repeat =
+            run_request_command(&single, run->program, "run", report->path);
+        explain =
+            run_request_command(&single, run->program, "explain", report->path);
+        report->reads_stream = is_stream;
+    }
+    if (report_is_too_idle(report)) {
+        char *strict = sim_format("%s --strict", repeat);
+        free(repeat);
+        repeat = strict;
+    }
+    report->repeat = repeat;
+    report->explain = explain;
+    print_report(run, report, surplus);
+    note_failure(run, report);
+    free(explain);
+    free(repeat);
+}
+
+/* Makes the run, twice if its seed is double-checked. */
+static void make_run(const struct run *run, struct report *report,
+                     struct progress_bar *bar, struct runner_outcome *outcome,
+                     struct sim_difference *difference)
+{
+    uint64_t seed = run->runner.simulation.seed;
+    report->twice = run_request_is_twice(&run->request, seed);
+    if (!report->twice) {
+        runner_run(report->scenario, &run->runner, bar, outcome);
+    } else if (runner_run_twice(report->scenario, &run->runner, bar, outcome,
+                                difference)) {
+        report->differs = true;
+        report->difference = difference;
+    }
+}
+
+static bool waive(const struct run *run, const struct report *report,
+                  struct sim_remarks *remarks)
+{
+    struct failure failure;
+    failure_of(&failure, &report->outcome->result, report->differs);
+    bool is_allowed = failure_is_allowed(&failure, &run->request.allow);
+    if (is_allowed) {
+        failure_remark_allowed(&failure, remarks);
+    }
+    return is_allowed;
+}
+
+bool run_is_brief(const struct run *run)
+{
+    return run->request.json ? run->request.brief : run->many;
+}
+
+/* Runs a failure again, to see that it repeats and to find its obstacles.
+ * Returns its last steps, to be freed. A stall of programs can take a minute,
+ * so a brief report has only its beginning checked. */
+static char *run_again(const struct run *run, struct report *report,
+                       struct runner_outcome *outcome)
+{
+    const struct sim_result *result = &outcome->result;
+    enum exit_code code = report_exit_code(report);
+    char *last_steps = NULL;
+    if ((run->many && !run->request.json) || report->differs) {
+        return NULL;
+    }
+    if (!report_is_too_idle(report) &&
+        (code == EXIT_BROKEN ||
+         (code == EXIT_UNEXPECTED && result->violated))) {
+        if (run_is_brief(run) && result->violated &&
+            result->violation.property == SIM_PROGRESS &&
+            program_is_type(run->runner.simulation.node_type)) {
+            report->differs = runner_begins_otherwise(report->scenario,
+                                                      &run->runner, outcome);
+        } else {
+            last_steps = runner_story(report->scenario, &run->runner, outcome,
+                                      REPORT_LAST_STEPS, &report->differs);
+        }
+    }
+    if (!run_is_brief(run) && !report->differs && !report->is_allowed) {
+        runner_find_obstacles(report->scenario, &run->runner, outcome);
+    }
+    return last_steps;
+}
+
+enum exit_code run_scenario(struct run *run, const char *path,
+                            const struct input_text *text,
+                            const struct sim_scenario *scenario, uint64_t seed)
+{
+    struct sim_options *simulation = &run->runner.simulation;
+    struct runner_outcome outcome;
+    struct sim_difference difference = {.step = 0};
+    struct sim_remarks remarks = {0};
+    struct sim_samples samples = {.commits = 0};
+    simulation->seed = seed;
+    run->runner.remarks = &remarks;
+    run->runner.is_brief = run_is_brief(run) && !run->request.guided;
+    run->runner.trace = run->trace;
+    if (run->trace != NULL && simulation->trace_format == SIM_TRACE_STORY) {
+        fprintf(run->trace, "# %s, seed %" PRIu64 "\n", input_name(path),
+                simulation->seed);
+        report_trace_drawn(scenario, run->trace);
+    }
+    runner_catch_interrupt();
+    bool bar = !run->many && !run->runner.verbose && !run->request.quiet;
+    if (bar) {
+        progress_bar_start(&run->bar);
+    }
+    struct report report = {.path = path,
+                            .scenario = scenario,
+                            .options = &run->runner,
+                            .outcome = &outcome,
+                            .remarks = &remarks,
+                            .strict = run->request.strict && !run->many};
+    run->runner.samples = run->request.samples ? &samples : NULL;
+    make_run(run, &report, bar ? &run->bar : NULL, &outcome, &difference);
+    report.samples = run->runner.samples;
+    run->runner.samples = NULL;
+    if (outcome.trace_error != 0) {
+        complain(run, run->request.trace, outcome.trace_error);
+        sim_remarks_clear(&remarks);
+        sim_samples_clear(&samples);
+        return EXIT_BAD_INPUT;
+    }
+    report.is_allowed = waive(run, &report, &remarks);
+    if (run->counts != NULL) {
+        remark_counts_add_run(run->counts, &remarks, seed);
+    }
+    guide_learn(run->guide, &outcome.result);
+    char *last_steps = run_again(run, &report, &outcome);
+    report.last_steps = last_steps;
+    bool surplus = is_surplus(run, path, &report);
+    char *kept = surplus ? NULL : save_failure(run, path, text, &report);
+    report.kept = kept;
+    print_with_commands(run, &report, surplus);
+    enum exit_code code = report_exit_code(&report);
+    free(kept);
+    free(last_steps);
+    sim_remarks_clear(&remarks);
+    sim_samples_clear(&samples);
+    sim_difference_clear(&difference);
+    return code;
+}

@@ -1,0 +1,326 @@
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/subcommands/run/run.h"
+
+struct seed_loop {
+    struct died_work base;
+    struct run *run;
+    const char *const *files;
+    struct input_text *texts;         /* read once: one may be standard input */
+    struct sim_scenario_text **taken; /* the same, parsed; NULL: not JSON */
+    int n_files;
+    struct remark_counts *counts; /* for each file */
+    struct guide **guides;        /* for each file */
+    struct seeds seeds;
+    uint64_t twice;
+};
+
+void run_print_short(struct run *run, const struct report *report)
+{
+    enum exit_code code = report_exit_code(report);
+    if (code == EXIT_AS_EXPECTED) {
+        return;
+    }
+    report_print_short(report, stdout);
+    if (run->first_repeat == NULL && code != EXIT_INTERRUPTED) {
+        run->first_repeat = sim_strdup(report->repeat);
+        run->first_explain = report_can_be_explained(report)
+                                 ? sim_strdup(report->explain)
+                                 : NULL;
+        run->repeat_reads_stream = report->reads_stream;
+    }
+}
+
+static void show_progress(struct seed_loop *loop)
+{
+    const struct run_state *state = loop->run->state;
+    char text[128];
+    if (!progress_bar_due(&loop->run->bar)) {
+        return;
+    }
+    uint64_t last = loop->seeds.last - loop->seeds.first;
+    uint64_t files = (uint64_t)loop->n_files;
+    bool known =
+        loop->run->request.seeds.given && last < UINT64_MAX / files - files;
+    snprintf(text, sizeof text, "%" PRIu64 " runs, %s, %" PRIu64 " failed",
+             state->done, progress_bar_pace(&loop->run->bar, state->done).text,
+             state->done - state->good);
+    progress_bar_draw(&loop->run->bar, state->done,
+                      known ? (last + 1) * files : 0, text);
+}
+
+/* Notes the run of file `i` with this seed, and returns its scenario, or NULL
+ * if the file is not valid. */
+static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
+                                      uint64_t seed)
+{
+    struct run *run = loop->run;
+    run->guide = loop->guides[i];
+    struct sim_scenario *scenario =
+        guide_scenario(run->guide, loop->taken[i], seed, &run->request);
+    run_note(run, loop->files[i], &loop->texts[i], seed);
+    return scenario;
+}
+
+/* Runs, without output, the earlier seeds that a guided run learns from, so
+ * that it does not depend on where the seeds begin. */
+static void learn(struct seed_loop *loop)
+{
+    struct run *run = loop->run;
+    uint64_t seed = guide_first(&run->request, loop->seeds.first);
+    for (; seed < loop->seeds.first; seed++) {
+        for (int i = 0; i < loop->n_files && !runner_is_interrupted(); i++) {
+            struct sim_scenario *scenario = begin_run(loop, i, seed);
+            struct runner_options options = {.simulation =
+                                                 run->runner.simulation};
+            struct runner_outcome outcome;
+            if (scenario == NULL) {
+                return; /* the run of the first seed says why */
+            }
+            options.simulation.seed = seed;
+            runner_run(scenario, &options, NULL, &outcome);
+            guide_learn(run->guide, &outcome.result);
+            sim_scenario_free(scenario);
+        }
+    }
+}
+
+static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
+{
+    struct run *run = loop->run;
+    struct sim_scenario *scenario = begin_run(loop, i, seed);
+    if (scenario == NULL) { /* it says why */
+        scenario = input_parse(loop->files[i], loop->texts[i].bytes,
+                               loop->texts[i].size, &seed);
+    }
+    if (scenario == NULL) {
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (without_apply(run->request.without, scenario, loop->files[i]) &&
+        run_open_trace(run)) {
+        run->counts = &loop->counts[i];
+        if (seed == loop->seeds.first) {
+            run_keep_origin(run, loop->files[i], scenario);
+        }
+        code =
+            run_scenario(run, loop->files[i], &loop->texts[i], scenario, seed);
+        run->state->done++;
+        loop->twice += run_request_is_twice(&run->request, seed) ? 1 : 0;
+        run->state->good += code == EXIT_AS_EXPECTED ? 1 : 0;
+        show_progress(loop);
+    }
+    sim_scenario_free(scenario);
+    return code;
+}
+
+static bool goes_on(const struct run *run, enum exit_code code)
+{
+    switch (code) {
+    case EXIT_AS_EXPECTED:
+        return !run->state->failed;
+    case EXIT_UNEXPECTED:
+    case EXIT_BROKEN:
+        return !run->state->failed && !run->request.until_failure;
+    case EXIT_BAD_INPUT:
+    case EXIT_INTERRUPTED:
+        return false;
+    }
+    return false;
+}
+
+/* Runs all seeds, and returns the worst exit code. */
+static enum exit_code run_all(struct seed_loop *loop)
+{
+    enum exit_code worst = EXIT_AS_EXPECTED;
+    for (uint64_t seed = loop->seeds.first;; seed++) {
+        for (int i = 0; i < loop->n_files; i++) {
+            if (runner_is_interrupted()) { /* a short run ends nevertheless */
+                return EXIT_INTERRUPTED;
+            }
+            enum exit_code code = run_one(loop, i, seed);
+            worst = code > worst ? code : worst;
+            if (!goes_on(loop->run, code)) {
+                return worst;
+            }
+        }
+        if (seed == loop->seeds.last) {
+            return worst;
+        }
+    }
+}
+
+/* Returns how many runs file `i` has had. The files take turns. */
+static uint64_t runs_of(const struct seed_loop *loop, int i)
+{
+    uint64_t n_files = (uint64_t)loop->n_files;
+    uint64_t done = loop->run->state->done;
+    return done / n_files + ((uint64_t)i < done % n_files);
+}
+
+/* Prints a line for each part that tested nothing, and returns their count. */
+static uint64_t print_idle(const struct seed_loop *loop, FILE *out)
+{
+    uint64_t idle = 0;
+    for (int i = 0; i < loop->n_files; i++) {
+        uint64_t runs = runs_of(loop, i);
+        uint64_t own = remark_counts_failed(&loop->counts[i], runs);
+        if (own > 0) {
+            fprintf(out, "%s:\n", input_name(loop->files[i]));
+            if (loop->run->request.strict) {
+                remark_counts_print(&loop->counts[i], runs, out);
+            } else {
+                remark_counts_print_briefly(&loop->counts[i], runs, out);
+            }
+        }
+        idle += own;
+    }
+    return idle;
+}
+
+/* Prints the verdict, and what to do next. */
+static void print_total(const struct seed_loop *loop)
+{
+    const struct run *run = loop->run;
+    alike_print_rest(
+        &run->alike, run->request.max_alike,
+        run->request.failures != NULL ? "listed or saved" : "listed", stdout);
+    for (int i = 0; i < loop->n_files; i++) {
+        remark_counts_print_allowed(&loop->counts[i],
+                                    input_name(loop->files[i]), stdout);
+    }
+    run_print_origins(run);
+    printf("%" PRIu64 " of %s as expected", run->state->good,
+           sim_count(run->state->done, "run").text);
+    report_end_verdict(&run->runner, stdout);
+    if (run->request.double_check > 0) {
+        printf("%" PRIu64 " of them run twice and compared step by step\n",
+               loop->twice);
+    }
+    for (int i = 0; i < loop->n_files; i++) {
+        alike_print_hint(&run->alike, loop->files[i], runs_of(loop, i), stdout);
+    }
+    if (run->first_repeat != NULL) {
+        printf("To reproduce the first failure%s: %s\n",
+               run->repeat_reads_stream ? " with the same input" : "",
+               run->first_repeat);
+    }
+    if (run->first_explain != NULL) {
+        printf("To explain the first failure%s: %s\n",
+               run->repeat_reads_stream ? " with the same input" : "",
+               run->first_explain);
+    }
+}
+
+/* Prints what tested nothing, and then the totals, which end the output of a
+ * good run. Returns the exit code, which --strict may raise. */
+static enum exit_code print_end(const struct seed_loop *loop,
+                                enum exit_code code)
+{
+    const struct run *run = loop->run;
+    FILE *out = run->request.json ? stderr : stdout;
+    bool idle = (!run->request.json || run->request.strict) &&
+                print_idle(loop, out) > 0 && run->request.strict;
+    if (!run->request.json && run->state->done > 0) {
+        print_total(loop);
+    } else if (run->request.json && run->request.failures != NULL) {
+        alike_print_rest(&run->alike, run->request.max_alike, "saved", stderr);
+    }
+    if (!idle) {
+        return code;
+    }
+    fputs("FAILED: a part of the scenario tested nothing, or not what it seems "
+          "to (--strict)",
+          out);
+    report_end_verdict(&run->runner, out);
+    return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
+}
+
+static bool read_all(struct seed_loop *loop)
+{
+    for (int i = 0; i < loop->n_files; i++) {
+        loop->texts[i].bytes = run_request_read(
+            &loop->run->request, loop->files[i], &loop->texts[i].size);
+        if (loop->texts[i].bytes == NULL) {
+            return false;
+        }
+        loop->taken[i] =
+            sim_scenario_text_new(loop->texts[i].bytes, loop->texts[i].size);
+        if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
+            sim_scenario_text_note_drawn(loop->taken[i]);
+        }
+    }
+    return true;
+}
+
+static enum exit_code go(struct died_work *self)
+{
+    struct seed_loop *loop = (struct seed_loop *)self;
+    learn(loop);
+    enum exit_code code = run_all(loop);
+    progress_bar_clear(&loop->run->bar);
+    return print_end(loop, code);
+}
+
+/* Prints the end after a death. That ends the runs, because what was learnt and
+ * counted is lost with their process. */
+static void print_end_by_death(const struct run *run)
+{
+    const struct run_state *state = run->state;
+    FILE *out = run->request.json ? stderr : stdout;
+    fprintf(out,
+            "%" PRIu64 " of %s as expected; later seeds were "
+            "not run, which 'raftsim sweep' does",
+            state->good, sim_count(state->done + 1, "run").text);
+    report_end_verdict(&run->runner, out);
+    if (!run->request.json && run->ending->count > 1) {
+        printf("To reproduce the first failure: %s\n",
+               run->ending->failures[0].command);
+    }
+}
+
+enum exit_code run_seeds(struct run *run, const char *const *files, int count)
+{
+    struct seed_loop loop = {
+        .base = {go}, .run = run, .files = files, .n_files = count};
+    enum exit_code code = EXIT_BAD_INPUT;
+    loop.seeds =
+        run->request.seeds.given
+            ? run->request.seeds.range
+            : (struct seeds){run->request.seed.given ? run->request.seed.value
+                                                     : 1,
+                             UINT64_MAX};
+    loop.texts = sim_calloc((size_t)count, sizeof *loop.texts);
+    loop.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
+    loop.counts = sim_calloc((size_t)count, sizeof *loop.counts);
+    loop.guides = sim_calloc((size_t)count, sizeof(void *));
+    for (int i = 0; i < count; i++) {
+        loop.guides[i] = guide_new(&run->request);
+    }
+    progress_bar_start(&run->bar);
+    run->bar.wanted = run->bar.wanted && !run->request.quiet;
+    runner_catch_interrupt();
+    *run->state = (struct run_state){.failed = false};
+    run_note(run, files[0], &loop.texts[0], loop.seeds.first);
+    if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
+        print_end_by_death(run);
+    }
+    for (int i = 0; i < count; i++) {
+        sim_scenario_text_free(loop.taken[i]);
+        free((char *)loop.texts[i].bytes);
+        remark_counts_clear(&loop.counts[i]);
+        guide_free(loop.guides[i]);
+    }
+    free(loop.guides);
+    free(loop.counts);
+    free(loop.taken);
+    free(loop.texts);
+    free(run->first_repeat);
+    free(run->first_explain);
+    return code;
+}

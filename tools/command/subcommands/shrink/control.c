@@ -1,0 +1,122 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/shrink/control.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/adapters.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/load/launch.h"
+#include "tools/command/load/node.h"
+#include "tools/command/process/child.h"
+
+/* The limit on a control's processor time. */
+#define CPU_LIMIT_US UINT64_C(18000000)
+
+static bool is_node(const char *word)
+{
+    static const char end[] = ".so";
+    size_t size = strlen(word);
+    enum launch_kind kind = launch_kind_of(word);
+    if (node_is_builtin(word) || (kind != LAUNCH_NONE && kind != LAUNCH_FILE)) {
+        return true;
+    }
+    if (strchr(word, '/') != NULL) {
+        return size >= sizeof end &&
+               strcmp(word + size - (sizeof end - 1), end) == 0;
+    }
+    char *adapter = adapters_find(word);
+    free(adapter);
+    return adapter != NULL;
+}
+
+struct control control_of(const char *word, const char *program)
+{
+    return is_node(word) ? (struct control){self_path(program), word}
+                         : (struct control){sim_strdup(word), NULL};
+}
+
+const char *control_name(const struct control *control)
+{
+    return control->node != NULL ? control->node : control->command;
+}
+
+void control_clear(struct control *control)
+{
+    free(control->command);
+    *control = (struct control){NULL, NULL};
+}
+
+/* --- a run ---------------------------------------------------------------- */
+
+static enum control_answer answer_of(const struct child_end *end)
+{
+    if (end->kind == CHILD_STOPPED) {
+        return CONTROL_OVER;
+    }
+    if (end->kind == CHILD_NOT_STARTED) {
+        return CONTROL_UNUSABLE;
+    }
+    if (end->kind != CHILD_EXITED || end->code == EXIT_UNEXPECTED ||
+        end->code == EXIT_BROKEN) {
+        return CONTROL_FAILS;
+    }
+    return end->code == EXIT_AS_EXPECTED ? CONTROL_PASSES : CONTROL_UNUSABLE;
+}
+
+/* Runs the control. Its standard error is shown only to say why nothing ran. */
+static enum control_answer ask(const struct trials *trials, char *const *argv,
+                               FILE *input, bool shows_errors)
+{
+    const struct child_options options = {.argv = argv,
+                                          .on_path = true,
+                                          .input = input,
+                                          .out = CHILD_NOWHERE,
+                                          .err = shows_errors ? CHILD_SHARED
+                                                              : CHILD_NOWHERE,
+                                          .own_group = true,
+                                          .cpu_us = CPU_LIMIT_US};
+    struct child child;
+    lseek(fileno(input), 0, SEEK_SET);
+    trials_run_child(trials, &child, &options);
+    if (child.end.kind == CHILD_NOT_STARTED && shows_errors) {
+        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
+                strerror(child.end.code));
+    }
+    return answer_of(&child.end);
+}
+
+enum control_answer control_run(const struct control *control, const char *text,
+                                uint64_t first, uint64_t last,
+                                const struct trials *trials)
+{
+    struct sim_words seeds = sim_words("%" PRIu64 "..%" PRIu64, first, last);
+    const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
+    if (control->node != NULL) {
+        argv[5] = "--node";
+        argv[6] = control->node;
+    }
+    enum control_answer answer = CONTROL_UNUSABLE;
+    FILE *input = tmpfile(); /* without a name: nothing is left behind */
+    if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
+        fprintf(stderr, "raftsim: cannot write a temporary file: %s\n",
+                strerror(errno));
+    } else {
+        /* If it did not run, run it once more to show why. */
+        for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
+            answer = ask(trials, (char *const *)argv, input, i > 0);
+        }
+    }
+    if (input != NULL) {
+        fclose(input);
+    }
+    return answer;
+}

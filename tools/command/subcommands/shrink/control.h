@@ -1,0 +1,43 @@
+/* The control of a shrunk scenario: a run of it without the defect, which has
+ * to be as expected. What is left of a failure is a regression test only if
+ * correct code passes it.
+ *
+ * The control is a raftsim command, run as a process of its own: this one with
+ * another node, or one that was built with a correct library. */
+#ifndef TOOLS_SHRINK_CONTROL_H
+#define TOOLS_SHRINK_CONTROL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tools/command/subcommands/shrink/trials.h"
+
+enum control_answer {
+    CONTROL_PASSES,
+    CONTROL_FAILS,
+    CONTROL_UNUSABLE, /* it did not run the scenario, and said why on stderr */
+    CONTROL_OVER,     /* the trials were over before it had an answer */
+};
+
+/* All zero: there is none. */
+struct control {
+    char *command;    /* a path, or a name to be looked up; owned */
+    const char *node; /* the node that it runs; NULL: its own. Not owned */
+};
+
+/* Returns the control that `word` names: "builtin", the name of an adapter, or
+ * a path that ends in ".so" is a node for this command, which was started as
+ * `program`; anything else is a command. */
+struct control control_of(const char *word, const char *program);
+
+/* Returns its name for messages: the node, or else the command. */
+const char *control_name(const struct control *control);
+
+/* Runs the scenario `text` with the seeds from `first` to `last`. */
+enum control_answer control_run(const struct control *control, const char *text,
+                                uint64_t first, uint64_t last,
+                                const struct trials *trials);
+
+void control_clear(struct control *control);
+
+#endif

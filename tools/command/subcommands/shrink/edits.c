@@ -1,0 +1,139 @@
+#include "tools/command/subcommands/shrink/edits.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+
+struct edit {
+    const cJSON *item;
+    cJSON *value; /* owned */
+};
+
+struct edits {
+    struct shrink_changes base;
+    const struct shrink *shrink;
+    edit_rule *rule;
+    uint64_t parameter;
+    cJSON *scenario;    /* as it was before any of them; owned */
+    struct edit *items; /* in the order of the text */
+    size_t capacity;
+};
+
+struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child)
+{
+    struct sim_keys keys;
+    if (child->string == NULL) {
+        return sim_key_item(key);
+    }
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        if (strcmp(keys.names[i], child->string) == 0) {
+            return *keys.rows[i];
+        }
+    }
+    return (struct sim_key){0};
+}
+
+/* NOLINTBEGIN(misc-no-recursion): JSON is nested. */
+static void collect(struct edits *edits, const struct place *above)
+{
+    for (const cJSON *item = above->item->child; item != NULL;
+         item = item->next) {
+        const struct place place = {
+            .item = item,
+            .key = edits_key_below(&above->key, item),
+            .section = above->depth == 0 ? item->string : above->section,
+            .depth = above->depth + 1,
+            .is_of_raft =
+                above->is_of_raft ||
+                (item->string != NULL && strcmp(item->string, "raft") == 0)};
+        if (place.key.type == NULL || is_mute(item)) {
+            continue;
+        }
+        cJSON *value = edits->rule(edits->shrink, &place, edits->parameter);
+        if (value != NULL) {
+            edits->items =
+                sim_grow(edits->items, &edits->capacity, edits->base.count + 1,
+                         sizeof *edits->items);
+            edits->items[edits->base.count++] = (struct edit){item, value};
+        } else if (place.key.type->form >= SIM_FORM_SELECTION) {
+            collect(edits, &place);
+        }
+    }
+}
+
+/* Returns a copy of `item` with the chosen edits, or NULL if nothing is left of
+ * it. `*next` is the first edit that has not been passed. */
+static cJSON *copy(const struct edits *edits, const bool *chosen, size_t *next,
+                   const cJSON *item, unsigned depth)
+{
+    if (*next < edits->base.count && edits->items[*next].item == item) {
+        const cJSON *value = chosen[*next] ? edits->items[*next].value : item;
+        ++*next;
+        return cJSON_IsNull(value) ? NULL : cJSON_Duplicate(value, 1);
+    }
+    cJSON *made = cJSON_Duplicate(item, 0);
+    for (const cJSON *each = item->child; each != NULL; each = each->next) {
+        cJSON *child = copy(edits, chosen, next, each, depth + 1);
+        if (child != NULL && each->string != NULL) {
+            cJSON_AddItemToObject(made, each->string, child);
+        } else if (child != NULL) {
+            cJSON_AddItemToArray(made, child);
+        }
+    }
+    if (item->child != NULL && made->child == NULL &&
+        (cJSON_IsArray(item) || depth == 1)) {
+        cJSON_Delete(made);
+        return NULL;
+    }
+    return made;
+}
+/* NOLINTEND(misc-no-recursion) */
+
+static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
+{
+    const struct edits *edits = (const struct edits *)self;
+    size_t next = 0;
+    return copy(edits, chosen, &next, edits->scenario, 0);
+}
+
+static struct edits edits_new(const struct shrink *shrink, cJSON *scenario,
+                              edit_rule *rule, uint64_t parameter)
+{
+    struct edits edits = {.base.apply = apply,
+                          .shrink = shrink,
+                          .rule = rule,
+                          .parameter = parameter,
+                          .scenario = scenario};
+    collect(&edits, &(struct place){.item = scenario, .key = sim_key_top});
+    return edits;
+}
+
+static void edits_clear(struct edits *edits)
+{
+    for (size_t i = 0; i < edits->base.count; i++) {
+        cJSON_Delete(edits->items[i].value);
+    }
+    free(edits->items);
+    cJSON_Delete(edits->scenario);
+}
+
+bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
+               enum shrink_gain gain)
+{
+    struct edits edits =
+        edits_new(shrink, shrink_copy(shrink), rule, parameter);
+    bool any = shrink_try_all(shrink, &edits.base, gain);
+    edits_clear(&edits);
+    return any;
+}
+
+cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
+                  uint64_t parameter, uint32_t ppm)
+{
+    struct edits edits = edits_new(shrink, scenario, rule, parameter);
+    cJSON *changed = shrink_draw(shrink, &edits.base, ppm);
+    edits_clear(&edits);
+    return changed;
+}

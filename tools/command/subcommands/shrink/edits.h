@@ -1,0 +1,40 @@
+/* Changes of single values, wherever they stand in a scenario.
+ *
+ * A rule looks at one value with its row in the table of keys, and says what
+ * may stand in its place. So a new key of the format is shrunk like the others
+ * of its form, without a word about it here. */
+#ifndef TOOLS_SHRINK_EDITS_H
+#define TOOLS_SHRINK_EDITS_H
+
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* A value in the best scenario. */
+struct place {
+    const cJSON *item;
+    struct sim_key key;  /* its row */
+    const char *section; /* the top-level key that it is, or is within */
+    unsigned depth;      /* 1: it is that one */
+    bool is_of_raft;     /* within "raft", at the top or beside an action */
+};
+
+/* Returns another value, a JSON null to leave it out, or NULL if there is
+ * nothing to try. The values within one that is changed are not visited. */
+typedef cJSON *edit_rule(const struct shrink *shrink, const struct place *place,
+                         uint64_t parameter);
+
+/* Makes as many of the rule's changes as possible. Lists and sections that
+ * become empty go as well. Returns true if any. */
+bool edits_try(struct shrink *shrink, edit_rule *rule, uint64_t parameter,
+               enum shrink_gain gain);
+
+/* Returns the scenario, which is taken over, with some of the rule's changes:
+ * each has this chance. */
+cJSON *edits_draw(struct shrink *shrink, cJSON *scenario, edit_rule *rule,
+                  uint64_t parameter, uint32_t ppm);
+
+/* Returns the row of a member or an item of a valid value, whose row is `key`.
+ * It has no `type` if the table does not go that deep. */
+struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child);
+
+#endif

@@ -1,0 +1,82 @@
+/* What a shrunk scenario still expects. */
+#include <cjson/cJSON.h>
+#include <string.h>
+
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* Returns whether the failure misses `key` in this window, or, for NULL,
+ * anything in it. The key "during" stands for all windows. */
+static bool is_missed(const struct failure *failure, uint32_t window,
+                      const char *key)
+{
+    bool is_any_window = key != NULL && strcmp(key, "during") == 0;
+    for (uint32_t i = 0; i < failure->n_unmet; i++) {
+        const struct failure_expectation *unmet = &failure->unmet[i];
+        if (is_any_window ? unmet->window != FAILURE_WHOLE_RUN
+                          : unmet->window == window &&
+                                (key == NULL || strcmp(unmet->key, key) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_among(const char *key, const char *const *keys)
+{
+    while (*keys != NULL && strcmp(key, *keys) != 0) {
+        keys++;
+    }
+    return *keys != NULL;
+}
+
+/* Keeps the members that are missed, and those of `always`, which NULL ends. */
+static void keep_missed(cJSON *object, uint32_t window,
+                        const struct failure *failure,
+                        const char *const *always)
+{
+    for (cJSON *each = object->child; each != NULL;) {
+        cJSON *next = each->next;
+        if (!is_missed(failure, window, each->string) &&
+            !is_among(each->string, always)) {
+            cJSON_Delete(cJSON_DetachItemViaPointer(object, each));
+        }
+        each = next;
+    }
+}
+
+static void keep_windows(cJSON *expect, struct failure *failure)
+{
+    cJSON *during = get(expect, "during");
+    uint32_t window = 0;
+    uint32_t left = 0;
+    if (!cJSON_IsArray(during)) {
+        return;
+    }
+    for (cJSON *each = during->child; each != NULL; window++) {
+        cJSON *next = each->next;
+        if (is_missed(failure, window, NULL)) {
+            keep_missed(each, window, failure,
+                        (const char *const[]){"from", "until", NULL});
+            failure_move_window(failure, window, left++);
+        } else {
+            cJSON_Delete(cJSON_DetachItemViaPointer(during, each));
+        }
+        each = next;
+    }
+}
+
+void shrink_expectations(struct cJSON *scenario, struct failure *failure)
+{
+    cJSON *expect = get(scenario, "expect");
+    if (expect == NULL) {
+        return;
+    }
+    keep_missed(expect, FAILURE_WHOLE_RUN, failure,
+                (const char *const[]){"progress_within", "keeps_promises",
+                                      "despite_faults", NULL});
+    keep_windows(expect, failure);
+    if (expect->child == NULL) {
+        drop(scenario, "expect");
+    }
+}

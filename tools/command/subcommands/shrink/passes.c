@@ -1,0 +1,125 @@
+/* The kinds of changes, in the order in which they are tried. */
+#include "tools/command/subcommands/shrink/nodes.h"
+#include "tools/command/subcommands/shrink/settings.h"
+#include "tools/command/subcommands/shrink/times.h"
+#include "tools/command/subcommands/shrink/values.h"
+#include "tools/command/subcommands/shrink/variants.h"
+
+/* A function, or else a rule for single values. */
+struct pass {
+    bool (*run)(struct shrink *shrink, uint64_t parameter);
+    edit_rule *rule;
+    uint64_t parameter;
+    enum shrink_gain gain; /* for the rule */
+    enum shrink_form from; /* it is not for earlier forms */
+    bool repeats;          /* for as long as it changes something */
+};
+
+static bool try_seeds(struct shrink *shrink, uint64_t unused)
+{
+    (void)unused;
+    return shrink->best.form != SHRINK_CERTAIN &&
+           shrink_try_seeds(shrink, SHRINK_LIGHTER);
+}
+
+/* Leaves out the nemeses that never strike, which changes the others' draws. */
+static bool drop_mutes(struct shrink *shrink, uint64_t unused)
+{
+    cJSON *changed = shrink_copy(shrink);
+    cJSON *nemeses = get(changed, "nemeses");
+    int n = cJSON_GetArraySize(nemeses);
+    (void)unused;
+    for (int i = n - 1; i >= 0; i--) {
+        if (is_mute(cJSON_GetArrayItem(nemeses, i))) {
+            cJSON_DeleteItemFromArray(nemeses, i);
+        }
+    }
+    if (cJSON_GetArraySize(nemeses) == n) {
+        cJSON_Delete(changed);
+        return false;
+    }
+    if (nemeses->child == NULL) {
+        drop(changed, "nemeses");
+    }
+    return shrink_try(shrink, changed, SHRINK_SIMPLER);
+}
+
+static bool write_elections(struct shrink *shrink, uint64_t unused)
+{
+    (void)unused;
+    return shrink_write_elections(shrink);
+}
+
+/* The largest cuts come first, because all later trials are then cheaper. */
+static const struct pass reducing[] = {
+    {.run = times_cut},
+    {.rule = values_drop, .parameter = 1},
+    {.run = nodes_cut},
+    {.rule = values_mute},
+    {.rule = values_drop_action},
+    {.run = variants_try, .repeats = true},
+    {.run = settings_simplify, .parameter = 0},
+    {.run = settings_simplify, .parameter = 1},
+    {.rule = values_drop, .parameter = 2},
+    {.run = drop_mutes},
+    {.run = try_seeds},
+    {.run = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
+    {.run = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},
+    {.rule = values_lessen, .parameter = 1},
+    {.rule = values_lessen, .parameter = 2},
+    {.rule = values_lessen, .repeats = true},
+    {.rule = values_drop, .parameter = 3},
+    {.rule = values_drop, .parameter = 4},
+    {.rule = values_drop, .parameter = 5},
+    {.rule = values_fix, .parameter = 0},
+    {.rule = values_fix, .parameter = 1},
+    {.rule = values_fix, .parameter = 2},
+    {.rule = values_certain},
+    {.rule = values_halve, .gain = SHRINK_LIGHTER, .repeats = true},
+    {.run = write_elections, .from = SHRINK_CERTAIN},
+    {.run = times_move_steps, .from = SHRINK_CERTAIN},
+    {.run = nodes_stop, .from = SHRINK_CERTAIN},
+};
+
+static const struct pass polishing[] = {
+    {.run = times_round_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
+    {.run = times_round_gaps, .parameter = 1000, .from = SHRINK_SCRIPT},
+    {.run = times_round_gaps, .parameter = 100, .from = SHRINK_SCRIPT},
+    {.rule = values_round, .parameter = 10000, .gain = SHRINK_ROUNDER},
+    {.rule = values_round, .parameter = 1000, .gain = SHRINK_ROUNDER},
+    {.rule = values_round, .parameter = 100, .gain = SHRINK_ROUNDER},
+    {.rule = values_tidy, .gain = SHRINK_NO_HEAVIER, .repeats = true},
+};
+
+/* Runs a pass, and returns whether it changed the best. */
+static bool run_pass(struct shrink *shrink, const struct pass *pass)
+{
+    bool any = false;
+    bool again = shrink->best.form >= pass->from;
+    while (again && !shrink_is_over(shrink)) {
+        again = pass->run != NULL ? pass->run(shrink, pass->parameter)
+                                  : edits_try(shrink, pass->rule,
+                                              pass->parameter, pass->gain);
+        any = any || again;
+        again = again && pass->repeats;
+    }
+    return !shrink_check(shrink, false) || any;
+}
+
+void shrink_reduce(struct shrink *shrink)
+{
+    size_t n = sizeof reducing / sizeof *reducing;
+    do {
+        size_t n_idle = 0;
+        for (size_t i = 0; n_idle < n && !shrink_is_over(shrink); i++) {
+            n_idle = run_pass(shrink, &reducing[i % n]) ? 0 : n_idle + 1;
+        }
+    } while (!shrink_check(shrink, true));
+}
+
+void shrink_polish(struct shrink *shrink)
+{
+    for (size_t i = 0; i < sizeof polishing / sizeof *polishing; i++) {
+        run_pass(shrink, &polishing[i]);
+    }
+}

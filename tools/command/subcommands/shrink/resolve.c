@@ -1,0 +1,66 @@
+/* A scenario with only what one seed has drawn of it. */
+#include "tools/command/subcommands/shrink/nodes.h"
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* Returns the alternative that was drawn, or NULL if there was no choice. */
+static cJSON *drawn(const cJSON *value)
+{
+    const cJSON *list = get(value, "one_of");
+    const cJSON *place = get(value, "drawn");
+    if (!cJSON_IsArray(list) || !cJSON_IsNumber(place)) {
+        return NULL;
+    }
+    return cJSON_Duplicate(cJSON_GetArrayItem(list, place->valueint), 1);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void resolve_below(cJSON *value)
+{
+    drop(value, "comment");
+    for (cJSON *each = value->child; each != NULL;) {
+        cJSON *next = each->next;
+        cJSON *one = drawn(each);
+        if (one != NULL) {
+            if (each->string != NULL) {
+                one->string = each->string;
+                each->string = NULL;
+            }
+            cJSON_ReplaceItemViaPointer(value, each, one);
+            each = one;
+        }
+        resolve_below(each);
+        each = next;
+    }
+}
+
+/* Applies the "chance" of each nemesis, which is 0 or 1 by now. */
+static void settle_nemeses(cJSON *scenario)
+{
+    cJSON *nemeses = get(scenario, "nemeses");
+    for (int i = 0; i < cJSON_GetArraySize(nemeses); i++) {
+        if (is_mute(cJSON_GetArrayItem(nemeses, i))) {
+            cJSON_ReplaceItemInArray(nemeses, i, new_mute());
+        } else {
+            drop(cJSON_GetArrayItem(nemeses, i), "chance");
+        }
+    }
+}
+
+/* Turns leases off if check-quorum, on which they rest, was not drawn. */
+static void settle_leases(cJSON *scenario)
+{
+    cJSON *raft = get(scenario, "raft");
+    if (cJSON_IsFalse(get(raft, "check_quorum"))) {
+        drop(raft, "lease_reads");
+    }
+}
+
+void shrink_resolve(cJSON *scenario)
+{
+    resolve_below(scenario);
+    settle_leases(scenario);
+    drop(scenario, "$schema");
+    settle_nemeses(scenario);
+    shrink_remove_nodes(scenario, shrink_nodes_of(scenario) + 1, SIM_MAX_NODES);
+}

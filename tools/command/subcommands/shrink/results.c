@@ -1,0 +1,213 @@
+/* From the best to the result: a stall has to last, and no result is larger
+ * than the failure as it came. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/subcommands/shrink/settings.h"
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* The first wait for progress, in election timeouts. */
+#define SHORT_WAIT 10u
+
+#define SECOND_US UINT64_C(1000000)
+
+/* Seeds with which the control has to pass a shorter wait. */
+#define SEEDS_OF_THE_CONTROL 12u
+
+/* The waits for progress. Both are 0 unless a stall has a long wait. */
+struct waits {
+    uint64_t short_us, whole_us;
+};
+
+static struct waits waits_of(const struct shrunk *shrunk)
+{
+    struct sim_scenario_problems problems;
+    if (!shrunk->run.stalls) {
+        return (struct waits){0, 0};
+    }
+    char *text = json_print(shrunk->scenario);
+    struct sim_scenario *scenario =
+        sim_scenario_parse(text, strlen(text), &shrunk->run.seed, &problems);
+    struct waits waits = {SHORT_WAIT * scenario->raft.election_timeout_max_us,
+                          scenario->expect.progress_within_us};
+    sim_scenario_free(scenario);
+    sim_scenario_problems_free(&problems);
+    free(text);
+    return waits.short_us < waits.whole_us && waits.whole_us != SIM_UNLIMITED
+               ? waits
+               : (struct waits){0, 0};
+}
+
+/* Makes its run again with this wait. Returns whether it still fails. */
+static bool run_again(struct shrink *shrink, struct shrunk *shrunk,
+                      uint64_t wait_us)
+{
+    const struct trial trial = {.scenario = shrunk->scenario,
+                                .seed = shrunk->run.seed,
+                                .n_seeds = 1,
+                                .budget = SIM_UNLIMITED,
+                                .most_steps = shrink->first.steps,
+                                .max_steps = shrink->most_all_steps + 1,
+                                .wait_us = wait_us};
+    return trials_run(&shrink->trials, &trial, &shrunk->run);
+}
+
+/* --- results -------------------------------------------------------------- */
+
+/* Gives a stall a shorter "progress_within", unless the control needs more. */
+static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
+                         uint64_t wait_us)
+{
+    const struct sim_key *key = sim_key_find("expect.progress_within");
+    uint64_t seed = stall->run.seed;
+    uint64_t n_seeds = stall->form == SHRINK_CERTAIN ? SEEDS_OF_THE_CONTROL : 1;
+    struct shrunk shorter = {0};
+    shrunk_assign(&shorter, stall);
+    put_time(section_of(shorter.scenario, "expect"), key->name, wait_us);
+    if (wait_us == key->usual) {
+        drop_setting(shorter.scenario, "expect", key->name);
+    }
+    if (run_again(shrink, &shorter, 0) &&
+        shorter.run.steps <= stall->run.steps &&
+        (!shrink_is_controlled(shrink) ||
+         shrink_ask_control(shrink, shorter.scenario, seed,
+                            seed + n_seeds - 1) == CONTROL_PASSES)) {
+        shrunk_assign(stall, &shorter);
+    }
+    cJSON_Delete(shorter.scenario);
+}
+
+/* Shortens the wait so that the whole run is no longer than the failure's. A
+ * simpler cluster may take more steps while it stalls. */
+static void fit_wait(struct shrink *shrink, struct shrunk *stall)
+{
+    const struct trial_result *run = &stall->run;
+    struct waits waits = waits_of(stall);
+    uint64_t seconds = waits.whole_us / SECOND_US * 9 / 10 *
+                       (shrink->first.all_steps - run->steps) /
+                       (run->all_steps - run->steps);
+    if (seconds > 0 && seconds * SECOND_US >= waits.short_us) {
+        shorten_wait(shrink, stall, seconds * SECOND_US);
+    }
+}
+
+static void offer_checked(struct shrink *shrink, bool is_sure)
+{
+    struct shrunk offered = {0};
+    shrunk_assign(&offered, &shrink->checked);
+    if (offered.form == SHRINK_CERTAIN && !is_sure) {
+        offered.form = SHRINK_SCRIPT;
+    }
+    bool is_better = shrunk_rank(&offered) <= shrunk_rank(&shrink->result) &&
+                     offered.run.steps <= shrink->first.steps &&
+                     shrunk_actions(&offered) <= shrink->most_actions;
+    if (is_better && offered.run.all_steps > shrink->first.all_steps) {
+        fit_wait(shrink, &offered);
+    }
+    if (is_better && offered.run.all_steps <= shrink->first.all_steps) {
+        shrunk_assign(&shrink->result, &offered);
+    }
+    cJSON_Delete(offered.scenario);
+}
+
+void shrink_offer(struct shrink *shrink, bool is_sure)
+{
+    offer_checked(shrink, shrink_check(shrink, true) && is_sure);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static uint64_t count_values(const cJSON *item)
+{
+    uint64_t count = item->child == NULL ? 1 : 0;
+    for (const cJSON *each = item->child; each != NULL; each = each->next) {
+        count += is_mute(each) ? 0 : count_values(each);
+    }
+    return count;
+}
+
+bool shrink_has_gained(const struct shrink *shrink)
+{
+    const struct shrunk *result = &shrink->result;
+    return result->run.steps < shrink->first.steps ||
+           shrunk_actions(result) < shrink->first.actions ||
+           (shrunk_is_small(result) &&
+            count_values(result->scenario) < shrink->first_values);
+}
+
+void shrink_begin_results(struct shrink *shrink)
+{
+    struct waits waits = waits_of(&shrink->best);
+    uint64_t actions = shrunk_actions(&shrink->best);
+    shrink->first = shrink->best.run;
+    shrink->first.actions = actions;
+    shrink->first_values = count_values(shrink->best.scenario);
+    /* A script has to name the elections and the lost messages that a seed gets
+     * for nothing. */
+    shrink->most_actions =
+        actions > SHRINK_FEW_ACTIONS ? actions : SHRINK_FEW_ACTIONS;
+    /* As far as fit_wait() can make up for it. */
+    uint64_t growth = waits.short_us > 0 ? waits.whole_us / waits.short_us : 0;
+    shrink->most_all_steps = shrink->first.all_steps * (1 + growth / 4);
+    shrunk_assign(&shrink->result, &shrink->best);
+}
+
+void shrink_wait_as_usual(struct shrink *shrink)
+{
+    uint64_t usual_us = sim_key_find("expect.progress_within")->usual;
+    struct waits waits = waits_of(&shrink->result);
+    shrunk_assign(&shrink->best, &shrink->result);
+    if (waits.short_us <= usual_us && usual_us < waits.whole_us &&
+        !settings_may_stall(shrink)) {
+        shorten_wait(shrink, &shrink->result, usual_us);
+    }
+}
+
+/* --- checks --------------------------------------------------------------- */
+
+static void wait_longer(struct shrink *shrink)
+{
+    uint64_t whole_us = shrink->first.end_us - shrink->first.time_us;
+    shrink->wait_us = shrink->wait_us < whole_us / 8 ? shrink->wait_us * 4 : 0;
+}
+
+static void go_back(struct shrink *shrink)
+{
+    shrunk_assign(&shrink->best, &shrink->checked);
+    shrink->is_checked = true;
+    while (shrink->wait_us > 0 && !trials_are_over(&shrink->trials) &&
+           !run_again(shrink, &shrink->best, shrink->wait_us)) {
+        wait_longer(shrink);
+    }
+    shrink->checked_spent = shrink->trials.spent;
+}
+
+void shrink_resume(struct shrink *shrink, const struct shrunk *from)
+{
+    shrink->wait_us = waits_of(from).short_us;
+    shrunk_assign(&shrink->checked, from);
+    go_back(shrink);
+}
+
+bool shrink_check(struct shrink *shrink, bool needed)
+{
+    struct shrunk whole = shrink->best;
+    uint64_t spent = shrink->trials.spent - shrink->checked_spent;
+    if (shrink->is_checked ||
+        (!needed && shrink->wait_us > 0 && spent < shrink->checked.run.cost)) {
+        return true;
+    }
+    if (shrink->wait_us > 0 && !run_again(shrink, &whole, 0)) {
+        wait_longer(shrink);
+        go_back(shrink);
+        return false;
+    }
+    shrunk_assign(&shrink->checked, &whole);
+    shrink->checked_spent = shrink->trials.spent;
+    shrink->is_checked = true;
+    if (whole.run.all_steps > shrink->first.all_steps) {
+        offer_checked(shrink, false); /* later there may be no time for that */
+    }
+    return true;
+}

@@ -1,0 +1,180 @@
+/* The order of the work: rounds of growing effort, each through the three forms
+ * of shrink.h. */
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* Seeds for each change in the first round and in the last; each round has four
+ * times as many as the one before. */
+#define FIRST_ROUND_SEEDS 8u
+#define LAST_ROUND_SEEDS 2048u
+
+/* A result of this weight, without chance, is not worth another round. A small
+ * one is worth only cheap ones, and once it is without chance only while they
+ * gain. */
+#define TINY 100u
+#define SEEDS_IF_SMALL 128u
+
+/* A node that misuses memory need not die in this process as it did in its own.
+ * Then this many seeds are tried for the same death. */
+#define SEEDS_OF_A_DEATH 16u
+
+/* The first round tries to write down this many runs, and later ones more, with
+ * the `seeds_per_change`. */
+#define RUNS_TO_WRITE 4u
+
+/* --- a round -------------------------------------------------------------- */
+
+/* Tries several runs, because a script does not repeat every detail of a run.
+ * Returns whether one could be written down. */
+static bool write_some_run(struct shrink *shrink, enum shrink_form form)
+{
+    unsigned n = RUNS_TO_WRITE + shrink->seeds_per_change / 16;
+    for (unsigned i = 0; i < n && !shrink_is_over(shrink); i++) {
+        if (i > 0 && !shrink_try_seeds(shrink, SHRINK_SIMPLER)) {
+            break;
+        }
+        if (shrink_write_down(shrink, form, NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Turns the best, as it came, into a script. */
+static void finish_round(struct shrink *shrink)
+{
+    shrink_begin_stage(shrink, "leaving out steps");
+    if (shrink->best.form == SHRINK_RANDOM &&
+        write_some_run(shrink, SHRINK_SCRIPT)) {
+        shrink_reduce(shrink);
+        shrink_offer(shrink, false);
+    }
+    struct shrunk uncertain = {0};
+    shrunk_assign(&uncertain, &shrink->checked);
+    shrink_begin_stage(shrink, "making it deterministic");
+    if (shrink->best.form == SHRINK_CERTAIN ||
+        write_some_run(shrink, SHRINK_CERTAIN)) {
+        shrink_begin_stage(shrink, "leaving out steps and rules");
+        shrink_reduce(shrink);
+    } else {
+        shrink_resume(shrink, &uncertain);
+    }
+    cJSON_Delete(uncertain.scenario);
+    shrink_begin_stage(shrink, "rounding times");
+    shrink_polish(shrink);
+    shrink_offer(shrink, shrink_make_sure(shrink));
+}
+
+static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
+{
+    uint64_t weight = shrunk_weight(&shrink->result);
+    bool certain = shrink->result.form == SHRINK_CERTAIN;
+    if (!shrunk_is_small(&shrink->result)) {
+        return idle_rounds >= 3;
+    }
+    return shrink->seeds_per_change >= SEEDS_IF_SMALL ||
+           (certain && (weight <= TINY || idle_rounds > 0));
+}
+
+/* Reduces a script that needs no seed as it is, before any round loosens it. It
+ * may not get more actions. Returns whether that is enough. */
+static bool reduce_script(struct shrink *shrink, const struct shrunk *script)
+{
+    shrink_resume(shrink, script);
+    shrink_begin_stage(shrink, "trying other seeds");
+    if (!shrink_write_as_it_is(shrink)) {
+        return false;
+    }
+    shrink->most_actions = shrink->first.actions;
+    finish_round(shrink);
+    return is_enough(shrink, 0);
+}
+
+static void make_rounds(struct shrink *shrink)
+{
+    struct shrunk random = {0}; /* the best before it was written down */
+    uint64_t rank = UINT64_MAX;
+    unsigned idle_rounds = 0;
+    shrunk_assign(&random, &shrink->best);
+    bool done = shrunk_is_script(&random) && reduce_script(shrink, &random);
+    for (; !done && shrink->seeds_per_change <= LAST_ROUND_SEEDS;
+         shrink->seeds_per_change *= 4) {
+        shrink_resume(shrink, &random);
+        shrink_begin_stage(shrink, "leaving out parts");
+        shrink_reduce(shrink);
+        shrink_offer(shrink, false);
+        shrunk_assign(&random, &shrink->checked);
+        shrink_resume(shrink, &random);
+        finish_round(shrink);
+        bool gained = shrunk_rank(&shrink->result) < rank - rank / 8;
+        idle_rounds = gained ? 0 : idle_rounds + 1;
+        rank = shrunk_rank(&shrink->result);
+        done =
+            trials_are_over(&shrink->trials) || is_enough(shrink, idle_rounds);
+    }
+    cJSON_Delete(random.scenario);
+}
+
+/* --- the beginning -------------------------------------------------------- */
+
+/* Makes the failure's run, or else a script of its recording. Returns whether
+ * the failure shows. */
+static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
+                      uint64_t steps)
+{
+    struct shrunk *best = &shrink->best;
+    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
+    struct trial trial = {.scenario = best->scenario,
+                          .seed = best->run.seed,
+                          .n_seeds = 1,
+                          .budget = SIM_UNLIMITED,
+                          .most_steps = SIM_UNLIMITED,
+                          .max_steps = SIM_UNLIMITED};
+    uint64_t began_us = wall_clock_us();
+    bool found = trials_run(&shrink->trials, &trial, &best->run);
+    while (!found && dies && ++trial.seed - best->run.seed < SEEDS_OF_A_DEATH) {
+        found = trials_run(&shrink->trials, &trial, &best->run);
+    }
+    if (found) {
+        shrink->trials.knows_stall = true;
+        shrink->trials.stall = best->run.stall;
+    } else {
+        best->run.steps = best->run.all_steps = best->run.cost = steps;
+        shrink->first = best->run;
+        shrink->most_all_steps = steps;
+        shrink_begin_stage(shrink, "following the recording");
+        if (recording == NULL ||
+            !shrink_write_down(shrink, SHRINK_CERTAIN, recording)) {
+            return false;
+        }
+    }
+    shrink->trials.hang_us = 1 + 4 * (wall_clock_us() - began_us);
+    return true;
+}
+
+bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
+                uint64_t steps)
+{
+    struct shrunk *best = &shrink->best;
+    shrink_resolve(best->scenario);
+    shrink->seeds_per_change = FIRST_ROUND_SEEDS;
+    shrink->fresh_seed = 10000; /* those below are for changes */
+    shrink->prng = sim_prng_stream(1, SIM_STREAM_SCENARIO, 0, 0);
+    if (shrink->control.command != NULL) {
+        shrink->control_said = shrink_ask_control(
+            shrink, best->scenario, best->run.seed, best->run.seed);
+        if (shrink->control_said == CONTROL_UNUSABLE ||
+            (shrink->control_said == CONTROL_FAILS && shrink->needs_control)) {
+            return false;
+        }
+    }
+    if (!reproduce(shrink, recording, steps)) {
+        return false;
+    }
+    shrink_begin_results(shrink);
+    make_rounds(shrink);
+    shrink_wait_as_usual(shrink);
+    shrink->is_smaller = shrink_has_gained(shrink);
+    return true;
+}

@@ -1,0 +1,384 @@
+#include "tools/command/subcommands/shrink/shrink.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/subcommands/shrink/script.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* A run up to this cost is short: a change gets `seeds_per_change` of them, and
+ * fewer of longer ones. */
+#define SHORT_RUN 2500u
+
+/* Where runs turn out cheaper than those of a large best, a change gets up to
+ * this many times the `seeds_per_change`. */
+#define MORE_IF_CHEAP 4u
+
+/* A variant gets the effort of this many runs of the best, and at most this
+ * many seeds. */
+#define RUNS_OF_A_VARIANT 2u
+#define SEEDS_OF_A_VARIANT 8u
+
+/* A stage may spend as much as this many changes. */
+#define CHANGES_OF_A_STAGE 150u
+
+/* How many seeds all have to fail where no chance is to be left: for each
+ * change, and in the end. Long runs get fewer, but at least FEWEST_SEEDS. */
+#define SEEDS_TO_TRUST 12u
+#define SEEDS_TO_BE_SURE 200u
+#define FEWEST_SEEDS 3u
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+static uint64_t most(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* --- sizes ---------------------------------------------------------------- */
+
+bool shrunk_is_script(const struct shrunk *shrunk)
+{
+    return get(shrunk->scenario, "nemeses") == NULL &&
+           !has_clients(shrunk->scenario);
+}
+
+uint64_t shrunk_actions(const struct shrunk *shrunk)
+{
+    uint64_t written = script_size(shrunk->scenario);
+    return shrunk_is_script(shrunk) ? written
+                                    : most(written, shrunk->run.actions);
+}
+
+uint64_t shrunk_weight(const struct shrunk *shrunk)
+{
+    return trial_weight(shrunk->run.steps, shrunk_actions(shrunk));
+}
+
+bool shrunk_is_small(const struct shrunk *shrunk)
+{
+    return shrunk->run.steps <= SHRINK_FEW_STEPS &&
+           shrunk_actions(shrunk) <= SHRINK_FEW_ACTIONS;
+}
+
+uint64_t shrunk_rank(const struct shrunk *shrunk)
+{
+    static const uint64_t penalties[] = {
+        [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
+    uint64_t factor = shrunk->form == SHRINK_CERTAIN ? 1 : 2;
+    uint64_t small = trial_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
+    return factor * shrunk_weight(shrunk) + penalties[shrunk->form] +
+           (shrunk_is_small(shrunk) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
+}
+
+void shrunk_assign(struct shrunk *to, const struct shrunk *from)
+{
+    cJSON *copy = cJSON_Duplicate(from->scenario, 1);
+    cJSON_Delete(to->scenario);
+    *to = *from;
+    to->scenario = copy;
+}
+
+/* --- effort --------------------------------------------------------------- */
+
+/* Returns how many runs like the best's cost as much as `n_short` short
+ * runs. */
+static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
+                       uint64_t fewest)
+{
+    uint64_t cost = most(shrink->best.run.cost, SHORT_RUN);
+    return (uint32_t)most(n_short * SHORT_RUN / cost, fewest);
+}
+
+/* Does the same for runs that all have to fail. Each death takes a process. */
+static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
+                           uint64_t fewest)
+{
+    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
+    return afford(shrink, dies ? n_short / 4 : n_short, fewest);
+}
+
+uint64_t shrink_effort(const struct shrink *shrink)
+{
+    return most((uint64_t)shrink->seeds_per_change * SHORT_RUN,
+                shrink->best.run.cost);
+}
+
+void shrink_begin_stage(struct shrink *shrink, const char *stage)
+{
+    shrink->stage = stage;
+    shrink->most_spent =
+        shrink->trials.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
+}
+
+bool shrink_is_over(const struct shrink *shrink)
+{
+    return shrink->trials.spent >= shrink->most_spent ||
+           trials_are_over(&shrink->trials);
+}
+
+static void show(struct shrink *shrink)
+{
+    char text[128];
+    if (!progress_bar_due(&shrink->bar)) {
+        return;
+    }
+    uint64_t now_us = wall_clock_us();
+    snprintf(text, sizeof text,
+             "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
+             " changes kept, %" PRIu64 " runs",
+             shrink->stage, shrink->best.run.steps, shrink->n_taken,
+             shrink->n_tried, shrink->trials.n_runs);
+    progress_bar_draw(&shrink->bar, now_us - shrink->started_us,
+                      shrink->trials.deadline_us - shrink->started_us, text);
+}
+
+/* --- the control ---------------------------------------------------------- */
+
+enum control_answer shrink_ask_control(const struct shrink *shrink,
+                                       const struct cJSON *scenario,
+                                       uint64_t first_seed, uint64_t last_seed)
+{
+    char *text = json_print(scenario);
+    enum control_answer answer = control_run(&shrink->control, text, first_seed,
+                                             last_seed, &shrink->trials);
+    free(text);
+    return answer;
+}
+
+bool shrink_is_controlled(const struct shrink *shrink)
+{
+    return shrink->control.command != NULL &&
+           shrink->control_said == CONTROL_PASSES;
+}
+
+static bool control_passes(const struct shrink *shrink,
+                           const struct trial *trial, uint64_t seed)
+{
+    uint64_t more = trial->goal == TRIAL_EVERY ? trial->n_seeds - 1 : 0;
+    return !shrink_is_controlled(shrink) ||
+           shrink_ask_control(shrink, trial->scenario, seed, seed + more) ==
+               CONTROL_PASSES;
+}
+
+/* --- one change ----------------------------------------------------------- */
+
+struct cJSON *shrink_copy(const struct shrink *shrink)
+{
+    return cJSON_Duplicate(shrink->best.scenario, 1);
+}
+
+static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
+                             enum shrink_form form, enum shrink_gain gain)
+{
+    const struct trial_result *run = &shrink->best.run;
+    bool certain = form == SHRINK_CERTAIN;
+    bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
+    uint64_t steps = least(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
+                           shrink->first.steps);
+    /* Nothing tells how far a stall has come before it is over. */
+    uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
+    uint32_t n_seeds = shrink->seeds_per_change *
+                       (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
+    return (struct trial){
+        .scenario = scenario,
+        .goal = certain ? TRIAL_EVERY : TRIAL_FIRST,
+        .seed = certain ? 1 : run->seed,
+        .next_seed = certain ? 2 : 1,
+        .n_seeds = certain ? afford_all(shrink, SEEDS_TO_TRUST, FEWEST_SEEDS)
+                           : n_seeds,
+        .run_cost = run->cost,
+        .budget = certain ? SIM_UNLIMITED : shrink_effort(shrink),
+        .most_steps = steps,
+        .max_steps = least(steps + more, shrink->most_all_steps + 1),
+        .wait_us = shrink->wait_us};
+}
+
+static bool is_gain(const struct shrink *shrink, const struct shrunk *changed,
+                    enum shrink_gain gain)
+{
+    const struct shrunk *best = &shrink->best;
+    if (changed->form != best->form) {
+        return true;
+    }
+    if (shrunk_actions(changed) > shrunk_actions(best) &&
+        shrunk_actions(changed) > shrink->most_actions) {
+        return false;
+    }
+    switch (gain) {
+    case SHRINK_SIMPLER:
+        return best->form != SHRINK_CERTAIN ||
+               shrunk_weight(changed) <= shrunk_weight(best);
+    case SHRINK_NO_HEAVIER:
+        return shrunk_weight(changed) <= shrunk_weight(best);
+    case SHRINK_LIGHTER:
+        return shrunk_weight(changed) < shrunk_weight(best);
+    case SHRINK_ROUNDER:
+        break;
+    }
+    return shrunk_weight(changed) <= shrunk_weight(best) + 4;
+}
+
+/* Makes the scenario of a trial that reached its goal the best, if it gains. */
+static bool take(struct shrink *shrink, const struct trial *trial,
+                 const struct trial_result *run, enum shrink_form form,
+                 enum shrink_gain gain)
+{
+    struct shrunk changed = {cJSON_Duplicate(trial->scenario, 1), form, *run};
+    bool good = is_gain(shrink, &changed, gain) &&
+                control_passes(shrink, trial, run->seed);
+    cJSON_Delete(good ? shrink->best.scenario : changed.scenario);
+    if (good) {
+        shrink->best = changed;
+        shrink->is_checked = false;
+        shrink->n_taken++;
+    }
+    return good;
+}
+
+/* Runs the trial, and takes over its `scenario`. Returns whether that became
+ * the best. */
+static bool try_trial(struct shrink *shrink, cJSON *scenario,
+                      const struct trial *trial, enum shrink_form form,
+                      enum shrink_gain gain)
+{
+    struct trial_result run;
+    bool good = trials_run(&shrink->trials, trial, &run) &&
+                take(shrink, trial, &run, form, gain);
+    cJSON_Delete(scenario);
+    shrink->n_tried++;
+    show(shrink);
+    return good;
+}
+
+bool shrink_try(struct shrink *shrink, struct cJSON *changed,
+                enum shrink_gain gain)
+{
+    struct trial trial = trial_of(shrink, changed, shrink->best.form, gain);
+    return try_trial(shrink, changed, &trial, shrink->best.form, gain);
+}
+
+bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
+                     enum shrink_form form)
+{
+    struct trial trial = trial_of(shrink, changed, form, SHRINK_SIMPLER);
+    return try_trial(shrink, changed, &trial, form, SHRINK_SIMPLER);
+}
+
+static void take_fresh_seeds(struct shrink *shrink, struct trial *trial,
+                             uint32_t n_seeds, uint64_t budget)
+{
+    trial->seed = shrink->fresh_seed;
+    trial->next_seed = trial->seed + 1;
+    trial->n_seeds = n_seeds;
+    trial->budget = budget;
+    shrink->fresh_seed += n_seeds;
+}
+
+bool shrink_try_variants(struct shrink *shrink,
+                         struct cJSON *variants[SHRINK_VARIANTS])
+{
+    enum shrink_form form = shrink->best.form;
+    uint64_t budget =
+        RUNS_OF_A_VARIANT * most(shrink->best.run.cost, SHORT_RUN);
+    struct trial each[SHRINK_VARIANTS];
+    struct trial_result run;
+    for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
+        each[i] = trial_of(shrink, variants[i], form, SHRINK_LIGHTER);
+        take_fresh_seeds(shrink, &each[i], SEEDS_OF_A_VARIANT, budget);
+    }
+    const struct trial *found =
+        trials_run_any(&shrink->trials, each, SHRINK_VARIANTS, &run);
+    bool good =
+        found != NULL && take(shrink, found, &run, form, SHRINK_LIGHTER);
+    for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
+        cJSON_Delete(variants[i]);
+    }
+    shrink->n_tried +=
+        found != NULL ? (uint64_t)(found - each) + 1 : SHRINK_VARIANTS;
+    show(shrink);
+    return good;
+}
+
+bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
+{
+    uint64_t weight = shrunk_weight(&shrink->best);
+    cJSON *same = shrink_copy(shrink);
+    struct trial trial = trial_of(shrink, same, SHRINK_RANDOM, gain);
+    trial.goal = gain == SHRINK_SIMPLER ? TRIAL_FIRST : TRIAL_LIGHTEST;
+    take_fresh_seeds(shrink, &trial, 8 * shrink->seeds_per_change,
+                     4 * shrink_effort(shrink));
+    return try_trial(shrink, same, &trial, shrink->best.form, gain) &&
+           (gain == SHRINK_SIMPLER ||
+            shrunk_weight(&shrink->best) < weight - weight / 8);
+}
+
+bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario)
+{
+    cJSON *copy = cJSON_Duplicate(scenario, 1);
+    struct trial trial = trial_of(shrink, copy, SHRINK_CERTAIN, SHRINK_ROUNDER);
+    trial.n_seeds = afford_all(shrink, SEEDS_TO_BE_SURE, SEEDS_TO_TRUST);
+    return try_trial(shrink, copy, &trial, SHRINK_CERTAIN, SHRINK_ROUNDER);
+}
+
+/* --- many changes --------------------------------------------------------- */
+
+/* Tries the open changes in chunks, from the end: what comes later rests on
+ * what comes before. Returns how many are still open. */
+static size_t try_chunks(struct shrink *shrink,
+                         const struct shrink_changes *changes, bool *chosen,
+                         size_t chunk, enum shrink_gain gain)
+{
+    size_t *places = sim_calloc(chunk, sizeof *places);
+    size_t n_open = 0;
+    for (size_t next = changes->count; next > 0 && !shrink_is_over(shrink);) {
+        size_t n = 0;
+        while (next > 0 && n < chunk) {
+            if (!chosen[--next]) {
+                chosen[next] = true;
+                places[n++] = next;
+            }
+        }
+        if (n > 0 &&
+            !shrink_try(shrink, changes->apply(changes, chosen), gain)) {
+            n_open += n;
+            while (n > 0) {
+                chosen[places[--n]] = false;
+            }
+        }
+    }
+    free(places);
+    return n_open;
+}
+
+bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
+                    enum shrink_gain gain)
+{
+    uint64_t n_taken = shrink->n_taken;
+    bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
+    for (size_t chunk = changes->count; chunk > 0;) {
+        size_t n_open = try_chunks(shrink, changes, chosen, chunk, gain);
+        chunk = chunk == 1 ? 0 : (least(chunk, n_open) + 1) / 2;
+    }
+    free(chosen);
+    return shrink->n_taken > n_taken;
+}
+
+struct cJSON *shrink_draw(struct shrink *shrink,
+                          const struct shrink_changes *changes, uint32_t ppm)
+{
+    bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
+    for (size_t i = 0; i < changes->count; i++) {
+        chosen[i] = sim_prng_chance(&shrink->prng, ppm);
+    }
+    cJSON *changed = changes->apply(changes, chosen);
+    free(chosen);
+    return changed;
+}

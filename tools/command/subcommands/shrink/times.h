@@ -1,0 +1,33 @@
+/* Less time: a shorter run, and the steps of a script closer together. Each
+ * pass returns true if it changed the best. */
+#ifndef TOOLS_SHRINK_TIMES_H
+#define TOOLS_SHRINK_TIMES_H
+
+#include "tools/command/subcommands/shrink/shrink.h"
+
+/* Sets the duration, and leaves out what would come after it. */
+void shrink_end_at(struct cJSON *scenario, uint64_t duration_us);
+
+/* Cuts the run to the shortest round duration that still fails. */
+bool times_cut(struct shrink *shrink, uint64_t unused);
+
+/* Returns a round time before the best's failure, but not long before. */
+uint64_t times_draw_end_us(struct shrink *shrink);
+
+/* Shortens each gap between two moments of a script to `most_us`, or with 0 to
+ * half. The moments are where a step begins or ends, and the script's end. */
+bool times_close_gaps(struct shrink *shrink, uint64_t most_us);
+
+/* Returns the script, which is taken over, with some gaps half as long: each
+ * has this chance. */
+struct cJSON *times_draw_gaps(struct shrink *shrink, struct cJSON *script,
+                              uint32_t ppm);
+
+/* Rounds each gap to the nearest multiple of `grid_us` above 0. */
+bool times_round_gaps(struct shrink *shrink, uint64_t grid_us);
+
+/* Tries each step of a short script directly after each later one, because a
+ * client that asks before there is a leader asks again and again. */
+bool times_move_steps(struct shrink *shrink, uint64_t unused);
+
+#endif

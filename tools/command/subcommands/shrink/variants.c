@@ -1,0 +1,66 @@
+#include "tools/command/subcommands/shrink/variants.h"
+
+#include "tools/command/subcommands/shrink/nodes.h"
+#include "tools/command/subcommands/shrink/settings.h"
+#include "tools/command/subcommands/shrink/times.h"
+#include "tools/command/subcommands/shrink/values.h"
+
+/* The search is given up after the effort of this many changes. */
+#define CHANGES_IN_VAIN 40u
+
+#define PERCENT 10000u /* ppm */
+
+/* A rule, and the share of its changes in the boldest variants. */
+struct ingredient {
+    edit_rule *rule;
+    uint64_t parameter;
+    uint32_t percent;
+};
+
+static const struct ingredient ingredients[] = {
+    {values_mute, 0, 40},    {values_drop_action, 0, 30}, {values_drop, 1, 10},
+    {values_drop, 2, 20},    {values_lessen, 0, 60},      {values_fix, 0, 20},
+    {values_certain, 0, 20}, {values_halve, 0, 60},       {values_halve, 0, 60},
+};
+
+static cJSON *draw_variant(struct shrink *shrink)
+{
+    struct sim_prng *prng = &shrink->prng;
+    uint32_t scale = PERCENT >> sim_prng_below(prng, 3);
+    unsigned nodes = shrink_nodes_of(shrink->best.scenario);
+    cJSON *variant = shrink_copy(shrink);
+    for (size_t i = 0; i < sizeof ingredients / sizeof *ingredients; i++) {
+        const struct ingredient *each = &ingredients[i];
+        variant = edits_draw(shrink, variant, each->rule, each->parameter,
+                             each->percent * scale);
+    }
+    variant = settings_draw(shrink, variant, 40 * scale);
+    if (sim_prng_chance(prng, 50 * scale)) {
+        nodes_keep(shrink, variant, nodes - 1 - nodes / 5);
+    }
+    /* The steps of a script would be cut off. */
+    if (shrink->best.form == SHRINK_RANDOM) {
+        shrink_end_at(variant, times_draw_end_us(shrink));
+    } else {
+        variant = times_draw_gaps(shrink, variant, 60 * scale);
+    }
+    return variant;
+}
+
+bool variants_try(struct shrink *shrink, uint64_t unused)
+{
+    uint64_t until =
+        shrink->trials.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
+    bool found = false;
+    (void)unused;
+    while (!found && shrink->best.form != SHRINK_CERTAIN &&
+           !shrunk_is_small(&shrink->best) && shrink->trials.spent < until &&
+           !shrink_is_over(shrink)) {
+        cJSON *variants[SHRINK_VARIANTS];
+        for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
+            variants[i] = draw_variant(shrink);
+        }
+        found = shrink_try_variants(shrink, variants);
+    }
+    return found;
+}

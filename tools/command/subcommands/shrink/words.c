@@ -1,0 +1,282 @@
+#include "tools/command/subcommands/shrink/words.h"
+
+#include <cjson/cJSON.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/action_table.h"
+#include "tools/command/failure/machine.h"
+#include "tools/command/load/node.h"
+#include "tools/command/subcommands/shrink/script.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* --- steps ---------------------------------------------------------------- */
+
+/* Appends "node 2", "nodes 1 and 3", or a word as it is written: "all". */
+/* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
+static void add_nodes(struct sim_text *words, const cJSON *nodes)
+{
+    if (cJSON_IsString(nodes)) {
+        sim_text_put(words, nodes->valuestring);
+    } else if (cJSON_IsNumber(nodes)) {
+        sim_text_add(words, "node %.0f", nodes->valuedouble);
+    } else if (cJSON_IsArray(nodes)) {
+        sim_text_put(words,
+                     cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
+        for (const cJSON *each = nodes->child; each != NULL;
+             each = each->next) {
+            sim_text_put(words, each == nodes->child ? ""
+                                : each->next == NULL ? " and "
+                                                     : ", ");
+            if (cJSON_IsNumber(each)) {
+                sim_text_add(words, "%.0f", each->valuedouble);
+            } else if (cJSON_IsString(each)) {
+                sim_text_put(words, each->valuestring);
+            } else if (cJSON_IsArray(each)) {
+                add_nodes(words, each);
+            }
+        }
+    }
+}
+
+static void add_request(struct sim_text *words, const cJSON *what,
+                        const char *verb)
+{
+    if (get(what, "client") != NULL) {
+        sim_text_add(words, "client %.0f", get(what, "client")->valuedouble);
+    } else {
+        sim_text_put(words, "a client");
+    }
+    sim_text_add(words, "%s%s", verb, cJSON_GetStringValue(get(what, "key")));
+    if (get(what, "value") != NULL) {
+        sim_text_add(words, " = %s", cJSON_GetStringValue(get(what, "value")));
+    }
+    sim_text_put(words, " at ");
+}
+
+static void add_operands(struct sim_text *words, enum sim_operands operands,
+                         const cJSON *value)
+{
+    switch (operands) {
+    case SIM_OPERANDS_NODES:
+        add_nodes(words, value);
+        break;
+    case SIM_OPERANDS_SETTINGS:
+        add_nodes(words, get(value, "nodes"));
+        break;
+    case SIM_OPERANDS_SERVER:
+        add_nodes(words, get(value, "to"));
+        break;
+    case SIM_OPERANDS_ENDS:
+        sim_text_put(words, "from ");
+        add_nodes(words, get(value, "from"));
+        sim_text_put(words, " to ");
+        add_nodes(words, get(value, "to"));
+        sim_text_put(words,
+                     cJSON_IsTrue(get(value, "both_ways")) ? " and back" : "");
+        break;
+    case SIM_OPERANDS_REPLACEMENT:
+        add_nodes(words, get(value, "node"));
+        sim_text_put(words, " by ");
+        add_nodes(words, get(value, "by"));
+        break;
+    case SIM_OPERANDS_GROUPS:
+    case SIM_OPERANDS_PAIRS:
+    case SIM_OPERANDS_NONE:
+        break;
+    }
+}
+
+/* Returns what a disk does other than be slow, or NULL. */
+static const char *disk_trouble(const cJSON *disk)
+{
+    return cJSON_IsTrue(get(disk, "full"))     ? " is full"
+           : cJSON_IsTrue(get(disk, "hangs"))  ? " hangs"
+           : get(disk, "fsync_errors") != NULL ? " fails"
+                                               : NULL;
+}
+
+/* Returns what happens to a time of day alone, or NULL. */
+static const char *day_trouble(const cJSON *clock)
+{
+    const char *jump = cJSON_GetStringValue(get(clock, "jump"));
+    if (jump == NULL || get(clock, "rate") != NULL) {
+        return NULL;
+    }
+    return *jump == '-' ? " is set to an earlier time of day"
+           : cJSON_IsTrue(get(clock, "only_time_of_day"))
+               ? " is set to a later time of day"
+               : NULL;
+}
+
+static void add_step(struct sim_text *words, const cJSON *step)
+{
+    const struct sim_action_type *type = script_action(step);
+    const cJSON *value = get(step, type->key.name);
+    const char *trouble = type->effect == SIM_EFFECT_CLOCK
+                              ? day_trouble(value)
+                              : disk_trouble(get(step, "disk"));
+    if (type->effect == SIM_EFFECT_CLIENT) {
+        add_request(words, value, type->phrase.before);
+    } else {
+        sim_text_put(words, type->phrase.before);
+    }
+    add_operands(words, type->operands, value);
+    sim_text_put(words, trouble != NULL ? trouble : type->phrase.after);
+}
+
+/* Appends "from node 1", or nothing if the rule is for any node. */
+static void add_end(struct sim_text *words, const char *word,
+                    const cJSON *nodes)
+{
+    if (nodes != NULL && !cJSON_IsString(nodes)) {
+        sim_text_put(words, word);
+        add_nodes(words, nodes);
+    }
+}
+
+static void add_rule(struct sim_text *words, const cJSON *rule)
+{
+    const char *kind = cJSON_GetStringValue(get(rule, "kind"));
+    const cJSON *number = get(rule, "number");
+    sim_text_put(words, number != NULL ? "the " : "each ");
+    sim_text_put(words, kind != NULL ? kind : "message");
+    if (number != NULL && cJSON_IsArray(number)) {
+        sim_text_add(words, "s number %.0f to %.0f", number->child->valuedouble,
+                     number->child->next->valuedouble);
+    } else if (number != NULL) {
+        sim_text_add(words, " number %.0f", number->valuedouble);
+    }
+    add_end(words, " from ", get(rule, "from"));
+    add_end(words, " to ", get(rule, "to"));
+    sim_text_put(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost"
+                        : get(rule, "again") != NULL    ? " arrives twice"
+                                                        : " arrives late");
+}
+
+/* A description names at most this many steps. */
+#define MAX_DESCRIBED 12
+
+static void add_script(struct sim_text *words, const cJSON *scenario)
+{
+    const cJSON *lists[] = {get(get(scenario, "network"), "messages"),
+                            get(scenario, "faults")};
+    int n_described = 0;
+    for (size_t i = 0; i < 2; i++) {
+        const cJSON *each;
+        cJSON_ArrayForEach(each, lists[i])
+        {
+            if (n_described == MAX_DESCRIBED) {
+                sim_text_put(words, "; and so on.");
+                return;
+            }
+            sim_text_put(words, n_described++ == 0 ? " " : "; ");
+            if (i == 0) {
+                add_rule(words, each);
+            } else {
+                add_step(words, each);
+            }
+        }
+    }
+    sim_text_put(words, n_described == 0 ? " no fault is needed." : ".");
+}
+
+/* --- the description ------------------------------------------------------ */
+
+static char *description(const struct shrink *shrink, const char *file,
+                         unsigned long long seed)
+{
+    const struct shrunk *result = &shrink->result;
+    struct sim_text words = {0};
+    sim_text_add(&words, "%s %s, seed %llu:",
+                 shrink->is_smaller ? "Shrunk from" : "Not shrunk. From", file,
+                 seed);
+    bool is_told =
+        result->form != SHRINK_RANDOM && !has_clients(result->scenario);
+    if (is_told) {
+        add_script(&words, result->scenario);
+    }
+    if (result->form != SHRINK_CERTAIN) {
+        sim_text_add(&words,
+                     " %s randomness is left; seed %" PRIu64 " reproduces it.",
+                     is_told ? "Some" : "some", result->run.seed);
+    }
+    sim_text_add(&words, " The %s after %s: %s",
+                 result->run.stalls ? "stall begins" : "failure,",
+                 sim_count(result->run.steps, "step").text,
+                 shrink->trials.wanted.type == FAILURE_DIED
+                     ? shrink->trials.wanted.kind
+                     : result->run.words);
+    return words.bytes;
+}
+
+static const char *const order[] = {
+    "description", "shrunk_with", "machine_version",
+    "seed",        "nodes",       "members",
+    "duration",    "raft",        "snapshots",
+    "network",     "disk",        "host",
+    "clocks",      "workload",    "initial",
+    "faults",      "nemeses",     "expect"};
+
+static void put_in_order(cJSON *scenario)
+{
+    for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
+        cJSON *item =
+            cJSON_DetachItemFromObjectCaseSensitive(scenario, order[i]);
+        if (item != NULL) {
+            cJSON_AddItemToObject(scenario, order[i], item);
+        }
+    }
+}
+
+/* Removes the muted nemeses. Those that move up keep their draws, and so the
+ * run stays the same. */
+static void drop_mutes(cJSON *scenario)
+{
+    cJSON *nemeses = get(scenario, "nemeses");
+    int n_kept = 0;
+    for (int was = 0; n_kept < cJSON_GetArraySize(nemeses); was++) {
+        cJSON *nemesis = cJSON_GetArrayItem(nemeses, n_kept);
+        const cJSON *given = get(nemesis, "draws_as");
+        int draws_as = given != NULL ? given->valueint : was;
+        if (is_mute(nemesis)) {
+            cJSON_DeleteItemFromArray(nemeses, n_kept);
+        } else if (draws_as == n_kept++) {
+            drop(nemesis, "draws_as");
+        } else {
+            put(nemesis, "draws_as", cJSON_CreateNumber(draws_as));
+        }
+    }
+    if (n_kept == 0) {
+        drop(scenario, "nemeses");
+    }
+}
+
+void shrink_describe(struct shrink *shrink, const char *file,
+                     unsigned long long seed, const char *node)
+{
+    const struct shrunk *result = &shrink->result;
+    char *text = description(shrink, file, seed);
+    put(result->scenario, "description", cJSON_CreateString(text));
+    drop(result->scenario, "shrunk_with");
+    if (!node_is_builtin(node)) {
+        cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
+    }
+    drop(result->scenario, "machine_version");
+    if (sim_traits_of(shrink->trials.node_type).makes_calls) {
+        cJSON_AddNumberToObject(result->scenario, "machine_version",
+                                MACHINE_VERSION);
+    }
+    drop(result->scenario, "seed");
+    if (result->form != SHRINK_CERTAIN) {
+        cJSON_AddStringToObject(result->scenario, "seed",
+                                sim_words("%" PRIu64, result->run.seed).text);
+    }
+    if (cJSON_GetArraySize(get(result->scenario, "faults")) == 0) {
+        drop(result->scenario, "faults");
+    }
+    drop_mutes(result->scenario);
+    put_in_order(result->scenario);
+    free(text);
+}

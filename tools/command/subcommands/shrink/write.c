@@ -1,0 +1,154 @@
+/* The best's run, written down as a script in the first manner that still shows
+ * the failure. */
+#include <assert.h>
+#include <string.h>
+
+#include "tools/command/subcommands/shrink/nodes.h"
+#include "tools/command/subcommands/shrink/script.h"
+#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
+
+/* This many "random_seed"s are tried in a script that nearly always fails. */
+#define SEEDS_OF_NODES 6u
+
+/* Those that are easiest to read come first. */
+static const struct script_manner with_seed[] = {
+    {.elections = SCRIPT_DRAWN},
+    {.elections = SCRIPT_DRAWN, .keeps_clients = true},
+};
+
+static const struct script_manner without_seed[] = {
+    {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true},
+    {.elections = SCRIPT_EXPIRES},
+    {.elections = SCRIPT_SEEDED},
+    {.elections = SCRIPT_EXPIRES, .slow_heartbeat = true, .rules = true},
+    {.elections = SCRIPT_EXPIRES, .rules = true},
+    {.elections = SCRIPT_SEEDED, .rules = true},
+};
+
+/* Returns whether the script may expire timers. A clock that jumps to an
+ * election may break the promise that a lease rests on, as no real clock would.
+ * And nodes that wait for the script make no progress by themselves. */
+static bool may_expire(const struct shrink *shrink)
+{
+    const cJSON *raft = get(shrink->best.scenario, "raft");
+    return !cJSON_IsTrue(get(raft, "lease_reads")) &&
+           strcmp(shrink->trials.wanted.what,
+                  sim_property_name(SIM_PROGRESS)) != 0;
+}
+
+static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
+{
+    const struct trial trial = {.scenario = shrink->best.scenario,
+                                .seed = shrink->best.run.seed,
+                                .wait_us = shrink->wait_us};
+    return shrink_is_over(shrink) ? NULL
+                                  : trials_record(&shrink->trials, &trial,
+                                                  recording, &shrink->best.run);
+}
+
+static cJSON *script_in(const struct shrink *shrink, const cJSON *log,
+                        const struct script_manner *manner)
+{
+    const struct shrunk *best = &shrink->best;
+    return script_of(best->scenario, log, best->run.seed, best->run.end_us,
+                     manner);
+}
+
+/* Tries this manner with each way to say what the disks did and when nemeses
+ * followed their events. Returns whether one shows the failure. */
+static bool try_manner(struct shrink *shrink, const cJSON *log,
+                       struct script_manner manner, enum shrink_form form)
+{
+    const cJSON *from = shrink->best.scenario;
+    bool are_disks_said = form != SHRINK_CERTAIN ||
+                          cJSON_IsString(get(get(from, "disk"), "fsync"));
+    unsigned n_disks = are_disks_said ? 1 : 2 + shrink_nodes_of(from);
+    assert(n_disks > 0);
+    unsigned n_orders = get(from, "nemeses") != NULL ? 2 : 1;
+    for (unsigned i = 0; i < n_orders * n_disks && !shrink_is_over(shrink);
+         i++) {
+        manner.early = i >= n_disks;
+        manner.even_disks = i % n_disks > 0;
+        manner.slow_disk = manner.even_disks ? i % n_disks - 1 : 0;
+        if (shrink_try_form(shrink, script_in(shrink, log, &manner), form)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
+                       struct sim_recording *recording)
+{
+    bool certain = form == SHRINK_CERTAIN;
+    const struct script_manner *manners = certain ? without_seed : with_seed;
+    size_t n = certain ? sizeof without_seed / sizeof *without_seed
+                       : sizeof with_seed / sizeof *with_seed;
+    cJSON *log = record(shrink, recording);
+    bool done = false;
+    for (size_t i = 0; log != NULL && i < n && !done; i++) {
+        done = (manners[i].elections != SCRIPT_EXPIRES || may_expire(shrink)) &&
+               try_manner(shrink, log, manners[i], form);
+    }
+    cJSON_Delete(log);
+    return done && (recording != NULL || shrink_check(shrink, true));
+}
+
+bool shrink_write_as_it_is(struct shrink *shrink)
+{
+    cJSON *log = record(shrink, NULL);
+    bool done = log != NULL &&
+                shrink_try_form(shrink, script_in(shrink, log, with_seed),
+                                SHRINK_CERTAIN);
+    cJSON_Delete(log);
+    return done && shrink_check(shrink, true);
+}
+
+bool shrink_write_elections(struct shrink *shrink)
+{
+    cJSON *log = may_expire(shrink) ? record(shrink, NULL) : NULL;
+    bool done = false;
+    for (const struct script_manner *manner = without_seed;
+         log != NULL && manner->elections == SCRIPT_EXPIRES && !done;
+         manner++) {
+        done =
+            shrink_try(shrink, script_in(shrink, log, manner), SHRINK_LIGHTER);
+    }
+    cJSON_Delete(log);
+    return done;
+}
+
+/* Returns whether every seed fails with the nodes' random numbers of this seed
+ * and, unless it is NULL, with this fate of unfinished writes. */
+static bool is_sure_with(struct shrink *shrink, uint64_t seed,
+                         const char *unfinished)
+{
+    cJSON *changed = shrink_copy(shrink);
+    put(section_of(changed, "raft"), "random_seed",
+        cJSON_CreateNumber((double)seed));
+    if (unfinished != NULL) {
+        put(section_of(changed, "disk"), "unfinished_writes",
+            cJSON_CreateString(unfinished));
+    }
+    bool sure = shrink_is_sure(shrink, changed);
+    cJSON_Delete(changed);
+    return sure;
+}
+
+bool shrink_make_sure(struct shrink *shrink)
+{
+    static const char *const unfinished[] = {NULL, "lost", "kept"};
+    bool was_written = shrink->best.form == SHRINK_CERTAIN;
+    uint64_t own_seed = shrink->best.run.seed;
+    if (!was_written && !shrunk_is_script(&shrink->best)) {
+        return false;
+    }
+    bool sure = shrink_is_sure(shrink, shrink->best.scenario);
+    for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !sure &&
+                         !trials_are_over(&shrink->trials);
+         i++) {
+        sure = is_sure_with(shrink, own_seed + i / 3, unfinished[i % 3]);
+    }
+    return sure;
+}

@@ -1,0 +1,360 @@
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/github.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/jobs/start_from.h"
+#include "tools/command/jobs/subcommand.h"
+#include "tools/command/process/jobs_option.h"
+#include "tools/command/report/files.h"
+#include "tools/command/subcommands/sweep/stream.h"
+#include "tools/command/subcommands/sweep/sweep.h"
+
+struct command {
+    struct sweep_options sweep;
+    struct option_seeds seeds;
+    struct option_number start;
+    const char *corpus;  /* a directory; NULL: none */
+    const char *command; /* for the workers, as typed; NULL: this one */
+    struct arguments scenarios;
+    struct report_files files;
+    const char *pages; /* a directory; NULL: none are made */
+};
+
+static const struct option_row options[] = {
+    {.name = "seeds",
+     .abbreviations = {"se"},
+     .value = "A..B",
+     .type = &option_seeds,
+     .offset = offsetof(struct command, seeds),
+     .help = "Run the seeds from A to B, both included. With --start-from, "
+             "both count from there: '--start-from 1000 --seeds 1..50' runs "
+             "1000 to 1049."},
+    {.name = "time",
+     .letter = 't',
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct command, sweep.plan.time_us),
+     .help = "Start no further batch after TIME of wall-clock time: 500ms, "
+             "1.5s, 5m or 1h. Without --seeds, run seeds without end, from 1 "
+             "or --start-from."},
+    {.group = jobs_option,
+     .offset = offsetof(struct command, sweep.plan.n_workers)},
+    {.name = "start-from",
+     .value = "git|SEED",
+     .type = &start_from_type,
+     .offset = offsetof(struct command, start),
+     .choices = start_from_choices,
+     .help = "Begin at this seed; 'git' derives it from the hash of the "
+             "checked-out commit. Each commit tests different seeds, and "
+             "always the same "
+             "ones."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct command, sweep.request)},
+    {.group = plan_rows, .offset = offsetof(struct command, sweep.plan)},
+    {.name = "stop-after",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct command, sweep.stop_after),
+     .help = "Stop after the batch that contains the Nth failure."},
+    {.name = "command",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct command, command),
+     .hint = HINT_FILE,
+     .help = "Command that the workers run instead of this one, such as a "
+             "build with another Raft library or a wrapper script."},
+    {.name = "failures",
+     .letter = 'f',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, sweep.request.failures),
+     .hint = HINT_DIRECTORY,
+     .help = "Save each failure in DIR as soon as it is found (default: "
+             "raftsim-failures)."},
+    {.name = "corpus",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, corpus),
+     .hint = HINT_DIRECTORY,
+     .help = "Save failures in DIR instead of that of --failures, and replay "
+             "those that are already there before the first seed."},
+    {.group = report_files_rows, .offset = offsetof(struct command, files)},
+    {.name = "html",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct command, pages),
+     .hint = HINT_DIRECTORY,
+     .help = "Leave a page for each saved failure in this directory, as "
+             "'raftsim view' makes it."},
+    {0},
+};
+
+static bool complain(const char *problem)
+{
+    return options_complain("sweep", problem);
+}
+
+/* Chooses the seeds, from --start-from if given. Returns false on an error. */
+static bool place_seeds(struct command *command)
+{
+    struct sweep_options *sweep = &command->sweep;
+    if (!command->seeds.given && sweep->plan.time_us == 0) {
+        return complain("a sweep needs --seeds A..B or --time TIME");
+    }
+    sweep->by_time = !command->seeds.given;
+    sweep->seeds = command->seeds.range;
+    if (sweep->by_time) {
+        sweep->seeds = (struct seeds){
+            command->start.given ? command->start.value : 1, UINT64_MAX};
+    } else if (command->start.given) {
+        /* Seed 1 is the start: what is below 1 has to be above 0 then. */
+        uint64_t more = command->start.value - 1;
+        if ((command->start.value == 0 && sweep->seeds.first == 0) ||
+            (command->start.value > 0 &&
+             sweep->seeds.last > UINT64_MAX - more)) {
+            return complain("--start-from moves --seeds out of the range of "
+                            "seeds, 0 to 18446744073709551615");
+        }
+        sweep->seeds.first += more;
+        sweep->seeds.last += more;
+    }
+    return true;
+}
+
+static bool same_name(const char *a, const char *b)
+{
+    size_t a_size;
+    size_t b_size;
+    const char *a_name = artifact_name(a, &a_size);
+    const char *b_name = artifact_name(b, &b_size);
+    return a_size == b_size && memcmp(a_name, b_name, a_size) == 0;
+}
+
+/* Refuses two scenarios with one name, which their failures would share. */
+static bool check_scenarios(const struct sweep_options *sweep)
+{
+    for (uint32_t i = 0; i < sweep->n_scenarios; i++) {
+        for (uint32_t k = 0; k < i; k++) {
+            if (same_name(sweep->scenarios[k], sweep->scenarios[i])) {
+                fprintf(stderr,
+                        "raftsim: %s and %s have the same name, and so would "
+                        "the files of their failures; rename one of them\n",
+                        sweep->scenarios[k], sweep->scenarios[i]);
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/* Returns false, after printing why, if the command line is not valid. */
+static bool prepare(struct command *command, const struct command_line *line)
+{
+    struct run_request *request = &command->sweep.request;
+    if (request->max_steps.given && request->max_steps.value == 0) {
+        return options_refuse("max-steps", "0",
+                              "expected a number from 1, because runs without "
+                              "a step test nothing");
+    }
+    if (command->corpus != NULL && request->failures != NULL) {
+        return complain("--corpus and --failures both say where failures are "
+                        "saved; give one of them");
+    }
+    command->sweep.corpus = command->corpus != NULL;
+    if (request->failures == NULL) {
+        request->failures =
+            command->sweep.corpus ? command->corpus : "raftsim-failures";
+    }
+    if (!scenario_files_add(&command->scenarios, line->operands,
+                            line->n_operands)) {
+        return false;
+    }
+    command->sweep.scenarios = command->scenarios.argv;
+    command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
+    return check_scenarios(&command->sweep) && place_seeds(command) &&
+           report_files_check(&command->files, FILE_REPORT) &&
+           (command->pages == NULL || subcommand_prepare_pages(command->pages));
+}
+
+static bool can_shrink(const struct failed_run *failure)
+{
+    return failure_unshrinkable(&failure->id, false) == NULL;
+}
+
+static bool can_explain(const struct failed_run *failure)
+{
+    return failure->id.type != FAILURE_NOT_REPEATABLE;
+}
+
+/* Prints the command for the file of the first failure that it can work on. */
+static void print_command(const struct sweep *sweep, const char *word,
+                          bool (*can)(const struct failed_run *failure),
+                          FILE *out)
+{
+    const char *path = sweep_first_saved(sweep, can);
+    if (path != NULL) {
+        char *command = quoting_command(sweep->options.program, word, path);
+        fprintf(out, "To %s the first failure: %s\n", word, command);
+        free(command);
+    }
+}
+
+/* Prints what to do next with the failures. */
+static void print_next_steps(const struct sweep *sweep, FILE *out)
+{
+    fprintf(out, "Failures are saved in %s.\n",
+            sweep->options.request.failures);
+    print_command(sweep, "explain", can_explain, out);
+    print_command(sweep, "shrink", can_shrink, out);
+}
+
+static bool is_cut_short(const struct sweep *sweep)
+{
+    return sweep->end == DRIVER_INTERRUPTED || sweep->end == DRIVER_GIVEN_UP;
+}
+
+static void print_end(const struct sweep *sweep, FILE *out)
+{
+    const struct sweep_report *report = &sweep->report;
+    const struct sweep_summary summary = {
+        .program = sweep->options.program,
+        .type = sweep->options.type,
+        .max_alike = sweep->options.request.max_alike,
+        .saved = true,
+        .strict = sweep->options.request.strict,
+        .quiet = sweep->options.request.quiet};
+    if (is_cut_short(sweep)) {
+        fprintf(out, "%s: these are the runs so far\n",
+                sweep->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
+    } else if (sweep->end == DRIVER_STOPPED) {
+        fprintf(out, "STOPPED after %" PRIu64 " failure%s (--stop-after)\n",
+                sweep_report_failed(report),
+                sweep_report_failed(report) == 1 ? "" : "s");
+    }
+    sweep_print_summary(report, &summary, out);
+    if (sweep->options.plan.shards > 1) {
+        fprintf(out, "This is shard %" PRIu32 " of %" PRIu32 ".\n",
+                sweep->options.plan.shard, sweep->options.plan.shards);
+    } else {
+        sweep_print_missing(report, out);
+    }
+    sweep_print_first(report, out);
+    if (sweep_report_failed(report) > 0 && sweep->end != DRIVER_GIVEN_UP) {
+        print_next_steps(sweep, out);
+    }
+    if (sweep_corpus_count(&report->corpus, SWEEP_FIXED) > 0) {
+        fprintf(out, "Fixed failures stay in %s until you remove them.\n",
+                sweep->options.request.failures);
+    }
+}
+
+static enum exit_code check_idle(const struct sweep *sweep, enum exit_code code)
+{
+    if (sweep->options.request.quiet) { /* else the summary has it */
+        sweep_print_idle(&sweep->report, sweep->options.out);
+    }
+    return sweep_judge_idle(&sweep->report, code, sweep->options.out);
+}
+
+/* Makes the pictures. Returns false, after printing why, if a page fails. */
+static bool draw_failures(struct sweep *sweep, const char *pages)
+{
+    bool good = true;
+    if (is_cut_short(sweep) || sweep_report_failed(&sweep->report) == 0) {
+        return true;
+    }
+    if (pages != NULL) {
+        good = sweep_make_pages(sweep, pages);
+    }
+    if (github_summary_path() != NULL) {
+        sweep->report.diagram = sweep_draw_first(sweep);
+    }
+    return good;
+}
+
+static enum exit_code run_sweep(const struct command *command, bool *failed)
+{
+    struct sweep sweep;
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (sweep_init(&sweep, &command->sweep)) {
+        sweep_run(&sweep);
+        print_end(&sweep, command->sweep.out);
+        code = sweep_report_code(&sweep.report);
+        *failed = sweep_report_failed(&sweep.report) > 0;
+        if (command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED) {
+            code = check_idle(&sweep, code);
+        }
+        bool drawn = draw_failures(&sweep, command->pages);
+        struct report_files files = command->files;
+        files.strict =
+            command->sweep.request.strict && sweep.end != DRIVER_INTERRUPTED;
+        bool written = sweep_publish(&files, &sweep.report);
+        if ((sweep.end == DRIVER_GIVEN_UP || !written || !drawn) &&
+            code < EXIT_BAD_INPUT) {
+            code = EXIT_BAD_INPUT;
+        }
+        code = sweep.end == DRIVER_INTERRUPTED ? EXIT_INTERRUPTED : code;
+    }
+    sweep_free(&sweep);
+    return code;
+}
+
+static enum exit_code go(struct command *command)
+{
+    struct sweep_streams streams = {0};
+    enum exit_code code = EXIT_BAD_INPUT;
+    bool failed = false;
+    if (sweep_streams_save(&streams, &command->scenarios,
+                           &command->sweep.request)) {
+        code = run_sweep(command, &failed);
+    }
+    sweep_streams_end(&streams, command->sweep.request.failures, failed);
+    return code;
+}
+
+static enum exit_code cmd_sweep(const struct command_line *line)
+{
+    struct command *command = line->values;
+    struct sweep_options *sweep = &command->sweep;
+    /* Load the node here, so that an error is not printed by each worker. */
+    enum exit_code code =
+        prepare(command, line)
+            ? run_request_load(&sweep->request, NULL, NULL, line, &sweep->type)
+            : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED) {
+        sweep->plan.is_foreign = command->command != NULL;
+        sweep->request.brief = !sweep->plan.is_foreign;
+        sweep->program =
+            command->command != NULL ? command->command : line->program;
+        char *path = self_path(sweep->program);
+        sweep->plan.executable = path;
+        sweep->out = report_files_out(&command->files);
+        code = go(command);
+        free(path);
+    }
+    arguments_free(&command->scenarios);
+    return code;
+}
+
+extern const struct help_section sweep_page[];
+
+const struct help_page help_sweep = {
+    .name = "sweep",
+    .chapter = '1',
+    .purpose = "run many seeds in parallel, isolated from each other",
+    .run = cmd_sweep,
+    .usage = "FILE... --seeds A..B | --time TIME",
+    .options = options,
+    .size = sizeof(struct command),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "a scenario file, or a folder of them",
+    .sections = sweep_page,
+};

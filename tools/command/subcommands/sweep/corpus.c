@@ -1,0 +1,226 @@
+/* The corpus of a sweep: failures that were kept, replayed before it begins.
+ *
+ * Each has a worker of its own, which may crash or hang as with a seed. Their
+ * results are printed in the order of their names. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/load/consent.h"
+#include "tools/command/load/node.h"
+#include "tools/command/subcommands/sweep/sweep.h"
+
+/* A failure of the corpus. */
+struct sweep_old_failure {
+    char *name, *path;
+    uint64_t content; /* a hash of the file's bytes */
+    struct failure failure;
+    char *was; /* the same, for people */
+    uint64_t seed;
+};
+
+/* --- reading it ----------------------------------------------------------- */
+
+static void add_name(struct sweep *sweep, const char *name)
+{
+    char *path = sim_format("%s/%s", sweep->options.request.failures, name);
+    struct stat file;
+    if (name[0] == '.' || (stat(path, &file) == 0 && !S_ISREG(file.st_mode))) {
+        free(path);
+        return;
+    }
+    sweep->corpus = sim_grow(sweep->corpus, &sweep->corpus_capacity,
+                             sweep->n_corpus + 1, sizeof *sweep->corpus);
+    sweep->corpus[sweep->n_corpus++] =
+        (struct sweep_old_failure){.name = sim_strdup(name), .path = path};
+}
+
+/* Lists the corpus, which may not exist yet. Returns false on an error. */
+static bool list(struct sweep *sweep)
+{
+    const char *directory = sweep->options.request.failures;
+    struct arguments names;
+    if (!folder_list(directory, ".json", &names)) {
+        if (errno != ENOENT) {
+            fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n",
+                    directory, strerror(errno));
+        }
+        return errno == ENOENT;
+    }
+    for (size_t i = 0; i < names.count; i++) {
+        add_name(sweep, names.argv[i]);
+    }
+    arguments_free(&names);
+    return true;
+}
+
+/* Returns whether the file may be replayed. A sweep with a node of its own
+ * replays all files on that one, and needs no consent. */
+static bool may_replay(const struct sweep_options *options, const char *path,
+                       const char *node)
+{
+    char *line = quoting_command(options->program, "replay", path);
+    bool may = !node_is_builtin(options->request.node) ||
+               consent_ask(node, path, line);
+    free(line);
+    return may;
+}
+
+static bool read_one(const struct sweep_options *options,
+                     struct sweep_old_failure *old)
+{
+    struct artifact artifact;
+    struct input_text text;
+    struct sim_hash hash = {0};
+    char *bytes = artifact_input(old->path, &text.size);
+    if (bytes == NULL) {
+        return false;
+    }
+    text.bytes = bytes;
+    sim_hash_bytes(&hash, (const uint8_t *)bytes, text.size);
+    old->content = sim_hash_value(&hash);
+    if (!artifact_is_one(&text)) {
+        free(bytes);
+        fprintf(stderr,
+                "raftsim: %s is not a saved failure; remove it from the "
+                "corpus, whose .json files must all be saved failures\n",
+                old->path);
+        return false;
+    }
+    char words[FAILURE_TEXT_SIZE];
+    bool good = artifact_parse(old->path, &text, &artifact) &&
+                may_replay(options, old->path, artifact.node);
+    free(bytes);
+    if (good) {
+        old->was = sim_strdup(artifact_words(&artifact, words));
+    }
+    old->failure = artifact.failure;
+    old->seed = artifact.seed;
+    artifact_clear(&artifact);
+    return good;
+}
+
+static void free_one(struct sweep_old_failure *old)
+{
+    free(old->name);
+    free(old->path);
+    free(old->was);
+}
+
+static void leave_out_allowed(struct sweep *sweep)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        struct sweep_old_failure *old = &sweep->corpus[i];
+        if (failure_is_allowed(&old->failure, &sweep->options.request.allow)) {
+            fprintf(sweep->options.out,
+                    "corpus, %s: not replayed, because it is waived by "
+                    "--allow\n",
+                    old->name);
+            free_one(old);
+        } else {
+            sweep->corpus[kept++] = *old;
+        }
+    }
+    sweep->n_corpus = kept;
+}
+
+bool sweep__read_corpus(struct sweep *sweep)
+{
+    bool good = true;
+    if (!sweep->options.corpus) {
+        return true;
+    }
+    sweep->report.corpus.wanted = true;
+    if (!list(sweep)) {
+        return false;
+    }
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        good = read_one(&sweep->options, &sweep->corpus[i]) && good;
+    }
+    if (good) {
+        leave_out_allowed(sweep);
+    }
+    return good;
+}
+
+void sweep__free_corpus(struct sweep *sweep)
+{
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        free_one(&sweep->corpus[i]);
+    }
+    free(sweep->corpus);
+}
+
+/* --- replaying it --------------------------------------------------------- */
+
+struct replayer {
+    struct plan plan;
+    struct sweep *sweep;
+};
+
+static void take_replay(struct plan *self, const struct plan_batch *batch,
+                        struct driver *driver)
+{
+    struct sweep *sweep = ((struct replayer *)self)->sweep;
+    const struct sweep_old_failure *old = &sweep->corpus[batch->item];
+    const struct outcome *outcome = &batch->outcomes[0];
+    if (batch->n_outcomes == 0) {
+        return;
+    }
+    struct sweep_kept kept = {.file = sim_strdup(old->name),
+                              .content = old->content,
+                              .was = sim_strdup(old->was),
+                              .end = outcome->replay.end,
+                              .parted = outcome->replay.parted,
+                              .parted_at = outcome->replay.parted_at,
+                              .run = outcome->failure != NULL
+                                         ? failed_run_copy(outcome->failure)
+                                         : outcome_record(outcome)};
+    failed_run_set(&kept.run.repeat, quoting_command(sweep->options.program,
+                                                     "replay", old->path));
+    if (outcome_type(outcome) == FAILURE_DIED) {
+        kept.end = failure_equal(&kept.run.id, &old->failure) ? REPLAY_SAME
+                                                              : REPLAY_OTHER;
+    }
+    progress_bar_clear(&driver->bar);
+    sweep_kept_print(&kept, sweep->options.out);
+    fflush(sweep->options.out);
+    sweep_corpus_add(&sweep->report.corpus, kept);
+}
+
+/* Replays the whole corpus in every shard, however long that takes. */
+enum driver_end sweep__replay_corpus(struct sweep *sweep)
+{
+    const struct sweep_options *options = &sweep->options;
+    struct plan_item *items = sim_calloc(sweep->n_corpus + 1, sizeof *items);
+    for (size_t i = 0; i < sweep->n_corpus; i++) {
+        const struct sweep_old_failure *old = &sweep->corpus[i];
+        items[i] = (struct plan_item){options->request, options->type,
+                                      old->path, .replays = true};
+        /* A search would not fit into the limits of one seed. */
+        items[i].request.search = (struct option_number){.given = true};
+        items[i].request.seeds.range = (struct seeds){old->seed, old->seed};
+    }
+    struct replayer replayer = {options->plan, sweep};
+    replayer.plan.items = items;
+    replayer.plan.n_items = sweep->n_corpus;
+    replayer.plan.take = take_replay;
+    replayer.plan.shards = 0;
+    replayer.plan.time_us = 0;
+    replayer.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_BAR;
+    enum driver_end end = plan_run(&replayer.plan);
+    free(items);
+    return end;
+}

@@ -1,0 +1,56 @@
+/* What a sweep had and did not test: remarks of its runs, and no run at all. */
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/sweep/report.h"
+
+/* Returns whether no seed was run. A single shard may have no batch. */
+static bool has_no_run(const struct sweep_report *report,
+                       const struct sweep_scenario *scenario)
+{
+    return report->shards.count == 1 && ranges_size(&scenario->done) == 0;
+}
+
+bool sweep_scenario_is_idle(const struct sweep_report *report,
+                            const struct sweep_scenario *scenario)
+{
+    return has_no_run(report, scenario) ||
+           remark_counts_failed(&scenario->remarks,
+                                ranges_size(&scenario->done)) > 0;
+}
+
+bool sweep_report_is_idle(const struct sweep_report *report)
+{
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        if (sweep_scenario_is_idle(report, &report->scenarios[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void sweep_print_idle(const struct sweep_report *report, FILE *out)
+{
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        uint64_t runs = ranges_size(&scenario->done);
+        if (has_no_run(report, scenario)) {
+            fprintf(out, "%s: no seed was run\n", scenario->path);
+        } else if (remark_counts_failed(&scenario->remarks, runs) > 0) {
+            fprintf(out, "%s:\n", scenario->path);
+            remark_counts_print(&scenario->remarks, runs, out);
+        }
+    }
+}
+
+enum exit_code sweep_judge_idle(const struct sweep_report *report,
+                                enum exit_code code, FILE *out)
+{
+    if (!sweep_report_is_idle(report)) {
+        return code;
+    }
+    fputs(
+        "FAILED: a part of a scenario tested nothing, or not what it seems to "
+        "(--strict)",
+        out);
+    implementation_end_line(report->node, &report->substituted, out);
+    return code < EXIT_UNEXPECTED ? EXIT_UNEXPECTED : code;
+}

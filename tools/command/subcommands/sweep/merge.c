@@ -1,0 +1,302 @@
+/* Reports of sweeps, joined: in whatever order and however often, the same
+ * comes of the same reports. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/runner/batches.h"
+#include "tools/command/subcommands/sweep/report.h"
+
+/* --- whether they belong together ----------------------------------------- */
+
+static bool refuse(const char *path, const char *problem, const char *what)
+{
+    fprintf(stderr, "raftsim: %s: %s%s\n", path, problem, what);
+    return false;
+}
+
+static bool same_scenarios(const struct sweep_report *report,
+                           const struct sweep_report *other, const char *path)
+{
+    if (report->n_scenarios != other->n_scenarios) {
+        return refuse(path, "it covers other scenarios than the other reports",
+                      "");
+    }
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *a = &report->scenarios[i];
+        const struct sweep_scenario *b = &other->scenarios[i];
+        if (strcmp(a->path, b->path) != 0) {
+            return refuse(path,
+                          "the other reports do not have this scenario at "
+                          "this position: ",
+                          b->path);
+        }
+        if (a->hash != b->hash) {
+            return refuse(path,
+                          "the scenario file differs from that of the other "
+                          "reports: ",
+                          b->path);
+        }
+    }
+    return true;
+}
+
+/* Returns why the sweeps had different settings, or NULL. */
+static const char *misfit(const struct sweep_report *report,
+                          const struct sweep_report *other)
+{
+    if (report->max_steps != other->max_steps ||
+        report->max_time_us != other->max_time_us) {
+        return "its runs had other limits (--max-steps, --max-virtual-time) "
+               "than those of the other reports";
+    }
+    if (strcmp(report->node, other->node) != 0) {
+        return "it ran another Raft implementation (--node) than the other "
+               "reports";
+    }
+    if (!implementation_is_same_substituted(&report->substituted,
+                                            &other->substituted)) {
+        return "its node was built with other libraries than that of the other "
+               "reports";
+    }
+    if (report->double_check != other->double_check) {
+        return "it ran other seeds twice (--double-check) than the other "
+               "reports";
+    }
+    if (report->single != other->single) {
+        return "its nodes are programs, and those of the other reports are "
+               "not, or the other way round";
+    }
+    if (report->guided != other->guided) {
+        return "a guided sweep (--guided) cannot be joined with one that is "
+               "not";
+    }
+    if (report->by_time != other->by_time) {
+        return "a sweep by --time cannot be joined with one by --seeds";
+    }
+    if (report->shards.count != other->shards.count &&
+        report->shards.count > 1 && other->shards.count > 1) {
+        return "it has another number of shards than the other reports";
+    }
+    return NULL;
+}
+
+/* --- whether they contradict each other ----------------------------------- */
+
+/* Prints how the run ended according to a report; NULL means as expected. */
+static void describe(const char *where, const struct failed_run *failure)
+{
+    fprintf(stderr, "    %s: %s", where,
+            failure != NULL ? failure->problem : "as expected");
+    if (failure != NULL && failure->hash[0] != '\0') {
+        fprintf(stderr, " (hash %s)", failure->hash);
+    }
+    fputc('\n', stderr);
+}
+
+/* What failed in `a`, held against `b`. */
+static bool contradicts(const struct sweep_scenario *a,
+                        const struct sweep_scenario *b, const char *a_name,
+                        const char *b_name)
+{
+    for (size_t i = 0; i < a->n_failures; i++) {
+        const struct failed_run *one = &a->failures[i];
+        const struct failed_run *two = sweep_scenario_failure(b, one->seed);
+        if (!ranges_hold(&b->done, one->seed) ||
+            (two != NULL && failed_run_same_end(one, two))) {
+            continue;
+        }
+        fprintf(stderr,
+                "raftsim: %s, seed %" PRIu64
+                ": the same run ended in two ways, so it is not "
+                "reproducible:\n",
+                a->path, one->seed);
+        describe(a_name, one);
+        describe(b_name, two);
+        return true;
+    }
+    return false;
+}
+
+/* Digests of batches of `size` seeds, both by batch. */
+static bool digests_contradict(const struct sweep_scenario *a,
+                               const struct sweep_scenario *b, uint32_t size,
+                               const char *b_name)
+{
+    size_t k = 0;
+    for (size_t i = 0; i < a->n_digests; i++) {
+        const struct sweep_digest *one = &a->digests[i];
+        while (k < b->n_digests && b->digests[k].batch < one->batch) {
+            k++;
+        }
+        if (k < b->n_digests && b->digests[k].batch == one->batch &&
+            b->digests[k].value != one->value) {
+            struct seeds seeds = batch_seeds(one->batch, size);
+            fprintf(stderr,
+                    "raftsim: %s, seeds %" PRIu64 " to %" PRIu64
+                    ": the runs in %s differ from those in the other reports, "
+                    "so one of them is not reproducible\n",
+                    a->path, seeds.first, seeds.last, b_name);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool contradict(const struct sweep_report *report,
+                       const struct sweep_report *other, const char *path)
+{
+    static const char others[] = "another report";
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *a = &report->scenarios[i];
+        const struct sweep_scenario *b = &other->scenarios[i];
+        if (contradicts(a, b, others, path) ||
+            contradicts(b, a, path, others) ||
+            digests_contradict(a, b, sweep_report_batch(report), path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- joining -------------------------------------------------------------- */
+
+/* Both by seed. */
+static void join_failures(struct sweep_scenario *scenario,
+                          const struct sweep_scenario *other)
+{
+    size_t room = scenario->n_failures + other->n_failures, n = 0, i = 0, k = 0;
+    struct failed_run *all = sim_calloc(room + 1, sizeof *all);
+    while (i < scenario->n_failures || k < other->n_failures) {
+        struct failed_run *a =
+            i < scenario->n_failures ? &scenario->failures[i] : NULL;
+        const struct failed_run *b =
+            k < other->n_failures ? &other->failures[k] : NULL;
+        if (a != NULL && (b == NULL || a->seed <= b->seed)) {
+            if (b != NULL && a->seed == b->seed) {
+                failed_run_join(a, b);
+                k++;
+            }
+            all[n++] = *a;
+            i++;
+        } else if (b != NULL) {
+            all[n++] = failed_run_copy(b);
+            k++;
+        }
+    }
+    free(scenario->failures);
+    scenario->failures = all;
+    scenario->n_failures = n;
+    scenario->failures_capacity = room + 1;
+}
+
+/* Both by batch. */
+static void join_digests(struct sweep_scenario *scenario,
+                         const struct sweep_scenario *other)
+{
+    size_t room = scenario->n_digests + other->n_digests, n = 0, i = 0, k = 0;
+    struct sweep_digest *all = sim_calloc(room + 1, sizeof *all);
+    while (i < scenario->n_digests || k < other->n_digests) {
+        const struct sweep_digest *a =
+            i < scenario->n_digests ? &scenario->digests[i] : NULL;
+        const struct sweep_digest *b =
+            k < other->n_digests ? &other->digests[k] : NULL;
+        bool from_a = a != NULL && (b == NULL || a->batch <= b->batch);
+        bool both = a != NULL && b != NULL && a->batch == b->batch;
+        all[n++] = from_a ? *a : *b;
+        i += from_a ? 1 : 0;
+        k += !from_a || both ? 1 : 0;
+    }
+    free(scenario->digests);
+    scenario->digests = all;
+    scenario->n_digests = n;
+    scenario->digests_capacity = room + 1;
+}
+
+/* Before the seeds are joined. */
+static void join_remarks(struct sweep_scenario *scenario,
+                         const struct sweep_scenario *other)
+{
+    struct ranges both = {0};
+    ranges_join(&both, &scenario->done);
+    ranges_join(&both, &other->done);
+    uint64_t shared = ranges_size(&scenario->done) + ranges_size(&other->done) -
+                      ranges_size(&both);
+    ranges_clear(&both);
+    remark_counts_join(&scenario->remarks, &other->remarks, shared);
+}
+
+static void join_shards(struct sweep_report *report,
+                        const struct sweep_report *other)
+{
+    bool one_is_whole = report->shards.count == 1 || other->shards.count == 1;
+    shards_join(&report->shards, &other->shards);
+    if (report->by_time && one_is_whole) { /* it has all that there is */
+        report->shards = shards_one(1, 1);
+    }
+}
+
+/* As `other`, but with no seed run. */
+static void begin(struct sweep_report *report, const struct sweep_report *other)
+{
+    report->by_time = other->by_time;
+    report->guided = other->guided;
+    report->single = other->single;
+    report->shards = other->shards;
+    report->max_steps = other->max_steps;
+    report->max_time_us = other->max_time_us;
+    report->double_check = other->double_check;
+    report->node = sim_strdup(other->node);
+    implementation_copy_substituted(&report->substituted, &other->substituted);
+    report->n_scenarios = other->n_scenarios;
+    report->scenarios =
+        sim_calloc(other->n_scenarios, sizeof *report->scenarios);
+    for (uint32_t i = 0; i < other->n_scenarios; i++) {
+        report->scenarios[i].path = sim_strdup(other->scenarios[i].path);
+        report->scenarios[i].hash = other->scenarios[i].hash;
+        if (other->scenarios[i].shrunk_with != NULL) {
+            report->scenarios[i].shrunk_with =
+                sim_strdup(other->scenarios[i].shrunk_with);
+        }
+    }
+}
+
+enum exit_code sweep_report_merge(struct sweep_report *report,
+                                  const struct sweep_report *other,
+                                  const char *path)
+{
+    if (report->n_scenarios == 0) {
+        begin(report, other);
+    }
+    const char *problem = misfit(report, other);
+    if (!same_scenarios(report, other, path)) {
+        return EXIT_BAD_INPUT;
+    }
+    if (problem != NULL) {
+        refuse(path, problem, "");
+        return EXIT_BAD_INPUT;
+    }
+    enum exit_code code =
+        sweep_corpus_compare(&report->corpus, &other->corpus, path);
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    if (contradict(report, other, path)) {
+        return EXIT_BROKEN;
+    }
+    sweep_corpus_join(&report->corpus, &other->corpus);
+    ranges_join(&report->seeds, &other->seeds);
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        struct sweep_scenario *scenario = &report->scenarios[i];
+        scenario->lacks |= other->scenarios[i].lacks;
+        join_remarks(scenario, &other->scenarios[i]);
+        ranges_join(&scenario->done, &other->scenarios[i].done);
+        join_failures(scenario, &other->scenarios[i]);
+        join_digests(scenario, &other->scenarios[i]);
+    }
+    join_shards(report, other);
+    sweep_report_settle(report);
+    return EXIT_AS_EXPECTED;
+}

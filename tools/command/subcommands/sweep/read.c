@@ -1,0 +1,325 @@
+/* The report of a sweep, read back. */
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/file_kind.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/report.h"
+#include "tools/command/runner/batches.h"
+#include "tools/command/subcommands/sweep/report.h"
+
+/* Enough for some hundred million seeds. */
+#define MAX_BYTES ((size_t)1 << 30)
+
+static bool read_ranges(const cJSON *list, struct ranges *ranges)
+{
+    const cJSON *item;
+    if (!cJSON_IsArray(list)) {
+        return false;
+    }
+    cJSON_ArrayForEach(item, list)
+    {
+        struct seeds seeds;
+        if (cJSON_GetArraySize(item) != 2 ||
+            !json_seed(cJSON_GetArrayItem(item, 0), &seeds.first) ||
+            !json_seed(cJSON_GetArrayItem(item, 1), &seeds.last) ||
+            seeds.first > seeds.last) {
+            return false;
+        }
+        ranges_add(ranges, seeds);
+    }
+    return true;
+}
+
+/* Returns a copy of a string that need not be there, to be freed. */
+static char *copy_text(const cJSON *object, const char *key)
+{
+    return sim_strdup(json_text_or_empty(object, key));
+}
+
+#define NAME_LETTERS "abcdefghijklmnopqrstuvwxyz_"
+#define HASH_DIGITS "0123456789abcdef"
+
+/* Returns whether it consists of these characters, and fits into `room`. */
+static bool is_word(const char *text, size_t room, const char *characters)
+{
+    size_t size = strspn(text, characters);
+    return size > 0 && size < room && text[size] == '\0';
+}
+
+/* Reads a run, in which something went wrong if `fails`. Returns false, with
+ * nothing to free, if it is malformed. */
+static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
+{
+    const char *what = json_text(item, "what");
+    const char *rule = json_text(item, "rule");
+    const char *hash = json_text(item, "hash");
+    struct failed_run read = {.seed = 0};
+    if (!json_seed(json_member(item, "seed"), &read.seed) ||
+        (what != NULL) != fails ||
+        (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        (rule != NULL && !is_word(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        json_text(item, "repeat") == NULL ||
+        !quoting_is_repeat(json_text(item, "repeat")) ||
+        (json_text(item, "problem") != NULL) != fails ||
+        (hash != NULL &&
+         (!is_word(hash, sizeof read.hash, HASH_DIGITS) ||
+          !json_number(json_member(item, "steps"), &read.steps)))) {
+        return false;
+    }
+    failure_from(&read.id, fails ? what : "", json_text_or_empty(item, "kind"),
+                 rule != NULL ? rule : "");
+    snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
+    read.problem = cJSON_GetStringValue(json_member(item, "problem"));
+    read.detail = cJSON_GetStringValue(json_member(item, "detail"));
+    read.repeat = cJSON_GetStringValue(json_member(item, "repeat"));
+    read.last_steps = cJSON_GetStringValue(json_member(item, "last_steps"));
+    *run = failed_run_copy(&read);
+    return true;
+}
+
+static bool read_failure(struct sweep_scenario *scenario, const cJSON *item)
+{
+    struct failed_run failure;
+    if (!read_run(&failure, item, true)) {
+        return false;
+    }
+    if (!ranges_hold(&scenario->done, failure.seed) ||
+        sweep_scenario_failure(scenario, failure.seed) != NULL) {
+        failed_run_free(&failure);
+        return false;
+    }
+    sweep_scenario_add(scenario, failure);
+    return true;
+}
+
+static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
+{
+    struct sweep_kept kept = {0};
+    const char *file = json_text(item, "file");
+    const char *was = json_text(item, "was");
+    const cJSON *parted = json_member(item, "parted_at_step");
+    kept.end = replay_end_named(json_text_or_empty(item, "end"));
+    kept.parted = parted != NULL;
+    if (file == NULL || was == NULL ||
+        sweep_corpus_find(corpus, file) != NULL ||
+        !json_hash(json_member(item, "content"), &kept.content) ||
+        kept.end == REPLAY_INTERRUPTED ||
+        (parted != NULL && !json_number(parted, &kept.parted_at)) ||
+        !read_run(&kept.run, item, replay_has_failure(kept.end))) {
+        return false;
+    }
+    kept.file = sim_strdup(file);
+    kept.was = sim_strdup(was);
+    sweep_corpus_add(corpus, kept);
+    return true;
+}
+
+/* Reads the corpus, which a report need not have. */
+static bool read_corpus(struct sweep_corpus *corpus, const cJSON *list)
+{
+    const cJSON *item;
+    corpus->wanted = list != NULL;
+    cJSON_ArrayForEach(item, list)
+    {
+        if (!read_kept(corpus, item)) {
+            return false;
+        }
+    }
+    return list == NULL || cJSON_IsArray(list);
+}
+
+/* Reads the digests of batches of `size` seeds. */
+static bool read_digests(struct sweep_scenario *scenario, const cJSON *list,
+                         uint32_t size)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        uint64_t seed = 0;
+        struct sweep_digest digest = {0};
+        if (!json_seed(cJSON_GetArrayItem(item, 0), &seed) ||
+            !json_hash(cJSON_GetArrayItem(item, 1), &digest.value)) {
+            return false;
+        }
+        digest.batch = batch_of(seed, size);
+        sweep_scenario_digest(scenario, digest);
+    }
+    return cJSON_IsArray(list);
+}
+
+/* Reads the remarks, except those of unknown kinds. Older reports have none. */
+static bool read_remarks(struct sweep_scenario *scenario, const cJSON *list)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        enum sim_remark_kind kind;
+        uint64_t seeds = 0;
+        uint64_t first = 0;
+        const char *id = json_text(item, "id");
+        const char *pointer = json_text(item, "pointer");
+        const char *text = json_text(item, "text");
+        if (id == NULL || pointer == NULL || text == NULL ||
+            !json_number(json_member(item, "seeds"), &seeds) || seeds == 0 ||
+            !json_seed(json_member(item, "first"), &first)) {
+            return false;
+        }
+        if (remark_kind_of(id, &kind)) {
+            remark_counts_add(&scenario->remarks, kind, pointer, text, seeds,
+                              first);
+        }
+    }
+    return list == NULL || cJSON_IsArray(list);
+}
+
+static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
+                          uint32_t size)
+{
+    const cJSON *failures = json_member(item, "failures");
+    const cJSON *failure;
+    const char *path = json_text(item, "path");
+    if (path == NULL ||
+        !json_hash(json_member(item, "hash"), &scenario->hash) ||
+        !read_ranges(json_member(item, "done"), &scenario->done) ||
+        !cJSON_IsArray(failures)) {
+        return false;
+    }
+    scenario->path = sim_strdup(path);
+    if (json_text(item, "shrunk_with") != NULL) {
+        scenario->shrunk_with = copy_text(item, "shrunk_with");
+    }
+    scenario->lacks = features_read(json_member(item, "lacks"));
+    cJSON_ArrayForEach(failure, failures)
+    {
+        if (!read_failure(scenario, failure)) {
+            return false;
+        }
+    }
+    return read_remarks(scenario, json_member(item, "remarks")) &&
+           read_digests(scenario, json_member(item, "batches"), size);
+}
+
+/* Reads a limit, and leaves it unchanged if it is not there. */
+static bool read_limit(const cJSON *limits, const char *key, uint64_t *limit)
+{
+    const cJSON *item = json_member(limits, key);
+    return item == NULL || json_number(item, limit);
+}
+
+static bool read_report(struct sweep_report *report, const cJSON *object)
+{
+    const cJSON *scenarios = json_member(object, "scenarios");
+    const cJSON *limits = json_member(object, "limits");
+    const cJSON *twice = json_member(object, "double_check");
+    const cJSON *node = json_member(object, "node");
+    const cJSON *item;
+    report->node =
+        node == NULL ? sim_strdup(NODE_BUILTIN) : copy_text(object, "node");
+    report->by_time = cJSON_IsTrue(json_member(object, "by_time"));
+    report->guided = cJSON_IsTrue(json_member(object, "guided"));
+    report->single = cJSON_IsTrue(json_member(object, "single"));
+    report->max_steps = SIM_UNLIMITED;
+    if (!read_ranges(json_member(object, "seeds"), &report->seeds) ||
+        report->seeds.count == 0 || !shards_read(&report->shards, object) ||
+        !read_limit(limits, "steps", &report->max_steps) ||
+        !read_limit(limits, "virtual_time_us", &report->max_time_us) ||
+        (twice != NULL && !json_seed(twice, &report->double_check)) ||
+        !read_corpus(&report->corpus, json_member(object, "corpus")) ||
+        !implementation_read_substituted(object, &report->substituted) ||
+        !cJSON_IsArray(scenarios)) {
+        return false;
+    }
+    report->scenarios = sim_calloc((size_t)cJSON_GetArraySize(scenarios) + 1,
+                                   sizeof *report->scenarios);
+    cJSON_ArrayForEach(item, scenarios)
+    {
+        if (!read_scenario(&report->scenarios[report->n_scenarios++], item,
+                           sweep_report_batch(report))) {
+            return false;
+        }
+    }
+    return report->n_scenarios > 0;
+}
+
+/* Reads the report. Returns NULL, or why this command cannot read it. */
+static const char *refuse(struct sweep_report *report, const cJSON *object)
+{
+    const char *format = json_text(object, "format");
+    const char *command = json_text(object, "raftsim");
+    uint64_t version = 0;
+    if (format == NULL || strcmp(format, SWEEP_FORMAT) != 0) {
+        return "not a report of raftsim sweep (--json)";
+    }
+    if (!json_number(json_member(object, "version"), &version) ||
+        version != SWEEP_FORMAT_VERSION || command == NULL ||
+        strcmp(command, RAFTSIM_VERSION) != 0) {
+        return "a report of another version of raftsim than " RAFTSIM_VERSION;
+    }
+    return read_report(report, object) ? NULL : "a damaged report";
+}
+
+/* Returns the tree, or NULL if anything follows, such as a second report. */
+static cJSON *parse(const char *text, size_t size)
+{
+    const char *end = NULL;
+    cJSON *object = cJSON_ParseWithLengthOpts(text, size, &end, 0);
+    while (object != NULL && end < text + size) {
+        if (*end == '\0' || strchr(" \t\r\n", *end++) == NULL) {
+            cJSON_Delete(object);
+            object = NULL;
+        }
+    }
+    return object;
+}
+
+/* Returns whether the text ends within a string, a list or an object. */
+static bool is_cut(const char *text, size_t size)
+{
+    size_t depth = 0;
+    bool in_string = false;
+    for (size_t i = 0; i < size; i++) {
+        char byte = text[i];
+        if (in_string) {
+            i += byte == '\\' ? 1 : 0;
+            in_string = byte != '"';
+        } else if (byte == '"') {
+            in_string = true;
+        } else if (byte == '{' || byte == '[') {
+            depth++;
+        } else if ((byte == '}' || byte == ']') && depth > 0) {
+            depth--;
+        }
+    }
+    return in_string || depth > 0;
+}
+
+char *sweep_report_input(const char *path, size_t *size)
+{
+    return input_read_any(path, MAX_BYTES, "report", size);
+}
+
+bool sweep_report_parse(struct sweep_report *report, const char *path,
+                        const char *text, size_t size)
+{
+    *report = (struct sweep_report){0};
+    enum file_kind kind = file_kind_of(text, size);
+    cJSON *object = parse(text, size);
+    json_make_plain(object);
+    const char *problem = object == NULL && is_cut(text, size)
+                              ? "this file is cut off: its end is missing"
+                              : refuse(report, object);
+    if (problem != NULL && kind != FILE_OTHER && kind != FILE_REPORT) {
+        fprintf(stderr,
+                "raftsim: %s: this is %s, not a report of 'raftsim sweep'%s\n",
+                input_name(path), file_kind_name(kind), file_kind_use(kind));
+    } else if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
+    }
+    cJSON_Delete(object);
+    return problem == NULL;
+}

@@ -1,0 +1,93 @@
+/* Reads a sweep's scenarios when it begins, and compares them at its end. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/sweep/sweep.h"
+
+static bool read_scenario(struct sweep *sweep, uint32_t i)
+{
+    const char *path = sweep->options.scenarios[i];
+    struct input_text *text = &sweep->texts[i];
+    struct sweep_scenario *scenario = &sweep->report.scenarios[i];
+    struct sim_hash hash = {0};
+    scenario->path = sim_strdup(path);
+    text->bytes = run_request_read(&sweep->options.request, path, &text->size);
+    if (text->bytes == NULL) {
+        return false;
+    }
+    struct sim_scenario *parsed =
+        input_parse(path, text->bytes, text->size, &sweep->options.seeds.first);
+    if (parsed != NULL && parsed->shrunk_with != NULL) {
+        scenario->shrunk_with = sim_strdup(parsed->shrunk_with);
+        scenario->machine_version = parsed->machine_version;
+    }
+    sim_scenario_free(parsed);
+    sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
+    scenario->hash = sim_hash_value(&hash);
+    return parsed != NULL;
+}
+
+bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
+{
+    *sweep = (struct sweep){.options = *options};
+    struct sweep_report *report = &sweep->report;
+    report->by_time = options->by_time;
+    report->shards = shards_one(options->plan.shard, options->plan.shards);
+    report->max_steps = run_request_simulation(&options->request).max_steps;
+    report->max_time_us = options->request.max_time_us;
+    report->double_check = options->request.double_check;
+    report->guided = options->request.guided;
+    report->single = program_is_type(options->type);
+    report->node = sim_strdup(options->request.node);
+    implementation_copy_substituted(&report->substituted,
+                                    implementation_substituted(options->type));
+    report->n_scenarios = options->n_scenarios;
+    report->scenarios =
+        sim_calloc(options->n_scenarios, sizeof *report->scenarios);
+    ranges_add(&report->seeds, options->seeds);
+    sweep->texts = sim_calloc(options->n_scenarios, sizeof *sweep->texts);
+    for (uint32_t i = 0; i < options->n_scenarios; i++) {
+        if (!read_scenario(sweep, i)) {
+            return false;
+        }
+    }
+    return artifact_probe(options->request.failures) &&
+           sweep__read_corpus(sweep) &&
+           driver_can_afford(options->plan.n_workers);
+}
+
+void sweep__look_for_changes(struct sweep *sweep)
+{
+    for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
+        const struct input_text *before = &sweep->texts[i];
+        size_t size = 0;
+        char *now = run_request_read(&sweep->options.request,
+                                     sweep->options.scenarios[i], &size);
+        if (now == NULL || size != before->size ||
+            memcmp(now, before->bytes, size) != 0) {
+            sweep->end =
+                sweep->end == DRIVER_INTERRUPTED ? sweep->end : DRIVER_GIVEN_UP;
+            fprintf(stderr,
+                    "raftsim: %s changed during the sweep, so the report mixes "
+                    "two versions of it\n",
+                    sweep->options.scenarios[i]);
+        }
+        free(now);
+    }
+}
+
+void sweep_free(struct sweep *sweep)
+{
+    for (uint32_t i = 0; i < sweep->options.n_scenarios; i++) {
+        free((char *)sweep->texts[i].bytes);
+    }
+    free(sweep->texts);
+    sweep__free_corpus(sweep);
+    sweep_report_clear(&sweep->report);
+}

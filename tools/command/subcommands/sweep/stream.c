@@ -1,0 +1,105 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/sweep/stream.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/input.h"
+
+static bool make_folder(struct sweep_streams *streams, const char *folder)
+{
+    if (mkdir(folder, 0777) == 0) {
+        streams->made_folder = true;
+    } else if (errno != EEXIST) {
+        fprintf(stderr, "raftsim: cannot make the directory %s: %s\n", folder,
+                strerror(errno));
+        return false;
+    }
+    return true;
+}
+
+static char *path_of(const char *folder, const char *bytes, size_t size)
+{
+    struct sim_hash hash = {0};
+    sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
+    return sim_format("%s/stdin-%08" PRIx32, folder,
+                      (uint32_t)(sim_hash_value(&hash) >> 32));
+}
+
+static struct sim_scenario *parse(const struct run_request *request,
+                                  const char *name, const char *bytes,
+                                  size_t size)
+{
+    char *copy = memcpy(sim_calloc(size + 1, 1), bytes, size);
+    copy = run_request_edit(request, name, copy, &size);
+    struct sim_scenario *scenario =
+        copy != NULL ? input_parse(name, copy, size, NULL) : NULL;
+    free(copy);
+    return scenario;
+}
+
+/* Returns the path of the saved file, to be freed, or NULL if that failed. */
+static char *save(struct sweep_streams *streams, const char *name,
+                  const struct run_request *request)
+{
+    const char *folder = request->failures;
+    size_t size = 0;
+    char *bytes = input_read(name, &size); /* each reader edits it */
+    struct sim_scenario *scenario =
+        bytes != NULL ? parse(request, name, bytes, size) : NULL;
+    char *path = NULL;
+    if (scenario != NULL && make_folder(streams, folder)) {
+        path = path_of(folder, bytes, size);
+        bool is_new = access(path, F_OK) != 0;
+        if (!atomic_file_write(path, bytes, size)) {
+            free(path);
+            path = NULL;
+        } else if (is_new) {
+            arguments_add(&streams->paths, "%s", path);
+        }
+    }
+    sim_scenario_free(scenario);
+    free(bytes);
+    return path;
+}
+
+bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
+                        const struct run_request *request)
+{
+    for (size_t i = 0; i < files->count; i++) {
+        if (!scenario_files_is_stream(files->argv[i])) {
+            continue;
+        }
+        char *path = save(streams, files->argv[i], request);
+        if (path == NULL) {
+            return false;
+        }
+        free((char *)files->argv[i]);
+        files->argv[i] = path;
+    }
+    return true;
+}
+
+void sweep_streams_end(struct sweep_streams *streams, const char *folder,
+                       bool keep)
+{
+    for (size_t i = 0; i < streams->paths.count && !keep; i++) {
+        unlink(streams->paths.argv[i]);
+    }
+    if (!keep && streams->made_folder) {
+        rmdir(folder); /* unless there is something else in it by now */
+    }
+    arguments_free(&streams->paths);
+    *streams = (struct sweep_streams){0};
+}

@@ -1,0 +1,208 @@
+/* The summary of a sweep, for people. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "tools/command/failure/alike.h"
+#include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/origin.h"
+#include "tools/command/subcommands/sweep/report.h"
+
+/* At most this many ranges are printed. */
+#define MAX_RANGES 4u
+
+/* With fewer runs, the bound would say nothing. */
+#define MIN_CLEAN 10u
+
+/* The rule of three: if none of N runs failed, fewer than 3 in N do. The exact
+ * bound, 1 - 0.05^(1/N), is a little less for every N. */
+#define RULE_OF_THREE 3u
+
+/* Returns up to `most` ranges, to be freed: "1 to 50, 76 and 3 ranges more". */
+static char *ranges_text(const struct ranges *ranges, size_t most)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "");
+    for (size_t i = 0; i < ranges->count && i < most; i++) {
+        const struct seeds *seeds = &ranges->items[i];
+        sim_text_add(&text, "%s%" PRIu64, i > 0 ? ", " : "", seeds->first);
+        if (seeds->last > seeds->first) {
+            sim_text_add(&text, " to %" PRIu64, seeds->last);
+        }
+    }
+    if (ranges->count > most) {
+        sim_text_add(&text, " and %s more",
+                     sim_count(ranges->count - most, "range").text);
+    }
+    return text.bytes;
+}
+
+void sweep_print_failure(const struct sweep_scenario *scenario,
+                         const struct failed_run *failure, FILE *out)
+{
+    fprintf(out, "%s, seed %" PRIu64 ": %s\n", scenario->path, failure->seed,
+            failure->problem);
+}
+
+static void print_lacks(uint32_t lacks, FILE *out)
+{
+    struct sim_text names = {0};
+    features_add(&names, lacks);
+    if (names.bytes != NULL) {
+        fprintf(out, "    not tested, because the node lacks them: %s\n",
+                names.bytes);
+    }
+    free(names.bytes);
+}
+
+/* Prints a scenario's lines. Guided runs get no bound, because they are not a
+ * random sample of what a seed may draw. */
+static void print_scenario(const struct sweep_scenario *scenario, bool guided,
+                           bool strict, FILE *out)
+{
+    uint64_t runs = ranges_size(&scenario->done);
+    char *seeds = ranges_text(&scenario->done, MAX_RANGES);
+    fprintf(out, "%s: ", scenario->path);
+    if (runs == 0) {
+        fputs("no seed was run\n", out);
+    } else {
+        fprintf(out, "%" PRIu64 " of %" PRIu64 " seeds as expected (%s)\n",
+                runs - scenario->n_failures, runs, seeds);
+    }
+    if (scenario->n_failures == 0 && runs >= MIN_CLEAN && !guided &&
+        remark_counts_allowed(&scenario->remarks) == 0) {
+        fprintf(out,
+                "    clean: 95%% sure that fewer than %u in %" PRIu64
+                " seeds fail\n",
+                RULE_OF_THREE, runs);
+    }
+    print_lacks(scenario->lacks, out);
+    if (strict) {
+        remark_counts_print(&scenario->remarks, runs, out);
+    } else {
+        remark_counts_print_briefly(&scenario->remarks, runs, out);
+    }
+    free(seeds);
+}
+
+/* Returns the failure that one seed at a time would have come to first. */
+static const struct failed_run *first_failure(const struct sweep_report *report)
+{
+    const struct failed_run *first = NULL;
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        if (scenario->n_failures > 0 &&
+            (first == NULL || scenario->failures[0].seed < first->seed)) {
+            first = &scenario->failures[0];
+        }
+    }
+    return first;
+}
+
+/* Prints how many failures of each kind were not listed. */
+static void print_alike(const struct sweep_report *report,
+                        const struct sweep_summary *summary,
+                        struct alike *alike, FILE *out)
+{
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures; k++) {
+            const struct failed_run *failure = &scenario->failures[k];
+            alike_add(alike, scenario->path, &failure->id, failure->seed);
+        }
+    }
+    alike_print_rest(alike, summary->max_alike,
+                     summary->saved ? "listed or saved" : "listed", out);
+}
+
+/* Prints the notes of origin.h. A shrunk file is one run, so it gets 'run'. */
+static void print_origins(const struct sweep_report *report,
+                          const struct sweep_summary *summary, FILE *out)
+{
+    const struct run_request request = {.node = report->node,
+                                        .type = summary->type};
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &report->scenarios[i];
+        origin_print(origin_of_scenario(&request, summary->program, "run",
+                                        scenario->path, scenario->shrunk_with,
+                                        scenario->machine_version),
+                     out);
+    }
+}
+
+void sweep_print_summary(const struct sweep_report *report,
+                         const struct sweep_summary *summary, FILE *out)
+{
+    struct alike alike = {0};
+    uint64_t runs = sweep_report_runs(report);
+    uint64_t failed = sweep_report_failed(report);
+    sweep_corpus_print(&report->corpus, out);
+    for (uint32_t i = 0; i < report->n_scenarios && !summary->quiet; i++) {
+        print_scenario(&report->scenarios[i], report->guided, summary->strict,
+                       out);
+    }
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        remark_counts_print_allowed(&report->scenarios[i].remarks,
+                                    report->scenarios[i].path, out);
+    }
+    print_alike(report, summary, &alike, out);
+    print_origins(report, summary, out);
+    fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
+            sim_count(runs, "run").text);
+    implementation_end_line(report->node, &report->substituted, out);
+    if (report->double_check > 0) {
+        fprintf(out,
+                "%" PRIu64 " of them run twice and compared step by step\n",
+                sweep_report_twice(report));
+    }
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        alike_print_hint(&alike, report->scenarios[i].path,
+                         ranges_size(&report->scenarios[i].done), out);
+    }
+    alike_clear(&alike);
+}
+
+void sweep_print_first(const struct sweep_report *report, FILE *out)
+{
+    const struct failed_run *first = first_failure(report);
+    if (first != NULL) {
+        fprintf(out, "To reproduce the first failure: %s\n", first->repeat);
+    }
+}
+
+/* --- what is not there ---------------------------------------------------- */
+
+static void print_shards(const struct sweep_report *report, FILE *out)
+{
+    struct ranges missing = {0};
+    for (uint32_t shard = 1; shard <= report->shards.count; shard++) {
+        if (!sweep_report_has(report, shard)) {
+            ranges_add(&missing, (struct seeds){shard, shard});
+        }
+    }
+    if (report->shards.count > 1 && missing.count > 0) {
+        char *text = ranges_text(&missing, missing.count);
+        fprintf(out, "Missing: shard%s %s of %" PRIu32 "\n",
+                ranges_size(&missing) == 1 ? "" : "s", text,
+                report->shards.count);
+        free(text);
+    }
+    ranges_clear(&missing);
+}
+
+void sweep_print_missing(const struct sweep_report *report, FILE *out)
+{
+    print_shards(report, out);
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
+        struct ranges missing = {0};
+        sweep_report_missing(report, &report->scenarios[i], &missing);
+        char *seeds = ranges_text(&missing, MAX_RANGES);
+        if (missing.count > 0) {
+            fprintf(out, "%s: not run: seeds %s\n", report->scenarios[i].path,
+                    seeds);
+        }
+        free(seeds);
+        ranges_clear(&missing);
+    }
+}

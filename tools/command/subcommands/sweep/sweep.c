@@ -1,0 +1,226 @@
+/* Runs a sweep: saves, prints and reports the failures of each batch. */
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/sweep/sweep.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/failure/alike.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/runner/batches.h"
+
+/* A sweep while it runs. */
+struct sweeper {
+    struct plan plan;
+    struct sweep *sweep;
+    struct alike alike;
+    struct arguments before; /* names of the files that were there, in order */
+    bool cannot_save;
+};
+
+/* --- the files of failures ------------------------------------------------ */
+
+static int compare_names(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+static bool was_there(const struct sweeper *sweeper, const char *path)
+{
+    const char *name = strrchr(path, '/') + 1;
+    return sweeper->before.count > 0 &&
+           bsearch(&name, sweeper->before.argv, sweeper->before.count,
+                   sizeof *sweeper->before.argv, compare_names) != NULL;
+}
+
+static void save(struct sweeper *sweeper, size_t item,
+                 const struct outcome *outcome)
+{
+    const struct run_request *request = &sweeper->sweep->options.request;
+    const struct failed_run *failure = outcome->failure;
+    struct input_text text =
+        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    sweeper->cannot_save =
+        sweeper->cannot_save ||
+        !failed_run_save(failure, request, sweeper->plan.items[item].path,
+                         &text);
+    free((char *)text.bytes);
+}
+
+/* Saves a death at once. A worker saves its other failures itself. */
+static void save_death(struct plan *self, size_t item,
+                       const struct outcome *outcome)
+{
+    if (!alike_is_enough(self->items[item].path, &outcome->failure->id)) {
+        save((struct sweeper *)self, item, outcome);
+    }
+}
+
+/* Removes the files beyond the limit, in order, unless they were there before
+ * the sweep: a worker does not know of all earlier failures when it saves one.
+ * A death has its last steps by now. Returns the path of the file, to be freed;
+ * NULL if there is none. */
+static char *settle_file(struct sweeper *sweeper, size_t item,
+                         const struct outcome *outcome, bool is_surplus)
+{
+    const struct failed_run *failure = outcome->failure;
+    struct input_text text =
+        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    char *path = artifact_path(sweeper->sweep->options.request.failures,
+                               sweeper->plan.items[item].path, &text,
+                               outcome->seed, failure->id.what);
+    free((char *)text.bytes);
+    if (is_surplus && !was_there(sweeper, path)) {
+        unlink(path); /* there may be none */
+    } else if (!is_surplus &&
+               (failure->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
+        save(sweeper, item, outcome);
+    }
+    if (access(path, R_OK) != 0) {
+        free(path);
+        return NULL;
+    }
+    return path;
+}
+
+/* --- a batch -------------------------------------------------------------- */
+
+/* Returns the command that repeats a run that failed, to be freed. */
+static char *repeat_of(const struct sweep_options *options, const char *path,
+                       const struct outcome *outcome)
+{
+    enum failure_type type = outcome_type(outcome);
+    bool twice = run_request_is_twice(&options->request, outcome->seed) &&
+                 (type == FAILURE_NOT_REPEATABLE || type == FAILURE_DIED);
+    struct run_request single =
+        run_request_single(&options->request, outcome->seed, twice);
+    memcpy(single.draws, outcome->failure->draws, DRAWS_SIZE);
+    return run_request_command(&single, options->program, "run", path);
+}
+
+static void take_failure(struct sweeper *sweeper, size_t item,
+                         const struct outcome *outcome, struct driver *driver)
+{
+    const struct sweep_options *options = &sweeper->sweep->options;
+    struct sweep_scenario *scenario = &sweeper->sweep->report.scenarios[item];
+    struct failed_run failure = failed_run_copy(outcome->failure);
+    failed_run_set(&failure.repeat,
+                   repeat_of(options, scenario->path, outcome));
+    uint64_t count =
+        alike_add(&sweeper->alike, scenario->path, &failure.id, failure.seed);
+    bool is_surplus = count > options->request.max_alike;
+    if (count == options->request.max_alike) {
+        alike_announce_enough(scenario->path, &failure.id);
+        driver_renew_workers(driver);
+    }
+    if (!is_surplus) {
+        progress_bar_clear(&driver->bar);
+    }
+    failure.saved = settle_file(sweeper, item, outcome, is_surplus);
+    if (!is_surplus) {
+        sweep_print_failure(scenario, &failure, options->out);
+    }
+    sweep_scenario_add(scenario, failure);
+}
+
+/* Returns a hash of how the batch's runs ended. Reports hold it: keep it. */
+static struct sweep_digest digest_of(const struct plan_batch *batch)
+{
+    struct sim_hash hash = {0};
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        const struct outcome *outcome = &batch->outcomes[i];
+        sim_hash_word(&hash, outcome->seed);
+        if (outcome->failure != NULL) {
+            const char *what = outcome->failure->id.what;
+            sim_hash_bytes(&hash, (const uint8_t *)what, strlen(what));
+        }
+        sim_hash_bytes(&hash, (const uint8_t *)outcome->hash,
+                       strlen(outcome->hash));
+    }
+    return (struct sweep_digest){batch->number, sim_hash_value(&hash)};
+}
+
+static void take_batch(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    struct sweeper *sweeper = (struct sweeper *)self;
+    struct sweep *sweep = sweeper->sweep;
+    struct sweep_scenario *scenario = &sweep->report.scenarios[batch->item];
+    struct seeds all =
+        batch_seeds(batch->number, sweep_report_batch(&sweep->report));
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        scenario->lacks |=
+            batch->outcomes[i].lacks | batch->outcomes[i].is_without;
+        if (batch->outcomes[i].failure != NULL) {
+            take_failure(sweeper, batch->item, &batch->outcomes[i], driver);
+        }
+    }
+    fflush(sweep->options.out);
+    if (batch->n_outcomes > 0) {
+        ranges_add(&scenario->done,
+                   (struct seeds){batch->seeds.first,
+                                  batch->seeds.first + batch->n_outcomes - 1});
+    }
+    remark_counts_join(&scenario->remarks, &batch->remarks, 0);
+    if (batch->n_outcomes == all.last - all.first + 1) {
+        sweep_scenario_digest(scenario, digest_of(batch));
+    }
+    if (sweeper->cannot_save) {
+        driver_give_up(driver, NULL, NULL);
+    } else if (sweep->options.stop_after > 0 &&
+               sweep_report_failed(&sweep->report) >=
+                   sweep->options.stop_after) {
+        driver_stop(driver);
+    }
+}
+
+void sweep_run(struct sweep *sweep)
+{
+    const struct sweep_options *options = &sweep->options;
+    sweep->end = sweep__replay_corpus(sweep);
+    if (sweep->end != DRIVER_DONE) {
+        return;
+    }
+    struct plan_item *items = sim_calloc(options->n_scenarios, sizeof *items);
+    for (uint32_t i = 0; i < options->n_scenarios; i++) {
+        items[i] = (struct plan_item){.request = options->request,
+                                      .type = options->type,
+                                      .path = options->scenarios[i]};
+        items[i].request.seeds.range = options->seeds;
+    }
+    struct sweeper sweeper = {.plan = options->plan, .sweep = sweep};
+    /* A directory that is not there is made with the first failure. */
+    folder_list(options->request.failures, "", &sweeper.before);
+    sweeper.plan.items = items;
+    sweeper.plan.n_items = options->n_scenarios;
+    sweeper.plan.take = take_batch;
+    sweeper.plan.note_death = save_death;
+    sweeper.plan.wants_last_steps = true;
+    sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
+    sweep->end = plan_run(&sweeper.plan);
+    sweep__look_for_changes(sweep);
+    sweep_report_settle(&sweep->report);
+    alike_clear(&sweeper.alike);
+    arguments_free(&sweeper.before);
+    free(items);
+}
+
+const char *sweep_first_saved(const struct sweep *sweep,
+                              bool (*fits)(const struct failed_run *failure))
+{
+    for (uint32_t i = 0; i < sweep->report.n_scenarios; i++) {
+        const struct sweep_scenario *scenario = &sweep->report.scenarios[i];
+        for (size_t k = 0; k < scenario->n_failures; k++) {
+            const struct failed_run *failure = &scenario->failures[k];
+            if (failure->saved != NULL && fits(failure)) {
+                return failure->saved;
+            }
+        }
+    }
+    return NULL;
+}

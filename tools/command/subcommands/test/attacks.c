@@ -1,0 +1,166 @@
+#include "tools/command/subcommands/test/attacks.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/units.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
+
+#define ABOUT_VOTES "one_vote", "no_vote_in_new_term", "term_never_falls"
+#define ABOUT_COMMITS                                                          \
+    "own_term_commits", "majority_commits", "vote_for_newer_log",              \
+        "commit_within_request", "acknowledges_match"
+
+const struct test_attack test_attacks[] = {
+    {.name = "attacks/depose"},
+    {.name = "attacks/power-failure"},
+    {"attacks/rival", .rules = {ABOUT_VOTES, "higher_term_wins",
+                                "vote_for_newer_log", "heeds_leader"}},
+    {"second-vote", 5,
+     .rules = {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"attacks/second-vote-on-three", 3,
+     .rules = {ABOUT_VOTES, "durable_first", "log_as_written"}},
+    {"attacks/second-vote-after-snapshot",
+     3,
+     SIM_FEATURE_SNAPSHOTS,
+     {ABOUT_VOTES}},
+    {"attacks/stale-read",
+     3,
+     SIM_FEATURE_READS,
+     {"read_confirmed", "follower_asks", "read_after_own_entry",
+      "read_of_applied"}},
+    {"stale-entries", 3, .rules = {"commit_within_request"}},
+    {"long-logs", 3, .rules = {"commit_within_request"}},
+    {"figure-8-on-five", 5, .rules = {ABOUT_COMMITS}},
+    {"figure-8", 3, .rules = {ABOUT_COMMITS}},
+    {"attacks/figure-8-in-batches", 3, .rules = {"own_term_commits"}},
+};
+
+const size_t test_n_attacks = sizeof test_attacks / sizeof *test_attacks;
+
+bool test_attack_is_for(const struct test_attack *attack, const char *rule)
+{
+    bool is_named = false;
+    for (size_t i = 0; i < TEST_MAX_ATTACKED_RULES && attack->rules[i] != NULL;
+         i++) {
+        is_named = is_named || strcmp(attack->rules[i], rule) == 0;
+    }
+    return is_named || attack->rules[0] == NULL;
+}
+
+/* --- grafting ------------------------------------------------------------- */
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void cast_nodes(cJSON *item, uint32_t offender, uint32_t rival)
+{
+    assert(item != NULL);
+    if (cJSON_IsNumber(item)) {
+        cJSON_SetNumberValue(item, item->valueint == 1 ? offender : rival);
+    }
+    for (cJSON *each = item->child; each != NULL; each = each->next) {
+        cast_nodes(each, offender, rival);
+    }
+}
+
+static uint64_t duration_at(const cJSON *object, const char *key)
+{
+    uint64_t us = 0;
+    sim_read_duration(json_text_or_empty(object, key), UINT64_MAX, &us);
+    return us;
+}
+
+static void set_text(cJSON *object, const char *key, const char *text)
+{
+    cJSON_DeleteItemFromObjectCaseSensitive(object, key);
+    cJSON_AddStringToObject(object, key, text);
+}
+
+/* Returns the scenario, or NULL if the text is not valid. */
+static struct sim_scenario *parse(const char *text, uint64_t seed)
+{
+    struct sim_scenario_problems problems = {0};
+    struct sim_scenario *scenario =
+        input_try(text, strlen(text), &seed, &problems);
+    sim_scenario_problems_free(&problems);
+    return scenario;
+}
+
+/* Returns false for a clock's jump with leases, which a correct Raft need not
+ * survive. */
+static bool is_fair(const cJSON *step, const struct sim_scenario *base)
+{
+    return !base->raft.lease_reads ||
+           (json_member(step, "expire_timer") == NULL &&
+            json_member(step, "clock") == NULL);
+}
+
+/* Returns the text with this duration, or NULL if it is not valid then. */
+static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
+{
+    set_text(tree, "duration", sim_duration(duration_us).text);
+    char *text = json_print(tree);
+    struct sim_scenario *scenario = parse(text, seed);
+    if (scenario == NULL) {
+        free(text);
+        return NULL;
+    }
+    sim_scenario_free(scenario);
+    return text;
+}
+
+char *test_attack_graft(const char *base, uint64_t seed,
+                        const struct run_breach *breach, const char *attack,
+                        uint32_t rival)
+{
+    struct sim_scenario *scenario = parse(base, seed);
+    uint32_t rival_node = rival + 1 < breach->node ? rival + 1 : rival + 2;
+    if (scenario != NULL && scenario->nodes == 1 && rival == 0) {
+        rival_node = 1;
+    }
+    if (scenario == NULL || breach->node == SIM_NONE ||
+        rival_node > scenario->nodes) {
+        sim_scenario_free(scenario);
+        return NULL;
+    }
+    cJSON *tree = cJSON_Parse(base);
+    cJSON *plan = cJSON_Parse(attack);
+    cJSON *faults = json_member(tree, "faults");
+    faults = faults != NULL ? faults : cJSON_AddArrayToObject(tree, "faults");
+    /* A breach after the duration has followed the healing at its end, which an
+     * attack begins with as well. */
+    uint64_t from_us = breach->time_us < scenario->duration_us
+                           ? breach->time_us + 1
+                           : scenario->duration_us;
+    const cJSON *each;
+    cJSON_ArrayForEach(each, json_member(plan, "faults"))
+    {
+        if (is_fair(each, scenario)) {
+            cJSON *step = cJSON_Duplicate(each, true);
+            cast_nodes(step, breach->node, rival_node);
+            set_text(step, "at",
+                     sim_duration(from_us + duration_at(each, "at")).text);
+            cJSON_AddItemToArray(faults, step);
+        }
+    }
+    char *description = sim_format(
+        "%s From %s on, node %u has the part of node 1 and node %u that of "
+        "node 2 in this attack: %s",
+        scenario->description, sim_seconds(from_us).text,
+        (unsigned)breach->node, (unsigned)rival_node,
+        json_text_or_empty(plan, "description"));
+    set_text(tree, "description", description);
+    /* It ends with the attack, unless its other times forbid that. */
+    uint64_t end_us = from_us + duration_at(plan, "duration");
+    char *text = print_if_valid(tree, seed, end_us);
+    if (text == NULL && end_us < scenario->duration_us) {
+        text = print_if_valid(tree, seed, scenario->duration_us);
+    }
+    free(description);
+    cJSON_Delete(plan);
+    cJSON_Delete(tree);
+    sim_scenario_free(scenario);
+    return text;
+}

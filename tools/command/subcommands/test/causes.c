@@ -1,0 +1,132 @@
+#include "tools/command/subcommands/test/causes.h"
+
+#include <string.h>
+
+#include "sim/check/checks.h"
+
+bool test_is_same_harm(const struct test_finding *a,
+                       const struct test_finding *b)
+{
+    /* failure_equal() alone takes a refused input for any crash, for the sake
+     * of failures that earlier releases saved. */
+    return failure_equal(&a->id, &b->id) &&
+           strcmp(a->id.check, b->id.check) == 0 &&
+           a->example.run.stall == b->example.run.stall;
+}
+
+static bool is_same_rule(const struct test_finding *a,
+                         const struct test_finding *b)
+{
+    return a->example.rule != NULL && b->example.rule != NULL &&
+           strcmp(a->example.rule, b->example.rule) == 0;
+}
+
+/* Returns the finding's place in the source, or else the first one that is
+ * known for its rule; or NULL. */
+static const struct diagnosis_place *
+place_of(const struct test_verdict *verdict, const struct test_finding *finding)
+{
+    const struct diagnosis_place *place =
+        diagnosis_first_place(&finding->example.diagnosis);
+    for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
+        if (is_same_rule(&verdict->findings[i], finding)) {
+            place =
+                diagnosis_first_place(&verdict->findings[i].example.diagnosis);
+        }
+    }
+    return place;
+}
+
+/* One statement, such as that of a setter, may serve two defects. They then
+ * break different rules, and come to it from different places. */
+static bool is_same_cause(const struct test_verdict *verdict,
+                          const struct test_finding *first,
+                          const struct test_finding *later)
+{
+    const struct diagnosis_place *a = place_of(verdict, first);
+    const struct diagnosis_place *b = place_of(verdict, later);
+    if (b == NULL) {
+        return is_same_rule(first, later);
+    }
+    return a != NULL && diagnosis_is_same_line(a, b, 0) &&
+           (first->example.rule == NULL || later->example.rule == NULL ||
+            is_same_rule(first, later) ||
+            (a->n_frames == 1 && b->n_frames == 1) ||
+            diagnosis_is_same_line(a, b, 1));
+}
+
+static bool fails(const struct test_finding *finding, enum sim_check check)
+{
+    return strcmp(finding->id.check, sim_check_name(check)) == 0;
+}
+
+static bool is_traced(const struct test_verdict *verdict,
+                      const struct test_finding *finding)
+{
+    return finding->example.rule != NULL || place_of(verdict, finding) != NULL;
+}
+
+/* Returns whether `plain` stalls as `hard` does, and as often, but needs no
+ * lasting fault or waiting client for that. `hard` then says nothing new. */
+static bool stalls_anyway(const struct test_finding *plain,
+                          const struct test_finding *hard)
+{
+    enum sim_stall_kind kind = plain->example.run.stall;
+    bool is_behind = kind == SIM_STALL_FOLLOWER_BEHIND;
+    return fails(plain, SIM_CHECK_NOT_RECOVERED_IN_TIME) &&
+           (fails(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
+                                  : SIM_CHECK_MINORITY_NOT_TOLERATED) ||
+            (fails(hard, SIM_CHECK_CLIENTS_NOT_SERVED) &&
+             kind != SIM_STALL_UNNAMED && kind == hard->example.run.stall)) &&
+           !plain->is_allowed && !hard->is_allowed &&
+           test_sum(plain->runs) >= test_sum(hard->runs);
+}
+
+/* Returns the finding itself, unless its cause is not known. The first one with
+ * the same harm then stands in for it, one with a known cause if there is any.
+ */
+static const struct test_finding *stand_in(const struct test_verdict *verdict,
+                                           const struct test_finding *finding)
+{
+    const struct test_finding *found = finding;
+    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
+         i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (test_is_same_harm(other, finding) &&
+            (other < found || is_traced(verdict, other))) {
+            found = other;
+        }
+    }
+    for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
+         i++) {
+        if (stalls_anyway(&verdict->findings[i], found)) {
+            return &verdict->findings[i];
+        }
+    }
+    return found;
+}
+
+static const struct test_finding *cause_of(const struct test_verdict *verdict,
+                                           const struct test_finding *finding)
+{
+    finding = stand_in(verdict, finding);
+    const struct test_finding *first = verdict->findings;
+    while (first != finding) {
+        if (!finding->is_allowed && is_same_cause(verdict, first, finding)) {
+            finding = first; /* which may have an earlier cause itself */
+            first = verdict->findings;
+        } else {
+            first++;
+        }
+    }
+    return first;
+}
+
+void test_find_causes(struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        struct test_finding *finding = &verdict->findings[i];
+        finding->cause =
+            (size_t)(cause_of(verdict, finding) - verdict->findings);
+    }
+}

@@ -1,0 +1,305 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/faults/asks.h"
+#include "sim/node/node_type.h"
+#include "sim/node/traits.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/jobs/start_from.h"
+#include "tools/command/jobs/subcommand.h"
+#include "tools/command/load/launch.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+#include "tools/command/process/jobs_option.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/help.h"
+#include "tools/command/subcommands/test/stage.h"
+
+#define USUAL_TIME_US UINT64_C(60000000)
+
+static const struct option_row options[] = {
+    {.group = run_request_rows, .offset = offsetof(struct test, request)},
+    {.name = "time",
+     .letter = 't',
+     .value = "TIME",
+     .type = &option_duration,
+     .offset = offsetof(struct test, time_us),
+     .help = "Take this much wall-clock time, shrinking included (default: 1m, "
+             "or as long as the floor and the explanations need; "
+             "with --runs, no limit)."},
+    {.name = "runs",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct test, runs),
+     .max = OPTION_JSON_MAX,
+     .help = "Make N runs, in all shards together, and the attacks on broken "
+             "rules besides. Without --time, the result "
+             "is the same for any -j and on any machine."},
+    {.group = jobs_option, .offset = offsetof(struct test, plan.n_workers)},
+    {.name = "start-from",
+     .value = "git|SEED",
+     .type = &start_from_type,
+     .offset = offsetof(struct test, start),
+     .choices = start_from_choices,
+     .help = "Begin the swarms, and churn after the floor, at this seed; 'git' "
+             "derives it from the hash of the checked-out commit. The other "
+             "topics keep their seeds."},
+    {.group = plan_rows, .offset = offsetof(struct test, plan)},
+    {.name = "stop-after",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct test, stop_after),
+     .help = "End the search with the Nth run that fails."},
+    {.name = "no-shrink",
+     .type = &option_flag,
+     .offset = offsetof(struct test, no_shrink),
+     .help = "Only save the failures: neither trace them back to a broken rule "
+             "and a statement, nor shrink them."},
+    {.name = "failures",
+     .letter = 'f',
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct test, request.failures),
+     .hint = HINT_DIRECTORY,
+     .preset = "raftsim-failures",
+     .help = "Save a run of each failed check in DIR, and the shrunk scenarios "
+             "in DIR/shrunk."},
+    {.name = "json",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct test, files.json),
+     .hint = HINT_FILE,
+     .help = "Write the verdict as JSON, for programs and for 'raftsim merge'. "
+             "'-' is standard output; the text for people then goes to "
+             "standard error."},
+    {.name = "junit",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct test, files.junit),
+     .hint = HINT_FILE,
+     .help =
+         "Write the verdict as JUnit XML, with a test case for each topic."},
+    {.name = "html",
+     .value = "DIR",
+     .type = &option_text,
+     .offset = offsetof(struct test, pages),
+     .hint = HINT_DIRECTORY,
+     .help = "Leave a page for each cause in this directory, as 'raftsim view' "
+             "makes it."},
+    {0},
+};
+
+static bool has_scenarios(const struct test *test)
+{
+    const struct test_source first = {.name = test_scenario_at(0).name};
+    char *path = (char *)test_item(test, &first).path;
+    bool has = access(path, R_OK) == 0;
+    if (!has) {
+        fprintf(stderr,
+                "raftsim: the shipped scenarios are not in %s; install raftsim "
+                "again, or use the command in its build folder\n",
+                test->folder);
+    }
+    free(path);
+    return has;
+}
+
+/* Returns false, after printing why, if the command line is not valid. */
+static bool check(const struct test *test, const struct command_line *line)
+{
+    if (line->n_operands > 0) {
+        return options_complain(
+            "test", "test takes no file; name your Raft with --node, or run a "
+                    "scenario with 'raftsim sweep'");
+    }
+    return has_scenarios(test) && artifact_probe(test->request.failures) &&
+           report_files_check(&test->files, FILE_VERDICT) &&
+           (test->pages == NULL || subcommand_prepare_pages(test->pages)) &&
+           driver_can_afford(test->plan.n_workers);
+}
+
+/* Returns a hash of the options. The order of --allow does not matter. */
+static uint64_t hash_settings(const struct test *test)
+{
+    const struct arguments *allow = &test->request.allow;
+    struct sim_hash hash = {0};
+    sim_hash_word(&hash, test->runs);
+    sim_hash_word(&hash, test->start.given ? test->start.value : 1);
+    sim_hash_word(&hash, test->request.rules);
+    for (size_t i = 0; i < test->request.set.count; i++) {
+        const char *word = test->request.set.argv[i];
+        sim_hash_bytes(&hash, (const uint8_t *)word, strlen(word) + 1);
+    }
+    uint64_t sum = sim_hash_value(&hash);
+    for (size_t i = 0; i < allow->count; i++) {
+        struct sim_hash name = {0};
+        sim_hash_bytes(&name, (const uint8_t *)allow->argv[i],
+                       strlen(allow->argv[i]));
+        sum += sim_hash_value(&name);
+    }
+    return sum;
+}
+
+/* Returns the properties that the node hides, except those of features that it
+ * lacks, which their topics report. */
+static uint32_t hidden_properties(const struct sim_node_type *type)
+{
+    struct sim_node_type able = sim_node_type_complete(type);
+    uint32_t hidden = 0;
+    able.features = SIM_FEATURES_ALL;
+    able.classify = type->classify;
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        const char *reason = sim_property_hidden((enum sim_property)i, type);
+        if (reason != NULL &&
+            reason == sim_property_hidden((enum sim_property)i, &able)) {
+            hidden |= UINT32_C(1) << i;
+        }
+    }
+    return hidden;
+}
+
+static void begin(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    test->has_budget = test->time_us > 0 || test->runs > 0;
+    if (!test->has_budget) {
+        test->time_us = USUAL_TIME_US;
+    }
+    verdict->node = sim_strdup(test->request.node);
+    implementation_copy_substituted(&verdict->substituted,
+                                    implementation_substituted(test->type));
+    for (size_t i = 0; i < test->request.set.count; i++) {
+        arguments_add(&verdict->set, "%s", test->request.set.argv[i]);
+    }
+    verdict->scope = scope_of(test->type);
+    bool has_files = sim_traits_of(test->type).has_files;
+    uint32_t features =
+        test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        verdict->lacks |= test_topics[topic].needs & ~features;
+    }
+    verdict->unchecked = hidden_properties(test->type);
+    verdict->rules = test->request.rules;
+    verdict->settings = hash_settings(test);
+    verdict->shards = shards_one(test->plan.shard, test->plan.shards);
+    test->progress = (struct progress){
+        .n_runs = test_share(test->runs, test->plan.shard, test->plan.shards),
+        .time_us = test->time_us,
+        .has_lines = true};
+}
+
+/* Prints what would let the floor fit into --time, if that has ended it. */
+static void advise_on_time(const struct test *test)
+{
+    const struct test_verdict *verdict = &test->verdict;
+    if (test_verdict_doubt(verdict) != TEST_FLOOR_UNFINISHED ||
+        test_left_us(test) > 0) {
+        return;
+    }
+    if (verdict->floor_made > 0) {
+        /* Larger clusters come later, and take longer. */
+        uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
+                            test_floor_due(verdict) / verdict->floor_made;
+        fprintf(
+            stderr,
+            "raftsim: at this pace, --time %s should be enough for the floor\n",
+            sim_duration((needs_us / 10000000 + 1) * 10000000).text);
+    }
+    if (program_is_type(test->type) && !program_stays_alive(test->type)) {
+        fputs("raftsim: the program is started anew for each node and restart; "
+              "if it declares stays_alive, it runs several times as fast "
+              "('raftsim "
+              "help protocol')\n",
+              stderr);
+    }
+}
+
+/* Returns whether a limit on commands that the file does not state may explain
+ * the findings, and prints it. No such limit excuses what is unsafe. */
+static bool may_come_of_limit(const struct test *test)
+{
+    const struct test_verdict *verdict = &test->verdict;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (verdict->findings[i].result == TEST_UNSAFE) {
+            return false;
+        }
+    }
+    return verdict->n_findings > 0 && !runner_is_interrupted() &&
+           program_print_unstated_limit(test->type);
+}
+
+static enum exit_code go(struct test *test)
+{
+    const char *program = test->program;
+    struct test_verdict *verdict = &test->verdict;
+    begin(test);
+    bool has_searched = test_search(test);
+    progress_bar_clear(&test->bar);
+    if (!has_searched || may_come_of_limit(test)) {
+        return EXIT_BAD_INPUT;
+    }
+    bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
+    progress_bar_clear(&test->bar);
+    if (!test->request.quiet) {
+        progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
+    }
+    advise_on_time(test);
+    test_print(verdict, program, report_files_out(&test->files));
+    good = test_publish(verdict, &test->files, program) && good;
+    return runner_is_interrupted() ? EXIT_INTERRUPTED
+           : good                  ? test_verdict_code(verdict)
+                                   : EXIT_BAD_INPUT;
+}
+
+/* Returns whether a kit builds the node, which can outlast the test. */
+static bool is_built(const char *node)
+{
+    enum launch_kind kind =
+        node_is_builtin(node) ? LAUNCH_NONE : launch_kind_of(node);
+    return kind == LAUNCH_KIT || kind == LAUNCH_FOLDER;
+}
+
+static enum exit_code cmd_test(const struct command_line *line)
+{
+    struct test *test = line->values;
+    char *path = self_path(line->program);
+    test->program = line->program;
+    test->plan.executable = path;
+    progress_bar_start(&test->bar); /* loading a program takes time too */
+    test->folder = shipped_folder();
+    enum exit_code code =
+        check(test, line)
+            ? run_request_load(&test->request, NULL, NULL, line, &test->type)
+            : EXIT_BAD_INPUT;
+    if (code == EXIT_AS_EXPECTED && is_built(test->request.node)) {
+        progress_bar_start(&test->bar);
+    }
+    if (code == EXIT_AS_EXPECTED) {
+        code = go(test);
+    }
+    test_verdict_clear(&test->verdict);
+    test_end_follow_ups(test);
+    free(test->folder);
+    free(path);
+    return code;
+}
+
+const struct help_page help_test = {
+    .name = "test",
+    .chapter = '1',
+    .purpose = "test a Raft implementation, and give one verdict",
+    .run = cmd_test,
+    .usage = "",
+    .options = options,
+    .size = sizeof(struct test),
+    .sections = test_page,
+    .table = test_print_table,
+};

@@ -1,0 +1,320 @@
+/* The evidence of a test's findings. Workers make all of it, because each part
+ * runs the node again, which may die or hang. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/failure/artifact.h"
+#include "tools/command/jobs/subcommand.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+#include "tools/command/subcommands/test/causes.h"
+#include "tools/command/subcommands/test/stage.h"
+
+/* Saved files and pages get this much more time, even if the time is up. */
+#define GRACE_US UINT64_C(2000000)
+
+/* The most time for shrinking one cause. */
+#define MAX_SHRINK_US UINT64_C(30000000)
+
+/* With less, shrinking is not begun. */
+#define MIN_SHRINK_US UINT64_C(100000)
+
+static uint64_t left_with_grace_us(const struct test *test)
+{
+    uint64_t gone_us = wall_clock_us() - test->bar.started_us;
+    return test->time_us == 0 ? UINT64_MAX
+           : gone_us < test->time_us + GRACE_US
+               ? test->time_us + GRACE_US - gone_us
+               : 0;
+}
+
+static void show_progress(struct test *test, const char *doing)
+{
+    if (!test->request.quiet && progress_bar_due(&test->bar)) {
+        progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
+                          test->time_us, doing);
+    }
+}
+
+/* --- saving --------------------------------------------------------------- */
+
+struct saver {
+    struct plan plan;
+    struct test *test;
+    struct failed_run *run; /* gets the last steps of a death */
+};
+
+static void take_again(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    const struct failed_run *failure = batch->outcomes[0].failure;
+    (void)driver;
+    if (batch->n_outcomes > 0 && failure != NULL) {
+        failed_run_set(&((struct saver *)self)->run->last_steps,
+                       sim_strdup(failure->last_steps));
+    }
+}
+
+static void watch_saver(struct plan *self, struct driver *driver)
+{
+    struct test *test = ((struct saver *)self)->test;
+    show_progress(test, "saving failures");
+    if (left_with_grace_us(test) == 0) {
+        driver_stop(driver);
+    }
+}
+
+/* Has a worker run the example again and save it. If that dies, hangs, is too
+ * slow or does not fail again, this saves what is known. Returns false if the
+ * file cannot be written. */
+static bool save(struct test *test, struct test_finding *finding)
+{
+    struct test_example *example = &finding->example;
+    struct failed_run *run = &example->run;
+    const char *directory = test->request.failures;
+    const struct test_source source = {example->place, example->scenario,
+                                       example->file};
+    struct plan_item item = test_item(test, &source);
+    struct saver saver = {test->plan, test, run};
+    struct input_text text;
+    item.request.seeds.range = (struct seeds){run->seed, run->seed};
+    item.request.failures = directory;
+    saver.plan.items = &item;
+    saver.plan.n_items = 1;
+    saver.plan.take = take_again;
+    saver.plan.turn = watch_saver;
+    saver.plan.shards = 0;
+    saver.plan.wants_last_steps = true;
+    saver.plan.progress = PLAN_QUIET;
+    text.bytes = run_request_read(&item.request, item.path, &text.size);
+    bool good = text.bytes != NULL;
+    if (good && !failure_is_hang(&finding->id)) {
+        plan_run(&saver.plan);
+    }
+    char *path = good ? artifact_path(directory, item.path, &text, run->seed,
+                                      finding->id.what)
+                      : NULL;
+    if (good && (finding->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
+        failed_run_set(&run->problem, sim_strdup(example->text));
+        good = failed_run_save(run, &item.request, item.path, &text);
+    }
+    run->saved = good ? sim_strdup(path) : NULL;
+    free(path);
+    free((char *)text.bytes);
+    free((char *)item.path);
+    return good;
+}
+
+/* --- other commands ------------------------------------------------------- */
+
+struct watched_subcommand {
+    struct subcommand base;
+    struct test *test;
+    const char *doing;
+};
+
+static void watch_subcommand(struct pool_client *client)
+{
+    struct watched_subcommand *self = (struct watched_subcommand *)client;
+    show_progress(self->test, self->doing);
+}
+
+/* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
+ * Returns its output, to be freed; NULL if it ended worse than with `worst`. */
+static char *ask(struct test *test, const char *const *words, const char *saved,
+                 enum exit_code worst, uint64_t limit_us, const char *doing)
+{
+    uint64_t timeout_us = node_patience_us(test->type) + MAX_SHRINK_US;
+    struct watched_subcommand command = {
+        {.client.turn = watch_subcommand,
+         .plan = &test->plan,
+         .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
+        test,
+        doing};
+    struct arguments argv = {0};
+    if (limit_us == 0 || saved == NULL || runner_is_interrupted()) {
+        return NULL;
+    }
+    for (; *words != NULL; words++) {
+        arguments_add(&argv, "%s", *words);
+    }
+    arguments_add(&argv, "--node=%s", test->request.node);
+    sim_text_put(&command.base.output, "");
+    subcommand_add(&command.base, argv.argv, saved);
+    subcommand_run(&command.base);
+    arguments_free(&argv);
+    if ((worst == EXIT_UNEXPECTED ? command.base.n_done
+                                  : command.base.n_good) == 0) {
+        free(command.base.output.bytes);
+        return NULL;
+    }
+    return command.base.output.bytes;
+}
+
+/* A deviation is itself the breach, so it needs no path to a violation. */
+static void take_breach(struct test_example *example)
+{
+    struct diagnosis *diagnosis = &example->diagnosis;
+    if (diagnosis->rule != NULL && example->rule != NULL &&
+        strcmp(diagnosis->rule, example->rule) == 0) {
+        diagnosis->led_there = true;
+        diagnosis->n_threads = 0;
+    } else {
+        diagnosis_clear(diagnosis);
+    }
+}
+
+static void explain(struct test *test, struct test_finding *finding)
+{
+    struct test_example *example = &finding->example;
+    bool deviates = finding->result == TEST_DEVIATES;
+    static const char *const words[] = {"explain", "--json", NULL};
+    uint64_t began_us = wall_clock_us();
+    char *output = ask(test, words, example->run.saved,
+                       deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
+                       test->has_budget ? test_left_us(test) / 2 : UINT64_MAX,
+                       "explaining failures");
+    cJSON *explanation = cJSON_Parse(output);
+    example->diagnosis = diagnosis_read(explanation);
+    if (deviates) {
+        take_breach(example);
+    }
+    const char *rule = example->diagnosis.rule;
+    if (example->rule == NULL && rule != NULL && example->diagnosis.led_there) {
+        example->rule = sim_strdup(rule);
+    }
+    cJSON_Delete(explanation);
+    free(output);
+    /* Without a budget, this takes no time from shrinking. */
+    test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
+}
+
+/* Returns whether an explanation can tell more than the failure does. */
+static bool is_to_explain(const struct test *test,
+                          const struct test_finding *finding)
+{
+    return finding->id.type == FAILURE_VIOLATION ||
+           finding->id.type == FAILURE_CONTRACT ||
+           (finding->result == TEST_DEVIATES && program_watches(test->type));
+}
+
+/* Returns `path` if the command that writes it has output. Frees the rest. */
+static char *if_written(char *path, char *output)
+{
+    if (output == NULL) {
+        free(path);
+        return NULL;
+    }
+    free(output);
+    return path;
+}
+
+/* Shrinks into a subfolder, so that the saved failures can be a corpus. A
+ * result that is not smaller is not kept. */
+static void shrink(struct test *test, struct test_example *example,
+                   uint64_t time_us)
+{
+    char *folder = sim_format("%s/shrunk", test->request.failures);
+    char jobs[32];
+    time_us = time_us < MAX_SHRINK_US ? time_us : MAX_SHRINK_US;
+    const struct sim_figure time = sim_duration(time_us);
+    snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
+    if (time_us >= MIN_SHRINK_US &&
+        (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
+        char *path = failed_run_path_in(&example->run, folder, ".json");
+        const char *words[] = {"shrink",  "--json",   "--jobs", jobs, "--time",
+                               time.text, "--output", path,     NULL};
+        char *output = ask(test, words, example->run.saved, EXIT_AS_EXPECTED,
+                           time_us + GRACE_US, "shrinking failures");
+        cJSON *result = cJSON_Parse(output);
+        example->shrinking = test_shrinking_read(result);
+        if (cJSON_IsTrue(json_member(result, "smaller"))) {
+            example->shrunk = sim_strdup(path);
+        } else if (result != NULL) {
+            unlink(path);
+        }
+        rmdir(folder); /* if it is empty */
+        cJSON_Delete(result);
+        free(output);
+        free(path);
+    }
+    free(folder);
+}
+
+static void draw(struct test *test, struct test_example *example)
+{
+    char *path = failed_run_path_in(&example->run, test->pages, ".html");
+    const char *words[] = {"view", "--output", path, NULL};
+    const char *file =
+        example->shrunk != NULL ? example->shrunk : example->run.saved;
+    example->page =
+        if_written(path, ask(test, words, file, EXIT_AS_EXPECTED,
+                             left_with_grace_us(test), "drawing failures"));
+}
+
+/* --- all findings --------------------------------------------------------- */
+
+static bool is_saved_cause(const struct test *test,
+                           const struct test_finding *finding)
+{
+    return finding->example.run.saved != NULL &&
+           test_cause_of(&test->verdict, finding) == finding;
+}
+
+static bool is_to_shrink(const struct test *test,
+                         const struct test_finding *finding)
+{
+    return !test->no_shrink && is_saved_cause(test, finding) &&
+           failure_unshrinkable(&finding->id, false) == NULL;
+}
+
+/* Shrinks each cause. Time that one does not use goes to the others. */
+static void shrink_all(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    uint64_t n_left = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        n_left += is_to_shrink(test, &verdict->findings[i]) ? 1 : 0;
+    }
+    for (size_t i = 0; i < verdict->n_findings && n_left > 0; i++) {
+        if (is_to_shrink(test, &verdict->findings[i])) {
+            /* A tenth is left for its start and its end. */
+            shrink(test, &verdict->findings[i].example,
+                   test_left_us(test) / n_left / 10 * 9);
+            n_left--;
+        }
+    }
+}
+
+bool test_gather_evidence(struct test *test)
+{
+    struct test_finding *findings = test->verdict.findings;
+    size_t count = test->verdict.n_findings;
+    bool good = true;
+    for (size_t i = 0; i < count && good; i++) {
+        good = findings[i].is_allowed || save(test, &findings[i]);
+    }
+    for (size_t i = 0; i < count && !test->no_shrink; i++) {
+        if (is_to_explain(test, &findings[i])) {
+            explain(test, &findings[i]);
+        }
+    }
+    test_find_causes(&test->verdict);
+    shrink_all(test);
+    for (size_t i = 0; i < count && test->pages != NULL; i++) {
+        if (is_saved_cause(test, &findings[i]) &&
+            !failure_is_hang(&findings[i].id)) {
+            draw(test, &findings[i].example);
+        }
+    }
+    return good;
+}

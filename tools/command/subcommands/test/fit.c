@@ -1,0 +1,136 @@
+/* Which scenarios the test can run: those that suit the node, and that the
+ * settings of --set fit. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/faults/asks.h"
+#include "sim/node/traits.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/load/program.h"
+#include "tools/command/runner/settings.h"
+#include "tools/command/subcommands/test/stage.h"
+
+/* So many seeds show what a scenario draws. */
+#define SAMPLE_SEEDS 8u
+
+/* Returns whether the node has what the scenario needs. */
+static bool suits_node(const struct test *test,
+                       const struct test_scenario *scenario)
+{
+    struct program_limits limits = program_limits(test->type);
+    return scenario->name != NULL &&
+           test_scenario_suits(scenario,
+                               scope_is_black_box(&test->verdict.scope)) &&
+           (scenario->needs & test->verdict.lacks) == 0 &&
+           ((scenario->needs & SIM_FEATURE_SERVICE) == 0 ||
+            sim_traits_of(test->type).serves_writes) &&
+           (limits.max_nodes == 0 || scenario->min_nodes <= limits.max_nodes) &&
+           (scenario->max_nodes == 0 ||
+            scenario->max_nodes >= limits.min_nodes);
+}
+
+bool test_can_run(const struct test *test, uint64_t place)
+{
+    struct test_scenario scenario = test_scenario_at(place);
+    return suits_node(test, &scenario) &&
+           !arguments_have(&test->verdict.left_out, scenario.name);
+}
+
+/* Returns the features that the seeds of a valid text use on a cluster of a
+ * size that suits the scenario. RUNS is among them if there is such a seed. */
+#define RUNS (UINT32_C(1) << 31)
+
+static uint32_t sample(const char *text, const struct test_scenario *scenario)
+{
+    uint32_t features = 0;
+    for (uint64_t seed = 1; seed <= SAMPLE_SEEDS; seed++) {
+        struct sim_scenario_problems problems = {0};
+        struct sim_scenario *drawn =
+            input_try(text, strlen(text), &seed, &problems);
+        if (drawn != NULL && drawn->nodes >= scenario->min_nodes &&
+            (scenario->max_nodes == 0 || drawn->nodes <= scenario->max_nodes)) {
+            features |=
+                RUNS | sim_scenario_asks(drawn) | sim_scenario_uses(drawn);
+        }
+        sim_scenario_free(drawn);
+        sim_scenario_problems_free(&problems);
+    }
+    return features;
+}
+
+bool test_settings_fit(const struct test *test, uint64_t place,
+                       const struct test_scenario *scenario)
+{
+    if (test->request.set.count == 0) {
+        return true;
+    }
+    const struct test_source source = {place, .name = scenario->name};
+    char *path = (char *)test_item(test, &source).path;
+    size_t size = 0;
+    char *text = input_read(path, &size);
+    char *changed =
+        text != NULL ? settings_try(&test->request.set, text, size) : NULL;
+    bool fits = changed != NULL &&
+                (sample(text, scenario) & ~sample(changed, scenario) &
+                 (scenario->needs | RUNS)) == 0;
+    free(changed);
+    free(text);
+    free(path);
+    return fits;
+}
+
+/* Prints why the settings make a scenario invalid, or why they cannot take
+ * effect at all. Returns whether neither is so. */
+static bool check(const struct test *test, uint64_t place)
+{
+    struct plan_item item = test_item(
+        test,
+        &(struct test_source){place, .name = test_scenario_at(place).name});
+    bool good = run_request_check(&item.request, item.path);
+    free((char *)item.path);
+    return good;
+}
+
+bool test_leave_out_misfits(struct test *test)
+{
+    struct arguments *left_out = &test->verdict.left_out;
+    uint64_t a_fit = 0;
+    uint64_t a_misfit = 0;
+    size_t n_fits = 0;
+    if (test->request.set.count == 0) {
+        return true;
+    }
+    for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
+         place++) {
+        struct test_scenario scenario = test_scenario_at(place);
+        if (!suits_node(test, &scenario)) {
+            continue;
+        }
+        if (test_settings_fit(test, place, &scenario)) {
+            a_fit = place;
+            n_fits++;
+        } else {
+            a_misfit = left_out->count == 0 ? place : a_misfit;
+            arguments_add(left_out, "%s", scenario.name);
+        }
+    }
+    /* What is left would be too little for a verdict. */
+    if (left_out->count > n_fits) {
+        check(test, a_misfit);
+        fprintf(stderr,
+                "raftsim: --set fits only %zu of the floor's %zu scenarios, "
+                "but a test needs half of them\n",
+                n_fits, n_fits + left_out->count);
+        return false;
+    }
+    struct arguments swarms = shipped_swarms();
+    for (size_t i = 0; i < swarms.count; i++) {
+        const struct test_scenario swarm = {.name = swarms.argv[i]};
+        if (!test_settings_fit(test, test_first_place(TEST_SWARMS), &swarm)) {
+            arguments_add(left_out, "%s", swarm.name);
+        }
+    }
+    arguments_free(&swarms);
+    return check(test, a_fit);
+}

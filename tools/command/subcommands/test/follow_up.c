@@ -1,0 +1,365 @@
+/* Follows up on a broken rule about safety: plays the attacks of attacks.h
+ * until one of them makes the node violate a property. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/load/program.h"
+#include "tools/command/subcommands/test/attacks.h"
+#include "tools/command/subcommands/test/stage.h"
+
+/* At most this many nodes get the part of the rival. */
+#define MAX_RIVALS 4u
+
+#define STAGED_SEEDS 3u
+
+/* This many runs that broke a rule are attacked, each of another scenario. The
+ * runs of programs take too long for more than two. */
+#define MAX_ORIGINS 8u
+#define MAX_ORIGINS_OF_PROGRAM 2u
+
+/* A run that broke the rule, from which attacks begin. */
+struct attack_origin {
+    uint64_t place, seed;
+    char name[64]; /* its scenario's */
+    struct run_breach breach;
+};
+
+/* A rule that runs have broken. Only the first that a run breaks makes a
+ * finding, but it must not hide a later one that does harm. */
+struct test_broken_rule {
+    /* The first rule that its first run broke, whose finding has the
+     * attacks. */
+    char finding[FAILURE_WHAT_SIZE];
+    struct attack_origin origins[MAX_ORIGINS];
+    uint32_t n_origins, n_attacked;
+    bool has_harmed;
+};
+
+struct attack_series {
+    struct test_stage stage;
+    const char *rule;
+    uint64_t n_runs;
+    bool has_harmed;
+    struct failure harm;
+    /* The first run of each staged attack that broke the rule again. */
+    struct attack_origin staged[MAX_ORIGINS];
+    uint32_t n_staged;
+};
+
+/* --- origins -------------------------------------------------------------- */
+
+/* Adds the run, unless there is no room or its scenario has an origin. */
+static void add_origin(struct attack_origin *origins, uint32_t *count,
+                       uint32_t room, const struct test_source *source,
+                       uint64_t seed, const struct run_breach *breach)
+{
+    struct attack_origin origin = {source->place, seed, .breach = *breach};
+    bool is_new = snprintf(origin.name, sizeof origin.name, "%s",
+                           source->name) < (int)sizeof origin.name;
+    for (uint32_t i = 0; i < *count; i++) {
+        is_new = is_new && strcmp(origins[i].name, origin.name) != 0;
+    }
+    if (is_new && *count < room) {
+        origins[(*count)++] = origin;
+    }
+}
+
+/* Returns the finding of the runs that broke this rule first, or NULL. */
+static struct test_finding *finding_of(const struct test *test,
+                                       const char *rule)
+{
+    for (size_t i = 0; i < test->verdict.n_findings; i++) {
+        struct test_finding *finding = &test->verdict.findings[i];
+        if (finding->result == TEST_DEVIATES &&
+            strcmp(finding->id.rule, rule) == 0) {
+            return finding;
+        }
+    }
+    return NULL;
+}
+
+/* Returns the record of a rule, which it adds if there is none. A rule
+ * that was only seen behind another gets a second one when it makes a finding
+ * itself. */
+static struct test_broken_rule *
+broken_rule_of(struct test *test, const char *rule, const char *first_rule)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        struct test_broken_rule *each = &test->broken_rules[i];
+        if (strcmp(each->origins[0].breach.rule, rule) == 0 &&
+            (strcmp(rule, first_rule) != 0 ||
+             strcmp(each->finding, rule) == 0)) {
+            return each;
+        }
+    }
+    test->broken_rules =
+        sim_grow(test->broken_rules, &test->broken_rules_capacity,
+                 test->n_broken_rules + 1, sizeof *test->broken_rules);
+    struct test_broken_rule *broken =
+        &test->broken_rules[test->n_broken_rules++];
+    *broken = (struct test_broken_rule){.n_origins = 0};
+    memcpy(broken->finding, first_rule, sizeof broken->finding);
+    return broken;
+}
+
+static bool awaits_attacks(const struct test_broken_rule *broken)
+{
+    return !broken->has_harmed && broken->n_attacked < broken->n_origins;
+}
+
+/* Marks the findings whose follow-up has runs left to attack. */
+static void mark_findings(struct test *test)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
+            true;
+    }
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (awaits_attacks(&test->broken_rules[i])) {
+            finding_of(test, test->broken_rules[i].finding)->follow_up.is_over =
+                false;
+        }
+    }
+}
+
+bool test_has_attacks(const struct test *test)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (awaits_attacks(&test->broken_rules[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void test_note_breaches(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome)
+{
+    const struct failed_run *failure = outcome->failure;
+    for (uint32_t i = 0; i < failure->n_breaches; i++) {
+        const struct run_breach *breach = &failure->breaches[i];
+        if (!arguments_have(&test->request.allow, breach->rule)) {
+            struct test_broken_rule *broken =
+                broken_rule_of(test, breach->rule, failure->id.rule);
+            add_origin(broken->origins, &broken->n_origins,
+                       program_is_type(test->type) ? MAX_ORIGINS_OF_PROGRAM
+                                                   : MAX_ORIGINS,
+                       source, outcome->seed, breach);
+        }
+    }
+    mark_findings(test);
+}
+
+/* --- files ---------------------------------------------------------------- */
+
+static bool make_scratch(struct test *test)
+{
+    const char *parent = getenv("TMPDIR");
+    char *path =
+        sim_format("%s/raftsim-XXXXXX",
+                   parent != NULL && *parent != '\0' ? parent : "/tmp");
+    test->scratch = mkdtemp(path);
+    if (test->scratch == NULL) {
+        fprintf(stderr,
+                "raftsim: cannot make the folder %s: %s; set TMPDIR to a "
+                "folder that can be written\n",
+                path, strerror(errno));
+        free(path);
+    }
+    return test->scratch != NULL;
+}
+
+/* Returns the path of a new file with this text, which lives as long as the
+ * test; NULL, after printing why, if it cannot be written. */
+static const char *write_scratch(struct test *test, const char *name,
+                                 const char *text)
+{
+    struct arguments *files = &test->scratch_files;
+    if (test->scratch == NULL && !make_scratch(test)) {
+        return NULL;
+    }
+    arguments_add(files, "%s/%s-%zu.json", test->scratch,
+                  strrchr(name, '/') + 1, files->count + 1);
+    const char *path = files->argv[files->count - 1];
+    return atomic_file_write(path, text, strlen(text)) ? path : NULL;
+}
+
+void test_end_follow_ups(struct test *test)
+{
+    for (size_t i = 0; i < test->scratch_files.count; i++) {
+        unlink(test->scratch_files.argv[i]);
+    }
+    if (test->scratch != NULL) {
+        rmdir(test->scratch);
+    }
+    arguments_free(&test->scratch_files);
+    free(test->scratch);
+    free(test->broken_rules);
+}
+
+/* Returns the text of a scenario as the test runs it, to be freed; NULL after
+ * printing why not. */
+static char *read_adapted(const struct test *test,
+                          const struct test_source *source, bool with_set)
+{
+    struct plan_item item = test_item(test, source);
+    size_t size;
+    if (!with_set) {
+        item.request.set = (struct arguments){0};
+    }
+    char *text = run_request_read(&item.request, item.path, &size);
+    free((char *)item.path);
+    return text;
+}
+
+/* --- attacks -------------------------------------------------------------- */
+
+static bool add_grafts_of(struct attack_series *series,
+                          const struct attack_origin *origin, const char *base,
+                          const struct test_attack *attack)
+{
+    struct test *test = series->stage.test;
+    struct test_source source = {test_first_place(TEST_FOLLOW_UP),
+                                 .name = attack->name};
+    char *plan = read_adapted(test, &source, false);
+    bool good = plan != NULL;
+    for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
+        char *text =
+            test_attack_graft(base, origin->seed, &origin->breach, plan, rival);
+        source.file =
+            text != NULL ? write_scratch(test, attack->name, text) : NULL;
+        good = text == NULL || source.file != NULL;
+        if (source.file != NULL) {
+            test_stage_add(&series->stage, source, origin->seed, 1);
+        }
+        free(text);
+    }
+    free(plan);
+    return good;
+}
+
+/* Adds the attacks that begin at the breach. If a file cannot be read or
+ * written, it gives up the test. */
+static void add_grafts(struct attack_series *series,
+                       const struct attack_origin *origin)
+{
+    struct test *test = series->stage.test;
+    const struct test_source source = {origin->place, .name = origin->name};
+    char *base = read_adapted(test, &source, true);
+    bool good = base != NULL;
+    for (size_t i = 0; good && i < test_n_attacks; i++) {
+        const struct test_attack *attack = &test_attacks[i];
+        if (attack->stage_nodes == 0 &&
+            test_attack_is_for(attack, series->rule)) {
+            good = add_grafts_of(series, origin, base, attack);
+        }
+    }
+    test->end = good ? test->end : DRIVER_GIVEN_UP;
+    free(base);
+}
+
+static void add_staged(struct attack_series *series)
+{
+    uint64_t max_nodes = program_limits(series->stage.test->type).max_nodes;
+    for (size_t i = 0; i < test_n_attacks; i++) {
+        const struct test_attack *attack = &test_attacks[i];
+        const struct test_scenario scenario = {
+            attack->name, attack->needs, .min_nodes = attack->stage_nodes};
+        if (attack->stage_nodes > 0 &&
+            (attack->needs & ~series->stage.test->type->features) == 0 &&
+            (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
+            test_attack_is_for(attack, series->rule) &&
+            test_settings_fit(series->stage.test,
+                              test_first_place(TEST_FOLLOW_UP), &scenario)) {
+            const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
+                                               .name = attack->name};
+            test_stage_add(&series->stage, source, 1, STAGED_SEEDS);
+        }
+    }
+}
+
+/* Takes the outcome of an attack, and returns whether to go on. Nearly every
+ * attack breaks the rule again, which is not a new finding. */
+static bool take_attack(struct test_stage *self,
+                        const struct test_source *source,
+                        const struct outcome *outcome)
+{
+    struct attack_series *series = (struct attack_series *)self;
+    const struct failed_run *failure = outcome->failure;
+    struct outcome counted = *outcome;
+    enum test_result result =
+        failure != NULL ? test_result_of(&failure->id) : TEST_PASSED;
+    for (uint32_t i = 0; result == TEST_DEVIATES && i < failure->n_breaches;
+         i++) {
+        if (source->file == NULL &&
+            strcmp(failure->breaches[i].rule, series->rule) == 0) {
+            add_origin(series->staged, &series->n_staged, MAX_ORIGINS, source,
+                       outcome->seed, &failure->breaches[i]);
+        }
+    }
+    if (result == TEST_UNSAFE) {
+        series->has_harmed = true;
+        series->harm = failure->id;
+    }
+    counted.failure = result == TEST_DEVIATES ? NULL : outcome->failure;
+    series->n_runs++;
+    test_take_run(self->test, source, &counted);
+    return !series->has_harmed;
+}
+
+/* Attacks from the origins, or on new clusters if `origins` is NULL. Returns
+ * whether all of these runs were made, or one did harm. */
+static bool attack(struct test *test, struct attack_series *series,
+                   const struct attack_origin *origins, uint32_t count)
+{
+    if (series->has_harmed) {
+        return true;
+    }
+    series->stage = test_stage_new(test, true);
+    series->stage.take = take_attack;
+    /* An origin may be a long run of a swarm. */
+    series->stage.plan.silence_us = test->plan.silence_us;
+    if (origins == NULL) {
+        add_staged(series);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        add_grafts(series, &origins[i]);
+    }
+    return test_stage_run(&series->stage) || series->has_harmed;
+}
+
+static void attack_rule(struct test *test, struct test_broken_rule *broken)
+{
+    struct attack_series series = {.rule = broken->origins[0].breach.rule};
+    uint32_t done = broken->n_attacked;
+    if (attack(test, &series, broken->origins + done,
+               broken->n_origins - done) &&
+        (done > 0 || (attack(test, &series, NULL, 0) &&
+                      attack(test, &series, series.staged, series.n_staged)))) {
+        broken->n_attacked = broken->n_origins;
+    }
+    broken->has_harmed = series.has_harmed;
+    struct test_follow_up *follow_up =
+        &finding_of(test, broken->finding)->follow_up;
+    follow_up->runs += series.n_runs;
+    if (series.has_harmed && follow_up->harm == NULL) {
+        follow_up->harm = sim_strdup(failure_check_name(&series.harm));
+    }
+}
+
+void test_follow_up(struct test *test)
+{
+    for (size_t i = 0; i < test->n_broken_rules; i++) {
+        if (awaits_attacks(&test->broken_rules[i]) &&
+            test->end == DRIVER_DONE) {
+            attack_rule(test, &test->broken_rules[i]);
+        }
+    }
+    mark_findings(test);
+}

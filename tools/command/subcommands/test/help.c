@@ -1,0 +1,176 @@
+#include "tools/command/subcommands/test/help.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "tools/command/report/features.h"
+#include "tools/command/subcommands/test/attacks.h"
+#include "tools/command/subcommands/test/topics.h"
+
+static const struct help_line description[] = {
+    {NULL,
+     "Tests a Raft implementation without a scenario of yours. It begins with "
+     "churn: short runs in which each leader is deposed at once. Then a "
+     "majority has to work while a minority stays down, cut off or slow. There "
+     "follow elections, replication, partitions, crashes, disks, determinism, "
+     "a single node, and each feature that the node declares. For the rest of "
+     "the time, these take turns with the shipped swarms. If the node "
+     "keeps an election timeout of its own, all times are scaled to that."},
+    {NULL,
+     "A pass needs the floor: a fixed set of runs that has each topic on 3, 4 "
+     "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
+     "and --runs, the test takes as long as the floor needs, unless it has "
+     "failed already. If a budget ends first, the verdict is UNDECIDED."},
+    {NULL,
+     "If a step breaks a rule about safety and nothing comes of it, the test "
+     "follows it up: it attacks the cluster from that step on, to turn the "
+     "breach into a violation."},
+    {NULL,
+     "Only properties, promises and rules are checked. Being slow or lacking a "
+     "feature is not a failure."},
+    {NULL,
+     "A black box, which declares that it shows nothing, is held to its "
+     "answers "
+     "alone: they are linearizable, and a write is answered with OK in time. "
+     "At "
+     "the end of each run, a client reads every key that has such a write. "
+     "Faults that aim at the leader hit the node that exchanges messages with "
+     "the most others; no check relies on that guess. Scenarios that need "
+     "exact "
+     "elections are left out, and a run does not count for its topic if no "
+     "write "
+     "was answered with OK before its faults ended."},
+    {NULL,
+     "A failure does not end the test. Failures are grouped by cause: the "
+     "statement of the Raft's source that led there, or else the broken rule, "
+     "or else the check that failed. Each cause has a sentence, that statement "
+     "if it is known ('raftsim help explain'), a saved run, a shrunk scenario, "
+     "and the commands that explain "
+     "and show it."},
+    {NULL, NULL},
+};
+
+static const struct help_line results[] = {
+    {"passed", "No run of the topic failed."},
+    {"UNSAFE", "A safety property was violated."},
+    {"STALLS", "The cluster made no progress, or left a request unanswered, "
+               "although it could have."},
+    {"DISOBEYS", "The node did not obey a setting of a feature that it "
+                 "declares."},
+    {"BROKEN", "The node died, hung or broke the contract with the simulator, "
+               "or a run was not reproducible."},
+    {"deviates", "A step broke a rule of the paper, and no property was "
+                 "violated in that run. This fails with --rules, or if the "
+                 "follow-up does harm."},
+    {"allowed", "Only checks failed that --allow waives."},
+    {"not tested", "The line says why."},
+    {NULL, NULL},
+};
+
+static const struct help_line exit_status[] = {
+    {"0", "Passed, possibly with deviations and allowed checks. A shard has "
+          "passed its part only."},
+    {"1", "Unsafe, stalls or disobeys; with --rules, also deviates. Or "
+          "undecided: the budget ended before the floor or a follow-up."},
+    {"2", "Wrong usage, a file that cannot be read or written, or workers that "
+          "refused their work."},
+    {"3", "Broken, and nothing worse."},
+    {"130", "Interrupted (Ctrl-C). The verdict covers the runs so far."},
+    {NULL, NULL},
+};
+
+static const struct help_line examples[] = {
+    {NULL, "Test a Raft in Python:"},
+    {"raftsim help template > my_raft.py", NULL},
+    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
+    {NULL, "Make the same runs on any machine, in two shards:"},
+    {"raftsim test --runs 200 --shard 1/2 --json 1.json", NULL},
+    {"raftsim test --runs 200 --shard 2/2 --json 2.json", NULL},
+    {"raftsim merge 1.json 2.json", NULL},
+    {NULL, NULL},
+};
+
+const struct help_section test_page[] = {
+    {"DESCRIPTION", description}, {"RESULTS", results},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
+};
+
+/* --- tables for the manual ------------------------------------------------ */
+
+static void add_scenario(struct sim_text *text, uint64_t place)
+{
+    struct test_scenario scenario = test_scenario_at(place);
+    uint32_t more = scenario.needs & ~test_topics[test_topic_at(place)].needs;
+    if (scenario.name == NULL) {
+        return;
+    }
+    sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
+    if (scenario.is_once) {
+        sim_text_put(text, " (once, on 3 nodes)");
+    } else if (test_floor_seeds(&scenario) == 1) {
+        sim_text_add(text, " (once, on %s)",
+                     sim_count(scenario.min_nodes, "node").text);
+    } else if (scenario.rank == TEST_DENSE) {
+        sim_text_add(text, " (%u seeds)",
+                     (unsigned)test_floor_seeds(&scenario));
+    } else if (scenario.min_nodes > 0) {
+        sim_text_add(text, " (on %u nodes or more)",
+                     (unsigned)scenario.min_nodes);
+    }
+    if (scenario.sight != TEST_ANY_NODE) {
+        sim_text_put(text, scenario.sight == TEST_BLACK_BOX ? " (black box)"
+                                                            : " (with state)");
+    }
+    if (more != 0) {
+        sim_text_put(text, " (with ");
+        features_add(text, more);
+        sim_text_put(text, ")");
+    }
+}
+
+static void print_floor(FILE *out)
+{
+    fputs("| topic | scenarios | needs |\n|---|---|---|\n", out);
+    for (uint32_t topic = 0; topic < TEST_FOLLOW_UP; topic++) {
+        struct sim_text row = {0};
+        for (uint32_t i = 0; i < TEST_MAX_SCENARIOS; i++) {
+            add_scenario(&row, test_first_place(topic) + i);
+        }
+        sim_text_put(&row, " | ");
+        features_add(&row, test_topics[topic].needs);
+        fprintf(out, "| %s | %s |\n", test_topics[topic].name, row.bytes);
+        free(row.bytes);
+    }
+}
+
+static void print_attacks(FILE *out)
+{
+    fputs("| attack | begins | rules |\n|---|---|---|\n", out);
+    for (size_t i = 0; i < test_n_attacks; i++) {
+        const struct test_attack *attack = &test_attacks[i];
+        fprintf(out, "| `%s` | %s | %s", attack->name,
+                attack->stage_nodes > 0 ? "on a new cluster" : "at the breach",
+                attack->rules[0] == NULL ? "all" : "");
+        for (size_t k = 0;
+             k < TEST_MAX_ATTACKED_RULES && attack->rules[k] != NULL; k++) {
+            fprintf(out, "%s`%s`", k > 0 ? ", " : "", attack->rules[k]);
+        }
+        fputs(" |\n", out);
+    }
+}
+
+bool test_print_table(const char *name, FILE *out)
+{
+    if (strcmp(name, "floor") == 0) {
+        print_floor(out);
+    } else if (strcmp(name, "attacks") == 0) {
+        print_attacks(out);
+    } else {
+        fputs("raftsim: the tables of the page 'test' are floor and attacks\n",
+              stderr);
+        return false;
+    }
+    return true;
+}

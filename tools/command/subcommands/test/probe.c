@@ -1,0 +1,79 @@
+/* The probe: does the node keep an election timeout of its own? */
+#include "tools/command/load/program.h"
+#include "tools/command/runner/adapt.h"
+#include "tools/command/subcommands/test/stage.h"
+
+/* In test/probe.json, this many leaders are elected, and at no other time is
+ * there none. An election takes about 6/5 of the shortest timeout there. */
+#define PROBE_ELECTIONS 3u
+#define PROBE_NODES 5u
+#define PROBE_SEEDS 2u
+
+/* It runs with the usual timeout, and with one this many times longer. */
+#define PROBE_FACTOR 4u
+
+/* A Raft that cannot elect these leaders would go on for minutes. The limit is
+ * in steps, so that the result does not depend on the machine. */
+#define PROBE_STEPS_OF_PROGRAM 20000u
+
+struct probe {
+    struct test_stage stage;
+    /* The least timeout that was measured, for the usual and for the longer
+     * setting, or 0. Split votes only add time, so the least is the best
+     * estimate. */
+    uint64_t timeout_us[2];
+};
+
+/* Takes a probe's outcome. The topics explain a failure better. */
+static bool take_probe(struct test_stage *self,
+                       const struct test_source *source,
+                       const struct outcome *outcome)
+{
+    uint64_t *timeout_us =
+        &((struct probe *)self)->timeout_us[source - self->sources];
+    uint64_t us = outcome->figures.leaderless_us / PROBE_ELECTIONS * 5 / 6;
+    if (outcome->failure == NULL &&
+        outcome->figures.elections == PROBE_ELECTIONS &&
+        (*timeout_us == 0 || us < *timeout_us)) {
+        *timeout_us = us;
+    }
+    return outcome->failure == NULL;
+}
+
+/* Rounds to two digits, and to whole milliseconds. */
+static uint64_t round_us(uint64_t us)
+{
+    uint64_t unit = 1000;
+    while (us / unit >= 100) {
+        unit *= 10;
+    }
+    return us < unit ? unit : (us + unit / 2) / unit * unit;
+}
+
+uint64_t test_find_timeout_us(struct test *test)
+{
+    struct program_limits limits = program_limits(test->type);
+    if (limits.timeouts_us > 0 || scope_is_black_box(&test->verdict.scope) ||
+        (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
+        return 0; /* its clock fits already, or it cannot run the probe */
+    }
+    struct probe probe = {.stage = test_stage_new(test, true)};
+    for (uint32_t i = 0; i < 2; i++) {
+        struct plan_item *item =
+            test_stage_add(&probe.stage, (struct test_source){.name = "probe"},
+                           1, PROBE_SEEDS);
+        item->request.portable = false;
+        item->request.rules = false;
+        item->request.set = (struct arguments){0}; /* they would distort it */
+        item->request.max_steps =
+            (struct option_number){.given = program_is_type(test->type),
+                                   .value = PROBE_STEPS_OF_PROGRAM};
+        item->request.election_timeout_us =
+            adapt_usual_timeout_us() * PROBE_FACTOR * i;
+    }
+    probe.stage.take = take_probe;
+    test_stage_run(&probe.stage);
+    bool is_own = probe.timeout_us[1] > 0 &&
+                  probe.timeout_us[1] < probe.timeout_us[0] * PROBE_FACTOR / 2;
+    return is_own ? round_us(probe.timeout_us[0]) : 0;
+}

@@ -1,0 +1,310 @@
+/* The search for failures: the floor, and then rounds in which the topics and
+ * the swarms take turns. It divides the runs among them, and among the shards.
+ */
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/faults/asks.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/shipped.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/load/program.h"
+#include "tools/command/subcommands/test/stage.h"
+
+/* In each round of the floor, a scenario runs one seed, or a dense one three.
+ */
+#define FLOOR_ROUNDS 3u
+#define DENSE_SEEDS 3u
+
+/* The batches of a dense scenario in each later round. */
+#define DENSE_BATCHES 12u
+
+/* The seeds in a batch of a topic, unless the nodes are programs. */
+#define TOPIC_BATCH 2u
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* Returns how many of the next `count` runs fall to a shard. Runs are dealt
+ * like cards, so no two shards differ by more than one. */
+static uint64_t hand_of(const struct test *test, uint64_t count, uint32_t shard)
+{
+    return test_share(test->n_dealt + count, shard, test->plan.shards) -
+           test_share(test->n_dealt, shard, test->plan.shards);
+}
+
+/* --- the floor ------------------------------------------------------------ */
+
+struct floor_run {
+    uint64_t place, seed;
+};
+
+/* This shard's runs of the floor, in their order. */
+struct floor {
+    struct test_stage stage;
+    struct floor_run *runs;
+    size_t count, capacity;
+    size_t n_taken;
+};
+
+static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
+                         uint32_t round)
+{
+    struct test_scenario scenario = test_scenario_at(place);
+    uint32_t seeds = test_floor_seeds(&scenario);
+    uint32_t share = scenario.rank == TEST_DENSE ? DENSE_SEEDS : 1;
+    for (uint32_t i = round * share;
+         i < least(seeds, (round + 1) * (uint64_t)share); i++) {
+        test->verdict.floor[test_topic_at(place)]++;
+        if (test->runs > 0 && test->n_dealt == test->runs) {
+            continue;
+        }
+        if (hand_of(test, 1, test->plan.shard) > 0) {
+            floor->runs = sim_grow(floor->runs, &floor->capacity,
+                                   floor->count + 1, sizeof *floor->runs);
+            floor->runs[floor->count++] = (struct floor_run){place, i + 1};
+        }
+        test->n_dealt++;
+    }
+}
+
+static struct floor plan_floor(struct test *test)
+{
+    struct floor floor = {.runs = NULL};
+    for (uint32_t round = 0; round < FLOOR_ROUNDS; round++) {
+        for (uint32_t rank = TEST_RANKS; rank-- > 0;) {
+            for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
+                 place++) {
+                if (test_can_run(test, place) &&
+                    test_scenario_at(place).rank == rank) {
+                    add_to_floor(test, &floor, place, round);
+                }
+            }
+        }
+    }
+    return floor;
+}
+
+/* Takes a run, and interrupts the floor if that has something to attack. */
+static bool take_of_floor(struct test_stage *self,
+                          const struct test_source *source,
+                          const struct outcome *outcome)
+{
+    ((struct floor *)self)->n_taken++;
+    test_take_run(self->test, source, outcome);
+    return !test_has_attacks(self->test);
+}
+
+static void run_floor(struct test *test, struct floor *floor)
+{
+    bool goes_on = true;
+    while (goes_on && floor->n_taken < floor->count) {
+        floor->stage = test_stage_new(test, true);
+        floor->stage.take = take_of_floor;
+        for (size_t i = floor->n_taken; i < floor->count; i++) {
+            uint64_t place = floor->runs[i].place;
+            test_stage_add(&floor->stage,
+                           (struct test_source){
+                               place, .name = test_scenario_at(place).name},
+                           floor->runs[i].seed, 1);
+        }
+        goes_on = test_stage_run(&floor->stage) && test_has_attacks(test);
+        test_follow_up(test);
+    }
+    test->verdict.floor_made = floor->n_taken;
+    free(floor->runs);
+}
+
+/* --- the rounds ----------------------------------------------------------- */
+
+/* A scenario's part in the rounds. */
+struct part {
+    struct test_source source;
+    uint64_t first, most;    /* its first seed, and how many it has at most */
+    uint32_t batch, batches; /* the seeds of a batch; the batches of a turn */
+    uint64_t count;          /* the seeds that --runs leaves it */
+};
+
+struct parts {
+    struct part *items;
+    size_t count, capacity;
+};
+
+static void add_part(const struct test *test, struct parts *parts,
+                     struct part part)
+{
+    /* One run of programs is long enough for a batch. */
+    part.batch = program_is_type(test->type) ? 1 : part.batch;
+    parts->items = sim_grow(parts->items, &parts->capacity, parts->count + 1,
+                            sizeof *parts->items);
+    parts->items[parts->count++] = part;
+}
+
+static void add_topics(const struct test *test, struct parts *parts, bool dense)
+{
+    for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
+         place++) {
+        struct test_scenario scenario = test_scenario_at(place);
+        uint32_t made = test_floor_seeds(&scenario);
+        struct part part = {{place, .name = scenario.name},
+                            made + 1,
+                            TEST_TOPIC_SEEDS - made,
+                            TOPIC_BATCH,
+                            .batches = 1};
+        if (dense) {
+            part.first =
+                test->start.value > made ? test->start.value : made + 1;
+            part.most = UINT64_MAX;
+            part.batches = DENSE_BATCHES;
+        }
+        if ((scenario.rank == TEST_DENSE) == dense &&
+            test_can_run(test, place) && !test_is_worn_out(test, place)) {
+            add_part(test, parts, part);
+        }
+    }
+}
+
+/* A swarm is left out if it is about a feature that the node lacks: all of
+ * these seeds ask for it. Members and limits that the node cannot have are not
+ * such features; a run goes without them. */
+#define SAMPLE_SEEDS 16u
+#define SUBJECTS                                                               \
+    (SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER | SIM_FEATURE_READS |        \
+     SIM_FEATURE_LEASES)
+
+static bool is_beyond(const struct test *test, const char *name)
+{
+    uint32_t lacks = SUBJECTS & ~test->type->features;
+    const struct test_source source = {test_first_place(TEST_SWARMS),
+                                       .name = name};
+    char *path = (char *)test_item(test, &source).path;
+    for (uint64_t seed = 1; seed <= SAMPLE_SEEDS && lacks != 0; seed++) {
+        struct sim_scenario *scenario = input_scenario(path, &seed);
+        lacks &= scenario != NULL ? sim_scenario_asks(scenario) : 0;
+        sim_scenario_free(scenario);
+    }
+    free(path);
+    return lacks != 0;
+}
+
+static void add_swarms(const struct test *test, struct parts *parts,
+                       const struct arguments *names)
+{
+    for (size_t i = 0; i < names->count; i++) {
+        const char *name = names->argv[i];
+        if (!is_beyond(test, name) &&
+            !arguments_have(&test->verdict.left_out, name)) {
+            add_part(
+                test, parts,
+                (struct part){{test_first_place(TEST_SWARMS) + i, .name = name},
+                              test->start.given ? test->start.value : 1,
+                              UINT64_MAX,
+                              test_swarm_share(name),
+                              .batches = 1});
+        }
+    }
+}
+
+/* Returns a part's seeds in so many rounds. */
+static uint64_t seeds_in(const struct part *part, uint64_t rounds)
+{
+    return least(part->most, rounds * part->batch * part->batches);
+}
+
+/* Gives the parts the seeds of as many rounds as `runs` pays for, and the rest
+ * one by one. */
+static void divide_runs(struct parts *parts, uint64_t runs)
+{
+    uint64_t whole = 0;
+    for (uint64_t step = UINT64_C(1) << 52; step > 0; step /= 2) {
+        uint64_t sum = 0;
+        for (size_t i = 0; i < parts->count && sum <= runs; i++) {
+            sum += seeds_in(&parts->items[i], whole + step);
+        }
+        whole += sum <= runs ? step : 0;
+    }
+    for (size_t i = 0; i < parts->count; i++) {
+        parts->items[i].count = seeds_in(&parts->items[i], whole);
+        runs -= parts->items[i].count;
+    }
+    for (size_t i = 0; runs > 0; i = (i + 1) % parts->count) {
+        struct part *part = &parts->items[i];
+        if (part->count < seeds_in(part, whole + 1)) {
+            part->count++;
+            runs--;
+        }
+    }
+}
+
+/* Leaves this shard's seeds in the part. */
+static void deal(struct test *test, struct part *part)
+{
+    uint64_t all = part->count;
+    uint64_t skipped = 0;
+    for (uint32_t shard = 1; shard < test->plan.shard; shard++) {
+        skipped += hand_of(test, all, shard);
+    }
+    part->count = skipped <= UINT64_MAX - part->first
+                      ? hand_of(test, all, test->plan.shard)
+                      : 0;
+    part->first += skipped;
+    test->n_dealt += all;
+}
+
+static void run_rounds(struct test *test)
+{
+    struct arguments swarms = shipped_swarms();
+    struct test_stage stage = test_stage_new(test, false);
+    struct parts parts = {.items = NULL};
+    add_topics(test, &parts, true);
+    add_swarms(test, &parts, &swarms);
+    add_topics(test, &parts, false);
+    stage.plan.silence_us = test->plan.silence_us; /* swarms have long runs */
+    /* Seeds without an end cannot be dealt, so shards take turns by batches. */
+    stage.plan.shards = test->runs == 0 ? test->plan.shards : 0;
+    if (test->runs > 0) {
+        divide_runs(&parts, test->runs - test->n_dealt);
+    }
+    for (size_t i = 0; i < parts.count; i++) {
+        struct part *part = &parts.items[i];
+        if (test->runs > 0) {
+            deal(test, part);
+        } else {
+            part->count = part->most;
+        }
+        if (part->count > 0) {
+            struct plan_item *item =
+                test_stage_add(&stage, part->source, part->first, part->count);
+            item->batch_size = part->batch;
+            item->more_batches = part->batches - 1;
+        }
+    }
+    test_stage_run(&stage);
+    free(parts.items);
+    arguments_free(&swarms);
+}
+
+bool test_search(struct test *test)
+{
+    struct test_verdict *verdict = &test->verdict;
+    verdict->election_timeout_us = test_find_timeout_us(test);
+    if (!test_leave_out_misfits(test)) {
+        return false;
+    }
+    struct floor floor = plan_floor(test);
+    run_floor(test, &floor);
+    run_rounds(test);
+    test_follow_up(test);
+    test->progress.n_done = test_verdict_runs(verdict);
+    verdict->is_cut_short =
+        test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED;
+    test_verdict_sort(verdict);
+    /* The floor may have taken the time that the evidence needs. */
+    if (!test->has_budget && test_left_us(test) < test_reserve_us(test)) {
+        test->time_us =
+            wall_clock_us() - test->bar.started_us + test_reserve_us(test);
+    }
+    return true;
+}

@@ -1,0 +1,277 @@
+#include "tools/command/subcommands/test/stage.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/wall_clock.h"
+#include "tools/command/load/program.h"
+
+/* A run of a topic takes milliseconds, unless the nodes are programs. */
+#define TOPIC_SILENCE_US UINT64_C(5000000)
+
+/* The time is divided into this many parts. The search leaves one of them, two
+ * more for the evidence of each finding, and three for each follow-up. */
+#define PARTS 20u
+#define MAX_RESERVED_PARTS 8u
+
+/* So many known failures in a row wear a scenario out. */
+#define MAX_REPEATS 3u
+
+struct plan_item test_item(const struct test *test,
+                           const struct test_source *source)
+{
+    uint32_t topic = test_topic_at(source->place);
+    struct plan_item item = {test->request, test->type, .path = NULL};
+    item.request.brief = true;
+    item.request.double_check = test_topics[topic].twice ? 1 : 0;
+    item.request.allow = (struct arguments){0}; /* they are findings too */
+    item.request.failures = NULL;
+    item.request.rules = true;
+    if (source->file != NULL) { /* it was made from an adapted scenario */
+        item.path = sim_strdup(source->file);
+        item.request.set = (struct arguments){0};
+        return item;
+    }
+    item.path = sim_format("%s/%s%s.json", test->folder,
+                           topic == TEST_SWARMS ? "" : "test/", source->name);
+    item.request.portable = true;
+    item.request.election_timeout_us = test->verdict.election_timeout_us;
+    return item;
+}
+
+/* --- outcomes ------------------------------------------------------------- */
+
+static char *sentence_of(const struct outcome *outcome)
+{
+    const struct failed_run *failure = outcome->failure;
+    enum failure_type type = failure->id.type;
+    if (type == FAILURE_VIOLATION) {
+        return sim_strdup(failure->detail);
+    }
+    if (type == FAILURE_EXPECTATION) {
+        return sim_format("No property was violated, but %s.", failure->unmet);
+    }
+    if (failure_is_hang(&failure->id)) {
+        return sim_format(
+            "The node hangs, or needs a longer --max-wall-time: %s.",
+            failure->problem);
+    }
+    if (type == FAILURE_DIED) {
+        return sim_format("The node died: %s.", failure->problem);
+    }
+    if (failure_is_crash(&failure->id)) {
+        return sim_format("On %s.", failure->problem);
+    }
+    return sim_format("The %s %s.",
+                      type == FAILURE_CONTRACT ? "node" : "run is",
+                      failure->problem);
+}
+
+static uint64_t hash_of(const char *name, const struct outcome *outcome)
+{
+    const char *check = outcome->failure != NULL
+                            ? failure_check_name(&outcome->failure->id)
+                            : "";
+    struct sim_hash hash = {0};
+    sim_hash_bytes(&hash, (const uint8_t *)name, strlen(name));
+    sim_hash_word(&hash, outcome->seed);
+    sim_hash_bytes(&hash, (const uint8_t *)outcome->hash,
+                   strlen(outcome->hash));
+    sim_hash_bytes(&hash, (const uint8_t *)check, strlen(check));
+    return sim_hash_value(&hash);
+}
+
+void test_take_run(struct test *test, const struct test_source *source,
+                   const struct outcome *outcome)
+{
+    struct test_verdict *verdict = &test->verdict;
+    uint32_t topic = test_topic_at(source->place);
+    verdict->runs[topic]++;
+    verdict->scope.rules_off |= outcome->rules_off;
+    verdict->excused[topic] +=
+        outcome->no_fault_stayed && topic != TEST_FOLLOW_UP;
+    verdict->digest +=
+        topic != TEST_FOLLOW_UP ? hash_of(source->name, outcome) : 0;
+    assert(source->place < sizeof test->repeats / sizeof *test->repeats);
+    uint32_t *repeats = &test->repeats[source->place];
+    if (outcome->failure == NULL) {
+        *repeats = 0;
+        return;
+    }
+    const struct failure *id = &outcome->failure->id;
+    struct test_finding finding = {
+        .id = *id,
+        .result = test_result_of(id),
+        .is_allowed = failure_is_allowed(id, &test->request.allow),
+        .example = {.run = failed_run_copy(outcome->failure),
+                    .place = source->place,
+                    .scenario = sim_strdup(source->name),
+                    .text = sentence_of(outcome),
+                    .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
+                    .file = source->file}};
+    if (test_topics[topic].note != NULL) {
+        char *sentence = finding.example.text;
+        finding.example.text =
+            sim_format("%s %s", sentence, test_topics[topic].note);
+        free(sentence);
+    }
+    if (finding.result == TEST_UNSAFE && outcome->failure->n_breaches > 0) {
+        memcpy(finding.first_rule, outcome->failure->breaches[0].rule,
+               sizeof finding.first_rule);
+    }
+    finding.runs[topic] = 1;
+    finding.follow_up.is_over = true; /* unless it broke a new rule */
+    test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
+    size_t n_known = verdict->n_findings;
+    test_verdict_add(verdict, finding);
+    /* A run goes on after a broken rule, and can still find more. */
+    bool is_repeat =
+        verdict->n_findings == n_known && finding.result != TEST_DEVIATES;
+    *repeats = is_repeat ? *repeats + 1 : 0;
+    if (finding.result == TEST_DEVIATES) {
+        test_note_breaches(test, source, outcome);
+    }
+}
+
+bool test_is_worn_out(const struct test *test, uint64_t place)
+{
+    bool is_dense = place < test_first_place(TEST_FOLLOW_UP) &&
+                    test_scenario_at(place).rank == TEST_DENSE;
+    /* --runs promises the same runs for any number of workers and shards. */
+    return test->runs == 0 && !is_dense && test->repeats[place] >= MAX_REPEATS;
+}
+
+static bool has_enough(const struct test *test)
+{
+    return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
+}
+
+static void take_batch(struct plan *self, const struct plan_batch *batch,
+                       struct driver *driver)
+{
+    struct test_stage *stage = (struct test_stage *)self;
+    const struct test_source *source = &stage->sources[batch->item];
+    for (size_t i = 0; i < batch->n_outcomes; i++) {
+        bool goes_on = true;
+        if (stage->take != NULL) {
+            goes_on = stage->take(stage, source, &batch->outcomes[i]);
+        } else {
+            test_take_run(stage->test, source, &batch->outcomes[i]);
+        }
+        if (!goes_on || has_enough(stage->test)) {
+            driver_stop(driver);
+            return;
+        }
+    }
+    if (!stage->is_required && test_is_worn_out(stage->test, source->place)) {
+        stage->items[batch->item].request.seeds.range.last = batch->seeds.last;
+    }
+}
+
+/* --- time ----------------------------------------------------------------- */
+
+uint64_t test_left_us(const struct test *test)
+{
+    uint64_t gone_us = wall_clock_us() - test->bar.started_us;
+    return test->time_us == 0        ? UINT64_MAX
+           : gone_us < test->time_us ? test->time_us - gone_us
+                                     : 0;
+}
+
+static uint64_t reserve_us(const struct test *test, bool for_follow_ups)
+{
+    uint64_t parts = 1;
+    for (size_t i = 0; i < test->verdict.n_findings; i++) {
+        const struct test_finding *finding = &test->verdict.findings[i];
+        parts += finding->is_allowed || test->no_shrink ? 0 : 2;
+        parts += for_follow_ups && test_awaits_follow_up(finding) ? 3 : 0;
+    }
+    return test->time_us / PARTS *
+           (parts < MAX_RESERVED_PARTS ? parts : MAX_RESERVED_PARTS);
+}
+
+uint64_t test_reserve_us(const struct test *test)
+{
+    return reserve_us(test, true);
+}
+
+static bool is_out_of_time(const struct test_stage *stage)
+{
+    const struct test *test = stage->test;
+    if (stage->is_required && test->progress.n_failed == 0) {
+        return test->has_budget && test_left_us(test) == 0;
+    }
+    return test_left_us(test) <= reserve_us(test, !stage->is_required);
+}
+
+static void take_turn(struct plan *self, struct driver *driver)
+{
+    struct test_stage *stage = (struct test_stage *)self;
+    struct test *test = stage->test;
+    test->progress.n_done = test_verdict_runs(&test->verdict);
+    if (!test->request.quiet) {
+        progress_show(&test->progress, &test->bar);
+    }
+    if (driver->end == DRIVER_DONE && is_out_of_time(stage)) {
+        stage->is_late = true;
+        driver_give_up(driver, NULL, NULL); /* the runs so far are taken */
+    }
+}
+
+/* --- a stage -------------------------------------------------------------- */
+
+struct test_stage test_stage_new(struct test *test, bool is_required)
+{
+    struct test_stage stage = {
+        .plan = test->plan, .test = test, .is_required = is_required};
+    stage.plan.take = take_batch;
+    stage.plan.turn = take_turn;
+    stage.plan.hang_ends_batch = true;
+    stage.plan.progress = PLAN_QUIET;
+    stage.plan.shards = 0;
+    if (stage.plan.silence_us == 0 && !program_is_type(test->type)) {
+        stage.plan.silence_us = TOPIC_SILENCE_US;
+    }
+    return stage;
+}
+
+struct plan_item *test_stage_add(struct test_stage *stage,
+                                 struct test_source source, uint64_t first,
+                                 uint64_t count)
+{
+    size_t number = stage->plan.n_items++;
+    stage->items = sim_grow(stage->items, &stage->items_capacity, number + 1,
+                            sizeof *stage->items);
+    stage->sources = sim_grow(stage->sources, &stage->sources_capacity,
+                              number + 1, sizeof *stage->sources);
+    stage->sources[number] = source;
+    struct plan_item *item = &stage->items[number];
+    *item = test_item(stage->test, &source);
+    item->request.seeds.range = (struct seeds){
+        first, count - 1 > UINT64_MAX - first ? UINT64_MAX : first + count - 1};
+    item->batch_size = 1;
+    return item;
+}
+
+bool test_stage_run(struct test_stage *stage)
+{
+    struct test *test = stage->test;
+    stage->plan.items = stage->items;
+    stage->is_late = stage->plan.n_items > 0 && is_out_of_time(stage);
+    if (test->end == DRIVER_DONE && !stage->is_late) {
+        test->end = plan_run(&stage->plan);
+    }
+    if (test->end == DRIVER_STOPPED ||
+        (stage->is_late && test->end == DRIVER_GIVEN_UP)) {
+        test->end = has_enough(test) ? DRIVER_STOPPED : DRIVER_DONE;
+    }
+    for (size_t i = 0; i < stage->plan.n_items; i++) {
+        free((char *)stage->items[i].path);
+    }
+    free(stage->sources);
+    free(stage->items);
+    return test->end == DRIVER_DONE && !stage->is_late;
+}

@@ -1,0 +1,73 @@
+/* A stage of `raftsim test`: some runs, and when the time ends them. Each is a
+ * plan (jobs/plan.h), so outcomes come in the same order for any number
+ * of workers. */
+#ifndef TOOLS_TEST_STAGE_H
+#define TOOLS_TEST_STAGE_H
+
+#include "tools/command/subcommands/test/test.h"
+
+/* Where the runs of an item come from. */
+struct test_source {
+    uint64_t place;   /* see topics.h */
+    const char *name; /* the scenario's */
+    const char *file; /* that an attack has written; NULL: a shipped scenario */
+};
+
+/* Derive from it to add context. */
+struct test_stage {
+    struct plan plan;
+    struct test *test;
+    /* No pass is given without it. While nothing has failed, it gets all of
+     * --time, and without a budget as much as it needs. */
+    bool is_required;
+    bool is_late; /* the time has ended it */
+    /* Gets each outcome; test_take_run() unless another is set. Returns false
+     * to end the stage. */
+    bool (*take)(struct test_stage *self, const struct test_source *source,
+                 const struct outcome *outcome);
+
+    struct plan_item *items;
+    struct test_source *sources; /* for each item; the texts are the caller's */
+    size_t items_capacity, sources_capacity;
+};
+
+/* Returns a stage without runs. All of its runs are made by this shard. */
+struct test_stage test_stage_new(struct test *test, bool is_required);
+
+/* Adds `count` seeds from `first` on, as far as there are seeds; at least one.
+ * The item is valid until the next call. */
+struct plan_item *test_stage_add(struct test_stage *stage,
+                                 struct test_source source, uint64_t first,
+                                 uint64_t count);
+
+/* Runs the stage, unless the test or its time has ended, and frees it. Returns
+ * whether it came to its own end. */
+bool test_stage_run(struct test_stage *stage);
+
+/* Returns the item that runs a scenario, without its seeds. The path is to be
+ * freed. */
+struct plan_item test_item(const struct test *test,
+                           const struct test_source *source);
+
+/* Counts a run in the verdict, with its failure if it has one. */
+void test_take_run(struct test *test, const struct test_source *source,
+                   const struct outcome *outcome);
+
+/* Returns whether a scenario only repeats known failures, so that a budget of
+ * time is better spent on the others. */
+bool test_is_worn_out(const struct test *test, uint64_t place);
+
+/* Notes the rules that a run has broken, for test_follow_up(). Its failure is a
+ * deviation, and is in the verdict. */
+void test_note_breaches(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome);
+
+/* Returns what is left of the test's time by the wall clock; UINT64_MAX without
+ * a limit. */
+uint64_t test_left_us(const struct test *test);
+
+/* Returns how much of the time is kept for following up on the findings so far,
+ * and for their evidence. */
+uint64_t test_reserve_us(const struct test *test);
+
+#endif

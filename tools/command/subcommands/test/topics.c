@@ -1,0 +1,182 @@
+#include "tools/command/subcommands/test/topics.h"
+
+#include <string.h>
+
+#include "sim/faults/asks.h"
+
+#define MEMBERS SIM_FEATURE_MEMBERS
+#define DENSE .rank = TEST_DENSE
+#define EARLY .rank = TEST_EARLY
+#define ONCE .is_once = true
+#define WITH_STATE .sight = TEST_WITH_STATE
+#define BLACK_BOX .sight = TEST_BLACK_BOX
+#define ON(nodes) .min_nodes = (nodes), .max_nodes = (nodes)
+
+const struct test_topic test_topics[] = {
+    {.name = "churn",
+     .scenarios = {{.name = "churn", DENSE, WITH_STATE},
+                   {.name = "churn-reads", .needs = SIM_FEATURE_READS, DENSE},
+                   {.name = "churn-members", .needs = MEMBERS, DENSE}}},
+    {.name = "minority-down",
+     .scenarios = {{.name = "followers-down"},
+                   {.name = "leader-down"},
+                   {.name = "followers-down-long", ON(3)}}},
+    {.name = "minority-cut-off",
+     .scenarios = {{.name = "followers-cut-off"},
+                   {.name = "leader-cut-off"},
+                   {.name = "silent-from-start", ONCE, WITH_STATE}}},
+    {.name = "minority-slow",
+     .scenarios = {{.name = "followers-slow"}, {.name = "leader-slow"}}},
+    {.name = "catch-up",
+     .scenarios = {{.name = "catch-up", WITH_STATE},
+                   {.name = "minority-changes"},
+                   {.name = "slow-install",
+                    .needs = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_PRE_VOTE |
+                             SIM_FEATURE_CHECK_QUORUM}}},
+    {.name = "elections",
+     .scenarios = {{.name = "elections"},
+                   {.name = "second-vote", ON(5), EARLY, WITH_STATE},
+                   {.name = "commands-while-deposed", ON(3), WITH_STATE}}},
+    {.name = "replication",
+     .scenarios = {{.name = "replication"},
+                   {.name = "own-service", .needs = SIM_FEATURE_SERVICE, EARLY},
+                   {.name = "stale-entries", ON(3), EARLY, WITH_STATE}}},
+    {.name = "partitions",
+     .scenarios = {{.name = "partitions"},
+                   {.name = "leads-again", ON(5), EARLY, WITH_STATE},
+                   {.name = "long-logs", ON(3), EARLY}}},
+    {.name = "figure-8",
+     .scenarios = {{.name = "figure-8", ONCE, WITH_STATE},
+                   {.name = "figure-8-on-five", ON(5), EARLY, WITH_STATE}}},
+    {.name = "crashes",
+     .scenarios = {{.name = "crashes"},
+                   {.name = "absent-for-every-leader",
+                    .needs = SIM_FEATURE_FILES,
+                    ON(3),
+                    WITH_STATE},
+                   {.name = "acknowledged", EARLY, BLACK_BOX}}},
+    {.name = "disks",
+     .scenarios = {{.name = "disks"},
+                   {.name = "files", .needs = SIM_FEATURE_FILES, EARLY}}},
+    {.name = "determinism", .twice = true},
+    {.name = "single-node",
+     .scenarios = {{.name = "single-node", ON(1), EARLY}},
+     .note = "This run has one node. A program that is not meant to run alone "
+             "declares min_nodes."},
+    {.name = "pre-vote",
+     .needs = SIM_FEATURE_PRE_VOTE,
+     .owns = {"settings_obeyed.pre_vote_ignored",
+              "settings_obeyed.pre_vote_disturbs"}},
+    {.name = "check-quorum",
+     .needs = SIM_FEATURE_CHECK_QUORUM,
+     .owns = {"settings_obeyed.quorum_not_checked",
+              "settings_obeyed.steps_down_without_cause"}},
+    {.name = "snapshots",
+     .needs = SIM_FEATURE_SNAPSHOTS,
+     .scenarios = {{.name = "snapshots"},
+                   {.name = "snapshot-over-conflict", ON(5)}},
+     .owns = {"snapshot_of_committed", "snapshot_equals_replay"}},
+    {.name = "sessions", .needs = SIM_FEATURE_SESSIONS},
+    {.name = "reads",
+     .needs = SIM_FEATURE_READS,
+     .owns = {"progress.reads_do_not_work"}},
+    {.name = "leases",
+     .needs = SIM_FEATURE_LEASES,
+     .owns = {"progress.leases_do_not_work"}},
+    {.name = "transfers",
+     .needs = SIM_FEATURE_TRANSFER,
+     .scenarios = {{.name = "transfers"},
+                   {.name = "transfer-to-absent", ON(3)},
+                   {.name = "transfer-interrupted", ON(3)}},
+     .owns = {"progress.transfer_does_not_work"}},
+    {.name = "members",
+     .needs = MEMBERS,
+     .owns = {"progress.change_does_not_work", "one_change_at_a_time",
+              "configuration_matches_log"}},
+    {.name = "joint-consensus",
+     .needs = MEMBERS | SIM_FEATURE_JOINT,
+     .scenarios = {{.name = "joint-consensus"},
+                   {.name = "joint-minority", .min_nodes = 4}}},
+    {.name = "witnesses", .needs = MEMBERS | SIM_FEATURE_WITNESSES},
+    {.name = "priorities",
+     .needs = MEMBERS | SIM_FEATURE_PRIORITIES,
+     .owns = {"progress.no_takeover"}},
+    {.name = "back-pressure", .needs = SIM_FEATURE_BACK_PRESSURE},
+    {.name = "little-memory", .needs = SIM_FEATURE_FAILED_ALLOCATIONS},
+    {.name = "unsynced",
+     .needs = SIM_FEATURE_FILES,
+     .scenarios = {{.name = "unsynced", EARLY},
+                   {.name = "acknowledged-unsynced", EARLY, BLACK_BOX}},
+     .note = "In this run, the power failed, which loses what was written "
+             "without fsync, and closes no connection."},
+    {.name = "follow-up"},
+    {.name = "swarms"},
+};
+
+const uint32_t test_n_topics = sizeof test_topics / sizeof *test_topics;
+
+_Static_assert(sizeof test_topics / sizeof *test_topics <= TEST_MAX_TOPICS,
+               "too many topics");
+
+uint64_t test_first_place(uint32_t topic)
+{
+    return (uint64_t)topic * TEST_MAX_SCENARIOS;
+}
+
+uint32_t test_topic_at(uint64_t place)
+{
+    return place < test_first_place(TEST_SWARMS)
+               ? (uint32_t)(place / TEST_MAX_SCENARIOS)
+               : TEST_SWARMS;
+}
+
+struct test_scenario test_scenario_at(uint64_t place)
+{
+    const struct test_topic *topic = &test_topics[test_topic_at(place)];
+    uint64_t number = place % TEST_MAX_SCENARIOS;
+    struct test_scenario scenario = topic->scenarios[number];
+    if (number == 0 && scenario.name == NULL) {
+        scenario.name = topic->name;
+    }
+    scenario.needs |= topic->needs;
+    return scenario;
+}
+
+bool test_scenario_suits(const struct test_scenario *scenario,
+                         bool is_black_box)
+{
+    return scenario->sight != (is_black_box ? TEST_WITH_STATE : TEST_BLACK_BOX);
+}
+
+uint32_t test_floor_seeds(const struct test_scenario *scenario)
+{
+    bool is_fixed =
+        scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
+    if (is_fixed || scenario->is_once) {
+        return 1;
+    }
+    return scenario->rank == TEST_DENSE ? 6 : 3;
+}
+
+/* A swarm that draws much gains from more seeds, and a script little. A defect
+ * of leases takes hundreds of seeds to cause a stale read. */
+#define USUAL_SHARE 7u
+
+static const struct {
+    const char *name;
+    uint32_t share;
+} shares[] = {
+    {"swarm", 25},          {"swarm-followers", 1}, {"swarm-leases", 30},
+    {"swarm-megabytes", 2}, {"swarm-minority", 3},  {"swarm-transfers", 1},
+    {"swarm-joiners", 2},
+};
+
+uint32_t test_swarm_share(const char *name)
+{
+    for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {
+        if (strcmp(name, shares[i].name) == 0) {
+            return shares[i].share;
+        }
+    }
+    return USUAL_SHARE;
+}

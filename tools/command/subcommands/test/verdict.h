@@ -1,0 +1,229 @@
+/* The result of `raftsim test`, or of its shards together: the runs of each
+ * topic, and a finding for each check that failed. All that is printed or
+ * written is made from it.
+ *
+ * It depends neither on the order of the runs nor on time, so the same runs
+ * give the same verdict, in one test or in shards that were merged. Only the
+ * attacks differ, because each shard makes its own.
+ *
+ * A pass needs the whole floor (topics.h), and a follow-up of each deviation.
+ */
+#ifndef TOOLS_TEST_VERDICT_H
+#define TOOLS_TEST_VERDICT_H
+
+#include <stdio.h>
+
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/failed_run.h"
+#include "tools/command/jobs/shards.h"
+#include "tools/command/report/files.h"
+#include "tools/command/report/scope.h"
+#include "tools/command/subcommands/test/topics.h"
+
+/* From harmless to worst. */
+enum test_result {
+    TEST_NOT_TESTED,
+    TEST_PASSED,
+    TEST_ALLOWED,  /* all findings of a topic are waived */
+    TEST_DEVIATES, /* a rule was broken, and no harm followed */
+    TEST_BROKEN,   /* a death, a hang, a broken contract, or no repetition */
+    TEST_DISOBEYS, /* a setting was not obeyed */
+    TEST_STALLS,
+    TEST_UNSAFE,
+    TEST_RESULTS,
+};
+
+struct cJSON;
+
+/* What came of shrinking. All zero: it was not begun, or it failed. */
+struct test_shrinking {
+    uint64_t steps_before, steps;
+    bool is_out_of_time;
+};
+
+/* The run that stands for a finding: the shortest one of the easiest scenario.
+ * Texts are owned; those that are not known are NULL. */
+struct test_example {
+    struct failed_run run;
+    uint64_t place;      /* the scenario's, in the plan */
+    char *scenario;      /* its name */
+    char *text;          /* one sentence */
+    char *rule;          /* whose breach led there */
+    char *shrunk, *page; /* paths */
+    struct diagnosis diagnosis;
+    struct test_shrinking shrinking;
+    /* The scenario, if an attack made it. It is not owned, and in no report. */
+    const char *file;
+};
+
+/* The attacks on a deviation (attacks.h). */
+struct test_follow_up {
+    uint64_t runs;
+    bool is_over; /* all were made, or one did harm */
+    char *harm;   /* the check that this one failed; owned, or NULL */
+};
+
+struct test_finding {
+    struct failure id;
+    /* The first rule about safety that the runs of a violation broke; or empty.
+     */
+    char first_rule[FAILURE_WHAT_SIZE];
+    enum test_result result;
+    bool is_allowed;
+    uint64_t runs[TEST_MAX_TOPICS];
+    struct test_example example;
+    struct test_follow_up follow_up;
+    size_t cause; /* the index of the first finding with its cause (causes.h) */
+};
+
+/* All zero is an empty one. */
+struct test_verdict {
+    char *node;
+    struct arguments substituted; /* libraries: see implementation.h */
+    struct arguments set;         /* the words of --set */
+    struct arguments left_out;    /* the scenarios that these do not fit */
+    struct scope scope;
+    uint32_t lacks;     /* SIM_FEATURE_... that topics need */
+    uint32_t unchecked; /* a bit for each property that the node hides */
+    uint64_t election_timeout_us; /* that times were scaled to; 0: none */
+    bool rules;                   /* a deviation fails */
+    uint64_t settings; /* a hash of the options that shards have to share */
+    struct shards shards;
+    bool is_missing_shards; /* they were to be there; in no file */
+    bool is_cut_short;      /* an interrupt or an error ended it */
+    uint64_t runs[TEST_MAX_TOPICS];
+    uint64_t excused[TEST_MAX_TOPICS]; /* those in which no fault could stay */
+    /* The runs of the floor, in all shards. Older reports have none. */
+    uint64_t floor[TEST_MAX_TOPICS];
+    uint64_t floor_made;           /* in the shards that are present */
+    uint64_t digest;               /* the sum of a hash of each run */
+    struct test_finding *findings; /* worst first, after test_verdict_sort() */
+    size_t n_findings, capacity;
+};
+
+/* Returns a name such as "unsafe" or "not_tested". */
+const char *test_result_name(enum test_result result);
+
+/* Returns what a failure says of a Raft. */
+enum test_result test_result_of(const struct failure *failure);
+
+/* Takes over a finding. If there is one like it already, they are joined. */
+void test_verdict_add(struct test_verdict *verdict,
+                      struct test_finding finding);
+
+/* Sorts the findings: worst first, and allowed ones last. It then groups them
+ * by their causes. */
+void test_verdict_sort(struct test_verdict *verdict);
+
+/* Adds the shards of `other`, which was read from `path`, and empties it of its
+ * findings. Returns false, after printing why, if they do not belong
+ * together. */
+bool test_verdict_merge(struct test_verdict *verdict,
+                        struct test_verdict *other, const char *path);
+
+void test_verdict_clear(struct test_verdict *verdict);
+
+/* --- questions ------------------------------------------------------------ */
+
+bool test_finding_fails(const struct test_verdict *verdict,
+                        const struct test_finding *finding);
+
+/* Returns the first finding with the same cause as this one, which may be
+ * itself. */
+const struct test_finding *test_cause_of(const struct test_verdict *verdict,
+                                         const struct test_finding *finding);
+
+/* Returns the runs with the finding that count against a topic: see `owns`. */
+uint64_t test_finding_runs(const struct test_finding *finding, uint32_t topic);
+
+/* Returns a topic's runs that failed for this cause; 0 if it is not one. */
+uint64_t test_cause_runs(const struct test_verdict *verdict,
+                         const struct test_finding *cause, uint32_t topic);
+
+enum test_result test_topic_result(const struct test_verdict *verdict,
+                                   uint32_t topic);
+
+/* Returns the sum of a number for each topic. */
+uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);
+
+/* Returns how many runs were made, without those of follow-ups. */
+uint64_t test_verdict_runs(const struct test_verdict *verdict);
+
+/* Returns how many of the first `runs` runs of a test go to a shard, counted
+ * from 1. */
+uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards);
+
+/* Returns how many runs of the floor belong to the shards that are present. */
+uint64_t test_floor_due(const struct test_verdict *verdict);
+
+/* Returns whether it is a deviation with attacks still to be made. One that is
+ * waived has them if its runs broke another rule as well. */
+bool test_awaits_follow_up(const struct test_finding *finding);
+
+/* Returns how many causes there are for which the test fails. */
+size_t test_verdict_failures(const struct test_verdict *verdict);
+
+/* Why a test in which nothing failed is not a pass. */
+enum test_doubt {
+    TEST_NO_DOUBT, /* it has passed, or failed */
+    TEST_CUT_SHORT,
+    TEST_SHARDS_MISSING,
+    TEST_WITHOUT_FLOOR, /* the report is from before there was one */
+    TEST_FLOOR_UNFINISHED,
+    TEST_FOLLOW_UP_UNFINISHED,
+    TEST_SERVED_TOO_LATE, /* by a black box, for most runs to count */
+    TEST_EMPTY_SHARD,
+};
+
+enum test_doubt test_verdict_doubt(const struct test_verdict *verdict);
+bool test_verdict_is_undecided(const struct test_verdict *verdict);
+
+enum exit_code test_verdict_code(const struct test_verdict *verdict);
+
+/* --- for people (screen.c) ------------------------------------------------ */
+
+/* Prints the causes, topics and verdict. `program` is for the commands. */
+void test_print(const struct test_verdict *verdict, const char *program,
+                FILE *out);
+
+/* Prints one cause in the same way. */
+void test_print_cause(const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program,
+                      FILE *out);
+
+/* Returns whether the finding is a cause that broke a safety rule, and fails
+ * the test only with --rules. */
+bool test_is_warning(const struct test_verdict *verdict,
+                     const struct test_finding *finding);
+
+/* Returns what CI shows for such a finding, to be freed. */
+char *test_warning(const struct test_finding *finding);
+
+/* Appends why the test is undecided, and what to do about it. */
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
+
+/* Appends why a topic has no runs. */
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic);
+
+/* Writes the reports, and tells GitHub where it runs the command. Returns
+ * false, after printing why, if one could not be written. */
+bool test_publish(const struct test_verdict *verdict,
+                  const struct report_files *files, const char *program);
+
+/* --- for programs (json.c, junit.c) --------------------------------------- */
+
+/* Both return a text that the caller frees. */
+char *test_verdict_json(const struct test_verdict *verdict);
+char *test_verdict_junit(const struct test_verdict *verdict,
+                         const char *program);
+
+/* Reads the object "shrinking" of a report, or the line of 'shrink --json'. */
+struct test_shrinking test_shrinking_read(const struct cJSON *item);
+
+/* Reads the text of the file at `path`. Returns false, after printing why, if
+ * it is not such a report. The caller clears the verdict in both cases. */
+bool test_verdict_parse(struct test_verdict *verdict, const char *path,
+                        const char *text, size_t size);
+
+#endif

@@ -1,0 +1,52 @@
+/* A run as a picture: one HTML file. */
+#include "tools/command/cli/help.h"
+#include "tools/command/view/view.h"
+
+static const struct option_row options[] = {
+    {.name = "output",
+     .letter = 'o',
+     .value = "PAGE",
+     .type = &option_text,
+     .offset = offsetof(struct view, output),
+     .hint = HINT_FILE,
+     .help = "Write the page to this file; '-' is standard output (default: "
+             "NAME-SEED.html in the current directory, where NAME is that of "
+             "the scenario's file)."},
+    {.name = "max-size",
+     .letter = 'm',
+     .value = "SIZE",
+     .type = &option_size,
+     .offset = offsetof(struct view, max_bytes),
+     .preset = "19MiB", /* a larger page is hard to mail or to open */
+     .help = "Show only the part of a long run around its failure, or else its "
+             "end, so that the page is no larger than this, such as 5MiB. A "
+             "page has about 250,000 steps at most, or one for each 80 bytes "
+             "of SIZE if that is more."},
+    {.group = run_request_rows,
+     .offset = offsetof(struct view, subject.request)},
+    {0},
+};
+
+static enum exit_code cmd_view(const struct command_line *line)
+{
+    struct view *view = line->values;
+    enum exit_code code = view_make(view, line);
+    subject_clear(&view->subject);
+    return code;
+}
+
+extern const struct help_section view_page[];
+
+const struct help_page help_view = {
+    .name = "view",
+    .chapter = '1',
+    .purpose = "show a run as a picture in the browser",
+    .run = cmd_view,
+    .usage = "FAILURE | FILE",
+    .options = options,
+    .size = sizeof(struct view),
+    .operands = OPERANDS_SCENARIOS,
+    .needs = "exactly one failure or scenario file",
+    .needs_one = true,
+    .sections = view_page,
+};

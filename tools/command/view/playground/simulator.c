@@ -1,0 +1,151 @@
+#include "tools/command/view/playground/simulator.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_pretty.h"
+#include "sim/base/json_write.h"
+#include "sim/builtin/raft_node.h"
+#include "sim/explain/why.h"
+#include "sim/run/records.h"
+#include "sim/simulation.h"
+#include "tools/command/report/explain_json.h"
+
+/* What the page can call. */
+#ifdef __wasm__
+#define EXPORT(name) __attribute__((export_name(#name))) name
+#else
+#define EXPORT(name) name
+#endif
+
+/* Events between two looks at the time. */
+#define SLICE 64u
+
+/* Lines of an explanation, as in 'raftsim view'. */
+#define STORY_LINES 24u
+
+static struct {
+    char *text; /* the page's; the scenario is read from it */
+    struct sim_scenario *scenario;
+    struct sim_simulation *simulation;
+    struct sim_json_writer answer;
+} play;
+
+char *EXPORT(play_room)(size_t size)
+{
+    free(play.text);
+    play.text = malloc(size);
+    return play.text;
+}
+
+const char *EXPORT(play_answer)(void)
+{
+    return play.answer.text;
+}
+
+static void close_run(void)
+{
+    sim_simulation_free(play.simulation);
+    sim_scenario_free(play.scenario);
+    play.simulation = NULL;
+    play.scenario = NULL;
+}
+
+static void put_problems(const struct sim_scenario_problems *problems)
+{
+    sim_json_rewind(&play.answer);
+    sim_json_open_list(&play.answer, NULL);
+    for (uint32_t i = 0; i < problems->count; i++) {
+        const struct sim_scenario_problem *problem = &problems->items[i];
+        sim_json_open_object(&play.answer, NULL);
+        sim_json_put_number(&play.answer, "line", problem->line);
+        sim_json_put_number(&play.answer, "column", problem->column);
+        sim_json_put_text(&play.answer, "pointer", problem->pointer);
+        sim_json_put_text(&play.answer, "message", problem->message);
+        sim_json_close_object(&play.answer);
+    }
+    sim_json_close_list(&play.answer);
+}
+
+size_t EXPORT(play_open)(size_t size)
+{
+    struct sim_scenario_problems problems;
+    struct sim_scenario *scenario =
+        sim_scenario_parse(play.text, size, NULL, &problems);
+    if (scenario == NULL) {
+        put_problems(&problems);
+        sim_scenario_problems_free(&problems);
+        return play.answer.size;
+    }
+    close_run();
+    struct sim_options options = {.seed = scenario->seed,
+                                  .node_type = &sim_raft_node_type,
+                                  .checks = true,
+                                  .explain = true,
+                                  .max_steps = SIM_UNLIMITED};
+    play.scenario = scenario;
+    play.simulation = sim_simulation_new(scenario, &options);
+    return 0;
+}
+
+void EXPORT(play_run)(double until_us)
+{
+    while ((double)sim_simulation_whereabouts(play.simulation).time_us <
+               until_us &&
+           sim_simulation_advance(play.simulation, SLICE) ==
+               SIM_VERDICT_RUNNING) {
+    }
+}
+
+static void put_explanation(const struct sim_result *result)
+{
+    struct runner_outcome *outcome = calloc(1, sizeof *outcome);
+    struct sim_why_story story;
+    outcome->result = *result;
+    bool is_explained =
+        sim_simulation_tell_why(play.simulation, STORY_LINES, &story) ||
+        (result->n_unmet > 0 &&
+         sim_simulation_tell_missed(play.simulation, STORY_LINES, &story));
+    for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
+        sim_simulation_tell_obstacle(play.simulation, i, outcome->obstacles[i]);
+    }
+    explain_put_json(&play.answer, "explanation", "this scenario", outcome,
+                     is_explained ? &story : NULL, NULL, NULL, NULL);
+    if (is_explained) {
+        sim_simulation_put_evidence(play.simulation, &story, &play.answer,
+                                    "evidence");
+        sim_why_story_free(&story);
+    }
+    free(outcome);
+}
+
+size_t EXPORT(play_data)(void)
+{
+    const struct sim_result *result = sim_simulation_result(play.simulation);
+    struct sim_json_writer *json = &play.answer;
+    char hash[20];
+    sim_json_rewind(json);
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "version", RAFTSIM_VERSION);
+    sim_json_put_text(
+        json, "description",
+        play.scenario->description != NULL ? play.scenario->description : "");
+    snprintf(hash, sizeof hash, "%016" PRIx64, result->hash);
+    sim_json_put_text(json, "hash", hash);
+    put_explanation(result);
+    sim_simulation_put_records(play.simulation, json, "run");
+    sim_simulation_put_timers(play.simulation, json, "timers");
+    sim_json_close_object(json);
+    return json->size;
+}
+
+size_t EXPORT(play_pretty)(size_t size)
+{
+    char *pretty = sim_json_pretty(play.text, size);
+    sim_json_rewind(&play.answer);
+    sim_json_put_raw(&play.answer, NULL, pretty, strlen(pretty));
+    free(pretty);
+    return play.answer.size;
+}

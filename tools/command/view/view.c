@@ -1,0 +1,303 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/view/view.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "sim/explain/why.h"
+#include "sim/run/records.h"
+#include "tools/command/cli/atomic_file.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/output.h"
+#include "tools/command/diagnosis/diagnosis.h"
+#include "tools/command/failure/died.h"
+#include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/explain_json.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/report/origin.h"
+#include "tools/command/report/report.h"
+#include "tools/command/view/page.h"
+
+/* This many lines are read at a glance, as in 'raftsim explain'. */
+#define STORY_LINES 24u
+
+/* They take the built-in nodes a few seconds, and others ten times as long. */
+#define STEPS_TO_DECIDE UINT64_C(6000000)
+
+const char *const cmd_view_lacks = NULL;
+
+/* --- where the page goes -------------------------------------------------- */
+
+/* Returns a path such as "swarm-11.html", to be freed. The name of a saved
+ * failure has the seed already. */
+static char *usual_output(const struct subject *subject)
+{
+    struct sim_text path = {0};
+    size_t size;
+    const char *name = artifact_name(subject->path, &size);
+    sim_text_add(&path, "%.*s", (int)size, name);
+    if (subject->artifact.scenario == NULL) {
+        sim_text_add(&path, "-%" PRIu64, subject->runner.simulation.seed);
+    }
+    sim_text_put(&path, ".html");
+    return path.bytes;
+}
+
+/* --- what is in it -------------------------------------------------------- */
+
+/* The records that fit into a page. */
+struct excerpt {
+    struct runner_guest base;
+    struct sim_json_writer records;
+    struct sim_json_writer evidence; /* empty without an explanation */
+    uint64_t limit;                  /* for the page, in bytes */
+    uint64_t from_us, to_us, whole_us;
+};
+
+/* Returns a moment that is always in sight: the failure, or the run's end. */
+static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
+{
+    return story != NULL && story->n_lines > 0
+               ? story->lines[story->n_lines - 1].time_us
+               : end_us;
+}
+
+/* A page of more steps is slow in a browser, and takes more memory to make than
+ * the run itself. A large --max-size allows for more. */
+#define USUAL_STEPS UINT64_C(250000)
+#define BYTES_OF_STEP 80u
+
+/* Keeps `share` thousandths of the time before the focus and after it. */
+static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
+{
+    excerpt->from_us = focus_us - (focus_us - excerpt->from_us) / 1000 * share;
+    excerpt->to_us = focus_us + (excerpt->to_us - focus_us) / 1000 * share;
+}
+
+/* Writes what fits, and cuts the same share before the focus and after it. */
+static void write_excerpt(struct runner_guest *base,
+                          const struct sim_simulation *simulation,
+                          const struct sim_why_story *story)
+{
+    struct excerpt *excerpt = (struct excerpt *)base;
+    excerpt->whole_us = sim_simulation_whereabouts(simulation).time_us;
+    excerpt->to_us = excerpt->whole_us;
+    uint64_t focus_us = focus_of(story, excerpt->whole_us);
+    if (story != NULL) {
+        sim_simulation_put_evidence(simulation, story, &excerpt->evidence,
+                                    NULL);
+    }
+    uint64_t steps = sim_simulation_whereabouts(simulation).step;
+    uint64_t most = excerpt->limit / BYTES_OF_STEP;
+    most = most > USUAL_STEPS ? most : USUAL_STEPS;
+    if (steps > most) {
+        narrow(excerpt, focus_us, most * 1000 / steps + 1);
+    }
+    for (;;) {
+        sim_json_rewind(&excerpt->records);
+        sim_simulation_put_part(simulation, excerpt->from_us, excerpt->to_us,
+                                &excerpt->records, NULL);
+        size_t size = page_size(excerpt->records.text, excerpt->records.size);
+        if (size <= excerpt->limit ||
+            excerpt->to_us - excerpt->from_us < 1000) {
+            return;
+        }
+        /* Somewhat less than the share that would fit. */
+        narrow(excerpt, focus_us, excerpt->limit * 900 / size);
+    }
+}
+
+/* Returns a small budget, because the user did not ask for this search. */
+static uint64_t steps_to_decide(const struct runner_options *runner)
+{
+    return program_is_type(runner->simulation.node_type) ? 0
+           : node_is_builtin(runner->node)               ? STEPS_TO_DECIDE
+                                                         : STEPS_TO_DECIDE / 10;
+}
+
+/* Writes the implementation. The title's line is cut off at the edge of the
+ * page, so what must be read in full has a paragraph of its own. */
+static void put_implementation(struct sim_json_writer *json,
+                               const struct subject *subject)
+{
+    const struct runner_options *runner = &subject->runner;
+    struct sim_text note = {0};
+    char *name = implementation_words(runner->node, NULL);
+    char *words = report_implementation(runner);
+    char *origin = origin_of_subject(subject, "view");
+    if (implementation_substituted(runner->simulation.node_type)->count > 0) {
+        sim_text_add(&note, "This is a run of %s.\n", words);
+    }
+    sim_text_put(&note, origin != NULL ? origin : "");
+    sim_json_put_text(json, "implementation", name);
+    sim_json_put_text(json, "note", note.bytes);
+    free(note.bytes);
+    free(origin);
+    free(words);
+    free(name);
+}
+
+/* Runs it, and writes all that the page needs. After a `death`, the run ends
+ * one step before that, and is not varied: the node may have died in a
+ * variation. */
+static void put_run(struct sim_json_writer *json, struct view *view,
+                    const struct death *death, struct excerpt *excerpt,
+                    struct runner_outcome *outcome)
+{
+    struct sim_why_story story;
+    struct progress_bar bar;
+    struct subject *subject = &view->subject;
+    char *repeat = subject_repeat(subject);
+    subject->runner.guest = &excerpt->base;
+    bool is_cut = death != NULL && death->at.step > 1;
+    if (is_cut) {
+        subject->runner.simulation.max_steps = death->at.step - 1;
+    }
+    progress_bar_start(&bar);
+    bool is_explained = runner_explain(subject->scenario, &subject->runner,
+                                       &bar, STORY_LINES, outcome, &story);
+    sim_json_open_object(json, NULL);
+    sim_json_put_text(json, "version", RAFTSIM_VERSION);
+    sim_json_put_text(json, "description",
+                      subject->scenario->description != NULL
+                          ? subject->scenario->description
+                          : "");
+    put_implementation(json, subject);
+    struct diagnosis diagnosis =
+        diagnosis_make(subject->scenario, &subject->runner, outcome);
+    diagnosis_put(json, &diagnosis);
+    diagnosis_clear(&diagnosis);
+    struct decided decided;
+    decided_find(
+        subject->scenario, &subject->runner.simulation, &outcome->result,
+        death == NULL ? steps_to_decide(&subject->runner) : 0, &decided);
+    if (is_cut) {
+        char words[DIED_WORDS_SIZE];
+        outcome->result.verdict = SIM_VERDICT_CONTRACT;
+        snprintf(outcome->result.contract, sizeof outcome->result.contract,
+                 "%.255s", died_words(death, words));
+    }
+    explain_put_json(json, "explanation", subject->path, outcome,
+                     is_explained ? &story : NULL, NULL, &decided, repeat);
+    free(repeat);
+    if (excerpt->evidence.size > 0) {
+        sim_json_put_raw(json, "evidence", excerpt->evidence.text,
+                         excerpt->evidence.size);
+    }
+    sim_json_writer_clear(&excerpt->evidence);
+    sim_json_put_raw(json, "run", excerpt->records.text, excerpt->records.size);
+    sim_json_close_object(json);
+    sim_json_writer_clear(&excerpt->records);
+    if (is_explained) {
+        sim_why_story_free(&story);
+    }
+}
+
+/* --- the page ------------------------------------------------------------- */
+
+static void print_result(const struct subject *subject,
+                         const struct excerpt *excerpt, const char *path,
+                         size_t size)
+{
+    fprintf(stderr, "%s shows the run, in %zu KB; open it in a browser", path,
+            (size + 1023) / 1024);
+    report_end_verdict(&subject->runner, stderr);
+    if (excerpt->from_us > 0 || excerpt->to_us < excerpt->whole_us) {
+        fprintf(stderr,
+                "It shows only %s to %s, because a page of all %s "
+                "would be too large; see --max-size.\n",
+                sim_seconds_cut(excerpt->from_us, 3).text,
+                sim_seconds_cut(excerpt->to_us, 3).text,
+                sim_seconds_cut(excerpt->whole_us, 3).text);
+    }
+    origin_print(origin_of_subject(subject, "view"), stderr);
+}
+
+static enum exit_code write_page(struct view *view, const char *path,
+                                 const struct death *death)
+{
+    struct runner_outcome outcome;
+    struct sim_json_writer json = {0};
+    struct excerpt excerpt = {.base = {write_excerpt},
+                              .limit = view->max_bytes};
+    size_t size;
+    put_run(&json, view, death, &excerpt, &outcome);
+    char *page = page_make(json.text, json.size, &size);
+    sim_json_writer_clear(&json);
+    bool written = atomic_file_write(path, page, size);
+    free(page);
+    if (!written) {
+        return EXIT_BAD_INPUT;
+    }
+    print_result(&view->subject, &excerpt, path, size);
+    return outcome.interrupted ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
+}
+
+struct page_work {
+    struct died_work base;
+    struct view *view;
+    const char *path;
+    const struct death *death;
+};
+
+static enum exit_code go_isolated(struct died_work *self)
+{
+    struct page_work *work = (struct page_work *)self;
+    return write_page(work->view, work->path, work->death);
+}
+
+/* Writes the page in a child. If the node ends that process, the page shows the
+ * run up to there. A node that hung would hang again. */
+static enum exit_code write_page_safely(struct view *view, const char *path)
+{
+    const struct subject *subject = &view->subject;
+    struct page_work work = {{go_isolated}, view, path, NULL};
+    struct death death;
+    struct death again;
+    char words[DIED_WORDS_SIZE];
+    enum exit_code code;
+    if (subject->artifact.failure.type != FAILURE_DIED &&
+        !died_is_possible(&subject->runner)) {
+        return write_page(view, path, NULL);
+    }
+    if (failure_is_hang(&subject->artifact.failure)) {
+        fprintf(stderr,
+                "raftsim: %s: the node hung, so there are no records to show; "
+                "use 'raftsim explain'\n",
+                input_name(subject->path));
+        return EXIT_BAD_INPUT;
+    }
+    if (died_run(&work.base, &code, &death)) {
+        return code;
+    }
+    work.death = &death;
+    if (died_run(&work.base, &code, &again)) {
+        return code;
+    }
+    fprintf(stderr, "raftsim: %s: %s; there are no steps to show before it\n",
+            input_name(subject->path), died_words(&death, words));
+    return EXIT_BROKEN;
+}
+
+enum exit_code view_make(struct view *view, const struct command_line *line)
+{
+    enum exit_code code = subject_read(&view->subject, line);
+    if (code != EXIT_AS_EXPECTED) {
+        return code;
+    }
+    char *usual = usual_output(&view->subject);
+    const char *path = view->output == NULL             ? usual
+                       : strcmp(view->output, "-") == 0 ? "/dev/stdout"
+                                                        : view->output;
+    code = output_check("--output", path, FILE_VIEW)
+               ? write_page_safely(view, path)
+               : EXIT_BAD_INPUT;
+    free(usual);
+    return code;
+}
