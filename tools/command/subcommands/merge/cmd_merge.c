@@ -6,7 +6,7 @@
 #include "tools/command/failure/alike.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/report.h"
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/subcommands/test/screen.h"
 
 struct command {
     struct report_files files;

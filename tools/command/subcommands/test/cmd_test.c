@@ -21,6 +21,7 @@
 #include "tools/command/process/jobs_option.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/help.h"
+#include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)

@@ -8,7 +8,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/subcommands/test/screen.h"
 
 #define FORMAT "raftsim test"
 #define FORMAT_VERSION 1u

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "tools/command/report/junit.h"
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/subcommands/test/screen.h"
 
 /* Appends the causes of the topic's findings, as on the screen. */
 static void add_causes(struct sim_text *text,

@@ -180,38 +180,12 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict);
 
 enum exit_code test_verdict_code(const struct test_verdict *verdict);
 
-/* --- for people (screen.c) ------------------------------------------------ */
-
-/* Prints the causes, topics and verdict. `program` is for the commands. */
-void test_print(const struct test_verdict *verdict, const char *program,
-                FILE *out);
-
-/* Prints one cause in the same way. */
-void test_print_cause(const struct test_verdict *verdict,
-                      const struct test_finding *cause, const char *program,
-                      FILE *out);
-
-/* Returns whether the finding is a cause that broke a safety rule, and fails
- * the test only with --rules. */
-bool test_is_warning(const struct test_verdict *verdict,
-                     const struct test_finding *finding);
-
-/* Returns what CI shows for such a finding, to be freed. */
-char *test_warning(const struct test_finding *finding);
-
-/* Appends why the test is undecided, and what to do about it. */
-void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
-
-/* Appends why a topic has no runs. */
-void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
-                     uint32_t topic);
+/* --- reports (publish.c, json.c, junit.c) --------------------------------- */
 
 /* Writes the reports, and tells GitHub where it runs the command. Returns
  * false, after printing why, if one could not be written. */
 bool test_publish(const struct test_verdict *verdict,
                   const struct report_files *files, const char *program);
-
-/* --- for programs (json.c, junit.c) --------------------------------------- */
 
 /* Both return a text that the caller frees. */
 char *test_verdict_json(const struct test_verdict *verdict);

@@ -1,0 +1,113 @@
+/* The list of a verdict's findings, in which equal ones are joined. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/subcommands/test/causes.h"
+
+static void free_example(struct test_example *example)
+{
+    free(example->scenario);
+    failed_run_free(&example->run);
+    free(example->text);
+    free(example->rule);
+    diagnosis_clear(&example->diagnosis);
+    free(example->shrunk);
+    free(example->page);
+}
+
+static int compare_numbers(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+static int compare_examples(const struct test_example *a,
+                            const struct test_example *b)
+{
+    return a->place != b->place ? compare_numbers(a->place, b->place)
+           : a->run.steps != b->run.steps
+               ? compare_numbers(a->run.steps, b->run.steps)
+               : compare_numbers(a->run.seed, b->run.seed);
+}
+
+/* Two defects can do the same harm, so each first rule gets an explanation. */
+static bool is_same_finding(const struct test_finding *a,
+                            const struct test_finding *b)
+{
+    return test_is_same_harm(a, b) && strcmp(a->first_rule, b->first_rule) == 0;
+}
+
+/* Joins what two shards did about the same deviation. Takes over `other`. */
+static void join_follow_ups(struct test_follow_up *follow_up,
+                            struct test_follow_up other)
+{
+    follow_up->runs += other.runs;
+    follow_up->is_over = follow_up->is_over && other.is_over;
+    if (other.harm != NULL &&
+        (follow_up->harm == NULL || strcmp(other.harm, follow_up->harm) < 0)) {
+        free(follow_up->harm);
+        follow_up->harm = other.harm;
+    } else {
+        free(other.harm);
+    }
+}
+
+void test_verdict_add(struct test_verdict *verdict, struct test_finding finding)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        struct test_finding *there = &verdict->findings[i];
+        if (!is_same_finding(there, &finding)) {
+            continue;
+        }
+        for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+            there->runs[topic] += finding.runs[topic];
+        }
+        join_follow_ups(&there->follow_up, finding.follow_up);
+        if (compare_examples(&finding.example, &there->example) < 0) {
+            free_example(&there->example);
+            there->example = finding.example;
+        } else {
+            free_example(&finding.example);
+        }
+        return;
+    }
+    verdict->findings =
+        sim_grow(verdict->findings, &verdict->capacity, verdict->n_findings + 1,
+                 sizeof *verdict->findings);
+    verdict->findings[verdict->n_findings++] = finding;
+}
+
+/* Orders findings. A run has one failure, so no two examples are equal. */
+static int compare_findings(const void *first, const void *second)
+{
+    const struct test_finding *a = first;
+    const struct test_finding *b = second;
+    return a->is_allowed != b->is_allowed
+               ? compare_numbers(a->is_allowed, b->is_allowed)
+           : a->result != b->result
+               ? compare_numbers(b->result, a->result)
+               : compare_examples(&a->example, &b->example);
+}
+
+void test_verdict_sort(struct test_verdict *verdict)
+{
+    if (verdict->n_findings > 0) {
+        qsort(verdict->findings, verdict->n_findings, sizeof *verdict->findings,
+              compare_findings);
+    }
+    test_find_causes(verdict);
+}
+
+void test_verdict_clear(struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        free_example(&verdict->findings[i].example);
+        free(verdict->findings[i].follow_up.harm);
+    }
+    arguments_free(&verdict->substituted);
+    arguments_free(&verdict->set);
+    arguments_free(&verdict->left_out);
+    free(verdict->findings);
+    free(verdict->node);
+    *verdict = (struct test_verdict){.node = NULL};
+}

@@ -1,0 +1,64 @@
+/* Joins the verdicts of shards. */
+#include <string.h>
+
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/verdict.h"
+
+static const char *misfit(const struct test_verdict *verdict,
+                          const struct test_verdict *other)
+{
+    if (strcmp(verdict->node, other->node) != 0 ||
+        !implementation_is_same_substituted(&verdict->substituted,
+                                            &other->substituted) ||
+        verdict->lacks != other->lacks ||
+        verdict->election_timeout_us != other->election_timeout_us) {
+        return "it tested another Raft implementation (--node) than the other "
+               "reports";
+    }
+    if (memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
+        return "its test had another floor than those of the other reports; "
+               "run all shards with the same raftsim";
+    }
+    if (verdict->settings != other->settings) {
+        return "its test had other options (--runs, --start-from, --set, "
+               "--rules, "
+               "--allow) than those of the other reports";
+    }
+    if (verdict->shards.count != other->shards.count) {
+        return "it has another number of shards than the other reports";
+    }
+    struct shards both = verdict->shards;
+    if (shards_join(&both, &other->shards) > 0) {
+        return "one of its shards is in another report too; give each shard "
+               "once";
+    }
+    return NULL;
+}
+
+bool test_verdict_merge(struct test_verdict *verdict,
+                        struct test_verdict *other, const char *path)
+{
+    const char *problem = misfit(verdict, other);
+    if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", path, problem);
+        return false;
+    }
+    shards_join(&verdict->shards, &other->shards);
+    if (shards_present(&verdict->shards) == verdict->shards.count) {
+        verdict->shards = shards_one(1, 1);
+    }
+    verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
+    verdict->digest += other->digest;
+    verdict->floor_made += other->floor_made;
+    verdict->scope.rules_off |= other->scope.rules_off;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        verdict->runs[topic] += other->runs[topic];
+        verdict->excused[topic] += other->excused[topic];
+    }
+    for (size_t i = 0; i < other->n_findings; i++) {
+        test_verdict_add(verdict, other->findings[i]);
+    }
+    other->n_findings = 0;
+    test_verdict_sort(verdict);
+    return true;
+}

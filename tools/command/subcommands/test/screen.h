@@ -1,0 +1,69 @@
+/* A verdict as text. JUnit's report and GitHub's summary use the same parts. */
+#ifndef TOOLS_TEST_SCREEN_H
+#define TOOLS_TEST_SCREEN_H
+
+#include "tools/command/cli/terminal.h"
+#include "tools/command/subcommands/test/verdict.h"
+
+/* --- screen.c ------------------------------------------------------------- */
+
+/* Prints the causes, topics and verdict. `program` is for the commands. */
+void test_print(const struct test_verdict *verdict, const char *program,
+                FILE *out);
+
+/* The word and the color that show each result. */
+extern const struct test_look {
+    const char *word;
+    enum terminal_style style;
+} test_looks[TEST_RESULTS];
+
+/* Appends a count such as "1,200 runs". */
+void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
+
+/* Prints the text, unless it is empty, and empties it. */
+void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
+
+/* --- screen_cause.c ------------------------------------------------------- */
+
+/* Prints one cause with its files and commands. */
+void test_print_cause(const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program,
+                      FILE *out);
+
+/* Returns whether the finding is a cause that broke a safety rule, and fails
+ * the test only with --rules. */
+bool test_is_warning(const struct test_verdict *verdict,
+                     const struct test_finding *finding);
+
+/* Returns what CI shows for such a finding, to be freed. */
+char *test_warning(const struct test_finding *finding);
+
+/* Returns the number that the cause is printed with, counted from 1. */
+size_t test_cause_number(const struct test_verdict *verdict,
+                         const struct test_finding *cause);
+
+/* Returns the command, for the shrunk file if there is one, to be freed. */
+char *test_command_for(const struct test_verdict *verdict,
+                       const struct test_example *example, const char *program,
+                       const char *command);
+
+/* --- screen_topics.c ------------------------------------------------------ */
+
+void test_print_topics(const struct test_verdict *verdict, FILE *out);
+
+/* Appends why a topic has no runs. */
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic);
+
+/* --- screen_caveats.c ----------------------------------------------------- */
+
+/* Prints what the runs leave open, however many they are. */
+void test_print_scope(const struct test_verdict *verdict, FILE *out);
+
+/* Prints which shards the verdict covers, unless it covers all. */
+void test_print_shards(const struct test_verdict *verdict, FILE *out);
+
+/* Appends why the test is undecided, and what to do about it. */
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
+
+#endif

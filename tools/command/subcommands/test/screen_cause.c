@@ -1,0 +1,191 @@
+/* One cause of a verdict as text: what failed, why, and what to type next. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/rules/rules.h"
+#include "tools/command/runner/request.h"
+#include "tools/command/subcommands/test/screen.h"
+
+#define INDENT 4u
+
+size_t test_cause_number(const struct test_verdict *verdict,
+                         const struct test_finding *cause)
+{
+    size_t number = 0;
+    for (const struct test_finding *at = verdict->findings; at <= cause; at++) {
+        number += test_cause_of(verdict, at) == at ? 1 : 0;
+    }
+    return number;
+}
+
+static const char *text_of_rule(const char *name)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+        for (size_t k = 0; k < topic->count; k++) {
+            if (strcmp(topic->rules[k].name, name) == 0) {
+                return topic->rules[k].text;
+            }
+        }
+    }
+    return "";
+}
+
+char *test_command_for(const struct test_verdict *verdict,
+                       const struct test_example *example, const char *program,
+                       const char *command)
+{
+    const struct run_request request = {.node = verdict->node};
+    return run_request_command(&request, program, command,
+                               example->shrunk != NULL ? example->shrunk
+                                                       : example->run.saved);
+}
+
+static void print_fact(const char *label, const char *value, FILE *out)
+{
+    if (value != NULL) {
+        fprintf(out, "%*s%-9s%s\n", INDENT, "", label, value);
+    }
+}
+
+static void print_command(const struct test_verdict *verdict,
+                          const struct test_example *example,
+                          const char *program, const char *command, FILE *out)
+{
+    char *line = test_command_for(verdict, example, program, command);
+    print_fact(command, line, out);
+    free(line);
+}
+
+/* Prints the size of the failure if shrinking has fallen short. */
+static void print_size(const struct test_example *example, FILE *out)
+{
+    const struct test_shrinking *shrinking = &example->shrinking;
+    if (shrinking->steps_before > 0 &&
+        (shrinking->is_out_of_time || example->shrunk == NULL)) {
+        char *size = sim_format(
+            "%s%" PRIu64 " to %s%s",
+            example->shrunk == NULL ? "not shrunk: " : "",
+            shrinking->steps_before, sim_count(shrinking->steps, "step").text,
+            shrinking->is_out_of_time ? ", out of time" : "");
+        print_fact("size", size, out);
+        free(size);
+    }
+}
+
+static void print_files(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program,
+                        FILE *out)
+{
+    const struct test_example *example = &cause->example;
+    if (example->run.saved == NULL) {
+        return;
+    }
+    print_fact("saved", example->run.saved, out);
+    print_fact("shrunk", example->shrunk, out);
+    print_size(example, out);
+    print_fact("page", example->page, out);
+    if (cause->id.type == FAILURE_NOT_REPEATABLE ||
+        failure_is_hang(&cause->id)) {
+        print_command(verdict, example, program, "replay", out);
+        return;
+    }
+    bool has_finished = example->shrinking.steps_before > 0
+                            ? !example->shrinking.is_out_of_time
+                            : example->shrunk != NULL;
+    if (!has_finished && failure_unshrinkable(&cause->id, false) == NULL) {
+        print_command(verdict, example, program, "shrink", out);
+    }
+    print_command(verdict, example, program, "explain", out);
+    print_command(verdict, example, program, "view", out);
+}
+
+static void add_follow_up(struct sim_text *text,
+                          const struct test_finding *finding)
+{
+    const struct test_follow_up *follow_up = &finding->follow_up;
+    if (finding->result != TEST_DEVIATES || finding->is_allowed) {
+        return;
+    }
+    if (follow_up->harm != NULL) {
+        sim_text_add(
+            text, "An attack on the runs that broke %s did harm: it led to %s.",
+            finding->id.rule, follow_up->harm);
+    } else if (follow_up->is_over) {
+        sim_text_put(text, "This was followed up with ");
+        test_add_count(text, follow_up->runs, "attack");
+        sim_text_put(text, ", and none of them violated safety.");
+    } else {
+        sim_text_put(text, "The test ended before this was followed up, so it "
+                           "may do harm.");
+    }
+}
+
+bool test_is_warning(const struct test_verdict *verdict,
+                     const struct test_finding *finding)
+{
+    return !finding->is_allowed && !test_finding_fails(verdict, finding) &&
+           test_cause_of(verdict, finding) == finding;
+}
+
+char *test_warning(const struct test_finding *finding)
+{
+    return sim_format(
+        "The safety rule %s was broken, which fails with --rules. %s",
+        finding->id.rule, finding->example.text);
+}
+
+void test_print_cause(const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program,
+                      FILE *out)
+{
+    const char *rule = cause->example.rule;
+    const struct diagnosis *diagnosis = &cause->example.diagnosis;
+    struct sim_text text = {0};
+    enum test_result result = cause->is_allowed ? TEST_ALLOWED : cause->result;
+    test_add_count(&text, test_sum(cause->runs), "run");
+    fprintf(out, "[%zu] ", test_cause_number(verdict, cause));
+    terminal_print(out, test_looks[result].style, test_looks[result].word);
+    fprintf(out, "%s: %s, in %s\n",
+            result == TEST_DEVIATES ? " from the paper" : "",
+            failure_check_name(&cause->id), text.bytes);
+    text.size = 0;
+    if (cause->example.run.headline[0] != '\0') {
+        fputs("    ", out);
+        terminal_print(out, TERMINAL_TITLE, cause->example.run.headline);
+        fputc('\n', out);
+    }
+    sim_text_put(&text, cause->example.text);
+    test_print_paragraph(&text, INDENT, out);
+    diagnosis_print_cause(diagnosis, INDENT, out);
+    if (rule != NULL && !cause->is_allowed) {
+        sim_text_add(&text, "The rule %s: %s", rule, text_of_rule(rule));
+        test_print_paragraph(&text, INDENT, out);
+    }
+    if (diagnosis->led_there) {
+        diagnosis_print_statement(diagnosis, out);
+    }
+    diagnosis_print_threads(diagnosis, false, out);
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (other != cause && test_cause_of(verdict, other) == cause) {
+            sim_text_add(&text, "%s%s (",
+                         text.size == 0 ? "With the same cause: " : ", ",
+                         failure_check_name(&other->id));
+            test_add_count(&text, test_sum(other->runs), "run");
+            sim_text_put(&text, ")");
+        }
+    }
+    test_print_paragraph(&text, INDENT, out);
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (other == cause || (other->follow_up.harm != NULL &&
+                               test_cause_of(verdict, other) == cause)) {
+            add_follow_up(&text, other);
+            test_print_paragraph(&text, INDENT, out);
+        }
+    }
+    print_files(verdict, cause, program, out);
+}

@@ -1,0 +1,127 @@
+/* The lines that say what a verdict does not cover, and why it is undecided. */
+#include <inttypes.h>
+
+#include "sim/faults/asks.h"
+#include "tools/command/cli/quoting.h"
+#include "tools/command/subcommands/test/screen.h"
+
+static void add_unchecked(struct sim_text *text,
+                          const struct test_verdict *verdict)
+{
+    const char *before =
+        "Not checked with this node ('raftsim run' says why): ";
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if ((verdict->unchecked >> i & 1) != 0) {
+            sim_text_add(text, "%s%s", before,
+                         sim_property_name((enum sim_property)i));
+            before = ", ";
+        }
+    }
+}
+
+static void add_changes(struct sim_text *text,
+                        const struct test_verdict *verdict)
+{
+    for (size_t i = 0; i < verdict->set.count; i++) {
+        sim_text_put(text,
+                     i == 0 ? "All scenarios were changed by --set" : " --set");
+        quoting_add(text, verdict->set.argv[i]);
+    }
+    for (size_t i = 0; i < verdict->left_out.count; i++) {
+        sim_text_add(
+            text, "%s%s",
+            i == 0
+                ? ", except those that it does not fit, which were left out: "
+                : ", ",
+            verdict->left_out.argv[i]);
+    }
+}
+
+void test_print_scope(const struct test_verdict *verdict, FILE *out)
+{
+    struct sim_text text = {0};
+    if (!scope_is_black_box(&verdict->scope)) {
+        scope_add_missing(&text, &verdict->scope,
+                          verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
+    }
+    test_print_paragraph(&text, 0, out);
+    scope_add_untested(&text, &verdict->scope);
+    test_print_paragraph(&text, 0, out);
+    add_unchecked(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    scope_add_rules_off(&text, &verdict->scope);
+    test_print_paragraph(&text, 0, out);
+    add_changes(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    if (verdict->election_timeout_us > 0) {
+        fprintf(out,
+                "The node keeps its own election timeout, about %s; all times "
+                "were scaled to it.\n",
+                sim_duration(verdict->election_timeout_us).text);
+    }
+}
+
+void test_print_shards(const struct test_verdict *verdict, FILE *out)
+{
+    const char *before = "This covers shard ";
+    if (verdict->shards.count == 1) {
+        return;
+    }
+    for (uint32_t i = 0; i < verdict->shards.count; i++) {
+        if (verdict->shards.has[i + 1]) {
+            fprintf(out, "%s%" PRIu32, before, i + 1);
+            before = ", ";
+        }
+    }
+    fprintf(out, " of %" PRIu32 " only.%s\n", verdict->shards.count,
+            verdict->is_missing_shards
+                ? ""
+                : " 'raftsim merge' gives the verdict of all.");
+}
+
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
+{
+    uint64_t floor = test_sum(verdict->floor);
+    switch (test_verdict_doubt(verdict)) {
+    case TEST_NO_DOUBT:
+        break;
+    case TEST_CUT_SHORT:
+        sim_text_put(text, "The test was cut short. Run it again.");
+        break;
+    case TEST_SHARDS_MISSING:
+        sim_text_put(text, "A pass needs all shards. Give 'raftsim merge' the "
+                           "report of each.");
+        break;
+    case TEST_WITHOUT_FLOOR:
+        sim_text_put(text,
+                     "This test was made by an earlier raftsim, which did "
+                     "not have the floor that a pass needs. Run it again.");
+        break;
+    case TEST_FLOOR_UNFINISHED:
+        sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs", floor);
+        if (verdict->shards.count > 1) {
+            sim_text_add(text, ", %" PRIu64 " of them here",
+                         test_floor_due(verdict));
+        }
+        sim_text_add(text,
+                     ", but the budget ended after %" PRIu64
+                     ". Leave out --time, and give --runs %" PRIu64
+                     " or more, or neither option.",
+                     verdict->floor_made, floor);
+        break;
+    case TEST_FOLLOW_UP_UNFINISHED:
+        sim_text_put(text, "A rule about safety was broken, and the time ended "
+                           "before that was followed up. Leave out --time.");
+        break;
+    case TEST_SERVED_TOO_LATE:
+        sim_text_put(
+            text, "In most runs, no write was answered with OK before the "
+                  "faults ended, so they tested little. Let the server start "
+                  "sooner, or give it more time with --set duration=TIME.");
+        break;
+    case TEST_EMPTY_SHARD:
+        sim_text_put(text, "This shard made no run. Use fewer shards, or a "
+                           "larger budget.");
+        break;
+    }
+}

@@ -1,0 +1,150 @@
+/* The table of topics, which has a line for the result of each. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/faults/asks.h"
+#include "tools/command/report/features.h"
+#include "tools/command/subcommands/test/screen.h"
+
+#define NAME_WIDTH 18
+#define RESULT_WIDTH 12
+
+/* Returns the runs of a topic's floor for a node that supports every size, and
+ * has no service of its own. */
+static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
+{
+    uint64_t runs = 0;
+    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
+         i++) {
+        struct test_scenario scenario =
+            test_scenario_at(test_first_place(topic) + i);
+        if (scenario.name != NULL &&
+            test_scenario_suits(&scenario,
+                                scope_is_black_box(&verdict->scope)) &&
+            (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
+            !arguments_have(&verdict->left_out, scenario.name)) {
+            runs += test_floor_seeds(&scenario);
+        }
+    }
+    return runs;
+}
+
+/* Returns whether a scenario of the topic was left out because of --set. */
+static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
+{
+    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
+         i++) {
+        const char *name = test_scenario_at(test_first_place(topic) + i).name;
+        if (name != NULL && arguments_have(&verdict->left_out, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic)
+{
+    uint32_t lacks = test_topics[topic].needs & verdict->lacks;
+    bool is_black_box = scope_is_black_box(&verdict->scope);
+    if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
+        sim_text_put(text, "--set does not fit its scenarios");
+    } else if (is_black_box && topic < TEST_FOLLOW_UP &&
+               (lacks & SIM_FEATURE_FILES) == 0 &&
+               whole_floor(verdict, topic) == 0) {
+        sim_text_put(text, "it needs state that a black box hides");
+    } else if (lacks != scope_missing(&verdict->scope, lacks)) {
+        sim_text_put(text, "a scenario cannot control the node's own leases");
+    } else if (lacks != 0) {
+        sim_text_put(text, "the node does not declare ");
+        features_add(text, lacks);
+    } else if (verdict->runs[topic] > 0) {
+        sim_text_put(text, is_black_box
+                               ? "no fault could stay, or no write was "
+                                 "served in time, in any of its "
+                               : "no fault could stay in any of its ");
+        test_add_count(text, verdict->runs[topic], "run");
+    } else if (topic == TEST_FOLLOW_UP) {
+        sim_text_put(text, "no attack was made");
+    } else if (test_sum(verdict->floor) == 0) {
+        sim_text_put(text, "the report has no run of it");
+    } else if (topic != TEST_SWARMS && verdict->floor[topic] == 0) {
+        sim_text_put(text, "the node does not run in a cluster of that size");
+    } else if (verdict->shards.count > 1) {
+        sim_text_put(text, "this shard made no run of it");
+    } else if (topic == TEST_SWARMS) {
+        sim_text_put(text, "no budget was left for them");
+    } else {
+        sim_text_put(text, "the test ended before any of its runs did");
+    }
+}
+
+/* Appends "50 runs: 12 with [1], 1 with [3]". */
+static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic)
+{
+    const char *before = ": ";
+    test_add_count(text, verdict->runs[topic], "run");
+    if (verdict->floor[topic] < whole_floor(verdict, topic) &&
+        verdict->floor[topic] > 0) {
+        sim_text_put(text, " (without a scenario for another size of cluster)");
+    }
+    if (has_misfit(verdict, topic)) {
+        sim_text_put(text, " (without a scenario that --set does not fit)");
+    }
+    if (verdict->excused[topic] > 0) {
+        sim_text_add(text, " (%" PRIu64 " without a lasting fault%s)",
+                     verdict->excused[topic],
+                     scope_is_black_box(&verdict->scope) ? " or an early write"
+                                                         : "");
+    }
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *cause = &verdict->findings[i];
+        uint64_t runs = test_cause_runs(verdict, cause, topic);
+        if (runs > 0) {
+            bool is_everywhere =
+                test_finding_runs(cause, topic) > cause->runs[topic];
+            sim_text_add(text, "%s%" PRIu64 "%s with [%zu]", before, runs,
+                         is_everywhere ? " of all topics" : "",
+                         test_cause_number(verdict, cause));
+            before = ", ";
+        }
+    }
+}
+
+/* Returns whether the topic has a line. Those of missing features share one. */
+static bool is_listed(const struct test_verdict *verdict, uint32_t topic)
+{
+    return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
+           (topic != TEST_FOLLOW_UP &&
+            (test_topics[topic].needs & verdict->lacks) == 0);
+}
+
+static void print_topic(const struct test_verdict *verdict, uint32_t topic,
+                        FILE *out)
+{
+    enum test_result result = test_topic_result(verdict, topic);
+    struct sim_text text = {0};
+    if (result == TEST_NOT_TESTED) {
+        test_add_reason(&text, verdict, topic);
+    } else {
+        add_runs(&text, verdict, topic);
+    }
+    fprintf(out, "%-*s", NAME_WIDTH, test_topics[topic].name);
+    terminal_print(out, test_looks[result].style, test_looks[result].word);
+    fprintf(out, "%*s", RESULT_WIDTH - (int)strlen(test_looks[result].word),
+            "");
+    terminal_hang(out, TERMINAL_PLAIN, text.bytes, NAME_WIDTH + RESULT_WIDTH,
+                  terminal_width(out));
+    free(text.bytes);
+}
+
+void test_print_topics(const struct test_verdict *verdict, FILE *out)
+{
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (is_listed(verdict, topic)) {
+            print_topic(verdict, topic, out);
+        }
+    }
+}
