@@ -183,7 +183,7 @@ Then it runs and saves nothing.
   corpus, good-2.json: still failing: killed by SIGSEGV
   [3]
   $ again | pick '^corpus, '
-  corpus, good-2.json: fixed; it was: died: killed by SIGSEGV
+  corpus, good-2.json: undecided: it did not fail, but the file has no steps to compare the run with; it was: died: killed by SIGSEGV
   $ worker 2 'exec sleep 9'; save --command ./worker --max-wall-time 500ms
   $ again --command ./worker --max-wall-time 300ms | pick '^corpus, '
   corpus, good-2.json: still failing: no sign of life for 0.300 s
@@ -197,7 +197,33 @@ So is one that was not reproducible, and twice.
   corpus, good-2.json: still failing: not reproducible: run twice, it differed in
   [3]
   $ again | pick '^corpus, '
-  corpus, good-2.json: fixed; it was: the run does not repeat
+  corpus, good-2.json: undecided: it did not fail, but the file has no steps to compare the run with; it was: the run does not repeat
+
+## A sweep and replay agree on a failure in each state
+
+The file of a worker that died has no steps. A pipe is not a saved failure for either command.
+
+  $ keep; mv c/some-36.json c/still.json; cp c/some-14.json c/some-9.json
+  $ fix 14; alter 21; fix 9; diverge 9; mkfifo c/pipe.json
+  $ worker 2 'die SEGV'; sweep good.json --seeds 2..2 --failures c --command ./worker >/dev/null
+  [3]
+  $ again --json r | pick '^corpus: '
+  corpus: 5 kept failures replayed: 1 still failing, 1 failing differently, 1 fixed, 1 diverged, 1 undecided; 2 of them fail
+  [1]
+  $ raftsim replay c --search 0 | tail -n 1
+  5 saved failures: 1 still failing, 1 failing differently, 1 fixed, 2 undecided
+  [1]
+  $ paste -d ' ' <(members file <r) <(members state <r) <(raftsim replay c --search 0 --json | members state)
+  "file":"good-2.json" "state":"undecided" "state":"undecided"
+  "file":"some-14.json" "state":"fixed" "state":"fixed"
+  "file":"some-21.json" "state":"fails_otherwise" "state":"fails_otherwise"
+  "file":"some-9.json" "state":"parted" "state":"undecided"
+  "file":"still.json" "state":"still_failing" "state":"still_failing"
+
+A merged report keeps the doubt, even if a report of an older release says "fixed".
+
+  $ sed 's/"state":"undecided"/"state":"fixed"/' r >older
+  $ raftsim merge older r --json m >/dev/null; raftsim merge r older --json n >/dev/null; cmp m r && cmp n r
 
 ## The corpus is in the reports
 

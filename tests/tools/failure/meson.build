@@ -1,3 +1,4 @@
 tools_units += files(
   'test_failure.c',
+  'test_replay_state.c',
 )

@@ -4,6 +4,9 @@
 #include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/text.h"
 
 static int compare_names(const void *a, const void *b)
 {
@@ -43,4 +46,25 @@ bool folder_stems(const char *folder, const char *suffix,
                   struct arguments *names)
 {
     return list(folder, suffix, strlen(suffix), names);
+}
+
+bool folder_json_files(const char *folder, struct arguments *names)
+{
+    struct arguments all;
+    *names = (struct arguments){0};
+    if (!folder_list(folder, ".json", &all)) {
+        return false;
+    }
+    for (size_t i = 0; i < all.count; i++) {
+        char *path = sim_format("%s/%s", folder, all.argv[i]);
+        struct stat file;
+        /* A broken link stays in the list, so that its reader reports it. */
+        if (all.argv[i][0] != '.' &&
+            (stat(path, &file) != 0 || S_ISREG(file.st_mode))) {
+            arguments_add(names, "%s", all.argv[i]);
+        }
+        free(path);
+    }
+    arguments_free(&all);
+    return true;
 }

@@ -8,7 +8,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text.h"
 #include "tools/command/cli/arguments.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/shipped.h"
@@ -26,17 +25,13 @@ bool scenario_files_add_folder(struct arguments *files, const char *folder,
     size_t size = strlen(folder);
     const char *between = size > 0 && folder[size - 1] == '/' ? "" : "/";
     struct arguments names;
-    if (!folder_list(folder, ".json", &names)) {
+    if (!folder_json_files(folder, &names)) {
         fprintf(stderr, "raftsim: cannot read the folder %s: %s\n", folder,
                 strerror(errno));
         return false;
     }
     for (size_t i = 0; i < names.count; i++) {
-        char *path = sim_format("%s%s%s", folder, between, names.argv[i]);
-        if (names.argv[i][0] != '.' && !scenario_files_is_folder(path)) {
-            arguments_add(files, "%s", path);
-        }
-        free(path);
+        arguments_add(files, "%s%s%s", folder, between, names.argv[i]);
     }
     arguments_free(&names);
     if (files->count == first) {

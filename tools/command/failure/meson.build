@@ -8,5 +8,6 @@ command_sources += files(
   'failure.c',
   'failure_text.c',
   'replay.c',
+  'replay_state.c',
   'subject.c',
 )

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/run/recording_json.h"
 #include "tools/command/cli/terminal.h"
@@ -18,19 +17,16 @@ static enum replay_end end_of(const struct artifact *artifact,
         return REPLAY_INTERRUPTED;
     }
     if (failure->type == FAILURE_NONE) {
-        return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_FIXED;
+        return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
-    return failure_equal(failure, &artifact->failure) ? REPLAY_SAME
-                                                      : REPLAY_OTHER;
+    return replay_end_of(failure, &artifact->failure);
 }
 
 void replay_differs(const struct artifact *artifact,
                     const struct sim_result *result, struct replay *replay)
 {
     failure_of(&replay->failure, result, true);
-    replay->end = failure_equal(&replay->failure, &artifact->failure)
-                      ? REPLAY_SAME
-                      : REPLAY_OTHER;
+    replay->end = replay_end_of(&replay->failure, &artifact->failure);
 }
 
 void replay_run(struct artifact *artifact, struct runner_options *options,
@@ -62,42 +58,29 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     }
 }
 
-/* Returns whether the nodes got each input of the saved run, up to the one at
- * which it failed. */
-static bool is_same_way(const struct replay *replay)
+static uint64_t diverged_at(const struct sim_parting *parting)
 {
-    return replay->follows && !replay->raftsim_changed &&
-           !(replay->parting.parted && replay->parting.has_recorded);
+    return parting->parted && parting->has_recorded ? parting->step : 0;
 }
 
 enum replay_state replay_state(const struct replay *replay)
 {
-    switch (replay->search.found ? REPLAY_SAME : replay->end) {
-    case REPLAY_SAME:
-        return REPLAY_STATE_STILL_FAILING;
-    case REPLAY_OTHER:
-        return REPLAY_STATE_FAILS_OTHERWISE;
-    case REPLAY_FIXED:
-    case REPLAY_OUTDATED:
-        return is_same_way(replay) ? REPLAY_STATE_FIXED
-                                   : REPLAY_STATE_UNDECIDED;
-    case REPLAY_INTERRUPTED:
-        break;
-    }
-    return REPLAY_STATE_INTERRUPTED;
+    return replay_decide(
+        &(struct replay_facts){.end = replay->end,
+                               .follows = replay->follows,
+                               .diverged_at = diverged_at(&replay->parting),
+                               .found_again = replay->search.found});
 }
 
-const char *replay_state_word(enum replay_state state)
-{
-    static const char *const words[REPLAY_STATES] = {
-        [REPLAY_STATE_STILL_FAILING] = "still_failing",
-        [REPLAY_STATE_FAILS_OTHERWISE] = "fails_otherwise",
-        [REPLAY_STATE_FIXED] = "fixed",
-        [REPLAY_STATE_UNDECIDED] = "undecided",
-        [REPLAY_STATE_INTERRUPTED] = "interrupted",
-    };
-    return words[state];
-}
+const struct replay_words replay_words[REPLAY_STATES] = {
+    [REPLAY_STATE_STILL_FAILING] = {"still_failing", "still failing"},
+    [REPLAY_STATE_FAILS_OTHERWISE] = {"fails_otherwise", "failing differently"},
+    [REPLAY_STATE_FIXED] = {"fixed", "fixed"},
+    [REPLAY_STATE_DIVERGED] = {"undecided", "undecided"},
+    [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
+    [REPLAY_STATE_OUTDATED] = {"undecided", "undecided"},
+    [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
+};
 
 /* --- the search ----------------------------------------------------------- */
 
@@ -188,8 +171,10 @@ void replay_search(const struct artifact *artifact,
 {
     struct replay_search *search = &replay->search;
     struct progress_bar bar;
+    bool is_same_way = replay->follows && !replay->raftsim_changed &&
+                       diverged_at(&replay->parting) == 0;
     /* A search could only find a hang by hanging. */
-    if (is_same_way(replay) || replay->end == REPLAY_SAME ||
+    if (is_same_way || replay->end == REPLAY_SAME ||
         failure_is_hang(&artifact->failure)) {
         return;
     }
@@ -216,7 +201,7 @@ enum exit_code replay_exit_code(const struct replay *replay,
 {
     bool is_doubted =
         replay->end == REPLAY_OUTDATED ||
-        (replay->is_strict && replay_state(replay) == REPLAY_STATE_UNDECIDED);
+        (replay->is_strict && replay_is_undecided(replay_state(replay)));
     enum exit_code least = replay->end == REPLAY_INTERRUPTED ? EXIT_INTERRUPTED
                            : replay->search.found
                                ? failure_exit_code(replay->search.type)
@@ -225,37 +210,10 @@ enum exit_code replay_exit_code(const struct replay *replay,
     return code > least ? code : least;
 }
 
-bool replay_has_failure(enum replay_end end)
-{
-    return end == REPLAY_SAME || end == REPLAY_OTHER;
-}
-
 void replay_clear(struct replay *replay)
 {
     free(replay->search.saved);
     sim_difference_clear(&replay->difference);
-}
-
-const char *replay_word(enum replay_end end)
-{
-    static const char *const words[] = {
-        [REPLAY_SAME] = "same",
-        [REPLAY_OTHER] = "other",
-        [REPLAY_FIXED] = "fixed",
-        [REPLAY_OUTDATED] = "outdated",
-        [REPLAY_INTERRUPTED] = "interrupted",
-    };
-    return words[end];
-}
-
-enum replay_end replay_end_named(const char *word)
-{
-    int end = REPLAY_SAME;
-    while (end < REPLAY_INTERRUPTED &&
-           strcmp(word, replay_word((enum replay_end)end)) != 0) {
-        end++;
-    }
-    return (enum replay_end)end;
 }
 
 static void print_step(const char *label, bool has,
@@ -330,7 +288,7 @@ static void print_doubt(const struct artifact *artifact,
                      "streams, files and clocks in another way.");
     }
     add_search(&text, artifact, search);
-    if (replay_state(replay) == REPLAY_STATE_UNDECIDED) {
+    if (replay_is_undecided(replay_state(replay))) {
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",
@@ -365,13 +323,16 @@ static void print_state(const struct replay *replay, FILE *out)
                            ? "FIXED: the run went past the failing step"
                            : "FIXED: the same steps no longer fail");
         break;
-    case REPLAY_STATE_UNDECIDED:
+    case REPLAY_STATE_DIVERGED:
         terminal_print(out, TERMINAL_CAUTION,
-                       replay->raftsim_changed
-                           ? "UNDECIDED: raftsim has changed"
-                       : replay->follows
-                           ? "UNDECIDED: the run took another way"
-                           : "UNDECIDED: the run may have taken another way");
+                       "UNDECIDED: the run took another way");
+        break;
+    case REPLAY_STATE_UNRECORDED:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: the run may have taken another way");
+        break;
+    case REPLAY_STATE_OUTDATED:
+        terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: raftsim has changed");
         break;
     case REPLAY_STATE_INTERRUPTED:
     case REPLAY_STATES:

@@ -5,25 +5,7 @@
 #include <stdio.h>
 
 #include "tools/command/failure/artifact.h"
-
-/* How the replay's own run ended. */
-enum replay_end {
-    REPLAY_SAME,        /* the same thing goes wrong */
-    REPLAY_OTHER,       /* something else does */
-    REPLAY_FIXED,       /* nothing does; see replay_state() for what it shows */
-    REPLAY_OUTDATED,    /* nothing does, but raftsim has changed (machine.h) */
-    REPLAY_INTERRUPTED, /* by Ctrl-C: nothing is known */
-};
-
-/* What the replay and its search show of the failure. */
-enum replay_state {
-    REPLAY_STATE_STILL_FAILING,   /* in the replay, or with another seed */
-    REPLAY_STATE_FAILS_OTHERWISE, /* the replay fails another check */
-    REPLAY_STATE_FIXED,       /* it made each recorded step, and did not fail */
-    REPLAY_STATE_UNDECIDED,   /* it did not fail, but may be another run */
-    REPLAY_STATE_INTERRUPTED, /* by Ctrl-C */
-    REPLAY_STATES,
-};
+#include "tools/command/failure/replay_state.h"
 
 /* A search of other seeds for a failure whose run does not repeat. */
 struct replay_search {
@@ -65,27 +47,18 @@ void replay_search(const struct artifact *artifact,
 
 enum replay_state replay_state(const struct replay *replay);
 
-/* "still_failing", "fails_otherwise", "fixed", "undecided", "interrupted" */
-const char *replay_state_word(enum replay_state state);
+/* These are the words of `raftsim replay`, by state. */
+extern const struct replay_words replay_words[REPLAY_STATES];
 
 /* Returns the exit code of a replay whose own run has `code`. */
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code);
-
-/* Returns whether the replay's own run failed. */
-bool replay_has_failure(enum replay_end end);
 
 /* It was run once more, and was not the same run: that is what fails. */
 void replay_differs(const struct artifact *artifact,
                     const struct sim_result *result, struct replay *replay);
 
 void replay_clear(struct replay *replay);
-
-/* "same", "other", "fixed", "outdated", "interrupted" */
-const char *replay_word(enum replay_end end);
-
-/* The end with that word; REPLAY_INTERRUPTED if there is none. */
-enum replay_end replay_end_named(const char *word);
 
 /* What became of it, for people: a few lines. `implementation` has the words
  * for the one that ran. */

@@ -139,14 +139,17 @@ static void read_figures(const cJSON *line, struct outcome_figures *figures)
 }
 
 /* Reads a replay. One that goes on beyond its recording has not diverged. */
-static struct outcome_replay read_replay(const cJSON *item)
+static struct replay_facts read_replay(const cJSON *item)
 {
-    struct outcome_replay replay = {
-        .end = replay_end_named(json_text_or_empty(item, "end"))};
-    replay.parted =
-        json_text(item, "recorded") != NULL &&
-        json_number(json_member(item, "parted_at_step"), &replay.parted_at);
-    return replay;
+    const cJSON *parted = json_member(item, "parted_at_step");
+    struct replay_facts facts = {
+        .end = replay_end_named(json_text_or_empty(item, "end")),
+        .follows =
+            parted != NULL || cJSON_IsTrue(json_member(item, "followed"))};
+    if (json_text(item, "recorded") != NULL) {
+        json_number(parted, &facts.diverged_at);
+    }
+    return facts;
 }
 
 /* Reads the remarks, except those of unknown kinds. */

@@ -17,13 +17,6 @@ struct outcome_figures {
     bool violated; /* a property, expected or not: the run ended there */
 };
 
-/* The result of replaying a saved failure. */
-struct outcome_replay {
-    enum replay_end end; /* REPLAY_INTERRUPTED: the worker did not say */
-    bool parted;         /* it diverged before the end of the recording */
-    uint64_t parted_at;  /* the first step that is not the recorded one */
-};
-
 /* It is kept small, because a long sweep may hold many back. */
 struct outcome {
     uint64_t seed;
@@ -39,7 +32,7 @@ struct outcome {
                              not tell */
     bool no_fault_stayed; /* see struct sim_result */
     struct outcome_figures figures;
-    struct outcome_replay replay;
+    struct replay_facts replay;  /* It is interrupted if the line has none. */
     struct sim_samples *samples; /* owned; NULL: the line has none */
 };
 

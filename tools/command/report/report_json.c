@@ -274,7 +274,7 @@ static void put_replay(struct sim_json_writer *json,
     sim_json_put_text(json, "end", replay_word(replay->end));
     sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
-    sim_json_put_text(json, "state", replay_state_word(replay_state(replay)));
+    sim_json_put_text(json, "state", replay_words[replay_state(replay)].key);
     if (replay->raftsim_changed) {
         sim_json_put_bool(json, "raftsim_changed", true);
     }
@@ -456,7 +456,7 @@ void report_print_death_json(const struct death_report *report, FILE *out)
         sim_json_open_object(json, "replay");
         sim_json_put_text(json, "end", replay_word(report->replay->end));
         sim_json_put_text(json, "state",
-                          replay_state_word(replay_state(report->replay)));
+                          replay_words[replay_state(report->replay)].key);
         if (report->replay->binary_changed) {
             sim_json_put_bool(json, "binary_changed", true);
         }

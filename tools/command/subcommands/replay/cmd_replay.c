@@ -199,9 +199,7 @@ static enum exit_code replay_death(struct replaying *replaying,
     replay.failure = death.failure;
     replay.binary_changed = artifact_has_other_binary(
         artifact, replaying->runner.simulation.node_type);
-    replay.end = failure_equal(&replay.failure, &artifact->failure)
-                     ? REPLAY_SAME
-                     : REPLAY_OTHER;
+    replay.end = replay_end_of(&replay.failure, &artifact->failure);
     replaying->counts[replay_state(&replay)]++;
     if (replaying->request.json) {
         char *repeat = quoting_with_node(replaying->program, "replay", path,
@@ -288,24 +286,15 @@ static enum exit_code replay_file(const struct command_line *line,
 /* Prints "3 saved failures: 1 still failing, 2 fixed". */
 static void print_sum(const struct replaying *replaying, uint64_t n_files)
 {
-    static const char *const words[REPLAY_STATES] = {
-        [REPLAY_STATE_STILL_FAILING] = "still failing",
-        [REPLAY_STATE_FAILS_OTHERWISE] = "failing differently",
-        [REPLAY_STATE_FIXED] = "fixed",
-        [REPLAY_STATE_UNDECIDED] = "undecided",
-        [REPLAY_STATE_INTERRUPTED] = "interrupted",
-    };
-    const char *before = ": ";
+    uint64_t n_left = n_files;
     fputs(sim_count(n_files, "saved failure").text, stdout);
+    replay_print_counts(replaying->counts, replay_words, stdout);
     for (size_t i = 0; i < REPLAY_STATES; i++) {
-        if (replaying->counts[i] > 0) {
-            printf("%s%" PRIu64 " %s", before, replaying->counts[i], words[i]);
-            n_files -= replaying->counts[i];
-            before = ", ";
-        }
+        n_left -= replaying->counts[i];
     }
-    if (n_files > 0) {
-        printf("%s%" PRIu64 " not replayed", before, n_files);
+    if (n_left > 0) {
+        printf("%s %" PRIu64 " not replayed", n_left < n_files ? "," : ":",
+               n_left);
     }
     putchar('\n');
 }

@@ -250,7 +250,7 @@ static void print_end(const struct sweep *sweep, FILE *out)
     if (sweep_report_failed(report) > 0 && sweep->end != DRIVER_GIVEN_UP) {
         print_next_steps(sweep, out);
     }
-    if (sweep_corpus_count(&report->corpus, SWEEP_FIXED) > 0) {
+    if (sweep_corpus_count(&report->corpus, REPLAY_STATE_FIXED) > 0) {
         fprintf(out, "Fixed failures stay in %s until you remove them.\n",
                 sweep->options.request.failures);
     }

@@ -2,12 +2,9 @@
  *
  * Each has a worker of its own, which may crash or hang as with a seed. Their
  * results are printed in the order of their names. */
-#define _POSIX_C_SOURCE 200809L
-
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
@@ -32,34 +29,23 @@ struct sweep_old_failure {
 
 /* --- reading it ----------------------------------------------------------- */
 
-static void add_name(struct sweep *sweep, const char *name)
-{
-    char *path = sim_format("%s/%s", sweep->options.request.failures, name);
-    struct stat file;
-    if (name[0] == '.' || (stat(path, &file) == 0 && !S_ISREG(file.st_mode))) {
-        free(path);
-        return;
-    }
-    sweep->corpus = sim_grow(sweep->corpus, &sweep->corpus_capacity,
-                             sweep->n_corpus + 1, sizeof *sweep->corpus);
-    sweep->corpus[sweep->n_corpus++] =
-        (struct sweep_old_failure){.name = sim_strdup(name), .path = path};
-}
-
 /* Lists the corpus, which may not exist yet. Returns false on an error. */
 static bool list(struct sweep *sweep)
 {
     const char *directory = sweep->options.request.failures;
     struct arguments names;
-    if (!folder_list(directory, ".json", &names)) {
+    if (!folder_json_files(directory, &names)) {
         if (errno != ENOENT) {
             fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n",
                     directory, strerror(errno));
         }
         return errno == ENOENT;
     }
+    sweep->n_corpus = names.count;
+    sweep->corpus = sim_calloc(names.count + 1, sizeof *sweep->corpus);
     for (size_t i = 0; i < names.count; i++) {
-        add_name(sweep, names.argv[i]);
+        sweep->corpus[i].name = sim_strdup(names.argv[i]);
+        sweep->corpus[i].path = sim_format("%s/%s", directory, names.argv[i]);
     }
     arguments_free(&names);
     return true;
@@ -182,17 +168,14 @@ static void take_replay(struct plan *self, const struct plan_batch *batch,
     struct sweep_kept kept = {.file = sim_strdup(old->name),
                               .content = old->content,
                               .was = sim_strdup(old->was),
-                              .end = outcome->replay.end,
-                              .parted = outcome->replay.parted,
-                              .parted_at = outcome->replay.parted_at,
+                              .replay = outcome->replay,
                               .run = outcome->failure != NULL
                                          ? failed_run_copy(outcome->failure)
                                          : outcome_record(outcome)};
     failed_run_set(&kept.run.repeat, quoting_command(sweep->options.program,
                                                      "replay", old->path));
     if (outcome_type(outcome) == FAILURE_DIED) {
-        kept.end = failure_equal(&kept.run.id, &old->failure) ? REPLAY_SAME
-                                                              : REPLAY_OTHER;
+        kept.replay.end = replay_end_of(&kept.run.id, &old->failure);
     }
     progress_bar_clear(&driver->bar);
     sweep_kept_print(&kept, sweep->options.out);

@@ -79,7 +79,7 @@ static void print_corpus(const struct sweep_report *report, FILE *out)
     uint64_t rows = 0;
     for (size_t i = 0; i < corpus->count && rows < MAX_ROWS; i++) {
         const struct sweep_kept *kept = &corpus->items[i];
-        if (sweep_kept_state(kept) == SWEEP_FIXED) {
+        if (sweep_kept_state(kept) == REPLAY_STATE_FIXED) {
             continue;
         }
         if (rows == 0) {

@@ -104,7 +104,7 @@ static void add_kept(struct sim_text *text, const struct sweep_kept *kept)
     char *what = sweep_kept_text(kept);
     junit_begin_case(text, "corpus", kept->file);
     sim_text_put(text, ">\n");
-    if (kept->end == REPLAY_OUTDATED) {
+    if (kept->replay.end == REPLAY_OUTDATED) {
         sim_text_put(text, "      <failure type=\"outdated\" message=\"");
         junit_add_escaped(text, what, true);
         sim_text_put(text, "\">To search for it: ");

@@ -9,64 +9,62 @@
 
 /* --- one ------------------------------------------------------------------ */
 
-enum sweep_kept_state sweep_kept_state(const struct sweep_kept *kept)
-{
-    if (kept->end == REPLAY_OUTDATED) {
-        return SWEEP_OUTDATED;
-    }
-    if (kept->parted) {
-        return SWEEP_PARTED;
-    }
-    return kept->end == REPLAY_SAME    ? SWEEP_STILL_FAILING
-           : kept->end == REPLAY_OTHER ? SWEEP_FAILS_OTHERWISE
-                                       : SWEEP_FIXED;
-}
+const struct replay_words sweep_kept_words[REPLAY_STATES] = {
+    [REPLAY_STATE_STILL_FAILING] = {"still_failing", "still failing"},
+    [REPLAY_STATE_FAILS_OTHERWISE] = {"fails_otherwise", "failing differently"},
+    [REPLAY_STATE_FIXED] = {"fixed", "fixed"},
+    [REPLAY_STATE_DIVERGED] = {"parted", "diverged"},
+    [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
+    [REPLAY_STATE_OUTDATED] = {"outdated", "outdated"},
+    [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
+};
 
-const char *sweep_kept_word(enum sweep_kept_state state)
+enum replay_state sweep_kept_state(const struct sweep_kept *kept)
 {
-    static const char *const words[SWEEP_KEPT_STATES] = {
-        [SWEEP_STILL_FAILING] = "still_failing",
-        [SWEEP_FAILS_OTHERWISE] = "fails_otherwise",
-        [SWEEP_FIXED] = "fixed",
-        [SWEEP_PARTED] = "parted",
-        [SWEEP_OUTDATED] = "outdated",
-    };
-    return words[state];
+    const struct replay_facts *facts = &kept->replay;
+    return replay_has_failure(facts->end) && facts->diverged_at != 0
+               ? REPLAY_STATE_DIVERGED
+               : replay_decide(facts);
 }
 
 bool sweep_kept_fails(const struct sweep_kept *kept)
 {
-    return kept->end != REPLAY_FIXED;
+    return kept->replay.end != REPLAY_PASSED;
 }
 
 char *sweep_kept_text(const struct sweep_kept *kept)
 {
     struct sim_text text = {0};
-    if (sweep_kept_state(kept) == SWEEP_PARTED) {
+    if (sweep_kept_state(kept) == REPLAY_STATE_DIVERGED) {
         sim_text_add(&text, "diverged at step %" PRIu64 ", and ",
-                     kept->parted_at);
+                     kept->replay.diverged_at);
     }
-    switch (kept->end) {
-    case REPLAY_SAME:
+    switch (replay_decide(&kept->replay)) {
+    case REPLAY_STATE_STILL_FAILING:
         sim_text_add(&text, "still failing: %s", kept->run.problem);
+        return text.bytes;
+    case REPLAY_STATE_FAILS_OTHERWISE:
+        sim_text_add(&text, "fails differently: %s", kept->run.problem);
         break;
-    case REPLAY_OTHER:
-        sim_text_add(&text, "fails differently: %s; it was: %s",
-                     kept->run.problem, kept->was);
+    case REPLAY_STATE_FIXED:
+        sim_text_put(&text, "fixed");
         break;
-    case REPLAY_OUTDATED:
-        sim_text_add(
-            &text,
-            "outdated: it no longer repeats because raftsim has "
-            "changed, and 'raftsim replay' searches for it; it was: %s",
-            kept->was);
+    case REPLAY_STATE_UNRECORDED:
+        sim_text_put(&text, "undecided: it did not fail, but the file has no "
+                            "steps to compare the run with");
         break;
-    case REPLAY_FIXED:
-    case REPLAY_INTERRUPTED:
-        sim_text_add(&text, "%s; it was: %s",
-                     kept->parted ? "not failing" : "fixed", kept->was);
+    case REPLAY_STATE_OUTDATED:
+        sim_text_put(&text,
+                     "outdated: it no longer repeats because raftsim "
+                     "has changed, and 'raftsim replay' searches for it");
+        break;
+    case REPLAY_STATE_DIVERGED:
+    case REPLAY_STATE_INTERRUPTED:
+    case REPLAY_STATES:
+        sim_text_put(&text, "not failing");
         break;
     }
+    sim_text_add(&text, "; it was: %s", kept->was);
     return text.bytes;
 }
 
@@ -122,7 +120,7 @@ struct sweep_kept *sweep_corpus_find(const struct sweep_corpus *corpus,
 }
 
 uint64_t sweep_corpus_count(const struct sweep_corpus *corpus,
-                            enum sweep_kept_state state)
+                            enum replay_state state)
 {
     uint64_t count = 0;
     for (size_t i = 0; i < corpus->count; i++) {
@@ -136,69 +134,46 @@ enum exit_code sweep_corpus_code(const struct sweep_corpus *corpus)
     enum exit_code worst = EXIT_AS_EXPECTED;
     for (size_t i = 0; i < corpus->count; i++) {
         const struct sweep_kept *kept = &corpus->items[i];
-        enum exit_code code = kept->end == REPLAY_OUTDATED ? EXIT_UNEXPECTED
-                              : sweep_kept_fails(kept)
-                                  ? failure_exit_code(kept->run.id.type)
-                                  : EXIT_AS_EXPECTED;
+        enum exit_code code = kept->replay.end == REPLAY_OUTDATED
+                                  ? EXIT_UNEXPECTED
+                                  : failure_exit_code(kept->run.id.type);
         worst = code > worst ? code : worst;
     }
     return worst;
 }
 
-static uint64_t count_failing(const struct sweep_corpus *corpus)
-{
-    uint64_t count = 0;
-    for (size_t i = 0; i < corpus->count; i++) {
-        count += sweep_kept_fails(&corpus->items[i]) ? 1 : 0;
-    }
-    return count;
-}
-
-/* The command that replays the first that fails. */
-static void print_repeat(const struct sweep_corpus *corpus, FILE *out)
-{
-    for (size_t i = 0; i < corpus->count; i++) {
-        if (sweep_kept_fails(&corpus->items[i])) {
-            fprintf(out, "    to replay the first that fails: %s\n",
-                    corpus->items[i].run.repeat);
-            return;
-        }
-    }
-}
-
 void sweep_corpus_print(const struct sweep_corpus *corpus, FILE *out)
 {
-    static const char *const words[SWEEP_KEPT_STATES] = {
-        "still failing", "failing differently", "fixed", "diverged",
-        "outdated"};
-    const char *between = ": ";
+    uint64_t counts[REPLAY_STATES] = {0};
+    uint64_t failing = 0;
+    const char *repeat = NULL;
     if (!corpus->wanted) {
         return;
     }
-    fprintf(out, "corpus: %s replayed",
-            sim_count(corpus->count, "kept failure").text);
-    for (int i = 0; i < SWEEP_KEPT_STATES; i++) {
-        uint64_t count = sweep_corpus_count(corpus, (enum sweep_kept_state)i);
-        if (count > 0) {
-            fprintf(out, "%s%" PRIu64 " %s", between, count, words[i]);
-            between = ", ";
+    for (size_t i = 0; i < corpus->count; i++) {
+        const struct sweep_kept *kept = &corpus->items[i];
+        counts[sweep_kept_state(kept)]++;
+        if (sweep_kept_fails(kept) && failing++ == 0) {
+            repeat = kept->run.repeat;
         }
     }
-    uint64_t failing = count_failing(corpus);
-    if (failing > 0) {
-        fprintf(out, "; %" PRIu64 " of them fail%s", failing,
+    fprintf(out, "corpus: %s replayed",
+            sim_count(corpus->count, "kept failure").text);
+    replay_print_counts(counts, sweep_kept_words, out);
+    if (repeat != NULL) {
+        fprintf(out, "; %" PRIu64 " of them fail%s\n", failing,
                 failing == 1 ? "s" : "");
+        fprintf(out, "    to replay the first that fails: %s", repeat);
     }
     fputc('\n', out);
-    print_repeat(corpus, out);
 }
 
 /* --- joined --------------------------------------------------------------- */
 
 static bool same_end(const struct sweep_kept *a, const struct sweep_kept *b)
 {
-    return a->end == b->end && a->parted == b->parted &&
-           a->parted_at == b->parted_at &&
+    return a->replay.end == b->replay.end &&
+           a->replay.diverged_at == b->replay.diverged_at &&
            failed_run_same_end(&a->run, &b->run);
 }
 
@@ -258,6 +233,8 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
         struct sweep_kept *one = sweep_corpus_find(corpus, two->file);
         if (one != NULL) {
             failed_run_join(&one->run, &two->run);
+            /* Reports of older releases say "fixed" in place of "undecided". */
+            one->replay.follows = one->replay.follows && two->replay.follows;
         } else {
             sweep_corpus_add(corpus, copy_kept(two));
         }

@@ -1,16 +1,5 @@
 /* What became of the failures of a corpus: files of runs that failed once, each
  * of which was replayed before a sweep began. A part of the report of a sweep.
- *
- *   still failing      the same thing goes wrong
- *   fails differently  something else does
- *   fixed              nothing does, and all that was recorded was followed
- *   diverged           the run left the recording before its end, as what nodes
- *                      do has changed. If nothing goes wrong, that is no proof
- *   outdated           nothing goes wrong, but raftsim has changed, so that is
- *                      no proof either. It counts as failing
- *
- * A run that goes on well beyond the end of its recording has not parted from
- * it: that is what a failure does that is fixed.
  */
 #ifndef TOOLS_SWEEP_KEPT_H
 #define TOOLS_SWEEP_KEPT_H
@@ -20,24 +9,13 @@
 
 #include "tools/command/cli/command.h"
 #include "tools/command/failure/failed_run.h"
-#include "tools/command/failure/replay.h"
-
-enum sweep_kept_state {
-    SWEEP_STILL_FAILING,
-    SWEEP_FAILS_OTHERWISE,
-    SWEEP_FIXED,
-    SWEEP_PARTED,
-    SWEEP_OUTDATED,
-    SWEEP_KEPT_STATES,
-};
+#include "tools/command/failure/replay_state.h"
 
 struct sweep_kept {
     char *file;          /* its name in the corpus */
     uint64_t content;    /* a hash of the file's bytes */
     char *was;           /* what went wrong when it was kept */
-    enum replay_end end; /* not REPLAY_INTERRUPTED */
-    bool parted;
-    uint64_t parted_at;       /* the first step that is not the recorded one */
+    struct replay_facts replay; /* Its end is not REPLAY_INTERRUPTED. */
     struct failed_run run;    /* as it ended now. Its `what` and `problem` are
                                     empty if nothing goes wrong */
 };
@@ -49,10 +27,12 @@ struct sweep_corpus {
     size_t count, capacity;
 };
 
-enum sweep_kept_state sweep_kept_state(const struct sweep_kept *kept);
+/* Returns the state under which a sweep counts it. A run that has diverged is
+ * counted as that, even if it fails. */
+enum replay_state sweep_kept_state(const struct sweep_kept *kept);
 
-/* "still_failing" */
-const char *sweep_kept_word(enum sweep_kept_state state);
+/* These are the words of `sweep --corpus`, by state. */
+extern const struct replay_words sweep_kept_words[REPLAY_STATES];
 
 /* Whether something goes wrong in it now, or it is outdated. */
 bool sweep_kept_fails(const struct sweep_kept *kept);
@@ -69,7 +49,7 @@ struct sweep_kept *sweep_corpus_find(const struct sweep_corpus *corpus,
                                      const char *file);
 
 uint64_t sweep_corpus_count(const struct sweep_corpus *corpus,
-                            enum sweep_kept_state state);
+                            enum replay_state state);
 
 /* The highest exit code of those that fail. */
 enum exit_code sweep_corpus_code(const struct sweep_corpus *corpus);

@@ -103,14 +103,17 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
     const char *file = json_text(item, "file");
     const char *was = json_text(item, "was");
     const cJSON *parted = json_member(item, "parted_at_step");
-    kept.end = replay_end_named(json_text_or_empty(item, "end"));
-    kept.parted = parted != NULL;
+    kept.replay.end = replay_end_named(json_text_or_empty(item, "end"));
+    kept.replay.follows =
+        strcmp(json_text_or_empty(item, "state"),
+               sweep_kept_words[REPLAY_STATE_UNRECORDED].key) != 0;
     if (file == NULL || was == NULL ||
         sweep_corpus_find(corpus, file) != NULL ||
         !json_hash(json_member(item, "content"), &kept.content) ||
-        kept.end == REPLAY_INTERRUPTED ||
-        (parted != NULL && !json_number(parted, &kept.parted_at)) ||
-        !read_run(&kept.run, item, replay_has_failure(kept.end))) {
+        kept.replay.end == REPLAY_INTERRUPTED ||
+        (parted != NULL && (!json_number(parted, &kept.replay.diverged_at) ||
+                            kept.replay.diverged_at == 0)) ||
+        !read_run(&kept.run, item, replay_has_failure(kept.replay.end))) {
         return false;
     }
     kept.file = sim_strdup(file);

@@ -34,7 +34,7 @@ struct sweep_old_failure;
 struct sweep {
     struct sweep_options options;
     struct sweep_old_failure *corpus; /* what is to be replayed, by name */
-    size_t n_corpus, corpus_capacity;
+    size_t n_corpus;
     struct sweep_report report;
     struct input_text
         *texts; /* the scenarios, as they were when the sweep began */

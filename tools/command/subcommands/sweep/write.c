@@ -43,8 +43,8 @@ static void put_limits(struct sim_json_writer *writer,
     sim_json_close_object(writer);
 }
 
-/* Of one that died, neither steps nor a hash are known; of one that does not
- * fail any more, not what went wrong. */
+/* A run that died has neither steps nor a hash, and one that no longer fails
+ * has no problem. */
 static void put_run(struct sim_json_writer *writer,
                     const struct failed_run *failure)
 {
@@ -70,10 +70,11 @@ static void put_kept(struct sim_json_writer *writer,
     sim_json_open_object(writer, NULL);
     sim_json_put_text(writer, "file", kept->file);
     sim_json_put_hash(writer, "content", kept->content);
-    sim_json_put_text(writer, "state", sweep_kept_word(sweep_kept_state(kept)));
-    sim_json_put_text(writer, "end", replay_word(kept->end));
-    if (kept->parted) {
-        sim_json_put_number(writer, "parted_at_step", kept->parted_at);
+    sim_json_put_text(writer, "state",
+                      sweep_kept_words[sweep_kept_state(kept)].key);
+    sim_json_put_text(writer, "end", replay_word(kept->replay.end));
+    if (kept->replay.diverged_at != 0) {
+        sim_json_put_number(writer, "parted_at_step", kept->replay.diverged_at);
     }
     sim_json_put_text(writer, "was", kept->was);
     put_run(writer, &kept->run);

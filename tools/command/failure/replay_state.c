@@ -1,0 +1,79 @@
+#include "tools/command/failure/replay_state.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+enum replay_state replay_decide(const struct replay_facts *facts)
+{
+    switch (facts->found_again ? REPLAY_SAME : facts->end) {
+    case REPLAY_SAME:
+        return REPLAY_STATE_STILL_FAILING;
+    case REPLAY_OTHER:
+        return REPLAY_STATE_FAILS_OTHERWISE;
+    case REPLAY_OUTDATED:
+        return REPLAY_STATE_OUTDATED;
+    case REPLAY_INTERRUPTED:
+        return REPLAY_STATE_INTERRUPTED;
+    case REPLAY_PASSED:
+        break;
+    }
+    if (facts->diverged_at != 0) {
+        return REPLAY_STATE_DIVERGED;
+    }
+    return facts->follows ? REPLAY_STATE_FIXED : REPLAY_STATE_UNRECORDED;
+}
+
+bool replay_is_undecided(enum replay_state state)
+{
+    return state > REPLAY_STATE_FIXED && state < REPLAY_STATE_INTERRUPTED;
+}
+
+void replay_print_counts(const uint64_t *counts,
+                         const struct replay_words *words, FILE *out)
+{
+    const char *before = ": ";
+    uint64_t count = 0;
+    for (size_t i = 0; i < REPLAY_STATES; i++) {
+        bool goes_on = i + 1 < REPLAY_STATES &&
+                       strcmp(words[i].counted, words[i + 1].counted) == 0;
+        count += counts[i];
+        if (count > 0 && !goes_on) {
+            fprintf(out, "%s%" PRIu64 " %s", before, count, words[i].counted);
+            before = ", ";
+            count = 0;
+        }
+    }
+}
+
+enum replay_end replay_end_of(const struct failure *now,
+                              const struct failure *saved)
+{
+    return failure_equal(now, saved) ? REPLAY_SAME : REPLAY_OTHER;
+}
+
+bool replay_has_failure(enum replay_end end)
+{
+    return end == REPLAY_SAME || end == REPLAY_OTHER;
+}
+
+const char *replay_word(enum replay_end end)
+{
+    static const char *const words[] = {
+        [REPLAY_SAME] = "same",
+        [REPLAY_OTHER] = "other",
+        [REPLAY_PASSED] = "fixed",
+        [REPLAY_OUTDATED] = "outdated",
+        [REPLAY_INTERRUPTED] = "interrupted",
+    };
+    return words[end];
+}
+
+enum replay_end replay_end_named(const char *word)
+{
+    int end = REPLAY_SAME;
+    while (end < REPLAY_INTERRUPTED &&
+           strcmp(word, replay_word((enum replay_end)end)) != 0) {
+        end++;
+    }
+    return (enum replay_end)end;
+}

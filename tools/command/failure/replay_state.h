@@ -1,0 +1,71 @@
+/* Is a saved failure fixed? Every command that answers this question gives the
+ * facts of a replay to replay_decide(), and only has its own words for the
+ * answer. */
+#ifndef TOOLS_REPLAY_STATE_H
+#define TOOLS_REPLAY_STATE_H
+
+#include <stdint.h>
+#include <stdio.h>
+
+#include "tools/command/failure/failure.h"
+
+/* How the replay's own run ended. */
+enum replay_end {
+    REPLAY_SAME,        /* It failed the same check. */
+    REPLAY_OTHER,       /* It failed another check. */
+    REPLAY_PASSED,      /* It did not fail, which alone does not show a fix. */
+    REPLAY_OUTDATED,    /* It did not fail, but raftsim changed (machine.h). */
+    REPLAY_INTERRUPTED, /* It did not end, so nothing is known. */
+};
+
+struct replay_facts {
+    enum replay_end end;
+    bool follows; /* The file has decisions and steps, which the run follows. */
+    /* This is the first recorded step that the run did not make, or 0. A run
+     * that goes on after the end of its recording has not diverged. */
+    uint64_t diverged_at;
+    bool found_again; /* A search found the failure with another seed. */
+};
+
+/* What the facts show. The three states after FIXED are undecided: the run did
+ * not fail, but it may be another run than the saved one. */
+enum replay_state {
+    REPLAY_STATE_STILL_FAILING,
+    REPLAY_STATE_FAILS_OTHERWISE,
+    REPLAY_STATE_FIXED,      /* It made each recorded step, and did not fail. */
+    REPLAY_STATE_DIVERGED,   /* It left the recording. */
+    REPLAY_STATE_UNRECORDED, /* The file has no steps to compare it with. */
+    REPLAY_STATE_OUTDATED,   /* raftsim has changed since the file was saved. */
+    REPLAY_STATE_INTERRUPTED,
+    REPLAY_STATES,
+};
+
+/* A command has a table of these, by state. */
+struct replay_words {
+    const char *key;     /* It stands in JSON: "fails_otherwise". */
+    const char *counted; /* It follows a number: "failing differently". */
+};
+
+enum replay_state replay_decide(const struct replay_facts *facts);
+
+bool replay_is_undecided(enum replay_state state);
+
+/* Prints ": 1 still failing, 2 fixed". Both arrays are indexed by state, and
+ * neighbours that have the same words are counted together. */
+void replay_print_counts(const uint64_t *counts,
+                         const struct replay_words *words, FILE *out);
+
+/* Returns the end of a run that failed `now`, and failed as `saved` before. */
+enum replay_end replay_end_of(const struct failure *now,
+                              const struct failure *saved);
+
+/* Returns whether the replay's own run failed. */
+bool replay_has_failure(enum replay_end end);
+
+/* Returns the word for an end in JSON. That of REPLAY_PASSED is "fixed". */
+const char *replay_word(enum replay_end end);
+
+/* Returns the end with that word, or REPLAY_INTERRUPTED if there is none. */
+enum replay_end replay_end_named(const char *word);
+
+#endif
