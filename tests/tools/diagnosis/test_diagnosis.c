@@ -106,7 +106,7 @@ static struct diagnosis read_from(const char *text)
 /* Also expects that the diagnosis is the same after it was written and read. */
 static void expect_row(const struct row *row)
 {
-    struct watched_steps watched = {.steps = NULL};
+    struct watched_steps watched = {.items = NULL};
     for (size_t i = 0; i < MAX_STEPS && row->steps[i].items != NULL; i++) {
         const struct step *step = &row->steps[i];
         char *answer =
@@ -116,7 +116,8 @@ static void expect_row(const struct row *row)
             (struct watched_step){step->number, step->number,
                                   .node = step->node > 0 ? step->node : 1},
             answer);
-        cr_assert_eq(watched.count, i + 1, "%s", answer);
+        cr_assert_eq(watched.end[-1].what, WATCHED_OTHER, "%s", answer);
+        cr_assert_eq(watched.end[-1].step.number, step->number, "%s", answer);
         free(answer);
     }
     struct diagnosis made = diagnosis__find(row->blame, &watched);

@@ -24,12 +24,6 @@ struct search {
     const struct watched_steps *watched;
 };
 
-/* An item with its step. All zero: none was found. */
-struct found {
-    const struct watched_step *step;
-    const struct watched_item *item;
-};
-
 static bool has_line(const struct watched_item *item)
 {
     return item != NULL && item->place.n_frames > 0;
@@ -69,20 +63,18 @@ static bool is_deed(const struct watched_item *item,
 }
 
 /* Returns the last item that is the deed, in the node's steps in that range. */
-static struct found find_deed(const struct watched_steps *watched,
-                              uint32_t node, uint64_t from_step,
-                              uint64_t until_step, const struct sim_deed *deed)
+static const struct watched_item *find_deed(const struct watched_steps *watched,
+                                            uint32_t node, uint64_t from_step,
+                                            uint64_t until_step,
+                                            const struct sim_deed *deed)
 {
-    struct found found = {.item = NULL};
-    for (size_t i = 0; i < watched->count; i++) {
-        const struct watched_step *step = &watched->steps[i];
-        for (const struct watched_item *at = step->items; at < step->end;
-             at++) {
-            if (step->node == node && step->step >= from_step &&
-                step->step <= until_step &&
-                is_deed(at, deed, step->step < until_step)) {
-                found = (struct found){step, at};
-            }
+    const struct watched_item *found = NULL;
+    for (const struct watched_item *at = watched->items; at != watched->end;
+         at++) {
+        uint64_t step = at->step.number;
+        if (at->step.node == node && step >= from_step && step <= until_step &&
+            is_deed(at, deed, step < until_step)) {
+            found = at;
         }
     }
     return found;
@@ -116,23 +108,24 @@ static void add_deed(struct sim_text *text, const struct sim_deed *deed,
 }
 
 /* Sets the statement of a deed that has shown in step `shown_in`. */
-static void set_statement(struct diagnosis *diagnosis, struct found found,
+static void set_statement(struct diagnosis *diagnosis,
+                          const struct watched_item *found,
                           const struct sim_deed *deed, uint64_t shown_in,
                           bool was_lost)
 {
     struct sim_text text = {0};
     sim_text_add(&text, "In step %" PRIu64 ", node %" PRIu32 " ", shown_in,
-                 found.step->node);
-    add_deed(&text, deed, found.item);
+                 found->step.node);
+    add_deed(&text, deed, found);
     sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
-    struct diagnosis_place place = place_of(diagnosis, found.item, text.bytes);
+    struct diagnosis_place place = place_of(diagnosis, found, text.bytes);
     /* A function such as become_leader() leaves the condition to its caller. */
     if (place.n_frames > 1) {
         diagnosis__read_source(&diagnosis->memory, &place.frames[1],
                                LINES_BEFORE, 0);
     }
     diagnosis->statement = (struct diagnosis_statement){
-        place, deed->kind, found.step->step, .was_lost = was_lost};
+        place, deed->kind, found->step.number, .was_lost = was_lost};
 }
 
 /* --- the way to the disk and back ----------------------------------------- */
@@ -141,17 +134,13 @@ static void set_statement(struct diagnosis *diagnosis, struct found found,
 static const struct watched_item *find_read_of(const struct search *search,
                                                const char *path)
 {
-    for (size_t i = 0; i < search->watched->count && path[0] != '\0'; i++) {
-        const struct watched_step *step = &search->watched->steps[i];
-        if (step->node != search->blame->node ||
-            step->step + 1 < search->blame->step) {
-            continue;
-        }
-        for (const struct watched_item *at = step->items; at < step->end;
-             at++) {
-            if (at->what == WATCHED_READ && strcmp(at->place.text, path) == 0) {
-                return at;
-            }
+    const struct watched_steps *watched = search->watched;
+    for (const struct watched_item *at = watched->items; at != watched->end;
+         at++) {
+        if (at->what == WATCHED_READ && at->step.node == search->blame->node &&
+            at->step.number + 1 >= search->blame->step && path[0] != '\0' &&
+            strcmp(at->place.text, path) == 0) {
+            return at;
         }
     }
     return NULL;
@@ -169,11 +158,11 @@ static const struct watched_item *follow(const struct search *search,
                                          const struct watched_item *item,
                                          struct names *names)
 {
-    size_t length = strlen(item->place.text);
     if ((item->what != WATCHED_RENAME && item->what != WATCHED_LINK) ||
-        length == 0) {
+        item->place.text[0] == '\0') {
         return NULL;
     }
+    size_t length = strlen(item->place.text);
     for (size_t i = 0; i < names->count && names->count < MAX_NAMES; i++) {
         char *old = names->paths[i];
         if (strncmp(old, item->place.text, length) == 0 &&
@@ -192,19 +181,14 @@ static const struct watched_item *follow(const struct search *search,
 /* Returns the restart's first read of the file that `access` has written or
  * synced, by any name that it gets afterwards; or NULL. */
 static const struct watched_item *find_read(const struct search *search,
-                                            struct found access)
+                                            const struct watched_item *access)
 {
-    const struct watched_step *end =
-        search->watched->steps + search->watched->count;
-    const char *path = access.item->place.text;
+    const char *path = access->place.text;
     const struct watched_item *read = find_read_of(search, path);
     struct names names = {{sim_strdup(path)}, 1};
-    for (const struct watched_step *step = access.step; step < end; step++) {
-        const struct watched_item *at =
-            step == access.step ? access.item : step->items;
-        for (;
-             at < step->end && step->node == access.step->node && read == NULL;
-             at++) {
+    for (const struct watched_item *at = access;
+         at < search->watched->end && read == NULL; at++) {
+        if (at->step.node == access->step.node) {
             read = follow(search, at, &names);
         }
     }
@@ -223,17 +207,17 @@ static const char *name_of(const struct watched_item *access)
 /* Adds the step's first write or sync after the change whose file the restart
  * reads. Any other file may be only a log for people. Returns that read. */
 static const struct watched_item *add_access(const struct search *search,
-                                             struct found at, unsigned what,
-                                             const char *words)
+                                             const struct watched_item *at,
+                                             unsigned what, const char *words)
 {
-    for (; at.item < at.step->end; at.item++) {
+    for (; at->what != WATCHED_STEP; at++) {
         const struct watched_item *read =
-            at.item->what == what ? find_read(search, at) : NULL;
-        if (read != NULL && has_line(at.item)) {
-            bool is_renamed = strcmp(name_of(at.item), name_of(read)) != 0;
+            at->what == what ? find_read(search, at) : NULL;
+        if (read != NULL && has_line(at)) {
+            bool is_renamed = strcmp(name_of(at), name_of(read)) != 0;
             search->diagnosis->statement.write =
-                place_of(search->diagnosis, at.item,
-                         sim_format("%s %s%s%s", words, name_of(at.item),
+                place_of(search->diagnosis, at,
+                         sim_format("%s %s%s%s", words, name_of(at),
                                     is_renamed ? ", which becomes " : "",
                                     is_renamed ? name_of(read) : ""));
         }
@@ -244,7 +228,8 @@ static const struct watched_item *add_access(const struct search *search,
     return NULL;
 }
 
-static void add_storage(const struct search *search, struct found change)
+static void add_storage(const struct search *search,
+                        const struct watched_item *change)
 {
     const struct watched_item *read =
         add_access(search, change, WATCHED_WRITE, "It then writes to");
@@ -283,12 +268,12 @@ static bool is_call_of(const struct diagnosis_place *inner,
 /* Returns the last test that the item's function has left to another one. A
  * wrong condition is often there. */
 static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
-                                            struct found user)
+                                            const struct watched_item *user)
 {
-    for (const struct watched_item *at = user.item; at > user.step->items;) {
-        at--;
+    for (const struct watched_item *at = user - 1; at->what != WATCHED_STEP;
+         at--) {
         if (at->what == WATCHED_DECIDE &&
-            is_call_of(&at->place, &user.item->place)) {
+            is_call_of(&at->place, &user->place)) {
             return diagnosis__place(&diagnosis->memory, at,
                                     "Its function last relied on this answer",
                                     LINES_OF_DECISION, 0);
@@ -299,11 +284,12 @@ static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
 
 /* Returns the step's last send to the node, or NULL if it has sent there from
  * several places. */
-static const struct watched_item *find_send(const struct watched_step *step,
+static const struct watched_item *find_send(const struct watched_item *step,
                                             uint32_t to)
 {
     const struct watched_item *found = NULL;
-    for (const struct watched_item *at = step->items; at < step->end; at++) {
+    for (const struct watched_item *at = step + 1; at->what != WATCHED_STEP;
+         at++) {
         if (at->what != SIM_DEED_SEND || at->value != to) {
             continue;
         }
@@ -320,17 +306,17 @@ static void add_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
     struct diagnosis_statement *statement = &search->diagnosis->statement;
-    struct found send = {.item = NULL};
-    for (size_t i = 0; i < search->watched->count; i++) {
-        const struct watched_step *step = &search->watched->steps[i];
-        if (step->node == blame->reply_node &&
-            step->step == blame->reply_step) {
-            send = (struct found){step, find_send(step, blame->node)};
+    const struct watched_item *send = NULL;
+    for (const struct watched_item *at = search->watched->items;
+         at != search->watched->end; at++) {
+        if (at->what == WATCHED_STEP && at->step.node == blame->reply_node &&
+            at->step.number == blame->reply_step) {
+            send = find_send(at, blame->node);
         }
     }
-    if (has_line(send.item)) {
+    if (has_line(send)) {
         statement->reply = place_of(
-            search->diagnosis, send.item,
+            search->diagnosis, send,
             sim_format("The last message before that was sent in step %" PRIu64
                        " by node %" PRIu32 ", which %s",
                        blame->reply_step, blame->reply_node,
@@ -345,68 +331,61 @@ static void add_reply(const struct search *search)
 
 /* Returns the item in which the node has cleared `blame->voted` within its
  * term. It explains the loss in a restart only if a save has followed. */
-static struct found find_clearing(const struct search *search)
+static const struct watched_item *find_clearing(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
-    const struct found none = {.item = NULL};
-    struct found found = none;
+    const struct watched_item *found = NULL;
     bool has_vote = false;
     /* The variable was set in an earlier term. It does not change if the node
      * votes the same way again, so only after `voted_step` is it this vote. */
     bool is_older = false;
     bool is_saved = false;
-    for (size_t i = 0; i < search->watched->count; i++) {
-        const struct watched_step *step = &search->watched->steps[i];
-        if (step->node != blame->node || step->step > blame->vote_until_step) {
+    for (const struct watched_item *at = search->watched->items;
+         at != search->watched->end; at++) {
+        if (at->step.node != blame->node ||
+            at->step.number > blame->vote_until_step) {
             continue;
         }
-        for (const struct watched_item *at = step->items; at < step->end;
-             at++) {
-            if (at->what == SIM_DEED_TERM) {
-                has_vote = has_vote && at->value <= blame->voted.term;
-                is_older = true;
-                found = none;
-            } else if (at->what == SIM_DEED_VOTE) {
-                if (has_vote && at->value == SIM_NONE &&
-                    (!is_older || step->step > blame->voted_step)) {
-                    found = (struct found){step, at};
-                }
-                has_vote = at->value == blame->voted.vote;
-                found = has_vote ? none : found;
-                is_older = is_saved = false;
-            } else if (at->what == WATCHED_WRITE && !is_saved) {
-                is_saved = find_read(search, (struct found){step, at}) != NULL;
+        if (at->what == SIM_DEED_TERM) {
+            has_vote = has_vote && at->value <= blame->voted.term;
+            is_older = true;
+            found = NULL;
+        } else if (at->what == SIM_DEED_VOTE) {
+            if (has_vote && at->value == SIM_NONE &&
+                (!is_older || at->step.number > blame->voted_step)) {
+                found = at;
             }
+            has_vote = at->value == blame->voted.vote;
+            found = has_vote ? NULL : found;
+            is_older = is_saved = false;
+        } else if (at->what == WATCHED_WRITE && !is_saved) {
+            is_saved = find_read(search, at) != NULL;
         }
     }
-    return is_saved || !blame->was_lost ? found : none;
+    return is_saved || !blame->was_lost ? found : NULL;
 }
 
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct watched_steps *watched)
 {
     static const struct sim_deed raising = {.kind = SIM_DEED_RAISE};
-    if (watched->count == 0) {
-        return false;
-    }
-    const struct watched_step *last = &watched->steps[watched->count - 1];
     /* Several nodes can restart and crash in one step. The run fails with the
      * first of them. */
-    struct found found = {.item = NULL};
-    for (const struct watched_step *step = watched->steps;
-         step <= last && found.item == NULL; step++) {
-        if (step->step == last->step) {
-            found = find_deed(watched, step->node, last->step, last->step,
-                              &raising);
+    const struct watched_item *found = NULL;
+    for (const struct watched_item *at = watched->items;
+         at != watched->end && found == NULL; at++) {
+        uint64_t last = watched->end[-1].step.number;
+        if (at->what == WATCHED_STEP && at->step.number == last) {
+            found = find_deed(watched, at->step.node, last, last, &raising);
         }
     }
-    if (has_line(found.item)) {
+    if (has_line(found)) {
         diagnosis->led_there = true;
-        diagnosis->node = found.step->node;
-        diagnosis->step = last->step;
-        set_statement(diagnosis, found, &raising, last->step, false);
+        diagnosis->node = found->step.node;
+        diagnosis->step = found->step.number;
+        set_statement(diagnosis, found, &raising, found->step.number, false);
     }
-    return has_line(found.item);
+    return has_line(found);
 }
 
 void diagnosis__find_statement(struct diagnosis *diagnosis,
@@ -423,9 +402,9 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);
     }
-    struct found found = find_clearing(&search);
-    if (blame->voted.vote != SIM_NONE && has_line(found.item)) {
-        set_statement(diagnosis, found, &clearing, found.step->step, false);
+    const struct watched_item *found = find_clearing(&search);
+    if (blame->voted.vote != SIM_NONE && has_line(found)) {
+        set_statement(diagnosis, found, &clearing, found->step.number, false);
         diagnosis->statement.decision = find_decision(diagnosis, found);
         return;
     }
@@ -433,7 +412,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         const struct sim_deed *deed = &blame->deeds[i];
         found = find_deed(watched, blame->node, blame->from_step,
                           blame->deed_step, deed);
-        if (!has_line(found.item)) {
+        if (!has_line(found)) {
             continue;
         }
         set_statement(diagnosis, found, deed, blame->deed_step,

@@ -30,7 +30,7 @@ static bool is_alike(const struct watched_item *a, const struct watched_item *b)
 }
 
 static void add_item(struct groups *groups, const struct watched_item *item,
-                     uint32_t node, bool is_stuck)
+                     bool is_stuck)
 {
     size_t i = 0;
     while (i < groups->count &&
@@ -49,16 +49,17 @@ static void add_item(struct groups *groups, const struct watched_item *item,
     thread->catches = item->what == WATCHED_CATCH;
     /* A correct Raft keeps catching network errors while a node is down. */
     thread->is_suspect = is_stuck || (thread->catches && item->value != 1);
-    sim_set_add(&thread->nodes, node);
+    sim_set_add(&thread->nodes, item->step.node);
 }
 
 /* Returns whether the step has this wait, with its holder at the same line. */
-static bool has_wait(const struct watched_step *step,
+static bool has_wait(const struct watched_item *step,
                      const struct watched_item *wait)
 {
     bool has_holder =
         wait[1].what == WATCHED_HOLDS && wait[1].place.n_frames > 0;
-    for (const struct watched_item *at = step->items; at < step->end; at++) {
+    for (const struct watched_item *at = step + 1; at->what != WATCHED_STEP;
+         at++) {
         if (is_alike(wait, at) && (!has_holder || is_alike(wait + 1, at + 1))) {
             return true;
         }
@@ -68,52 +69,45 @@ static bool has_wait(const struct watched_step *step,
 
 /* Returns whether a thread has waited at a lock in each of the node's last
  * steps, from `until_us` or earlier on. */
-static bool is_stuck(const struct watched_steps *watched, uint32_t node,
-                     uint64_t until_us, const struct watched_item *wait)
+static bool is_stuck(const struct watched_steps *watched, uint64_t until_us,
+                     const struct watched_item *wait)
 {
-    for (size_t i = watched->count; i > 0; i--) {
-        const struct watched_step *step = &watched->steps[i - 1];
-        if (step->node == node && !has_wait(step, wait)) {
+    for (const struct watched_item *at = wait; at > watched->items;) {
+        at--;
+        if (at->what != WATCHED_STEP || at->step.node != wait->step.node) {
+            continue;
+        }
+        if (!has_wait(at, wait)) {
             break;
         }
-        if (step->node == node && step->time_us <= until_us) {
+        if (at->step.time_us <= until_us) {
             return wait->value == 1;
         }
     }
     return false;
 }
 
-static bool is_last_of_node(const struct watched_steps *watched, size_t place)
-{
-    size_t later = place + 1;
-    while (later < watched->count &&
-           watched->steps[later].node != watched->steps[place].node) {
-        later++;
-    }
-    return later == watched->count;
-}
-
 static struct groups find_groups(const struct sim_blame *blame,
                                  const struct watched_steps *watched)
 {
     struct groups groups = {.items = NULL};
-    for (size_t i = 0; i < watched->count; i++) {
-        const struct watched_step *step = &watched->steps[i];
-        uint64_t from_step = blame->last_steps[step->node];
-        bool is_last = is_last_of_node(watched, i);
-        for (const struct watched_item *at = step->items; at < step->end;
-             at++) {
-            if (from_step == 0 || step->step < from_step ||
-                at->place.n_frames == 0) {
-                continue;
-            }
-            if (at->what == WATCHED_CATCH) {
-                add_item(&groups, at, step->node, false);
-            } else if (is_last && at->what == WATCHED_WAIT) {
-                add_item(
-                    &groups, at, step->node,
-                    is_stuck(watched, step->node, blame->stuck_since_us, at));
-            }
+    const struct watched_item *last_step[SIM_MAX_NODES + 1] = {NULL};
+    const struct watched_item *at;
+    for (at = watched->items; at != watched->end; at++) {
+        if (at->what == WATCHED_STEP) {
+            last_step[at->step.node] = at;
+        }
+    }
+    for (at = watched->items; at != watched->end; at++) {
+        uint64_t from_step = blame->last_steps[at->step.node];
+        if (from_step == 0 || at->step.number < from_step ||
+            at->place.n_frames == 0) {
+            continue;
+        }
+        if (at->what == WATCHED_CATCH) {
+            add_item(&groups, at, false);
+        } else if (at->what == WATCHED_WAIT && at > last_step[at->step.node]) {
+            add_item(&groups, at, is_stuck(watched, blame->stuck_since_us, at));
         }
     }
     return groups;

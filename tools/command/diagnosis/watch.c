@@ -56,10 +56,12 @@ static unsigned what_named(const char *name)
 }
 
 static struct watched_item read_item(struct diagnosis_memory *memory,
+                                     struct watched_step step,
                                      const cJSON *object)
 {
     const cJSON *stack = json_member(object, "stack");
     struct watched_item item = {
+        step,
         what_named(json_text_or_empty(object, "what")),
         UINT64_MAX,
         UINT64_MAX,
@@ -84,17 +86,19 @@ void watch_add(struct watched_steps *watched, struct watched_step step,
     const cJSON *list = json_member(object, "watched");
     const cJSON *item;
     if (cJSON_IsArray(list)) {
-        step.items = step.end = diagnosis__new(
-            &watched->memory, (size_t)cJSON_GetArraySize(list) + 1,
-            sizeof *step.items);
+        size_t count = watched->items != NULL
+                           ? (size_t)(watched->end - watched->items)
+                           : 0;
+        watched->items = sim_grow(watched->items, &watched->capacity,
+                                  count + (size_t)cJSON_GetArraySize(list) + 2,
+                                  sizeof *watched->items);
+        watched->end = watched->items + count;
+        *watched->end++ = (struct watched_item){step, .what = WATCHED_STEP};
         cJSON_ArrayForEach(item, list)
         {
-            *step.end++ = read_item(&watched->memory, item);
+            *watched->end++ = read_item(&watched->memory, step, item);
         }
-        step.end->what = WATCHED_OTHER;
-        watched->steps = sim_grow(watched->steps, &watched->capacity,
-                                  watched->count + 1, sizeof *watched->steps);
-        watched->steps[watched->count++] = step;
+        *watched->end = (struct watched_item){.what = WATCHED_STEP};
     }
     cJSON_Delete(object);
 }
@@ -105,8 +109,7 @@ static void take(struct program_watcher *self, uint32_t node,
     struct replay *replay = (struct replay *)self;
     struct sim_whereabouts now = now_of(replay);
     watch_add(&replay->watched,
-              (struct watched_step){now.step, now.time_us, .node = node},
-              answer);
+              (struct watched_step){now.step, now.time_us, node}, answer);
 }
 
 static bool has_steps_to_watch(const struct sim_blame *blame)
@@ -152,6 +155,6 @@ struct watched_steps watch_replay(const struct sim_scenario *scenario,
 void watch_free(struct watched_steps *watched)
 {
     diagnosis__free(&watched->memory);
-    free(watched->steps);
-    *watched = (struct watched_steps){.steps = NULL};
+    free(watched->items);
+    *watched = (struct watched_steps){.items = NULL};
 }

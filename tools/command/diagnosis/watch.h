@@ -17,26 +17,29 @@ enum {
     WATCHED_WAIT,
     WATCHED_HOLDS,
     WATCHED_OTHER,
+    WATCHED_STEP, /* It stands before the items of each step. */
+};
+
+struct watched_step {
+    uint64_t number, time_us;
+    uint32_t node;
 };
 
 /* An item of the list "watched" in the protocol of programs. A number that is
  * missing is UINT64_MAX, and a text is empty. */
 struct watched_item {
+    struct watched_step step;
     unsigned what;
     uint64_t value, message;
     const char *to;
     struct diagnosis_place place; /* has its "text" and "stack" */
 };
 
-struct watched_step {
-    uint64_t step, time_us;
-    uint32_t node;
-    struct watched_item *items, *end; /* `end` is one of WATCHED_OTHER */
-};
-
+/* The items of all steps are in one list, in their order. A last WATCHED_STEP
+ * stands at `end`, so each step's items lie between two of those. */
 struct watched_steps {
-    struct watched_step *steps; /* in their order */
-    size_t count, capacity;
+    struct watched_item *items, *end;
+    size_t capacity;
     struct diagnosis_memory memory;
 };
 
