@@ -28,6 +28,18 @@ struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
                                         const char *text, uint32_t before,
                                         uint32_t after);
 
+struct search {
+    struct diagnosis *diagnosis;
+    const struct sim_blame *blame;
+    const struct watched_steps *watched;
+};
+
+/* Returns the restart's first read of the file that `access` has written or
+ * synced, by any name that it gets afterwards; or NULL. */
+const struct watched_item *
+diagnosis__find_read(const struct search *search,
+                     const struct watched_item *access);
+
 /* Returns the diagnosis of what was blamed and watched. */
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct watched_steps *watched);

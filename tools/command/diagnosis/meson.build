@@ -1,6 +1,7 @@
 command_sources += files(
   'diagnosis.c',
   'json.c',
+  'renames.c',
   'source.c',
   'statement.c',
   'text.c',

@@ -1,0 +1,78 @@
+/* Follows a file that a node has saved through its renames and links, to the
+ * place where the node's restart reads it. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/diagnosis/internal.h"
+
+/* A file is followed through so many names. A save has two or three. */
+#define MAX_NAMES 16u
+
+/* Returns the restart's first read of the path, or NULL. */
+static const struct watched_item *find_read_of(const struct search *search,
+                                               const char *path)
+{
+    const struct watched_steps *watched = search->watched;
+    for (const struct watched_item *at = watched->items; at != watched->end;
+         at++) {
+        if (at->what == WATCHED_READ && at->step.node == search->blame->node &&
+            at->step.number + 1 >= search->blame->step && path[0] != '\0' &&
+            strcmp(at->place.text, path) == 0) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+/* The names that a file has had. One that it has lost is empty. */
+struct names {
+    char *paths[MAX_NAMES];
+    size_t count;
+};
+
+/* Updates the names for an item that may rename or link the file, or rename its
+ * folder. Returns the restart's read of its new name, or NULL. */
+static const struct watched_item *follow(const struct search *search,
+                                         const struct watched_item *item,
+                                         struct names *names)
+{
+    if ((item->what != WATCHED_RENAME && item->what != WATCHED_LINK) ||
+        item->place.text[0] == '\0') {
+        return NULL;
+    }
+    size_t length = strlen(item->place.text);
+    for (size_t i = 0; i < names->count && names->count < MAX_NAMES; i++) {
+        char *old = names->paths[i];
+        if (strncmp(old, item->place.text, length) == 0 &&
+            (old[length] == '\0' || old[length] == '/')) {
+            char *path = sim_format("%s%s", item->to, old + length);
+            names->paths[names->count++] = path;
+            if (item->what == WATCHED_RENAME) {
+                old[0] = '\0';
+            }
+            return find_read_of(search, path);
+        }
+    }
+    return NULL;
+}
+
+const struct watched_item *
+diagnosis__find_read(const struct search *search,
+                     const struct watched_item *access)
+{
+    const char *path = access->place.text;
+    const struct watched_item *read = find_read_of(search, path);
+    struct names names = {{sim_strdup(path)}, 1};
+    for (const struct watched_item *at = access;
+         at < search->watched->end && read == NULL; at++) {
+        if (at->step.node == access->step.node) {
+            read = follow(search, at, &names);
+        }
+    }
+    while (names.count > 0) {
+        free(names.paths[--names.count]);
+    }
+    return read;
+}
