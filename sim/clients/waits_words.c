@@ -268,11 +268,11 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
         [SIM_WAIT_SESSION_CLOSED] = "sessions had been closed",
     };
     struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
-    bool told[SIM_WAIT_REASON_COUNT] = {false};
+    bool is_named[SIM_WAIT_REASON_COUNT] = {false};
     for (int round = 0; round < SIM_WAIT_REASON_COUNT; round++) {
         int most = SIM_WAIT_REASON_COUNT;
         for (int i = 0; i < SIM_WAIT_REASON_COUNT; i++) {
-            if (!told[i] && counts->late_by[i] > 0 &&
+            if (!is_named[i] && counts->late_by[i] > 0 &&
                 (most == SIM_WAIT_REASON_COUNT ||
                  counts->late_by[i] > counts->late_by[most])) {
                 most = i;
@@ -283,7 +283,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
         }
         sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
                      counts->late_by[most], words[most]);
-        told[most] = true;
+        is_named[most] = true;
     }
     return text;
 }

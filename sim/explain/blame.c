@@ -18,22 +18,28 @@
 #define LAST_TIMEOUTS 4u
 #define MAX_LAST_STEPS 512u
 
-const char *sim_deed_name(enum sim_deed_kind kind)
+const char *sim_state_change_name(enum sim_state_change_kind kind)
 {
-    static const char *const names[SIM_DEED_KINDS] = {
-        [SIM_DEED_TERM] = "term",         [SIM_DEED_VOTE] = "vote",
-        [SIM_DEED_ROLE] = "role",         [SIM_DEED_APPEND] = "append",
-        [SIM_DEED_TRUNCATE] = "truncate", [SIM_DEED_COMMIT] = "commit",
-        [SIM_DEED_SNAPSHOT] = "snapshot", [SIM_DEED_APPLY] = "apply",
-        [SIM_DEED_SEND] = "send",         [SIM_DEED_RAISE] = "raise",
+    static const char *const names[SIM_STATE_CHANGE_KINDS] = {
+        [SIM_STATE_CHANGE_TERM] = "term",
+        [SIM_STATE_CHANGE_VOTE] = "vote",
+        [SIM_STATE_CHANGE_ROLE] = "role",
+        [SIM_STATE_CHANGE_APPEND] = "append",
+        [SIM_STATE_CHANGE_TRUNCATE] = "truncate",
+        [SIM_STATE_CHANGE_COMMIT] = "commit",
+        [SIM_STATE_CHANGE_SNAPSHOT] = "snapshot",
+        [SIM_STATE_CHANGE_APPLY] = "apply",
+        [SIM_STATE_CHANGE_SEND] = "send",
+        [SIM_STATE_CHANGE_RAISE] = "raise",
     };
     return names[kind];
 }
 
-enum sim_deed_kind sim_deed_named(const char *name)
+enum sim_state_change_kind sim_state_change_named(const char *name)
 {
-    enum sim_deed_kind kind = 0;
-    while (kind < SIM_DEED_KINDS && strcmp(name, sim_deed_name(kind)) != 0) {
+    enum sim_state_change_kind kind = 0;
+    while (kind < SIM_STATE_CHANGE_KINDS &&
+           strcmp(name, sim_state_change_name(kind)) != 0) {
         kind++;
     }
     return kind;
@@ -53,87 +59,96 @@ static uint64_t step_before(const struct sim_recorder *rec, uint32_t record,
 
 /* --- what a step did ------------------------------------------------------ */
 
-/* Returns whether the step did such a thing, and sets the deed's value. */
+/* Returns whether the step did such a thing, and sets the change's value. */
 static bool did(const struct sim_recorder *rec, uint32_t record,
-                struct sim_deed *deed)
+                struct sim_state_change *change)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_view was = sim_rec_view_before(rec, record);
     sim_tip old_tip = sim_rec_tip_before(rec, record);
-    switch (deed->kind) {
-    case SIM_DEED_TERM:
-        deed->value = sim_rec_lowest_term(rec, record);
-        return deed->value != was.hard_state.term;
-    case SIM_DEED_VOTE:
-        deed->value = r->view.hard_state.vote;
-        return deed->value != SIM_NONE &&
-               (deed->value != was.hard_state.vote ||
+    switch (change->kind) {
+    case SIM_STATE_CHANGE_TERM:
+        change->value = sim_rec_lowest_term(rec, record);
+        return change->value != was.hard_state.term;
+    case SIM_STATE_CHANGE_VOTE:
+        change->value = r->view.hard_state.vote;
+        return change->value != SIM_NONE &&
+               (change->value != was.hard_state.vote ||
                 r->view.hard_state.term != was.hard_state.term);
-    case SIM_DEED_ROLE:
-        deed->value = r->view.role;
+    case SIM_STATE_CHANGE_ROLE:
+        change->value = r->view.role;
         return r->view.role != was.role;
-    case SIM_DEED_APPEND:
-    case SIM_DEED_TRUNCATE:
-        deed->value = sim_log_tree_common(rec->tree, old_tip, r->tip) + 1;
+    case SIM_STATE_CHANGE_APPEND:
+    case SIM_STATE_CHANGE_TRUNCATE:
+        change->value = sim_log_tree_common(rec->tree, old_tip, r->tip) + 1;
         return sim_log_tree_position(
-                   rec->tree, deed->kind == SIM_DEED_APPEND ? r->tip : old_tip)
-                   .index >= deed->value;
-    case SIM_DEED_COMMIT:
-        deed->value = r->view.commit_index;
-        return deed->value != was.commit_index;
-    case SIM_DEED_SNAPSHOT:
+                   rec->tree,
+                   change->kind == SIM_STATE_CHANGE_APPEND ? r->tip : old_tip)
+                   .index >= change->value;
+    case SIM_STATE_CHANGE_COMMIT:
+        change->value = r->view.commit_index;
+        return change->value != was.commit_index;
+    case SIM_STATE_CHANGE_SNAPSHOT:
         /* The view does not have a snapshot that was refused. */
-        deed->value = r->rare->snapshot.index > 0 ? r->rare->snapshot.index
-                                                  : r->view.snapshot.index;
-        return deed->value != was.snapshot.index;
-    case SIM_DEED_APPLY:
-        deed->value =
+        change->value = r->rare->snapshot.index > 0 ? r->rare->snapshot.index
+                                                    : r->view.snapshot.index;
+        return change->value != was.snapshot.index;
+    case SIM_STATE_CHANGE_APPLY:
+        change->value =
             r->n_applied > 0 ? r->applied_from : r->rare->restored.index;
-        return deed->value > 0;
-    case SIM_DEED_SEND:
-    case SIM_DEED_RAISE:
-    case SIM_DEED_KINDS:
+        return change->value > 0;
+    case SIM_STATE_CHANGE_SEND:
+    case SIM_STATE_CHANGE_RAISE:
+    case SIM_STATE_CHANGE_KINDS:
         break;
     }
     return false;
 }
 
-static void place_deeds(const struct sim_recorder *rec, uint32_t record,
-                        struct sim_blame *blame)
+static void place_changes(const struct sim_recorder *rec, uint32_t record,
+                          struct sim_blame *blame)
 {
-    blame->deed_step = blame->until_step = sim_rec_get(rec, record)->step;
+    blame->change_step = blame->until_step = sim_rec_get(rec, record)->step;
     blame->from_step = step_before(rec, record, STEPS_HELD_BACK, 0);
 }
 
 static void add_if_done(const struct sim_recorder *rec, uint32_t record,
-                        enum sim_deed_kind kind, struct sim_blame *blame)
+                        enum sim_state_change_kind kind,
+                        struct sim_blame *blame)
 {
-    struct sim_deed deed = {.kind = kind};
-    if (did(rec, record, &deed)) {
-        blame->deeds[blame->n_deeds++] = deed;
+    struct sim_state_change change = {.kind = kind};
+    if (did(rec, record, &change)) {
+        blame->changes[blame->n_changes++] = change;
     }
 }
 
-/* The deeds by which a step can break a rule about an aspect, the likeliest
+/* The changes by which a step can break a rule about an aspect, the likeliest
  * first. A rule about nothing else than its breach is about a change that is
  * missing, unless it is that of the term. */
 static const struct {
     enum rec_aspect aspect;
-    enum sim_deed_kind kind;
+    enum sim_state_change_kind kind;
 } suspects[] = {
-    {REC_OF_ROLE, SIM_DEED_ROLE},         {REC_OF_ROLE, SIM_DEED_TERM},
-    {REC_OF_VOTE, SIM_DEED_VOTE},         {REC_OF_VOTE, SIM_DEED_TERM},
-    {REC_OF_LOG, SIM_DEED_TRUNCATE},      {REC_OF_LOG, SIM_DEED_APPEND},
-    {REC_OF_LOG, SIM_DEED_SNAPSHOT},      {REC_OF_COMMIT, SIM_DEED_COMMIT},
-    {REC_OF_COMMIT, SIM_DEED_SNAPSHOT},   {REC_OF_APPLY, SIM_DEED_APPLY},
-    {REC_OF_SNAPSHOT, SIM_DEED_SNAPSHOT}, {REC_OF_SNAPSHOT, SIM_DEED_APPLY},
-    {REC_OF_BREACH, SIM_DEED_TERM},
+    {REC_OF_ROLE, SIM_STATE_CHANGE_ROLE},
+    {REC_OF_ROLE, SIM_STATE_CHANGE_TERM},
+    {REC_OF_VOTE, SIM_STATE_CHANGE_VOTE},
+    {REC_OF_VOTE, SIM_STATE_CHANGE_TERM},
+    {REC_OF_LOG, SIM_STATE_CHANGE_TRUNCATE},
+    {REC_OF_LOG, SIM_STATE_CHANGE_APPEND},
+    {REC_OF_LOG, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_OF_COMMIT, SIM_STATE_CHANGE_COMMIT},
+    {REC_OF_COMMIT, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_OF_APPLY, SIM_STATE_CHANGE_APPLY},
+    {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_APPLY},
+    {REC_OF_BREACH, SIM_STATE_CHANGE_TERM},
 };
 
-static struct sim_deed sending(const struct sim_recorder *rec, uint32_t number)
+static struct sim_state_change sending(const struct sim_recorder *rec,
+                                       uint32_t number)
 {
     uint32_t first = sim_rec_sent_from(rec, rec->messages[number].made);
-    return (struct sim_deed){SIM_DEED_SEND, number - first};
+    return (struct sim_state_change){SIM_STATE_CHANGE_SEND, number - first};
 }
 
 /* A kit may show a vote that is only in a reply, and in no variable. */
@@ -146,7 +161,7 @@ static void add_grant(const struct sim_recorder *rec, uint32_t record,
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->to == vote) {
-            blame->deeds[blame->n_deeds++] = sending(rec, i);
+            blame->changes[blame->n_changes++] = sending(rec, i);
             return;
         }
     }
@@ -169,11 +184,11 @@ static void add_vote(const struct sim_recorder *rec, uint32_t voted,
 static void add_step(const struct sim_recorder *rec, uint32_t record,
                      enum rec_aspect aspect, struct sim_blame *blame)
 {
-    place_deeds(rec, record, blame);
+    place_changes(rec, record, blame);
     for (size_t i = 0; i < sizeof suspects / sizeof *suspects; i++) {
         if (suspects[i].aspect == aspect) {
             add_if_done(rec, record, suspects[i].kind, blame);
-            if (suspects[i].kind == SIM_DEED_VOTE) {
+            if (suspects[i].kind == SIM_STATE_CHANGE_VOTE) {
                 add_grant(rec, record, blame);
             }
         }
@@ -183,8 +198,8 @@ static void add_step(const struct sim_recorder *rec, uint32_t record,
 static void add_message(const struct sim_recorder *rec, uint32_t number,
                         struct sim_blame *blame)
 {
-    place_deeds(rec, rec->messages[number].made, blame);
-    blame->deeds[blame->n_deeds++] = sending(rec, number);
+    place_changes(rec, rec->messages[number].made, blame);
+    blame->changes[blame->n_changes++] = sending(rec, number);
 }
 
 /* Notes the sender of the last message that a leader has received by the step
@@ -221,36 +236,36 @@ static void add_reply(const struct sim_recorder *rec, uint32_t record,
 /* --- what a restart lost -------------------------------------------------- */
 
 /* Returns the kind of a change that the node has made by `record`, and that the
- * start `after` does not have; or SIM_DEED_KINDS. */
-static enum sim_deed_kind lost_of(const struct sim_recorder *rec,
-                                  uint32_t record,
-                                  const struct rec_record *after)
+ * start `after` does not have; or SIM_STATE_CHANGE_KINDS. */
+static enum sim_state_change_kind lost_of(const struct sim_recorder *rec,
+                                          uint32_t record,
+                                          const struct rec_record *after)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_hard_state *kept = &after->view.hard_state;
     if (r->view.hard_state.term > kept->term) {
-        return SIM_DEED_TERM;
+        return SIM_STATE_CHANGE_TERM;
     }
     if (r->view.hard_state.term < kept->term) {
-        return SIM_DEED_KINDS;
+        return SIM_STATE_CHANGE_KINDS;
     }
     return r->view.hard_state.vote != SIM_NONE && kept->vote == SIM_NONE
-               ? SIM_DEED_VOTE
-               : SIM_DEED_KINDS;
+               ? SIM_STATE_CHANGE_VOTE
+               : SIM_STATE_CHANGE_KINDS;
 }
 
 /* Returns the first step of the last life that made a change which the start
  * does not have, or REC_NONE. A later one may still have been on its way to the
  * disk. */
 static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
-                           enum sim_deed_kind *kind)
+                           enum sim_state_change_kind *kind)
 {
     const struct rec_record *after = sim_rec_get(rec, start);
     const struct rec_record *crash = sim_rec_get(rec, after->before);
     uint64_t kept = sim_log_tree_common(rec->tree, crash->tip, after->tip);
     uint32_t first = REC_NONE;
     if (kept < sim_log_tree_position(rec->tree, crash->tip).index) {
-        *kind = SIM_DEED_APPEND;
+        *kind = SIM_STATE_CHANGE_APPEND;
         first = sim_rec_got(
             rec, after->node,
             sim_log_tree_ancestor(rec->tree, crash->tip, kept + 1), start - 1);
@@ -258,9 +273,10 @@ static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
     for (uint32_t at = crash->before;
          at != REC_NONE && sim_rec_get(rec, at)->kind == REC_STEP;
          at = sim_rec_get(rec, at)->before) {
-        struct sim_deed deed = {.kind = lost_of(rec, at, after)};
-        if (at <= first && deed.kind != SIM_DEED_KINDS && did(rec, at, &deed)) {
-            *kind = deed.kind;
+        struct sim_state_change change = {.kind = lost_of(rec, at, after)};
+        if (at <= first && change.kind != SIM_STATE_CHANGE_KINDS &&
+            did(rec, at, &change)) {
+            *kind = change.kind;
             first = at;
         }
     }
@@ -272,14 +288,14 @@ static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
 static void add_loss(const struct sim_recorder *rec, uint32_t start,
                      struct sim_blame *blame)
 {
-    enum sim_deed_kind kind = SIM_DEED_KINDS;
+    enum sim_state_change_kind kind = SIM_STATE_CHANGE_KINDS;
     uint32_t record = sim_rec_get(rec, start)->before != REC_NONE
                           ? first_lost(rec, start, &kind)
                           : REC_NONE;
     if (record == REC_NONE) {
         return;
     }
-    place_deeds(rec, record, blame);
+    place_changes(rec, record, blame);
     add_if_done(rec, record, kind, blame);
     uint32_t steps = 0;
     for (uint32_t at = record + 1; at < start && steps < STEPS_OF_A_SAVE;
@@ -292,7 +308,7 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
     }
     blame->was_lost = true;
     blame->kept_files = why__keeps_files(rec, start);
-    if (blame->kept_files && kind == SIM_DEED_VOTE) {
+    if (blame->kept_files && kind == SIM_STATE_CHANGE_VOTE) {
         add_vote(rec, record,
                  sim_rec_get(rec, sim_rec_get(rec, start)->before)->before,
                  blame);
@@ -346,8 +362,8 @@ static void blame_election(const struct sim_recorder *rec, uint32_t record,
     *blame = (struct sim_blame){.led_there = true,
                                 .node = sim_rec_get(rec, record)->node,
                                 .step = sim_rec_get(rec, record)->step};
-    place_deeds(rec, record, blame);
-    add_if_done(rec, record, SIM_DEED_ROLE, blame);
+    place_changes(rec, record, blame);
+    add_if_done(rec, record, SIM_STATE_CHANGE_ROLE, blame);
     add_reply(rec, record, REC_OF_ROLE, blame);
 }
 
@@ -355,7 +371,7 @@ static void blame_election(const struct sim_recorder *rec, uint32_t record,
  * that has lost it. */
 static bool may_have_promised(const struct sim_recorder *rec, uint32_t start)
 {
-    enum sim_deed_kind kind = SIM_DEED_KINDS;
+    enum sim_state_change_kind kind = SIM_STATE_CHANGE_KINDS;
     for (uint32_t i = sim_rec_sent_from(rec, first_lost(rec, start, &kind));
          i < rec->n_messages && rec->messages[i].made < start; i++) {
         if (rec->messages[i].from == sim_rec_get(rec, start)->node) {
@@ -403,13 +419,13 @@ static bool is_follower_step(const struct sim_recorder *rec, uint32_t record)
 static void blame_entry(const struct sim_recorder *rec, uint32_t second,
                         struct sim_blame *blame)
 {
-    struct sim_deed deed = {.kind = SIM_DEED_APPEND};
-    if (second == REC_NONE || !did(rec, second, &deed)) {
+    struct sim_state_change change = {.kind = SIM_STATE_CHANGE_APPEND};
+    if (second == REC_NONE || !did(rec, second, &change)) {
         return;
     }
     sim_tip twin = sim_log_tree_twin(
         rec->tree, sim_log_tree_ancestor(
-                       rec->tree, sim_rec_get(rec, second)->tip, deed.value));
+                       rec->tree, sim_rec_get(rec, second)->tip, change.value));
     uint32_t first =
         twin != SIM_NO_TIP ? sim_rec_first_with(rec, twin) : REC_NONE;
     if (first < second && sim_rec_get(rec, first)->kind == REC_STEP &&
@@ -418,8 +434,8 @@ static void blame_entry(const struct sim_recorder *rec, uint32_t second,
         *blame = (struct sim_blame){.led_there = true,
                                     .node = sim_rec_get(rec, record)->node,
                                     .step = sim_rec_get(rec, record)->step};
-        place_deeds(rec, record, blame);
-        add_if_done(rec, record, SIM_DEED_APPEND, blame);
+        place_changes(rec, record, blame);
+        add_if_done(rec, record, SIM_STATE_CHANGE_APPEND, blame);
     }
 }
 

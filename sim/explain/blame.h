@@ -7,29 +7,29 @@
 #include "sim/explain/why.h"
 #include "sim/record/recorder.h"
 
-enum sim_deed_kind {
-    SIM_DEED_TERM,
-    SIM_DEED_VOTE,
-    SIM_DEED_ROLE,
-    SIM_DEED_APPEND,
-    SIM_DEED_TRUNCATE,
-    SIM_DEED_COMMIT,
-    SIM_DEED_SNAPSHOT,
-    SIM_DEED_APPLY,
-    SIM_DEED_SEND,
-    SIM_DEED_RAISE,
-    SIM_DEED_KINDS
+enum sim_state_change_kind {
+    SIM_STATE_CHANGE_TERM,
+    SIM_STATE_CHANGE_VOTE,
+    SIM_STATE_CHANGE_ROLE,
+    SIM_STATE_CHANGE_APPEND,
+    SIM_STATE_CHANGE_TRUNCATE,
+    SIM_STATE_CHANGE_COMMIT,
+    SIM_STATE_CHANGE_SNAPSHOT,
+    SIM_STATE_CHANGE_APPLY,
+    SIM_STATE_CHANGE_SEND,
+    SIM_STATE_CHANGE_RAISE,
+    SIM_STATE_CHANGE_KINDS
 };
 
 /* Something that a node did. The value is the new term, vote, role, commit
  * index or snapshot index; the first index that it appended, deleted or
  * applied; or the position of a message among those of its step. */
-struct sim_deed {
-    enum sim_deed_kind kind;
+struct sim_state_change {
+    enum sim_state_change_kind kind;
     uint64_t value;
 };
 
-#define SIM_BLAME_MAX_DEEDS 4u
+#define SIM_BLAME_MAX_CHANGES 4u
 
 /* All zero is one that blames nothing. */
 struct sim_blame {
@@ -40,11 +40,11 @@ struct sim_blame {
     uint64_t step;
 
     /* The first of these for which a statement is found is the guilty one. */
-    struct sim_deed deeds[SIM_BLAME_MAX_DEEDS];
-    size_t n_deeds;
-    uint64_t deed_step;  /* in which they showed */
-    uint64_t from_step;  /* their statements ran from this step on */
-    uint64_t until_step; /* a save that they began may take until this step */
+    struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];
+    size_t n_changes;
+    uint64_t change_step; /* in which they showed */
+    uint64_t from_step;   /* their statements ran from this step on */
+    uint64_t until_step;  /* a save that they began may take until this step */
     bool was_lost;   /* they were right, but the restart in `step` lost them */
     bool kept_files; /* that crash has lost nothing that was written */
 
@@ -70,10 +70,10 @@ struct sim_blame {
 };
 
 /* Returns the word of the protocol of programs, such as "truncate". */
-const char *sim_deed_name(enum sim_deed_kind kind);
+const char *sim_state_change_name(enum sim_state_change_kind kind);
 
-/* Returns the kind with that word, or SIM_DEED_KINDS. */
-enum sim_deed_kind sim_deed_named(const char *name);
+/* Returns the kind with that word, or SIM_STATE_CHANGE_KINDS. */
+enum sim_state_change_kind sim_state_change_named(const char *name);
 
 /* Fills in the blame for the story of a recorded run. `violation` is NULL if
  * the run had none. */

@@ -118,11 +118,11 @@ void sim_fs_settle(struct sim_fs *fs);
  * NULL: the process has ended before it made them. Returns whether there was
  * one to take back. sim_fs_restart() has to follow. */
 bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
-                      struct sim_text *told);
+                      struct sim_text *words);
 
 /* Lets the power fail. sim_fs_restart() has to follow. */
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
-                       struct sim_prng *prng, struct sim_text *told);
+                       struct sim_prng *prng, struct sim_text *words);
 
 /* Makes the live state what the next process finds. */
 void sim_fs_restart(struct sim_fs *fs);

@@ -4,7 +4,7 @@
 #include "sim/kernel/file_system_internal.h"
 
 /* A report names at most so many losses. */
-#define MAX_TOLD 3u
+#define MAX_LOSSES 3u
 
 static const char *label_of(const struct sim_inode *inode)
 {
@@ -44,7 +44,7 @@ void sim_fs_continue(struct sim_fs *fs, uint64_t moment)
 }
 
 bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
-                      struct sim_text *told)
+                      struct sim_text *words)
 {
     size_t first = fs->n_changes;
     while (first > 0 && fs->changes[first - 1].moment >= fs->settled) {
@@ -61,10 +61,10 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
     }
     bool takes_back = cut < fs->n_changes;
     if (takes_back && cut > first) {
-        sim_text_put(told, "after it ");
-        add_change(told, fs, cut - 1);
-        sim_text_put(told, ", and before it ");
-        add_change(told, fs, cut);
+        sim_text_put(words, "after it ");
+        add_change(words, fs, cut - 1);
+        sim_text_put(words, ", and before it ");
+        add_change(words, fs, cut);
     }
     for (size_t i = cut; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;
@@ -178,34 +178,34 @@ static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
            !(change->is_joined && follows_loss(fs, at + 1));
 }
 
-static void add_loss(struct sim_text *told, uint32_t *count, const char *what,
+static void add_loss(struct sim_text *words, uint32_t *count, const char *what,
                      const char *name)
 {
-    if (++*count <= MAX_TOLD) {
-        sim_text_add(told, "%s%s %s", *count > 1 ? ", " : "", what, name);
-    } else if (*count == MAX_TOLD + 1) {
-        sim_text_put(told, " and more");
+    if (++*count <= MAX_LOSSES) {
+        sim_text_add(words, "%s%s %s", *count > 1 ? ", " : "", what, name);
+    } else if (*count == MAX_LOSSES + 1) {
+        sim_text_put(words, " and more");
     }
 }
 
-static void add_lost_names(struct sim_text *told, uint32_t *count,
+static void add_lost_names(struct sim_text *words, uint32_t *count,
                            const struct sim_inode *folder)
 {
     for (size_t i = 0; i < folder->live.n_names; i++) {
         const struct sim_fs_name *name = &folder->live.names[i];
         if (fs__look_up(&folder->durable, name->text) != name->inode) {
-            add_loss(told, count, "the folder's entry for", name->text);
+            add_loss(words, count, "the folder's entry for", name->text);
         }
     }
     for (size_t i = 0; i < folder->durable.n_names; i++) {
         const char *name = folder->durable.names[i].text;
         if (sim_fs_look_up(folder, name) == NULL) {
-            add_loss(told, count, "the removal of", name);
+            add_loss(words, count, "the removal of", name);
         }
     }
 }
 
-static void add_losses(struct sim_text *told, const struct sim_fs *fs)
+static void add_losses(struct sim_text *words, const struct sim_fs *fs)
 {
     uint32_t count = 0;
     for (size_t i = 0; i < fs->n_inodes; i++) {
@@ -215,17 +215,17 @@ static void add_losses(struct sim_text *told, const struct sim_fs *fs)
             continue;
         }
         if (inode->is_folder) {
-            add_lost_names(told, &count, inode);
+            add_lost_names(words, &count, inode);
         } else if (live->size != inode->durable.size ||
                    (live->size > 0 && memcmp(live->bytes, inode->durable.bytes,
                                              live->size) != 0)) {
-            add_loss(told, &count, "data in", label_of(inode));
+            add_loss(words, &count, "data in", label_of(inode));
         }
     }
 }
 
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
-                       struct sim_prng *prng, struct sim_text *told)
+                       struct sim_prng *prng, struct sim_text *words)
 {
     sim_fs_restart(fs);
     struct outage outage = {
@@ -261,7 +261,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
         change->inode->n_seen++;
     }
     fs__make_chosen_durable(fs);
-    add_losses(told, fs);
+    add_losses(words, fs);
     for (size_t i = 0; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;
     }

@@ -414,25 +414,25 @@ void kernel__report(const struct sim_kernel *kernel, char *words)
 }
 
 static void report(const struct sim_kernel *kernel, const char *before,
-                   struct sim_text *told)
+                   struct sim_text *words)
 {
-    if (told->size > 0 && !kernel->all->is_alone) {
-        kernel__report(kernel, sim_format("%s%s", before, told->bytes));
+    if (words->size > 0 && !kernel->all->is_alone) {
+        kernel__report(kernel, sim_format("%s%s", before, words->bytes));
     }
-    told->size = 0;
+    words->size = 0;
 }
 
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng)
 {
     assert(kernel->life > 0);
-    struct sim_text told = {0};
+    struct sim_text words = {0};
     bool is_void = kernel->is_in_step;
     if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&
                     kernel->step_us == kernel__now_us(kernel->all))) {
-        is_void = sim_fs_take_back(kernel->fs, is_void ? NULL : prng, &told) ||
+        is_void = sim_fs_take_back(kernel->fs, is_void ? NULL : prng, &words) ||
                   is_void;
-        report(kernel, "the crash came ", &told);
+        report(kernel, "the crash came ", &words);
     }
     if (is_void) {
         kernel__add_number(&kernel->void_steps, kernel->step);
@@ -445,12 +445,12 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
     end_process(kernel);
     if (lost_power) {
         kernel->has_power = false;
-        sim_fs_lose_power(kernel->fs, unfinished, prng, &told);
-        report(kernel, "the power failure loses what was not synced: ", &told);
+        sim_fs_lose_power(kernel->fs, unfinished, prng, &words);
+        report(kernel, "the power failure loses what was not synced: ", &words);
     }
     packets__flush(kernel, false);
     sim_fs_restart(kernel->fs);
-    free(told.bytes);
+    free(words.bytes);
 }
 
 /* --- all of them ---------------------------------------------------------- */

@@ -43,9 +43,9 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
         kind = SIM_CAUSE_FAULTS_MEANWHILE; /* they are not a reason */
     }
     for (size_t i = 0; i < stall->diagnosis->count; i++) {
-        const struct sim_cause *told = &stall->diagnosis->causes[i];
-        if (told->kind == kind &&
-            sim_timeline_at(stall->timeline, told->time.from_us) == epoch) {
+        const struct sim_cause *known = &stall->diagnosis->causes[i];
+        if (known->kind == kind &&
+            sim_timeline_at(stall->timeline, known->time.from_us) == epoch) {
             return true;
         }
     }

@@ -128,13 +128,14 @@ static void describe(const struct sim_blame *blame, struct sim_text *text)
     }
     sim_text_add(text, "%s, node %" PRIu32 ":",
                  blame->rule != NULL ? blame->rule : "no rule", blame->node);
-    for (size_t i = 0; i < blame->n_deeds; i++) {
-        sim_text_add(text, " %s %" PRIu64, sim_deed_name(blame->deeds[i].kind),
-                     blame->deeds[i].value);
+    for (size_t i = 0; i < blame->n_changes; i++) {
+        sim_text_add(text, " %s %" PRIu64,
+                     sim_state_change_name(blame->changes[i].kind),
+                     blame->changes[i].value);
     }
-    if (blame->n_deeds > 0) {
+    if (blame->n_changes > 0) {
         sim_text_add(text, " in %" PRIu64 "..%" PRIu64, blame->from_step,
-                     blame->deed_step);
+                     blame->change_step);
     }
     if (blame->was_lost) {
         sim_text_add(text, ", saved by %" PRIu64, blame->until_step);

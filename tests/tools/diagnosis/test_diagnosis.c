@@ -66,7 +66,8 @@ static char *describe(const struct diagnosis *diagnosis)
     struct sim_text text = {0};
     sim_text_put(&text, "");
     if (statement->place.text != NULL) {
-        add_place(&text, sim_deed_name(statement->kind), &statement->place);
+        add_place(&text, sim_state_change_name(statement->kind),
+                  &statement->place);
     }
     add_place(&text, "decision", &statement->decision);
     add_place(&text, "reply", &statement->reply);
@@ -141,17 +142,19 @@ static void expect_row(const struct row *row)
         expect_row(&(rows)[i]);                                                \
     }
 
-/* Node 1 shows the deeds in step 5. */
+/* Node 1 shows the changes in step 5. */
 #define BLAMES(count, ...)                                                     \
-    .led_there = true, .node = 1, .deeds = {__VA_ARGS__}, .n_deeds = (count),  \
-    .from_step = 3, .deed_step = 5
+    .led_there = true, .node = 1, .changes = {__VA_ARGS__},                    \
+    .n_changes = (count), .from_step = 3, .change_step = 5
 
 Test(diagnosis, the_statement_is_the_one_that_made_the_change)
 {
-    static const struct sim_blame vote = {BLAMES(1, {SIM_DEED_VOTE, 2})};
-    static const struct sim_blame send = {BLAMES(1, {SIM_DEED_SEND, 1})};
-    static const struct sim_blame log = {
-        BLAMES(2, {SIM_DEED_TRUNCATE, 4}, {SIM_DEED_APPEND, 4})};
+    static const struct sim_blame vote = {
+        BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2})};
+    static const struct sim_blame send = {
+        BLAMES(1, {SIM_STATE_CHANGE_SEND, 1})};
+    static const struct sim_blame log = {BLAMES(
+        2, {SIM_STATE_CHANGE_TRUNCATE, 4}, {SIM_STATE_CHANGE_APPEND, 4})};
     static const struct row rows[] = {
         {"the last of two",
          &vote,
@@ -174,11 +177,11 @@ Test(diagnosis, the_statement_is_the_one_that_made_the_change)
          &send,
          {{4, .items = SENDS(2, 1, 10)}},
          ""},
-        {"the likelier deed",
+        {"the likelier change",
          &log,
          {{5, .items = DID("truncate", 4, 10) DID("append", 4, 11)}},
          "truncate 10"},
-        {"the other deed",
+        {"the other change",
          &log,
          {{5, .items = DID("append", 4, 11)}},
          "append 11"},
@@ -220,8 +223,9 @@ Test(diagnosis, the_statement_is_the_one_that_made_the_change)
 
 Test(diagnosis, what_the_statement_relied_on)
 {
-    static const struct sim_blame commit = {BLAMES(1, {SIM_DEED_COMMIT, 2}),
-                                            .reply_node = 2, .reply_step = 4};
+    static const struct sim_blame commit = {
+        BLAMES(1, {SIM_STATE_CHANGE_COMMIT, 2}), .reply_node = 2,
+        .reply_step = 4};
 #define COMMITS DID("commit", 2, 10)
     static const struct row rows[] = {
         {"the last answer",
@@ -255,7 +259,8 @@ Test(diagnosis, what_the_statement_relied_on)
 }
 
 /* Node 1 votes in step 5, and restarts in step 20 without the vote. */
-#define LOSES BLAMES(1, {SIM_DEED_VOTE, 2}), .was_lost = true, .step = 20
+#define LOSES                                                                  \
+    BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2}), .was_lost = true, .step = 20
 #define VOTES DID("vote", 2, 10)
 #define RESTART                                                                \
     {                                                                          \
@@ -352,8 +357,8 @@ Test(diagnosis, a_vote_that_was_cleared)
     {                                                                          \
         5, .items = DID("vote", 3, 12)                                         \
     }
-    static const struct sim_blame twice = {BLAMES(1, {SIM_DEED_VOTE, 3}),
-                                           VOTED};
+    static const struct sim_blame twice = {
+        BLAMES(1, {SIM_STATE_CHANGE_VOTE, 3}), VOTED};
     static const struct sim_blame lost = {LOSES, VOTED};
     static const struct row rows[] = {
         {"within its term",
@@ -407,8 +412,8 @@ Test(diagnosis, the_threads_at_the_end)
 #define HOLDS(line) TELLS("holds", "", 0, line)
 #define CATCHES(text, of_network) TELLS("catch", text, of_network, 12)
     static const struct sim_blame stall = {AT_END};
-    static const struct sim_blame found = {BLAMES(1, {SIM_DEED_VOTE, 2}),
-                                           AT_END};
+    static const struct sim_blame found = {
+        BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2}), AT_END};
     static const struct row rows[] = {
         {"a lock that is held all the time comes first",
          &stall,

@@ -27,7 +27,7 @@ struct diagnosis_place {
 
 struct diagnosis_statement {
     struct diagnosis_place place;
-    enum sim_deed_kind kind;
+    enum sim_state_change_kind kind;
     uint64_t step; /* in which it ran */
     bool was_lost; /* its change was right, but a restart has lost it */
     struct diagnosis_place decision; /* the last answer that it relied on */

@@ -67,8 +67,8 @@ static void put_statement(struct sim_json_writer *json,
                           const struct diagnosis_statement *statement)
 {
     sim_json_open_object(json, "statement");
-    if (statement->kind < SIM_DEED_KINDS) {
-        sim_json_put_text(json, "what", sim_deed_name(statement->kind));
+    if (statement->kind < SIM_STATE_CHANGE_KINDS) {
+        sim_json_put_text(json, "what", sim_state_change_name(statement->kind));
     }
     sim_json_put_text(json, "text", statement->place.text);
     sim_json_put_number(json, "step", statement->step);
@@ -193,7 +193,7 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
     const cJSON *reply = json_member(object, "reply");
     return (struct diagnosis_statement){
         .place = read_place(memory, object),
-        .kind = sim_deed_named(json_text_or_empty(object, "what")),
+        .kind = sim_state_change_named(json_text_or_empty(object, "what")),
         .step = number_of(object, "step"),
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
         .decision = read_place(memory, json_member(object, "decision")),

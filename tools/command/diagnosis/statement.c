@@ -35,78 +35,80 @@ static struct diagnosis_place place_of(struct diagnosis *diagnosis,
 /* A half-made change may count later than its statement ran. In an earlier
  * step, only its value identifies it, and the position of a message does not.
  */
-static bool is_deed(const struct watched_item *item,
-                    const struct sim_deed *deed, bool is_earlier)
+static bool is_change(const struct watched_item *item,
+                      const struct sim_state_change *change, bool is_earlier)
 {
-    if (item->what != deed->kind) {
+    if (item->what != change->kind) {
         return false;
     }
-    if (deed->kind == SIM_DEED_SEND) {
-        return !is_earlier && item->message == deed->value;
+    if (change->kind == SIM_STATE_CHANGE_SEND) {
+        return !is_earlier && item->message == change->value;
     }
     /* A log may lose its end in several turns, and a kit shows no commit index
      * beyond the log. */
-    bool may_differ = deed->kind == SIM_DEED_TRUNCATE ||
-                      deed->kind == SIM_DEED_COMMIT ||
-                      deed->kind == SIM_DEED_RAISE;
-    return item->value == deed->value || (may_differ && !is_earlier);
+    bool may_differ = change->kind == SIM_STATE_CHANGE_TRUNCATE ||
+                      change->kind == SIM_STATE_CHANGE_COMMIT ||
+                      change->kind == SIM_STATE_CHANGE_RAISE;
+    return item->value == change->value || (may_differ && !is_earlier);
 }
 
-/* Returns the last item that is the deed, in the node's steps in that range. */
-static const struct watched_item *find_deed(const struct watched_steps *watched,
-                                            uint32_t node, uint64_t from_step,
-                                            uint64_t until_step,
-                                            const struct sim_deed *deed)
+/* Returns the last item that is the change, in the node's steps in that range.
+ */
+static const struct watched_item *
+find_change(const struct watched_steps *watched, uint32_t node,
+            uint64_t from_step, uint64_t until_step,
+            const struct sim_state_change *change)
 {
     const struct watched_item *found = NULL;
     for (const struct watched_item *at = watched->items; at != watched->end;
          at++) {
         uint64_t step = at->step.number;
         if (at->step.node == node && step >= from_step && step <= until_step &&
-            is_deed(at, deed, step < until_step)) {
+            is_change(at, change, step < until_step)) {
             found = at;
         }
     }
     return found;
 }
 
-static void add_deed(struct sim_text *text, const struct sim_deed *deed,
-                     const struct watched_item *item)
+static void add_change(struct sim_text *text,
+                       const struct sim_state_change *change,
+                       const struct watched_item *item)
 {
-    static const char *const words[SIM_DEED_KINDS] = {
-        [SIM_DEED_TERM] = "sets its term to",
-        [SIM_DEED_VOTE] = "votes for",
-        [SIM_DEED_APPEND] = "appends to its log at index",
-        [SIM_DEED_TRUNCATE] = "deletes its log from index",
-        [SIM_DEED_COMMIT] = "sets its commit index to",
-        [SIM_DEED_SNAPSHOT] = "moves its snapshot to index",
-        [SIM_DEED_APPLY] = "applies index",
+    static const char *const words[SIM_STATE_CHANGE_KINDS] = {
+        [SIM_STATE_CHANGE_TERM] = "sets its term to",
+        [SIM_STATE_CHANGE_VOTE] = "votes for",
+        [SIM_STATE_CHANGE_APPEND] = "appends to its log at index",
+        [SIM_STATE_CHANGE_TRUNCATE] = "deletes its log from index",
+        [SIM_STATE_CHANGE_COMMIT] = "sets its commit index to",
+        [SIM_STATE_CHANGE_SNAPSHOT] = "moves its snapshot to index",
+        [SIM_STATE_CHANGE_APPLY] = "applies index",
     };
-    uint64_t value = item->value != UINT64_MAX ? item->value : deed->value;
-    if (deed->kind == SIM_DEED_ROLE) {
+    uint64_t value = item->value != UINT64_MAX ? item->value : change->value;
+    if (change->kind == SIM_STATE_CHANGE_ROLE) {
         sim_text_add(text, "becomes %s",
-                     sim_role_name((enum sim_role)deed->value));
-    } else if (deed->kind == SIM_DEED_VOTE && value == SIM_NONE) {
+                     sim_role_name((enum sim_role)change->value));
+    } else if (change->kind == SIM_STATE_CHANGE_VOTE && value == SIM_NONE) {
         sim_text_put(text, "clears its vote, but keeps its term");
-    } else if (deed->kind == SIM_DEED_SEND) {
+    } else if (change->kind == SIM_STATE_CHANGE_SEND) {
         sim_text_put(text, "sends that message");
-    } else if (deed->kind == SIM_DEED_RAISE) {
+    } else if (change->kind == SIM_STATE_CHANGE_RAISE) {
         sim_text_add(text, "raises %s", item->place.text);
     } else {
-        sim_text_add(text, "%s %" PRIu64, words[deed->kind], value);
+        sim_text_add(text, "%s %" PRIu64, words[change->kind], value);
     }
 }
 
-/* Sets the statement of a deed that has shown in step `shown_in`. */
+/* Sets the statement of a change that has shown in step `shown_in`. */
 static void set_statement(struct diagnosis *diagnosis,
                           const struct watched_item *found,
-                          const struct sim_deed *deed, uint64_t shown_in,
-                          bool was_lost)
+                          const struct sim_state_change *change,
+                          uint64_t shown_in, bool was_lost)
 {
     struct sim_text text = {0};
     sim_text_add(&text, "In step %" PRIu64 ", node %" PRIu32 " ", shown_in,
                  found->step.node);
-    add_deed(&text, deed, found);
+    add_change(&text, change, found);
     sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
     struct diagnosis_place place = place_of(diagnosis, found, text.bytes);
     /* A function such as become_leader() leaves the condition to its caller. */
@@ -115,7 +117,7 @@ static void set_statement(struct diagnosis *diagnosis,
                                LINES_BEFORE, 0);
     }
     diagnosis->statement = (struct diagnosis_statement){
-        place, deed->kind, found->step.number, .was_lost = was_lost};
+        place, change->kind, found->step.number, .was_lost = was_lost};
 }
 
 /* --- the way to the disk and back ----------------------------------------- */
@@ -212,7 +214,7 @@ static const struct watched_item *find_send(const struct watched_item *step,
     const struct watched_item *found = NULL;
     for (const struct watched_item *at = step + 1; at->what != WATCHED_STEP;
          at++) {
-        if (at->what != SIM_DEED_SEND || at->value != to) {
+        if (at->what != SIM_STATE_CHANGE_SEND || at->value != to) {
             continue;
         }
         if (found != NULL &&
@@ -242,7 +244,7 @@ static void add_reply(const struct search *search)
             sim_format("The last message before that was sent in step %" PRIu64
                        " by node %" PRIu32 ", which %s",
                        blame->reply_step, blame->reply_node,
-                       statement->kind == SIM_DEED_COMMIT
+                       statement->kind == SIM_STATE_CHANGE_COMMIT
                            ? "lacks that entry"
                            : "shows no vote for it in this term"));
         statement->reply_decision = find_decision(search->diagnosis, send);
@@ -268,11 +270,11 @@ static const struct watched_item *find_clearing(const struct search *search)
             at->step.number > blame->vote_until_step) {
             continue;
         }
-        if (at->what == SIM_DEED_TERM) {
+        if (at->what == SIM_STATE_CHANGE_TERM) {
             has_vote = has_vote && at->value <= blame->voted.term;
             is_older = true;
             found = NULL;
-        } else if (at->what == SIM_DEED_VOTE) {
+        } else if (at->what == SIM_STATE_CHANGE_VOTE) {
             if (has_vote && at->value == SIM_NONE &&
                 (!is_older || at->step.number > blame->voted_step)) {
                 found = at;
@@ -290,7 +292,8 @@ static const struct watched_item *find_clearing(const struct search *search)
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct watched_steps *watched)
 {
-    static const struct sim_deed raising = {.kind = SIM_DEED_RAISE};
+    static const struct sim_state_change raising = {.kind =
+                                                        SIM_STATE_CHANGE_RAISE};
     /* Several nodes can restart and crash in one step. The run fails with the
      * first of them. */
     const struct watched_item *found = NULL;
@@ -298,7 +301,7 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
          at != watched->end && found == NULL; at++) {
         uint64_t last = watched->end[-1].step.number;
         if (at->what == WATCHED_STEP && at->step.number == last) {
-            found = find_deed(watched, at->step.node, last, last, &raising);
+            found = find_change(watched, at->step.node, last, last, &raising);
         }
     }
     if (has_line(found)) {
@@ -314,7 +317,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
                                const struct sim_blame *blame,
                                const struct watched_steps *watched)
 {
-    static const struct sim_deed clearing = {SIM_DEED_VOTE, SIM_NONE};
+    static const struct sim_state_change clearing = {SIM_STATE_CHANGE_VOTE,
+                                                     SIM_NONE};
     const struct search search = {diagnosis, blame, watched};
     diagnosis->node = blame->node;
     diagnosis->step = blame->step;
@@ -330,14 +334,14 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         diagnosis->statement.decision = find_decision(diagnosis, found);
         return;
     }
-    for (size_t i = 0; i < blame->n_deeds; i++) {
-        const struct sim_deed *deed = &blame->deeds[i];
-        found = find_deed(watched, blame->node, blame->from_step,
-                          blame->deed_step, deed);
+    for (size_t i = 0; i < blame->n_changes; i++) {
+        const struct sim_state_change *change = &blame->changes[i];
+        found = find_change(watched, blame->node, blame->from_step,
+                            blame->change_step, change);
         if (!has_line(found)) {
             continue;
         }
-        set_statement(diagnosis, found, deed, blame->deed_step,
+        set_statement(diagnosis, found, change, blame->change_step,
                       blame->was_lost);
         if (blame->was_lost) {
             add_storage(&search, found);

@@ -29,7 +29,7 @@ static bool wants(struct program_watcher *self, uint32_t node)
     const struct sim_blame *blame = replay->blame;
     uint64_t step = now_of(replay).step;
     return (blame->last_steps[node] > 0 && step >= blame->last_steps[node]) ||
-           (blame->n_deeds > 0 && node == blame->node &&
+           (blame->n_changes > 0 && node == blame->node &&
             step >= blame->from_step && step <= blame->until_step) ||
            (blame->voted.vote != SIM_NONE && node == blame->node &&
             step >= blame->vote_from_step && step <= blame->vote_until_step) ||
@@ -47,8 +47,8 @@ static unsigned what_named(const char *name)
         [WATCHED_CATCH] = "catch", [WATCHED_WAIT] = "wait",
         [WATCHED_HOLDS] = "holds",
     };
-    unsigned what = sim_deed_named(name);
-    while (what >= SIM_DEED_KINDS && what < WATCHED_OTHER &&
+    unsigned what = sim_state_change_named(name);
+    while (what >= SIM_STATE_CHANGE_KINDS && what < WATCHED_OTHER &&
            strcmp(name, names[what]) != 0) {
         what++;
     }
@@ -114,7 +114,7 @@ static void take(struct program_watcher *self, uint32_t node,
 
 static bool has_steps_to_watch(const struct sim_blame *blame)
 {
-    bool has = blame->n_deeds > 0 || blame->voted.vote != SIM_NONE;
+    bool has = blame->n_changes > 0 || blame->voted.vote != SIM_NONE;
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
         has = has || blame->last_steps[node] > 0;
     }

@@ -5,9 +5,9 @@
 
 #include "tools/command/diagnosis/diagnosis.h"
 
-/* What an item can be besides an enum sim_deed_kind. */
+/* What an item can be besides an enum sim_state_change_kind. */
 enum {
-    WATCHED_WRITE = SIM_DEED_KINDS,
+    WATCHED_WRITE = SIM_STATE_CHANGE_KINDS,
     WATCHED_SYNC,
     WATCHED_READ,
     WATCHED_RENAME,

@@ -124,10 +124,10 @@ static char *read_answer(struct program_child *child)
     /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): its end clears the text. */
     child->text = sim_grow(child->text, &child->capacity,
                            child->size + CHUNK_SIZE + 1, 1);
-    char *new = child->text + child->size;
-    size_t got = child_read(&child->process.out, new, CHUNK_SIZE);
+    char *added = child->text + child->size;
+    size_t got = child_read(&child->process.out, added, CHUNK_SIZE);
     child->size += got;
-    return memchr(new, '\n', got);
+    return memchr(added, '\n', got);
 }
 
 /* --- what went wrong ------------------------------------------------------ */

@@ -336,9 +336,9 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
     }
     /* The vote that a transfer asks for is given although a leader is heard. */
     if (message->kind == SIM_MESSAGE_VOTE_REQUEST) {
-        const struct sim_json_value *told =
+        const struct sim_json_value *granted =
             program__member(json, value, "transfer");
-        message->granted = told != NULL && sim_json_true(told);
+        message->granted = granted != NULL && sim_json_true(granted);
     }
 }
 

@@ -19,10 +19,10 @@ static bool read_lines(struct pool_worker *worker)
     struct pool_text *text = &worker->text;
     text->bytes =
         sim_grow(text->bytes, &text->capacity, text->size + CHUNK_SIZE + 1, 1);
-    char *new = text->bytes + text->size;
-    size_t got = child_read(&worker->child.out, new, CHUNK_SIZE);
+    char *added = text->bytes + text->size;
+    size_t got = child_read(&worker->child.out, added, CHUNK_SIZE);
     size_t tail = 0;
-    while (tail < got && new[got - tail - 1] != '\n') {
+    while (tail < got && added[got - tail - 1] != '\n') {
         tail++;
     }
     text->size += got;

@@ -57,17 +57,17 @@ static bool begin(struct operations *operations, const struct event *event,
             DATA_SHOWN(event->client),
             operations_line(operations, operations->items[open].began_at));
     }
-    struct operation new = {
+    struct operation added = {
         .client = client,
         .outcome = SIM_HISTORY_UNANSWERED,
         .began = operations->n_moments++,
         .began_at = (size_t)(event->at - operations->text),
     };
-    if (!operations_kind(operations, &event->function, &new.request) ||
-        !operations_key(operations, event->at, &event->key, &new.request)) {
+    if (!operations_kind(operations, &event->function, &added.request) ||
+        !operations_key(operations, event->at, &event->key, &added.request)) {
         return false;
     }
-    uint32_t number = operations_add(operations, &new);
+    uint32_t number = operations_add(operations, &added);
     *open_of(operations, client) = number;
     operations->values =
         sim_grow(operations->values, &operations->values_capacity,

@@ -10,13 +10,13 @@ static uint32_t *open_of(struct operations *operations, uint64_t number)
 static bool take_call(struct operations *operations,
                       const struct fields *fields, uint64_t number)
 {
-    struct operation new = {
+    struct operation added = {
         .outcome = SIM_HISTORY_UNANSWERED,
         .client = operations_name(operations, &fields->of[FIELD_CLIENT]),
         .began = operations->n_moments++,
         .began_at = (size_t)(fields->map.begin - operations->text),
     };
-    struct sim_history_request *request = &new.request;
+    struct sim_history_request *request = &added.request;
     if (*open_of(operations, number) != SIM_INTERN_NO_NOTE) {
         return operations_refuse(operations, fields->map.begin,
                                  "operation %.*s has begun already",
@@ -35,7 +35,7 @@ static bool take_call(struct operations *operations,
     request->value = operations_name(operations, &fields->of[FIELD_VALUE]);
     request->expected =
         operations_name(operations, &fields->of[FIELD_EXPECTED]);
-    *open_of(operations, number) = operations_add(operations, &new);
+    *open_of(operations, number) = operations_add(operations, &added);
     return operations->problem == NULL;
 }
 

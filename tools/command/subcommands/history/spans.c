@@ -184,7 +184,7 @@ static bool read_result(struct operations *operations,
 
 bool span_take(struct operations *operations, const struct fields *fields)
 {
-    struct operation new = {
+    struct operation added = {
         .began_at = (size_t)(fields->map.begin - operations->text),
         .ended_at = (size_t)(fields->map.begin - operations->text),
         .outcome = has(fields, FIELD_END) ? SIM_HISTORY_RETURNED
@@ -192,15 +192,15 @@ bool span_take(struct operations *operations, const struct fields *fields)
     };
     fields_note_ignored(operations, fields);
     if (!fields_need(operations, fields, FIELD_KIND, "an operation") ||
-        !operations_kind(operations, &fields->of[FIELD_KIND], &new.request) ||
+        !operations_kind(operations, &fields->of[FIELD_KIND], &added.request) ||
         !read_times(operations, fields) ||
         !operations_key(operations, fields->map.begin, &fields->of[FIELD_KEY],
-                        &new.request) ||
-        !read_result(operations, fields, &new)) {
+                        &added.request) ||
+        !read_result(operations, fields, &added)) {
         return false;
     }
-    new.client = operations_name(operations, &fields->of[FIELD_CLIENT]);
-    operations_add(operations, &new);
+    added.client = operations_name(operations, &fields->of[FIELD_CLIENT]);
+    operations_add(operations, &added);
     return operations->problem == NULL;
 }
 

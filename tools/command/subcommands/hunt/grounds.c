@@ -25,23 +25,23 @@ static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
 static bool place_ground(struct hunt *hunt, const char *const *paths,
                          size_t count, uint32_t *place)
 {
-    struct hunt_ground *new = &hunt->grounds[hunt->n_grounds];
-    free(new->scenarios); /* that ground was there already */
-    free(new->paths);
-    new->paths = sim_calloc(count, sizeof *new->paths);
-    new->scenarios = sim_calloc(count, sizeof *new->scenarios);
-    new->n_scenarios = (uint32_t)count;
+    struct hunt_ground *added = &hunt->grounds[hunt->n_grounds];
+    free(added->scenarios); /* that ground was there already */
+    free(added->paths);
+    added->paths = sim_calloc(count, sizeof *added->paths);
+    added->scenarios = sim_calloc(count, sizeof *added->scenarios);
+    added->n_scenarios = (uint32_t)count;
     for (size_t i = 0; i < count; i++) {
-        if (!place_scenario(hunt, paths[i], &new->scenarios[i])) {
+        if (!place_scenario(hunt, paths[i], &added->scenarios[i])) {
             return false;
         }
-        new->paths[i] = paths[i];
+        added->paths[i] = paths[i];
     }
     for (*place = 0; *place < hunt->n_grounds; ++*place) {
         const struct hunt_ground *known = &hunt->grounds[*place];
         if (known->n_scenarios == count &&
-            memcmp(known->scenarios, new->scenarios,
-                   count * sizeof *new->scenarios) == 0) {
+            memcmp(known->scenarios, added->scenarios,
+                   count * sizeof *added->scenarios) == 0) {
             return true;
         }
     }

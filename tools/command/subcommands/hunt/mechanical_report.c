@@ -43,15 +43,15 @@ static char *command_of(const struct mechanical_mutant *mutant)
 static void add_change(struct grid *grid, const cJSON *change, bool markdown)
 {
     const char *old = json_text_or_empty(change, "old");
-    const char *new = json_text_or_empty(change, "new");
+    const char *added = json_text_or_empty(change, "new");
     const char *rest = strlen(old) > CODE_WIDTH ? "..." : "";
     const char *quote = markdown ? "`" : "";
-    if (new[0] == '\0') {
+    if (added[0] == '\0') {
         grid_add(grid, "without %s%.*s%s%s", quote, CODE_WIDTH, old, rest,
                  quote);
     } else {
         grid_add(grid, "%s%.*s%s%s becomes %s%s%s", quote, CODE_WIDTH, old,
-                 rest, quote, quote, new, quote);
+                 rest, quote, quote, added, quote);
     }
 }
 

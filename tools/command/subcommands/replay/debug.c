@@ -46,7 +46,7 @@ static uint64_t step_to_blame(const struct runner_outcome *outcome)
     const struct sim_result *result = &outcome->result;
     const struct sim_blame *blame = &outcome->blame;
     if (blame->led_there) {
-        return blame->n_deeds > 0 ? blame->deed_step : blame->step;
+        return blame->n_changes > 0 ? blame->change_step : blame->step;
     }
     return result->violated                          ? result->violation.step
            : result->verdict == SIM_VERDICT_CONTRACT ? result->steps
