@@ -251,7 +251,12 @@ int64_t files__store(struct sim_kernel *kernel,
 {
     uint64_t moment = sim_fs_moment(kernel->fs);
     bool joins = arguments[3].number != 0;
+    /* A map is changed in place, even if its file was opened for appending. */
+    struct open_file *file = kernel__file_of(kernel, arguments);
+    const int64_t flags = file->flags;
+    file->flags &= ~LINUX_O_APPEND;
     int64_t result = files__pwrite(kernel, arguments);
+    file->flags = flags;
     if (joins) {
         sim_fs_continue(kernel->fs, moment);
     }

@@ -290,6 +290,16 @@ def maps_share_their_file() -> object:
 
 
 @probe
+def map_of_an_appended_file_is_written_in_place() -> object:
+    new_file("appended_map", b"abcd")
+    file = os.open("appended_map", os.O_RDWR | os.O_APPEND)
+    mapped = mmap.mmap(file, 4)
+    mapped[:1] = b"1"
+    mapped.flush()
+    return pathlib.Path("appended_map").read_bytes()
+
+
+@probe
 def map_follows_the_size_of_its_file() -> object:
     file = new_file("growing_map", b"a" * PAGE)
     mapped = mmap.mmap(file, PAGE)
@@ -582,6 +592,26 @@ def servers_ask_about_the_process() -> object:
             call("setpgid", 0, os.getpgrp()), first.version, first != second,
             text("sys/kernel/hostname") == socket.gethostname() + "\n",
             len(text("uptime").split()), len(text("loadavg").split()))
+
+
+@probe
+def servers_peek_without_a_buffer() -> object:
+    """That is a way to ask whether the peer has closed."""
+    def peek() -> int | str:
+        return call("recv", near.fileno(), None, 1, socket.MSG_PEEK | socket.MSG_DONTWAIT)
+
+    near, far = connected()
+    idle = peek()
+    far.send(b"a")
+    select.select([near], [], [], PATIENCE_S)
+    waiting = peek()
+    far.close()
+    return idle, waiting, near.recv(1), near.recv(1), peek()
+
+
+@probe
+def servers_ask_for_endless_descriptors() -> object:
+    return call("setrlimit", resource.RLIMIT_NOFILE, struct.pack("2l", -1, -1))
 
 
 @probe

@@ -42,6 +42,10 @@ static long try_receive(struct description *base, void *argument)
         !socket->listens) {
         return -EAGAIN;
     }
+    if (transfer->data == NULL && !transfer->drops && room > 0 &&
+        machine_call("unread", "i", base->number) > 0) {
+        return -EFAULT;
+    }
     long result =
         socket->type == 0
             ? machine_call("read", "in", base->number, room)
@@ -154,7 +158,10 @@ static long carry_out(struct socket *socket, unsigned event,
     transfer->drops = event == POLLIN && (transfer->flags & MSG_TRUNC) != 0 &&
                       socket->type == SOCK_STREAM &&
                       socket->family != AF_UNIX && transfer->data == NULL;
-    if (!transfer->drops &&
+    /* Linux faults only when it copies, so NULL can ask for a stream's end. */
+    bool may_copy_nothing =
+        event == POLLIN && transfer->data == NULL && base->type == &socket_type;
+    if (!may_copy_nothing &&
         !memory_could_hold(transfer->data, transfer->size)) {
         return -EFAULT;
     }
