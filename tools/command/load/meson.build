@@ -15,6 +15,7 @@ command_sources += files(
   'program_log.c',
   'program_repeats.c',
   'program_service.c',
+  'program_start.c',
   'program_values.c',
   'program_view.c',
 )

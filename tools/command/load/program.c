@@ -1,5 +1,3 @@
-#define _POSIX_C_SOURCE 200809L
-
 #include "tools/command/load/program.h"
 
 #include <assert.h>
@@ -9,11 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/terminal.h"
 #include "tools/command/load/program_internal.h"
-
-/* Java needs a second to start even on an idle machine. */
-#define PATIENCE_S 20u
 
 #define MAX_SPEED (UINT64_C(1) << 30)
 
@@ -59,7 +53,7 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->base.type = &latest->type;
     node->program = latest;
     node->options = *options;
-    node->child.patience_s = PATIENCE_S;
+    node->child.patience_s = PROGRAM_PATIENCE_S;
     node->speed = PROGRAM_SPEED;
     return &node->base;
 }
@@ -151,7 +145,8 @@ static bool owes_commit(const struct program_node *node)
             node->shown_commit < node->commit);
 }
 
-static void take_input(struct program_node *node, const struct sim_input *input)
+void program__take_input(struct program_node *node,
+                         const struct sim_input *input)
 {
     uint64_t tag;
     sim_answers_begin(&node->answers);
@@ -188,7 +183,7 @@ static enum sim_node_status step(struct sim_node *base,
 {
     struct program_node *node = (struct program_node *)base;
     if (!node->has_started && !node->has_failed) {
-        take_input(node, input);
+        program__take_input(node, input);
     }
     node->has_started = false;
     if (node->program->stop != NULL) {
@@ -334,57 +329,6 @@ static void name_it(struct program *program)
     free(name.bytes);
 }
 
-static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
-{
-    return (struct sim_node_options){.id = id,
-                                     .n_nodes = n_nodes,
-                                     .election_timeout_min_us = 150000,
-                                     .election_timeout_max_us = 300000,
-                                     .heartbeat_interval_us = 50000,
-                                     .max_entries_per_message = 64};
-}
-
-/* Returns the started kernel of one of `*kernels`, for a start outside a run.
- */
-static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
-                                      struct sim_kernels **kernels)
-{
-    *kernels = sim_kernels_new(options->n_nodes, NULL);
-    struct sim_kernel *kernel = sim_kernel_of(*kernels, options->id);
-    sim_kernel_start(kernel, 0);
-    return kernel;
-}
-
-/* Asks with a "start" that any program can answer. A program that fails here
- * declares nothing, and program_check_start() says what is wrong with it. */
-static bool ask_declaration(struct program *program)
-{
-    struct program_node node = {.program = program,
-                                .options = usual_options(1, 3),
-                                .speed = PROGRAM_SPEED,
-                                .child = {.patience_s = PATIENCE_S,
-                                          .quiet = true,
-                                          .kept = &program->errors,
-                                          .hints = true}};
-    char *answer;
-    struct sim_kernels *kernels;
-    node.kernel = lone_kernel(&node.options, &kernels);
-    program__put_start(&node, NULL);
-    bool answers =
-        program_child_start(&node.child, (char *const *)program->words.argv) &&
-        program__converse(&node, &answer);
-    bool good = !answers || program__take_declaration(program, answer);
-    program->is_silent = node.child.end.is_silent;
-    if (good && program->stays_alive) {
-        program_child_rest(&node.child);
-    }
-    program_child_end(&node.child);
-    sim_json_writer_clear(&node.line);
-    free(node.call_bytes);
-    sim_kernels_free(kernels);
-    return good;
-}
-
 const struct sim_node_type *program_type(const char *word,
                                          struct arguments argv)
 {
@@ -404,7 +348,7 @@ const struct sim_node_type *program_type(const char *word,
     program->type.program = &program->traits;
     name_it(program);
     program_child_end_resting();
-    bool good = ask_declaration(program);
+    bool good = program__ask_declaration(program);
     if (program__trial_bytes() > 0) {
         program->limits.max_command_bytes = program__trial_bytes();
     }
@@ -426,90 +370,7 @@ void program_forget(void)
     free(program);
 }
 
-/* --- whether it starts ---------------------------------------------------- */
-
-/* Holds the word of a program that has started. Workers inherit it. */
-#define HAS_STARTED "RAFTSIM_HAS_STARTED"
-
-static struct sim_entry *read_no_log(const struct sim_logs *logs,
-                                     struct sim_position last)
-{
-    (void)logs;
-    (void)last;
-    return NULL;
-}
-
-/* Returns the size nearest to `n_nodes` that the program supports. */
-static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
-{
-    const struct program_limits *limits = &program->limits;
-    if (limits->max_nodes > 0 && limits->max_nodes < n_nodes) {
-        return (uint32_t)limits->max_nodes;
-    }
-    return limits->min_nodes > n_nodes ? (uint32_t)limits->min_nodes : n_nodes;
-}
-
-/* Starts a node with an empty disk, and ends it. Returns whether it gave a
- * valid answer. If not, `problem` has the reason. What it prints is added to
- * `errors`, unless that is NULL. */
-static bool try_start(uint32_t id, uint32_t n_nodes, struct sim_text *errors,
-                      char problem[PROGRAM_PROBLEM_SIZE])
-{
-    n_nodes = supported_size(latest, n_nodes);
-    const struct sim_node_options options =
-        usual_options(id < n_nodes ? id : n_nodes, n_nodes);
-    const struct sim_configuration members = sim_configuration_of(n_nodes);
-    const struct sim_image empty = {.first_index = 1};
-    struct sim_apply_counts applies = {0};
-    struct sim_kernels *kernels = NULL;
-    const struct sim_program_start start = {
-        .life = 1,
-        .kernel =
-            latest->traits.makes_calls ? lone_kernel(&options, &kernels) : NULL,
-        .first_members = &members,
-        .usual = &options,
-        .image = &empty,
-        .applies = &applies,
-        .logs = {.read = read_no_log}};
-    struct sim_node *base = create(&options, &empty);
-    struct program_node *node = (struct program_node *)base;
-    struct sim_image found;
-    node->child.kept = errors;
-    begin(base, &start, &found);
-    if (!node->has_started) {
-        take_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
-    }
-    bool answers = !node->has_failed;
-    memcpy(problem, node->child.problem, PROGRAM_PROBLEM_SIZE);
-    latest->is_silent = node->child.end.is_silent;
-    program_child_end(&node->child); /* so that no run depends on this life */
-    destroy(base);
-    sim_kernels_free(kernels);
-    return answers;
-}
-
 bool program_check_start(void)
 {
-    struct program *program = latest;
-    const char *started = getenv(HAS_STARTED);
-    if (started != NULL && strcmp(started, program->word) == 0) {
-        return true;
-    }
-    char problem[PROGRAM_PROBLEM_SIZE];
-    char other[PROGRAM_PROBLEM_SIZE];
-    /* A program that fails only as one node, or at one size, has a defect that
-     * a run has to report. */
-    bool starts = try_start(1, 3, &program->errors, problem) ||
-                  try_start(2, 5, NULL, other);
-    if (starts) {
-        setenv(HAS_STARTED, program->word, 1);
-    } else {
-        terminal_make_plain(problem, TERMINAL_ONE_LINE);
-        program__print_problem(program, problem);
-        fputs("It gave no valid answer to its first input, so nothing was "
-              "tested. See 'raftsim help protocol'.\n",
-              stderr);
-    }
-    program->errors.size = 0;
-    return starts;
+    return program__check_start(latest);
 }

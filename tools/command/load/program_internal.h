@@ -1,6 +1,7 @@
 /* Inside program*.c:
  *
  *   program.c          the type, a life, a step
+ *   program_start.c    its starts outside a run
  *   program_declare.c  what a program says of itself
  *   program_commands.c the commands that it sees, and short stand-ins
  *   program_input.c    the lines that it gets
@@ -27,6 +28,9 @@
 
 /* A program's clock runs `speed` / PROGRAM_SPEED times as fast as its node. */
 #define PROGRAM_SPEED UINT64_C(1024)
+
+/* Java needs a second to start even on an idle machine. */
+#define PROGRAM_PATIENCE_S 20u
 
 /* The size of a configuration, in an entry and first in a snapshot's meta. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
@@ -291,6 +295,18 @@ size_t program__write_members(const struct sim_configuration *members,
                               uint8_t *bytes);
 bool program__read_members(const uint8_t *bytes, size_t size,
                            struct sim_configuration *members);
+
+/* --- program.c and program_start.c ---------------------------------------- */
+
+/* Answers the input, by asking the program if that is needed. */
+void program__take_input(struct program_node *node,
+                         const struct sim_input *input);
+
+/* Asks with a "start" that any program can answer. A program that fails here
+ * declares nothing, and program_check_start() says what is wrong with it. */
+bool program__ask_declaration(struct program *program);
+
+bool program__check_start(struct program *program);
 
 /* --- program_commands.c --------------------------------------------------- */
 
