@@ -5,6 +5,7 @@ command_sources += files(
   'node.c',
   'program.c',
   'program_answer.c',
+  'program_apply.c',
   'program_calls.c',
   'program_child.c',
   'program_commands.c',

@@ -9,7 +9,8 @@
  *   program_calls.c    of those: its system calls
  *   program_debug.c    of those: its debugger's
  *   program_doubt.c    whether an oddity is a mistake in the user's file
- *   program_log.c      of those: its log, its snapshots, what it applies
+ *   program_log.c      of those: its log and its snapshots
+ *   program_apply.c    of those: what it commits and applies
  *   program_repeats.c  which repetitions of a command it is spared
  *   program_service.c  the writes and reads that its own service answers
  *   program_values.c   numbers, words, entries, members, messages
@@ -413,6 +414,9 @@ bool program__serve_role(struct program_node *node, const char *line);
 
 /* --- program_log.c -------------------------------------------------------- */
 
+/* Without a log, each skipped index counts as an entry of the node's own. */
+#define PROGRAM_MAX_SKIPPED 1000u
+
 /* Begins a life with the log on a disk that raftsim keeps. */
 void program__load_log(struct program_node *node,
                        const struct sim_image *image);
@@ -440,19 +444,36 @@ uint64_t program__term_before(const struct program_log *log);
 /* Makes the change, and forgets it. */
 void program__take_change(const struct program_answer *answer);
 
+void program__append(struct program_node *node, const struct sim_entry *entry);
+
+/* Returns the state after the entry at `index`. The answers own the bytes. */
+const uint8_t *program__image_at(struct program_node *node, uint64_t index,
+                                 size_t *size);
+
+/* Writes a snapshot of the node's own entries, once the simulator has seen them
+ * and has been told that they are applied. */
+void program__write_snapshot(struct program_node *node);
+
+/* Takes the snapshot of a program that hides its log. If it covers entries that
+ * this answer applies, it is taken only in the second call, `at_last`. */
+void program__take_snapshot_alone(const struct program_answer *answer,
+                                  bool at_last);
+
+/* Returns all that the answer to "start" showed, and drops its write. */
+struct sim_image program__recovered(struct program_node *node);
+
+void program__free_log(struct program_node *node);
+
+/* --- program_apply.c ------------------------------------------------------ */
+
 /* Takes "apply", "applied" and "commit". */
 void program__take_applied(const struct program_answer *answer);
 
 /* Applies the log's entries up to the index, and its snapshot before them. */
 void program__apply_up_to(struct program_node *node, uint64_t index);
 
-/* Returns all that the answer to "start" showed, and drops its write. */
-struct sim_image program__recovered(struct program_node *node);
-
 /* Ends a step, in place of sim_answers_end(). */
 void program__end_step(struct program_node *node, struct sim_outputs *outputs);
-
-void program__free_log(struct program_node *node);
 
 /* --- program_service.c ---------------------------------------------------- */
 

@@ -1,4 +1,4 @@
-/* A program's log, its snapshots, and what it applies.
+/* The copy of a program's log with its snapshot, and how answers change it.
  *
  * The adapter keeps the whole log, also what a snapshot covers. So a program
  * need not repeat the term of what it applies, and its snapshots need no
@@ -10,9 +10,6 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/load/program_internal.h"
-
-/* Without a log, each skipped index counts as an entry of the node's own. */
-#define MAX_SKIPPED 1000u
 
 /* --- the copy ------------------------------------------------------------- */
 
@@ -94,9 +91,8 @@ void program__free_log(struct program_node *node)
 
 /* --- snapshots ------------------------------------------------------------ */
 
-/* Returns the state after the entry at `index`. The answers own the bytes. */
-static const uint8_t *image_at(struct program_node *node, uint64_t index,
-                               size_t *size)
+const uint8_t *program__image_at(struct program_node *node, uint64_t index,
+                                 size_t *size)
 {
     const struct sim_state_machine_functions *use = node->options.state_machine;
     struct program_log *log = &node->log;
@@ -139,13 +135,12 @@ static struct sim_snapshot make_snapshot(struct program_node *node)
     }
     snapshot.meta = meta;
     snapshot.meta_size = PROGRAM_MEMBERS_SIZE + size;
-    snapshot.image = image_at(node, log->snapshot.index, &snapshot.image_size);
+    snapshot.image =
+        program__image_at(node, log->snapshot.index, &snapshot.image_size);
     return snapshot;
 }
 
-/* Writes a snapshot of the node's own entries, once the simulator has seen them
- * and has been told that they are applied. */
-static void write_snapshot(struct program_node *node)
+void program__write_snapshot(struct program_node *node)
 {
     struct program_log *log = &node->log;
     const struct sim_answers *answers = &node->answers;
@@ -227,10 +222,8 @@ static void take_snapshot(const struct program_answer *answer)
     }
 }
 
-/* Takes the snapshot of a program that hides its log. If it covers entries that
- * this answer applies, it is taken only in the second call, `at_last`. */
-static void take_snapshot_alone(const struct program_answer *answer,
-                                bool at_last)
+void program__take_snapshot_alone(const struct program_answer *answer,
+                                  bool at_last)
 {
     struct program_node *node = answer->node;
     const struct sim_json_value *snapshot =
@@ -273,7 +266,7 @@ bool program__read_change(const struct program_answer *answer)
     struct sim_json *json = answer->json;
     const struct sim_json_value *top = answer->top;
     if (answer->node->program->traits.hides_log) {
-        take_snapshot_alone(answer, false);
+        program__take_snapshot_alone(answer, false);
         return false;
     }
     const struct sim_json_value *snapshot =
@@ -350,7 +343,7 @@ uint64_t program__term_before(const struct program_log *log)
     return index <= log->n_entries ? program__position_of(log, index).term : 0;
 }
 
-static void append(struct program_node *node, const struct sim_entry *entry)
+void program__append(struct program_node *node, const struct sim_entry *entry)
 {
     sim_answers_append(&node->answers, entry);
     add(&node->log, entry);
@@ -376,7 +369,7 @@ static void take_entries(const struct program_answer *answer)
     }
     for (size_t i = 0; i < change->n_entries; i++) {
         if (index + i > log->snapshot.index) {
-            append(node, &change->entries[i]);
+            program__append(node, &change->entries[i]);
         }
     }
 }
@@ -392,9 +385,9 @@ void program__take_change(const struct program_answer *answer)
     while (node->program->shows_variables && node->options.n_nodes == 1 &&
            answer->input->kind != SIM_INPUT_START &&
            end.index > log->n_entries &&
-           end.index - log->n_entries < MAX_SKIPPED) {
-        append(node, &(struct sim_entry){.term = end.term,
-                                         .kind = SIM_ENTRY_INTERNAL});
+           end.index - log->n_entries < PROGRAM_MAX_SKIPPED) {
+        program__append(node, &(struct sim_entry){.term = end.term,
+                                                  .kind = SIM_ENTRY_INTERNAL});
     }
     /* A program may also name the entries that its snapshot has just taken. */
     bool are_entries_first = change->truncates && change->from <= end.index &&
@@ -409,174 +402,7 @@ void program__take_change(const struct program_answer *answer)
     forget_change(&log->change);
 }
 
-/* --- the state machine ---------------------------------------------------- */
-
-static void note_wrong_index(struct program_log *log, uint64_t index,
-                             bool is_restore)
-{
-    if (!log->is_out_of_order) {
-        log->is_out_of_order = true;
-        log->is_wrong_restore = is_restore;
-        log->wrong_index = index;
-    }
-}
-
-static void apply(struct program_node *node, const struct sim_entry *entry)
-{
-    if (node->program->traits.hides_log &&
-        node->log.applied == node->log.n_entries) {
-        append(node, entry);
-    }
-    sim_answers_apply(&node->answers, entry);
-    node->log.applied++;
-}
-
-static void restore(struct program_node *node, uint64_t index)
-{
-    struct program_log *log = &node->log;
-    size_t size;
-    log->restore = 0;
-    if (index < log->applied || index > log->n_entries) {
-        note_wrong_index(log, index, true);
-    } else if (index > log->applied && !log->is_out_of_order) {
-        const uint8_t *image = image_at(node, index, &size);
-        sim_answers_restore(&node->answers, program__position_of(log, index),
-                            image, size);
-        log->applied = log->restored = index;
-    }
-}
-
-/* Applies the entries before `index` that are not commands. */
-static void skip_to(struct program_node *node, uint64_t index)
-{
-    struct program_log *log = &node->log;
-    while (log->applied + 1 < index) {
-        if (log->applied < log->n_entries &&
-            log->entries[log->applied].kind != SIM_ENTRY_COMMAND) {
-            apply(node, &log->entries[log->applied]);
-        } else if (log->applied >= log->n_entries &&
-                   node->program->traits.hides_log &&
-                   index - log->applied < MAX_SKIPPED) {
-            apply(node, &(struct sim_entry){.kind = SIM_ENTRY_INTERNAL});
-        } else {
-            return;
-        }
-    }
-}
-
-static void take_entry(const struct program_answer *answer,
-                       const struct sim_json_value *item)
-{
-    struct program_node *node = answer->node;
-    struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
-    if (log->restore > 0) {
-        restore(node, log->restore);
-    }
-    struct sim_entry entry = program__entry(answer, item);
-    uint64_t index = log->applied + 1;
-    /* An entry of the first protocol may have an "index" of any meaning. */
-    if (node->program->declares ||
-        program__member(json, item, "term") == NULL) {
-        index = program__number_or(json, item, "index", index);
-    }
-    if (!log->is_out_of_order) {
-        skip_to(node, index);
-    }
-    if (index != log->applied + 1 || log->is_out_of_order) {
-        note_wrong_index(log, index, false);
-        return;
-    }
-    bool is_logged = index <= log->n_entries;
-    if (is_logged && entry.kind == SIM_ENTRY_INTERNAL &&
-        log->entries[index - 1].kind == SIM_ENTRY_CONFIGURATION) {
-        entry = log->entries[index - 1];
-    }
-    entry.term =
-        node->program->traits.hides_log
-            ? 0
-            : program__number_or(json, item, "term",
-                                 is_logged ? log->entries[index - 1].term
-                                           : node->hard_state.term);
-    node->applies->listed++;
-    apply(node, &entry);
-}
-
-void program__apply_up_to(struct program_node *node, uint64_t index)
-{
-    struct program_log *log = &node->log;
-    if (log->is_installed && log->applied < log->snapshot.index) {
-        if (index < log->snapshot.index) {
-            return;
-        }
-        restore(node, log->snapshot.index);
-    }
-    while (log->applied < index && log->applied < log->n_entries &&
-           !log->is_out_of_order) {
-        const struct sim_entry *entry = &log->entries[log->applied];
-        node->applies->inferred += entry->kind == SIM_ENTRY_COMMAND;
-        apply(node, entry);
-    }
-}
-
-void program__take_applied(const struct program_answer *answer)
-{
-    struct program_node *node = answer->node;
-    struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
-    bool starts = answer->input->kind == SIM_INPUT_START;
-    log->said_commit =
-        program__number_or(json, answer->top, "commit", log->said_commit);
-    log->said_applied =
-        program__number_or(json, answer->top, "applied", log->said_applied);
-    if (log->change.waits) {
-        /* These indexes may be of the log that is yet to come. */
-        PROGRAM_FOR_EACH(item, json, answer->top, "apply")
-        {
-            if (program__member(json, item, "restore") == NULL) {
-                take_entry(answer, item);
-            } else {
-                log->restore = program__number(json, item, "restore");
-            }
-        }
-        return;
-    }
-    node->commit = node->program->traits.hides_log
-                       ? log->said_commit
-                       : program__commit_that_counts(node, log->said_commit);
-    if (starts && node->answers.waits) {
-        restore(node, log->snapshot.index);
-    }
-    PROGRAM_FOR_EACH(item, json, answer->top, "apply")
-    {
-        if (program__member(json, item, "restore") == NULL) {
-            take_entry(answer, item);
-        } else if ((log->restore = program__number(json, item, "restore")) <=
-                   log->applied) {
-            restore(node, log->restore);
-        }
-    }
-    /* Until then, the log may still have another entry at that index. */
-    if (log->restore > 0 && (starts || log->restore <= log->snapshot.index ||
-                             log->restore <= node->commit)) {
-        restore(node, log->restore);
-    }
-    program__apply_up_to(node, log->said_applied);
-    log->said_applied = 0;
-    if (node->program->traits.hides_log) {
-        take_snapshot_alone(answer, true);
-    }
-    uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
-                                                         : log->restored;
-    log->said_commit = least > log->said_commit ? least : log->said_commit;
-    /* The node has acted on a commit index as far as it has applied entries. */
-    uint64_t used =
-        log->applied < log->said_commit ? log->applied : log->said_commit;
-    least = used > least ? used : least;
-    node->commit = least > node->commit ? least : node->commit;
-}
-
-/* --- lives and steps ------------------------------------------------------ */
+/* --- lives ---------------------------------------------------------------- */
 
 void program__load_log(struct program_node *node, const struct sim_image *image)
 {
@@ -606,51 +432,4 @@ struct sim_image program__recovered(struct program_node *node)
     answers->last_write = 0;
     answers->first_index = node->log.snapshot.index + 1;
     return found;
-}
-
-/* Shows a commit index once the writes before it are durable. */
-static void show_commit(struct program_node *node)
-{
-    const struct sim_answers *answers = &node->answers;
-    if (!answers->waits || answers->last_durable >= node->due_write) {
-        node->shown_commit = node->due_commit;
-        node->due_commit = node->commit;
-        node->due_write = answers->last_write;
-    }
-    if (!answers->waits || answers->last_durable >= node->due_write) {
-        node->shown_commit = node->due_commit;
-    }
-    /* Applying and committing wait for different writes. */
-    if (node->shown_commit < answers->told && answers->told <= node->commit) {
-        node->shown_commit = answers->told;
-        node->due_commit =
-            node->due_commit > answers->told ? node->due_commit : answers->told;
-    }
-}
-
-void program__end_step(struct program_node *node, struct sim_outputs *outputs)
-{
-    struct program_log *log = &node->log;
-    struct sim_answers *answers = &node->answers;
-    write_snapshot(node);
-    sim_answers_end(answers, outputs);
-    show_commit(node);
-    if (log->is_out_of_order && answers->told == log->applied) {
-        /* The checker reports this output. */
-        struct sim_output *output =
-            sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
-                                                           : SIM_OUTPUT_APPLY);
-        if (log->is_wrong_restore) {
-            output->restore.position =
-                log->wrong_index <= log->n_entries
-                    ? program__position_of(log, log->wrong_index)
-                    : (struct sim_position){.index = log->wrong_index};
-        } else {
-            static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};
-            output->apply.first_index = log->wrong_index;
-            output->apply.entries = &any;
-            output->apply.n_entries = 1;
-        }
-        *outputs = (struct sim_outputs){answers->items, answers->n_items};
-    }
 }
