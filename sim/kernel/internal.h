@@ -1,7 +1,9 @@
 /* The inside of the kernels:
  *
  *   calls.def   the list of calls
- *   kernel.c    descriptors, lives and steps
+ *   calls.c     how a call is made
+ *   kernel.c    lives and steps
+ *   descriptors.c  descriptors and their news
  *   paths.c     the calls that follow a path (file_system.h)
  *   files.c     the data of open files, and the disk
  *   sockets.c   opening, connecting and closing sockets and pipes
@@ -249,7 +251,7 @@ typedef int64_t kernel_call(struct sim_kernel *kernel,
 #include "sim/kernel/calls.def"
 #undef CALL
 
-/* --- kernel.c ------------------------------------------------------------- */
+/* --- kernel.c, calls.c and descriptors.c ---------------------------------- */
 
 void kernel__add_number(struct kernel_numbers *numbers, int64_t number);
 uint64_t kernel__now_us(const struct sim_kernels *all);
@@ -280,6 +282,8 @@ void kernel__free_file(struct open_file *file);
 
 /* Returns a new descriptor for the file. */
 int64_t kernel__add_descriptor(struct open_file *file);
+
+void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 
 /* Adds the file, which may be NULL, to the news if its events have changed or
  * if something `is_new` in it. */

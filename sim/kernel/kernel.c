@@ -1,11 +1,9 @@
+/* The machines, with their lives, their steps and their time of day. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
 #include "sim/kernel/internal.h"
-
-#define MAX_DESCRIPTORS (1 << 20)
 
 /* The time of day at the start of a run. Each machine is ahead by about a
  * second more than the last, because Rafts seed their timeouts with it. */
@@ -33,215 +31,7 @@ uint8_t *kernel__buffer(struct sim_kernels *all, size_t size)
     return all->buffer;
 }
 
-/* --- descriptors ---------------------------------------------------------- */
-
-struct open_file *kernel__file(const struct sim_kernel *kernel,
-                               int64_t descriptor)
-{
-    return descriptor >= 0 && (uint64_t)descriptor < kernel->n_files
-               ? kernel->files[descriptor]
-               : NULL;
-}
-
-struct open_file *kernel__new_file(struct sim_kernel *kernel,
-                                   enum open_kind kind)
-{
-    struct open_file *file = sim_calloc(1, sizeof *file);
-    file->kind = kind;
-    file->kernel = kernel;
-    return file;
-}
-
-void kernel__free_file(struct open_file *file)
-{
-    assert(file->n_descriptors == 0);
-    if (file->kind >= OPEN_STREAM) {
-        sockets__close(file);
-    }
-    for (size_t i = 0; i < file->kernel->n_syncs; i++) {
-        struct kernel_sync *sync = &file->kernel->syncs[i];
-        sync->file = sync->file == file ? NULL : sync->file;
-    }
-    sim_fs_release(file->inode);
-    free(file);
-}
-
-static int64_t put_descriptor(struct open_file *file, size_t descriptor)
-{
-    assert(kernel__file(file->kernel, (int64_t)descriptor) == NULL);
-    struct sim_kernel *kernel = file->kernel;
-    kernel->files = sim_grow(kernel->files, &kernel->files_capacity,
-                             descriptor + 1, sizeof(struct open_file *));
-    while (kernel->n_files <= descriptor) {
-        kernel->files[kernel->n_files++] = NULL;
-    }
-    kernel->files[descriptor] = file;
-    if (file->n_descriptors++ == 0) {
-        file->descriptor = (int64_t)descriptor;
-    }
-    kernel__notice(file, true);
-    return (int64_t)descriptor;
-}
-
-int64_t kernel__add_descriptor(struct open_file *file)
-{
-    struct sim_kernel *kernel = file->kernel;
-    while (kernel__file(kernel, (int64_t)kernel->first_free) != NULL) {
-        kernel->first_free++;
-    }
-    return put_descriptor(file, kernel->first_free);
-}
-
-static void close_descriptor(struct sim_kernel *kernel, size_t descriptor)
-{
-    assert(descriptor < kernel->n_files);
-    struct open_file *file = kernel->files[descriptor];
-    kernel->files[descriptor] = NULL;
-    if (descriptor < kernel->first_free) {
-        kernel->first_free = descriptor;
-    }
-    assert(file == NULL || file->n_descriptors > 0);
-    if (file != NULL && --file->n_descriptors == 0) {
-        kernel__free_file(file);
-    }
-}
-
-/* --- news ----------------------------------------------------------------- */
-
-static void add_ready(struct sim_kernel *kernel, int64_t descriptor)
-{
-    for (size_t i = 0; i < kernel->ready.count; i++) {
-        if (kernel->ready.items[i] == descriptor) {
-            return;
-        }
-    }
-    kernel__add_number(&kernel->ready, descriptor);
-}
-
-void kernel__notice(struct open_file *file, bool is_new)
-{
-    if (file == NULL || file->kind < OPEN_STREAM || file->n_descriptors == 0) {
-        return;
-    }
-    struct sim_kernel *kernel = file->kernel;
-    int64_t events = sockets__events(file);
-    if (events == file->events && !is_new) {
-        return;
-    }
-    file->events = events;
-    if (file->n_descriptors == 1 &&
-        kernel__file(kernel, file->descriptor) == file) {
-        add_ready(kernel, file->descriptor);
-        return;
-    }
-    for (size_t i = 0; i < kernel->n_files; i++) {
-        if (kernel->files[i] == file) {
-            add_ready(kernel, (int64_t)i);
-        }
-    }
-}
-
-bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
-                           int64_t *events)
-{
-    while (kernel->ready.count > 0) {
-        *descriptor = kernel->ready.items[--kernel->ready.count];
-        const struct open_file *file = kernel__file(kernel, *descriptor);
-        if (file != NULL && file->kind >= OPEN_STREAM) {
-            *events = file->events;
-            return true;
-        }
-    }
-    return false;
-}
-
-bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
-                          int64_t *result)
-{
-    assert(kernel->n_done <= kernel->n_syncs);
-    if (kernel->n_done == 0) {
-        return false;
-    }
-    *ticket = kernel->syncs[0].ticket;
-    *result = kernel->syncs[0].result;
-    kernel->n_done--;
-    memmove(kernel->syncs, kernel->syncs + 1,
-            --kernel->n_syncs * sizeof *kernel->syncs);
-    return true;
-}
-
-bool sim_kernel_has_news(const struct sim_kernel *kernel)
-{
-    return kernel->ready.count > 0 || kernel->n_done > 0;
-}
-
-/* --- calls ---------------------------------------------------------------- */
-
-static void give(struct sim_kernel *kernel, struct sim_call_value value)
-{
-    kernel->values = sim_grow(kernel->values, &kernel->values_capacity,
-                              kernel->n_values + 1, sizeof *kernel->values);
-    kernel->values[kernel->n_values++] = value;
-}
-
-void kernel__give_number(struct sim_kernel *kernel, int64_t number)
-{
-    give(kernel, (struct sim_call_value){.number = number});
-}
-
-void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
-                        size_t size)
-{
-    assert(bytes != NULL || size == 0);
-    give(kernel,
-         (struct sim_call_value){.bytes = size > 0 ? bytes : "", .size = size});
-}
-
-int64_t kernel__close(struct sim_kernel *kernel,
-                      const struct sim_call_value *arguments)
-{
-    int64_t descriptor = arguments[0].number;
-    close_descriptor(kernel, (size_t)descriptor);
-    return 0;
-}
-
-int64_t kernel__dup(struct sim_kernel *kernel,
-                    const struct sim_call_value *arguments)
-{
-    struct open_file *file = kernel__file_of(kernel, arguments);
-    int64_t wanted = arguments[1].number;
-    if (wanted < -1 || wanted >= MAX_DESCRIPTORS) {
-        return -LINUX_EBADF;
-    }
-    if (wanted == -1) {
-        return kernel__add_descriptor(file);
-    }
-    if (kernel__file(kernel, wanted) == file) {
-        return wanted;
-    }
-    if (kernel__file(kernel, wanted) != NULL) {
-        close_descriptor(kernel, (size_t)wanted);
-    }
-    return put_descriptor(file, (size_t)wanted);
-}
-
-int64_t kernel__read(struct sim_kernel *kernel,
-                     const struct sim_call_value *arguments)
-{
-    struct open_file *file = kernel__file_of(kernel, arguments);
-    int64_t size = arguments[1].number;
-    return file->kind >= OPEN_STREAM ? sockets__read(file, size, false)
-                                     : files__read(file, size);
-}
-
-int64_t kernel__write(struct sim_kernel *kernel,
-                      const struct sim_call_value *arguments)
-{
-    struct open_file *file = kernel__file_of(kernel, arguments);
-    const struct sim_call_value *data = &arguments[1];
-    return file->kind >= OPEN_STREAM ? sockets__write(file, data, 0, 0)
-                                     : files__write(file, data);
-}
+/* --- the state of a machine ----------------------------------------------- */
 
 int64_t kernel__skip(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
@@ -260,69 +50,6 @@ int64_t kernel__hold(struct sim_kernel *kernel,
     int64_t on = arguments[0].number;
     kernel->holds_back = on != 0;
     return 0;
-}
-
-static const struct sim_call_type types[] = {
-#define CALL(name, arguments, types, function, help) {name, types, function},
-#include "sim/kernel/calls.def"
-#undef CALL
-};
-
-const struct sim_call_type *sim_call_type_at(size_t position)
-{
-    return position < sizeof types / sizeof *types ? &types[position] : NULL;
-}
-
-const struct sim_call_type *sim_call_type_named(const char *name, size_t size)
-{
-    const struct sim_call_type *type;
-    for (size_t i = 0; (type = sim_call_type_at(i)) != NULL; i++) {
-        if (size > 0 && type->name[0] == name[0] &&
-            strlen(type->name) == size && memcmp(type->name, name, size) == 0) {
-            break;
-        }
-    }
-    return type;
-}
-
-/* Returns the error if the first argument is not the descriptor that it should
- * be, or else 0. */
-static int64_t check_descriptor(const struct open_file *file, char letter)
-{
-    if (letter != 'd' && letter != 'f' && letter != 'k') {
-        return 0;
-    }
-    if (file == NULL) {
-        return -LINUX_EBADF;
-    }
-    if (letter == 'f' && file->kind >= OPEN_STREAM) {
-        return -LINUX_ESPIPE;
-    }
-    bool is_socket = file->kind == OPEN_STREAM || file->kind == OPEN_DATAGRAMS;
-    return letter == 'k' && !is_socket ? -LINUX_ENOTSOCK : 0;
-}
-
-struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
-                                       const struct sim_call_type *type,
-                                       const struct sim_call_value *arguments,
-                                       uint64_t now_us)
-{
-    assert(kernel->has_power);
-    assert(strlen(type->arguments) <= SIM_CALL_MAX_ARGUMENTS);
-    int64_t first = type->arguments[0] == '\0' ? -1 : arguments[0].number;
-    int64_t result =
-        check_descriptor(kernel__file(kernel, first), type->arguments[0]);
-    kernel->n_values = 0;
-    kernel->call_us = now_us + sim_kernel_day_us(kernel) + kernel->skipped_us;
-    if (result == 0) {
-        result = type->make(kernel, arguments);
-        packets__flush(kernel, true);
-        kernel__notice(kernel__file(kernel, first), false);
-    }
-    /* The only error with a value is the one that gives a ticket. */
-    assert(result >= 0 || result == -LINUX_EINPROGRESS ||
-           kernel->n_values == 0);
-    return (struct sim_call_result){result, kernel->values, kernel->n_values};
 }
 
 uint64_t sim_kernel_day_us(const struct sim_kernel *kernel)
@@ -389,7 +116,7 @@ bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen)
 static void end_process(struct sim_kernel *kernel)
 {
     for (size_t i = 0; i < kernel->n_files; i++) {
-        close_descriptor(kernel, i);
+        kernel__close_descriptor(kernel, i);
     }
     for (size_t i = kernel->n_done; i < kernel->n_syncs; i++) {
         sim_fs_release(kernel->syncs[i].inode);
