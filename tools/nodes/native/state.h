@@ -1,5 +1,5 @@
-/* Passes the glue's lines on as the keys of an answer. raftsim decides what a
- * half-made change means. */
+/* Puts the changes of the Raft's state and log into the answer. raftsim decides
+ * what a half-made change means. */
 #ifndef NATIVE_STATE_H
 #define NATIVE_STATE_H
 

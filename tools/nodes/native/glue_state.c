@@ -1,0 +1,185 @@
+#include "tools/nodes/native/glue_state.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/glue.h"
+#include "tools/nodes/native/machine.h"
+#include "tools/nodes/native/settings.h"
+#include "tools/nodes/native/threads.h"
+
+/* Every reader of JSON keeps 53 bits of a number. */
+#define MAX_NUMBER (UINT64_C(1) << 52)
+
+/* A Raft has only a few names for its roles. */
+#define KNOWN_ROLES 8u
+
+static struct {
+    struct {
+        char *name, *role;
+    } roles[KNOWN_ROLES];
+    uint32_t n_roles;
+} known;
+
+/* Ends the run for a line that cannot be read. The glue may be wrong, or else
+ * the Raft's own variables have become impossible. */
+static _Noreturn void refuse(const char *about, const char *line,
+                             const char *advice)
+{
+    answer_doubt(about, "the glue has told \"%.100s\". %s", line, advice);
+    answer_invalid("its glue told \"%.100s\"", line);
+}
+
+static bool read_number(const char **at, uint64_t *number)
+{
+    char *end = NULL;
+    *at += strspn(*at, " \t");
+    if (isdigit((unsigned char)**at) == 0) {
+        return false;
+    }
+    *number = strtoull(*at, &end, 10);
+    *at = end;
+    return *number < MAX_NUMBER;
+}
+
+/* Returns the role that the first `size` bytes name, or NULL. */
+static const char *role_named(const char *name, size_t size)
+{
+    static struct sim_json_writer question;
+    for (uint32_t i = 0; i < lesser(known.n_roles, KNOWN_ROLES); i++) {
+        if (strncmp(known.roles[i].name, name, size) == 0 &&
+            known.roles[i].name[size] == '\0') {
+            return known.roles[i].role;
+        }
+    }
+    char *copy = strndup(name, size);
+    sim_json_open_list(&question, NULL);
+    sim_json_put_text(&question, NULL, "role");
+    answer_put_text(&question, NULL, copy);
+    sim_json_close_list(&question);
+    machine_send(&question);
+    const char *reply = strchr(machine_receive(), '"');
+    if (reply == NULL) {
+        free(copy);
+        return NULL;
+    }
+    uint32_t slot = known.n_roles++ % KNOWN_ROLES;
+    known.roles[slot].name = copy;
+    known.roles[slot].role = strndup(reply + 1, strcspn(reply + 1, "\""));
+    return known.roles[slot].role;
+}
+
+static void read_node_state(const char *line, struct glue_state *node)
+{
+    size_t size = strcspn(line, " ");
+    const char *at = line + size;
+    node->role = role_named(line, size);
+    if (node->role == NULL || !read_number(&at, &node->term) ||
+        !read_number(&at, &node->vote) || node->vote > life.nodes ||
+        !read_number(&at, &node->commit)) {
+        refuse(
+            "commands", line,
+            "It should be a role, the term, the vote and the commit index, "
+            "as in \"leader 3 1 17\". Nodes count from 1, and 0 is no vote.");
+    }
+    node->vote = settings.shows_vote ? node->vote : 0;
+}
+
+void log_cut(struct log *log, size_t count)
+{
+    while (log->count > count) {
+        free(log->entries[--log->count].command);
+    }
+}
+
+void log_append(struct log *log, struct entry entry)
+{
+    log->entries = sim_grow(log->entries, &log->capacity, log->count + 1,
+                            sizeof *log->entries);
+    log->entries[log->count++] = entry;
+}
+
+/* Returns false if the entry does not follow the last one. */
+static bool read_entry(const char *line, struct log *log)
+{
+    const char *at = line;
+    uint64_t index = 0;
+    struct entry entry = {.command = NULL};
+    size_t size = 0;
+    if (!read_number(&at, &index) || !read_number(&at, &entry.term) ||
+        (entry.term == 0 && index >= log->first)) {
+        refuse("commands", line,
+               "An entry should be its index, its term and any text. "
+               "Both numbers count from 1.");
+    }
+    if (index < log->first || index != log->first + log->count) {
+        return index < log->first;
+    }
+    const char *digits = glue_find_command(at, &size);
+    entry.command = digits != NULL ? strndup(digits, size) : NULL;
+    log_append(log, entry);
+    return true;
+}
+
+static void read_snapshot(const char *line, struct log *log)
+{
+    const char *at = line + strlen("snapshot");
+    if (!read_number(&at, &log->snapshot) ||
+        !read_number(&at, &log->snapshot_term)) {
+        refuse("snapshots", line,
+               "A snapshot should be the index and term of its end.");
+    }
+    if (log->snapshot > 0 && !settings.has_snapshots) {
+        kit_fail("the glue shows a snapshot. Add \"snapshots\": true.");
+    }
+    if (log->snapshot > 0 && life.is_first && life.is_starting) {
+        kit_fail(
+            "the glue shows a snapshot at the first start, but raftsim has "
+            "to see each entry. Let the Raft compact its log later.");
+    }
+    log->snapshot_term = log->snapshot > 0 ? log->snapshot_term : 0;
+    log->first = greater(log->first, log->snapshot + 1);
+}
+
+/* Skips empty lines, which follow an entry whose text ends with a line break.
+ */
+static char *next_line(char **rest)
+{
+    char *line = strsep(rest, "\n");
+    while (line != NULL && line[strspn(line, " \r")] == '\0') {
+        line = strsep(rest, "\n");
+    }
+    return line;
+}
+
+bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log)
+{
+    char *rest = glue_ask(from);
+    char *line = next_line(&rest);
+    if (line == NULL) {
+        return false;
+    }
+    read_node_state(line, node);
+    log_cut(log, 0);
+    log->first = from;
+    log->snapshot = log->snapshot_term = 0;
+    while ((line = next_line(&rest)) != NULL) {
+        if (strncmp(line, "snapshot", strlen("snapshot")) == 0) {
+            read_snapshot(line, log);
+        } else if (!read_entry(line, log)) {
+            if (threads_are_unfinished()) {
+                return false; /* half of a compaction */
+            }
+            refuse("snapshots", line,
+                   sim_format("The next entry is %llu. Show all entries from "
+                              "the index that it is given, or else the "
+                              "snapshot that covers them.",
+                              (unsigned long long)log->first + log->count));
+        }
+    }
+    return true;
+}

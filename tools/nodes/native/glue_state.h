@@ -1,0 +1,32 @@
+/* Reads the lines in which the glue shows the state and the log of its Raft. */
+#ifndef NATIVE_GLUE_STATE_H
+#define NATIVE_GLUE_STATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct glue_state {
+    const char *role; /* as the protocol names it */
+    uint64_t term, vote, commit;
+};
+
+struct entry {
+    uint64_t term;
+    char *command; /* hexadecimal digits, or NULL */
+};
+
+struct log {
+    uint64_t snapshot, snapshot_term;
+    uint64_t first; /* the index of entries[0] */
+    struct entry *entries;
+    size_t count, capacity;
+};
+
+/* Asks the glue. Returns false if it is blocked or not ready. */
+bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log);
+
+void log_cut(struct log *log, size_t count);
+void log_append(struct log *log, struct entry entry);
+
+#endif
