@@ -1,6 +1,7 @@
 /* The inside of sockets.h:
  *
  *   sockets.c          opening, naming and connecting
+ *   socket_addresses.c the forms of an address
  *   socket_messages.c  reading and writing
  *   socket_options.c   setsockopt() and getsockopt()
  */
