@@ -55,6 +55,7 @@ foreach name, folder : {
   'data': nodes_folder,
   'debug': nodes_folder,
   'figures': nodes_folder,
+  'file_kinds': source,
   'history_files': source,
   'measure': source,
 }

@@ -1,63 +1,60 @@
+#define _POSIX_C_SOURCE 200809L
+
 #include "tools/command/cli/file_kind.h"
 
 #include <fnmatch.h>
 #include <stdbool.h>
 #include <string.h>
 
-#define MAX_PATTERNS 6u
+#include "sim/base/memory.h"
+
+#define MAX_PATTERNS 3u
+
+/* A file that is not JSON is recognized by this many of its first bytes. */
+#define HEAD_SIZE 1024u
+
+/* Longer keys and strings of JSON are cut off before they are compared. */
+#define WORD_SIZE 32u
 
 static const struct form {
     const char *name;
     const char *use;
-    const char *begins[MAX_PATTERNS]; /* its first lines, as for fnmatch() */
+    /* A file that is not JSON begins with lines that match one of these. */
+    const char *begins[MAX_PATTERNS];
 } forms[] = {
     [FILE_OTHER] = {"a scenario", "; use 'raftsim run'", {NULL}},
     [FILE_REPORT] = {"a report of 'raftsim sweep'",
                      "; use 'raftsim merge'",
-                     {"{\"format\":\"raftsim sweep\"*"}},
+                     {NULL}},
     [FILE_JUNIT] = {"a JUnit report",
                     "",
                     {"<[?]xml *\n<testsuites name=\"raftsim *"}},
     [FILE_TRACE] = {"a trace",
                     "",
                     {"# *, seed [0-9]*\n[[]*", "# *, seed [0-9]*\n# drew *",
-                     "{\"record\":\"run\",*",
-                     "{\"level\":\"debug\",*\"tag\":\"trace\",*",
-                     "{\"tag\":\"trace\",*",
-                     /* a replay's trace */
+                     /* The trace of a replay has no title. */
                      "[[] *.[0-9][0-9][0-9][0-9][0-9][0-9]] *"}},
     [FILE_SHRUNK] = {"a scenario that was shrunk",
                      "; use 'raftsim run'",
-                     {"{\n  \"description\": \"Shrunk from *",
-                      "{\n  \"description\": \"Not shrunk. From *",
-                      "{\n  \"description\": \"What is left of *"}},
+                     {NULL}},
     [FILE_HUNT] = {"a table of 'raftsim hunt'",
                    "",
-                   {"# What the hunt found\n\n    raftsim hunt *",
-                    "{\"format\":\"raftsim hunt\"*"}},
+                   {"# What the hunt found\n\n    raftsim hunt *"}},
     [FILE_COMPARISON] = {"a table of 'raftsim compare'",
                          "",
                          {"# Comparison\n\n    raftsim compare *",
                           "# Side by side\n\n    raftsim compare *"}},
-    [FILE_FAILURE] = {"a saved failure",
-                      "; use 'raftsim replay'",
-                      {"{\n  \"format\": \"raftsim failure *",
-                       "{\"format\":\"raftsim failure *",
-                       "{\"format\": \"raftsim failure *"}},
-    [FILE_RUNS] = {"the output of 'raftsim run --json'",
-                   "",
-                   {"{\"scenario\":\"*\"verdict\":*"}},
+    [FILE_FAILURE] = {"a saved failure", "; use 'raftsim replay'", {NULL}},
+    [FILE_RUNS] = {"the output of 'raftsim run --json'", "", {NULL}},
     [FILE_VIEW] = {"a page of 'raftsim view'",
                    "; open it in a browser",
                    {"<!doctype html>\n<!-- raftsim view*"}},
     [FILE_VERDICT] = {"a report of 'raftsim test'",
                       "; use 'raftsim merge'",
-                      {"{\"format\":\"raftsim test\"*",
-                       "{\"format\": \"raftsim test\"*",
-                       "{\n*\"format\": \"raftsim test\"*"}},
+                      {NULL}},
     [FILE_MEASURED] = {"a report of 'raftsim measure'",
                        "; use 'raftsim measure --beside'",
-                       {"{\"format\":\"raftsim measure\"*"}},
+                       {NULL}},
     [FILE_MEASURED_CSV] = {"a table of 'raftsim measure'",
                            "",
                            {"scenario,node,*runs,failed,unrecovered,*"}},
@@ -66,10 +63,82 @@ static const struct form {
                             {"<!doctype html>\n<!-- raftsim measure*"}},
 };
 
+/* A file of JSON has the kind of the first row that its first object matches.
+ * That object needs a string under `key` that matches `pattern`, and a member
+ * named `beside` if the row has one. */
+static const struct sign {
+    enum file_kind kind;
+    const char *key, *pattern, *beside;
+} signs[] = {
+    {FILE_REPORT, "format", "raftsim sweep", NULL},
+    {FILE_VERDICT, "format", "raftsim test", NULL},
+    {FILE_MEASURED, "format", "raftsim measure", NULL},
+    {FILE_HUNT, "format", "raftsim hunt", NULL},
+    {FILE_FAILURE, "format", "raftsim failure *", NULL},
+    /* These files were released without the member "format". */
+    {FILE_RUNS, "scenario", "*", "verdict"},
+    {FILE_TRACE, "record", "run", NULL},
+    {FILE_TRACE, "tag", "trace", "event"},
+    {FILE_SHRUNK, "description", "Shrunk from *", NULL},
+    {FILE_SHRUNK, "description", "Not shrunk. From *", NULL},
+    {FILE_SHRUNK, "description", "What is left of *", NULL},
+};
+
+#define N_SIGNS (sizeof signs / sizeof *signs)
+
+/* Reads the rest of a string whose opening quote has been read. */
+static void read_word(FILE *file, char word[WORD_SIZE])
+{
+    size_t size = 0;
+    for (int byte = getc(file); byte != EOF && byte != '"'; byte = getc(file)) {
+        byte = byte == '\\' ? getc(file) : byte;
+        if (size + 1 < WORD_SIZE) {
+            word[size++] = (char)byte;
+        }
+    }
+    word[size] = '\0';
+}
+
+/* Reads the rest of an object whose brace has been read. It builds no tree and
+ * checks no syntax, because the file may be large, damaged or cut off. */
+static enum file_kind kind_of_object(FILE *file)
+{
+    bool has_key[N_SIGNS] = {false};
+    bool has_beside[N_SIGNS] = {false};
+    char key[WORD_SIZE] = "";
+    char word[WORD_SIZE] = "";
+    bool is_value = false;
+    int byte;
+    for (size_t depth = 1; depth > 0 && (byte = getc(file)) != EOF;) {
+        if (byte == '{' || byte == '[') {
+            depth++;
+        } else if (byte == '}' || byte == ']') {
+            depth--;
+        } else if (depth == 1 && (byte == ':' || byte == ',')) {
+            is_value = byte == ':';
+        } else if (byte == '"') {
+            read_word(file, is_value ? word : key);
+            for (size_t i = 0; i < N_SIGNS && depth == 1; i++) {
+                const struct sign *sign = &signs[i];
+                has_key[i] |= is_value && strcmp(key, sign->key) == 0 &&
+                              fnmatch(sign->pattern, word, 0) == 0;
+                has_beside[i] |=
+                    sign->beside == NULL || strcmp(key, sign->beside) == 0;
+            }
+        }
+    }
+    for (size_t i = 0; i < N_SIGNS; i++) {
+        if (has_key[i] && has_beside[i]) {
+            return signs[i].kind;
+        }
+    }
+    return FILE_OTHER;
+}
+
 /* Matches the pattern against as many lines of the head as it has. */
 static bool begins_with(const char *head, const char *pattern)
 {
-    char lines[FILE_KIND_BYTES + 1];
+    char lines[HEAD_SIZE + 1];
     size_t size = 0;
     for (const char *at = pattern; at != NULL; at = strchr(at + 1, '\n')) {
         size += size > 0 ? 1 : 0;
@@ -83,18 +152,20 @@ static bool begins_with(const char *head, const char *pattern)
     return fnmatch(pattern, lines, 0) == 0;
 }
 
-enum file_kind file_kind_of(const char *text, size_t size)
+enum file_kind file_kind_read(FILE *file)
 {
-    char head[FILE_KIND_BYTES + 1];
-    size_t end = 0;
-    size = size < FILE_KIND_BYTES ? size : FILE_KIND_BYTES;
-    for (size_t i = 0; i < size; i++) {
-        /* Editors on Windows add these and a byte order mark. */
-        if (text[i] != '\r' && (i > 2 || text[i] != "\xef\xbb\xbf"[i])) {
-            head[end++] = text[i];
+    char head[HEAD_SIZE + 1] = "";
+    size_t size = 0;
+    int byte;
+    for (size_t at = 0; at < HEAD_SIZE && (byte = getc(file)) != EOF; at++) {
+        if (byte == '{' && strspn(head, " \t\n") == size) {
+            return kind_of_object(file);
+        }
+        /* Editors on Windows add carriage returns and a byte order mark. */
+        if (byte != '\r' && (at > 2 || (char)byte != "\xef\xbb\xbf"[at])) {
+            head[size++] = (char)byte;
         }
     }
-    head[end] = '\0';
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
         for (size_t k = 0; k < MAX_PATTERNS && forms[i].begins[k] != NULL;
              k++) {
@@ -104,6 +175,20 @@ enum file_kind file_kind_of(const char *text, size_t size)
         }
     }
     return FILE_OTHER;
+}
+
+enum file_kind file_kind_of(const char *text, size_t size)
+{
+    if (size == 0) {
+        return FILE_OTHER; /* POSIX lets fmemopen() refuse an empty text. */
+    }
+    FILE *file = fmemopen((char *)text, size, "r");
+    if (file == NULL) {
+        sim_out_of_memory();
+    }
+    enum file_kind kind = file_kind_read(file);
+    fclose(file);
+    return kind;
 }
 
 const char *file_kind_name(enum file_kind kind)

@@ -1,31 +1,30 @@
-/* Recognizes raftsim's own files by their first lines, to name a file that was
- * given in place of a scenario, and to avoid overwriting other files. */
+/* Recognizes raftsim's own files, to name a file that was given in place of
+ * another, and to avoid overwriting the user's files. JSON is recognized by its
+ * members, in any order and layout, and other text by its first lines. */
 #ifndef TOOLS_FILE_KIND_H
 #define TOOLS_FILE_KIND_H
 
-#include <stddef.h>
+#include <stdio.h>
 
 enum file_kind {
-    FILE_OTHER,  /* a scenario, most of the time */
-    FILE_REPORT, /* a report of 'raftsim sweep', in JSON */
+    FILE_OTHER,  /* This is usually a scenario. */
+    FILE_REPORT, /* 'raftsim sweep --json' wrote it. */
     FILE_JUNIT,
-    FILE_TRACE,  /* in any of its formats */
-    FILE_SHRUNK, /* a scenario that was shrunk */
+    FILE_TRACE,
+    FILE_SHRUNK,
     FILE_HUNT,
     FILE_COMPARISON,
-    FILE_FAILURE,  /* a saved failure */
-    FILE_RUNS,     /* what 'raftsim run --json' prints */
-    FILE_VIEW,     /* a page of 'raftsim view' */
-    FILE_VERDICT,  /* a report of 'raftsim test', in JSON */
-    FILE_MEASURED, /* the figures of 'raftsim measure', in JSON */
+    FILE_FAILURE,
+    FILE_RUNS, /* 'raftsim run --json' printed it. */
+    FILE_VIEW,
+    FILE_VERDICT,  /* 'raftsim test --json' wrote it. */
+    FILE_MEASURED, /* 'raftsim measure --json' wrote it. */
     FILE_MEASURED_CSV,
     FILE_MEASURED_PAGE,
 };
 
-/* The kind of a file follows from this many bytes. */
-#define FILE_KIND_BYTES 1024u
-
-/* Returns the kind. It knows the files of earlier versions as well. */
+/* Both return the kind, also for the files of earlier releases. */
+enum file_kind file_kind_read(FILE *file);
 enum file_kind file_kind_of(const char *text, size_t size);
 
 /* Returns words such as "a saved failure"; "a scenario" for FILE_OTHER. */

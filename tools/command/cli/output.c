@@ -37,14 +37,13 @@ static int descriptor_of(const char *path)
 /* Returns false if it cannot be read, or is of another kind. */
 static bool is_of(const char *path, enum file_kind kind)
 {
-    char head[FILE_KIND_BYTES];
     FILE *file = fopen(path, "rb");
     if (file == NULL) {
         return false;
     }
-    size_t size = fread(head, 1, sizeof head, file);
+    bool is_of_kind = file_kind_read(file) == kind;
     fclose(file);
-    return file_kind_of(head, size) == kind;
+    return is_of_kind;
 }
 
 /* Ignores the signal. Programs that are started would inherit SIG_IGN. */

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/report/files.h"
 #include "tools/command/runner/settings.h"
 
 /* The name heads several columns. */
@@ -31,7 +31,7 @@ cJSON *beside_read(const char *operand)
 {
     char *path = shipped_find(operand);
     size_t size = 0;
-    char *text = input_read_any(path, SIM_JSON_MAX_BYTES, "report", &size);
+    char *text = input_read_any(path, REPORT_MAX_BYTES, "report", &size);
     cJSON *file = text != NULL ? cJSON_ParseWithLength(text, size) : NULL;
     const cJSON *rows = json_member(file, "rows");
     if (text != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {

@@ -94,7 +94,8 @@ static bool read_next(struct reports *reports)
         return false;
     }
     reports->path = reports->line->operands[reports->next++];
-    reports->text = sweep_report_input(reports->path, &reports->size);
+    reports->text = input_read_any(reports->path, REPORT_MAX_BYTES, "report",
+                                   &reports->size);
     if (reports->text != NULL) {
         check_kind(reports);
     }

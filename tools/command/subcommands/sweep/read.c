@@ -12,9 +12,6 @@
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* Enough for some hundred million seeds. */
-#define MAX_BYTES ((size_t)1 << 30)
-
 static bool read_ranges(const cJSON *list, struct ranges *ranges)
 {
     const cJSON *item;
@@ -299,11 +296,6 @@ static bool is_cut(const char *text, size_t size)
         }
     }
     return in_string || depth > 0;
-}
-
-char *sweep_report_input(const char *path, size_t *size)
-{
-    return input_read_any(path, MAX_BYTES, "report", size);
 }
 
 bool sweep_report_parse(struct sweep_report *report, const char *path,

@@ -116,11 +116,8 @@ void sweep_report_clear(struct sweep_report *report);
 /* One line; to be freed. */
 char *sweep_report_json(const struct sweep_report *report);
 
-/* The bytes of a report of any command, as input_read() gives them. */
-char *sweep_report_input(const char *path, size_t *size);
-
-/* What they say. False, after saying so on stderr, if they are not the report
- * of a sweep. To be cleared in both cases. */
+/* Reads the text of the file at `path`. Returns false, after printing why, if
+ * it is not the report of a sweep. The caller clears the report in both cases. */
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size);
 
