@@ -15,4 +15,4 @@ jobs:
         with:
           fetch-depth: 0 # the linters ask which files are new
           persist-credentials: false
-      - run: ./tools/test ${{ github.event_name == 'schedule' && '--long' || '' }}
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--long' || '' }}

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """There is one list of dependencies: no other file tells apt to install a package that
-it has."""
+it has. There is also one list of stages for CI, which is in .ci/run."""
 
 import re
 import subprocess
@@ -32,6 +32,9 @@ def main():
         job = run(sys.executable, "tests/machine/jobs.py", service)
         if not re.search(r'/install"? --cache', job):
             problems.append(f"the job for {service} does not use tools/install")
+    workflow = (TOP / ".github/workflows/test.yml").read_text("utf-8")
+    if re.findall(r"\brun: *(\S+)", workflow) != [".ci/run"]:
+        problems.append("the workflow has to run .ci/run, and nothing else")
     print("\n".join(problems) or f"{len(packages)} packages, named in one place")
     return 1 if problems else 0
 
