@@ -9,6 +9,7 @@
 
 #include "sim/check/checker.h"
 #include "sim/check/evidence.h"
+#include "sim/node/excuses.h"
 
 /* The released enum sim_property has no constants for these. */
 #define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT
@@ -61,5 +62,9 @@ void sim_checker_name_stall(struct sim_checker *checker,
 /* Return the check that failed first. Call them only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
 enum sim_check sim_checker_failed(const struct sim_checker *checker);
+
+/* Gives the node this excuse, until it crashes. */
+void sim_checker_excuse(struct sim_checker *checker, uint32_t node,
+                        enum sim_excuse excuse);
 
 #endif

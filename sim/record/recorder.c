@@ -224,14 +224,15 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
     record->tip = durable;
 }
 
-void sim_recorder_disk_failed(struct sim_recorder *rec, uint32_t node)
+void sim_recorder_excuse(struct sim_recorder *rec, uint32_t node,
+                         enum sim_excuse excuse)
 {
-    rec->machines[node].has_disk_failed = true;
+    rec->machines[node].excuses |= (uint8_t)excuse;
 }
 
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 {
-    rec->machines[node].has_disk_failed = false;
+    rec->machines[node].excuses = 0;
     struct rec_record *record = add(rec, REC_CRASH, node);
     assert(record->before != REC_NONE);
     record->by_write = by_write;
@@ -364,7 +365,7 @@ void sim_recorder_step(struct sim_recorder *rec,
         seen->input->written.write_id >= machine->hard_state_write) {
         machine->hard_state_write = 0;
     }
-    record->has_disk_failed = machine->has_disk_failed;
+    record->excuses = machine->excuses;
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
     if (seen->input->kind == SIM_INPUT_TRANSFER) {

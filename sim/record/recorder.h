@@ -48,19 +48,19 @@ struct rec_rare {
 };
 
 struct rec_record {
-    enum rec_kind kind : 8;
-    enum sim_input_kind input : 8; /* STEP */
+    enum rec_kind kind : 4;
+    enum sim_input_kind input : 4; /* STEP */
     uint8_t node;                  /* SIM_NONE: an EVENT */
     bool by_write : 1;             /* CRASH */
     /* STEP: */
-    bool lease : 1;           /* READ */
-    bool accepted : 1;        /* the request was accepted */
-    bool put_off : 1;         /* it was rejected with SIM_LATER */
-    bool answered : 1;        /* READ: it was answered or rejected */
-    bool in_session : 1;      /* PROPOSAL */
-    bool has_disk_failed : 1; /* it was told so in this life */
-    bool is_unreported : 1;   /* it has not been told yet that its latest hard
-                                 state is durable */
+    bool lease : 1;         /* READ */
+    bool accepted : 1;      /* the request was accepted */
+    bool put_off : 1;       /* it was rejected with SIM_LATER */
+    bool answered : 1;      /* READ: it was answered or rejected */
+    bool in_session : 1;    /* PROPOSAL */
+    bool is_unreported : 1; /* it has not been told yet that its latest hard
+                               state is durable */
+    uint8_t excuses;        /* a sum of enum sim_excuse */
 
     uint32_t before; /* the last START, CRASH or STEP of the node before this
                         record; REC_NONE */
@@ -102,7 +102,7 @@ struct rec_machine {
     struct sim_traits traits;
     const struct sim_node_options *options; /* NULL: nothing is known */
     uint64_t hard_state_write; /* its latest, until it is reported; else 0 */
-    bool has_disk_failed;      /* a call on its files has told it so */
+    uint8_t excuses;           /* a sum of enum sim_excuse */
 };
 
 /* What became of a message. */
@@ -200,8 +200,9 @@ void sim_recorder_step(struct sim_recorder *rec,
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
-/* As sim_checker_disk_failed(). */
-void sim_recorder_disk_failed(struct sim_recorder *rec, uint32_t node);
+/* Gives the node's steps this excuse, until it crashes. */
+void sim_recorder_excuse(struct sim_recorder *rec, uint32_t node,
+                         enum sim_excuse excuse);
 
 /* Records that `node` is about to crash; `by_write`: because a write failed. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);

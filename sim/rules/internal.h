@@ -85,7 +85,6 @@ bool rules__elects_older_log(const struct rule_step *s);
 bool rules__keeps_other_entry(const struct rule_step *s);
 bool rules__appends_as_follower(const struct rule_step *s);
 bool rules__deletes_leaders_entry(const struct rule_step *s);
-bool rules__takes_back(const struct rule_step *s); /* what its disk refused */
 bool rules__keeps_log_after_snapshot(const struct rule_step *s);
 bool rules__commits_without_leader(const struct rule_step *s);
 bool rules__compacts_without_leader(const struct rule_step *s);

@@ -222,9 +222,10 @@ static bool appends_more(const struct rule_step *s)
            sim_show_index(s->evidence, "the request ends at", s->request.end);
 }
 
-bool rules__takes_back(const struct rule_step *s)
+/* Returns whether the node only takes back what its disk has refused. */
+static bool takes_back(const struct rule_step *s)
 {
-    return s->r->has_disk_failed &&
+    return (s->r->excuses & SIM_EXCUSE_FAILED_WRITE) != 0 &&
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip);
 }
 
@@ -233,7 +234,7 @@ bool rules__takes_back(const struct rule_step *s)
 static bool deletes_match(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
-    if (s->request.expected == SIM_NO_TIP || rules__takes_back(s) ||
+    if (s->request.expected == SIM_NO_TIP ||
         sim_log_tree_contains(tree, s->r->tip, s->tip_before)) {
         return false;
     }
@@ -416,7 +417,7 @@ static const struct sim_rule rules[] = {
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
      .fault = "deletes entries that do not conflict", .step = deletes_match,
-     .by_states = rules__deletes_leaders_entry},
+     .by_states = rules__deletes_leaders_entry, .is_excused = takes_back},
     {"committed_stays", SIM_SAFETY, REC_OF_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",

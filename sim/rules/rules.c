@@ -59,6 +59,9 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 static inline bool breaks_in_step(const struct sim_rule *rule,
                                   const struct rule_step *s)
 {
+    if (s->r->excuses != 0 && rule->is_excused != NULL && rule->is_excused(s)) {
+        return false;
+    }
     return (rule->step != NULL && rule->step(s)) ||
            (s->is_indirect && rule->by_states != NULL && rule->by_states(s));
 }

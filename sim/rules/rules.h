@@ -52,6 +52,10 @@ struct sim_rule {
         the step answers; `asked` is the record in which it arrived */
     bool (*message)(const struct rule_message *);           /* as it leaves */
 
+    /* Returns whether the step's excuses (sim/node/excuses.h) spare it `step`
+     * and `by_states`. A rule without excuses has NULL. */
+    bool (*is_excused)(const struct rule_step *);
+
     /* Checks of sim/check/ that a step fails only by breaking the rule. */
     struct {
         enum sim_check check;

@@ -365,7 +365,7 @@ static bool all_leaders_have(const struct rule_step *s, sim_tip entry)
 bool rules__deletes_leaders_entry(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
-    if (!takes_entries(s) || rules__takes_back(s)) {
+    if (!takes_entries(s)) {
         return false;
     }
     sim_tip entry = sim_log_tree_ancestor(

@@ -4,6 +4,7 @@
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
+#include "sim/node/excuses.h"
 #include "sim/node/program.h"
 #include "sim/world/cluster.h"
 
@@ -24,8 +25,9 @@ void observers__step(struct sim_cluster *cluster,
                      const struct sim_observation *seen);
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* Reports that a call on the node's files has failed in this life. */
-void observers__disk_failed(struct sim_cluster *cluster, uint32_t node);
+/* Reports what excuses the node for the rest of its life. */
+void observers__excuse(struct sim_cluster *cluster, uint32_t node,
+                       enum sim_excuse excuse);
 
 /* Reports the votes that a program may have given in its step. */
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,

@@ -1,0 +1,17 @@
+/* What has happened to a node in its present life, and excuses it from a part
+ * of a check. What a kind of node is always excused from is in traits.h.
+ *
+ * The world reports an excuse with observers__excuse(). It then lasts until the
+ * node crashes, in the field `excuses` of the checker's node and of each
+ * record. */
+#ifndef SIM_EXCUSES_H
+#define SIM_EXCUSES_H
+
+enum sim_excuse {
+    /* The node has been told that a write failed. It may take back the end of
+     * its log, unless it has acknowledged that in a readable message, or no
+     * majority is left with what is committed. */
+    SIM_EXCUSE_FAILED_WRITE = 1 << 0,
+};
+
+#endif
