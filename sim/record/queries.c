@@ -419,20 +419,34 @@ uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
     return REC_NONE;
 }
 
+/* The records of a node, from `first` to before `end`, for which had_in_term()
+ * is known to be false. Without them, each message of a follower that lags
+ * would cost a walk through its whole term. */
+struct searched {
+    uint32_t first, end;
+};
+
 /* Returns whether the node had the entry in `term` or later, up to the record.
  * A thread may send its answer when the node has gone on to a later term. */
 static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
-                        uint64_t term, sim_tip entry)
+                        uint64_t term, sim_tip entry, struct searched *searched)
 {
+    const struct searched known = *searched;
     for (uint32_t at = record; at != REC_NONE;
          at = sim_rec_get(rec, at)->before) {
         const struct rec_record *step = sim_rec_get(rec, at);
+        if (at >= known.first && at < known.end) {
+            searched->first = known.first;
+            break;
+        }
         if (step->view.hard_state.term < term) {
             break;
         }
         if (sim_log_tree_contains(rec->tree, step->tip, entry)) {
+            *searched = known;
             return true;
         }
+        *searched = (struct searched){.first = at, .end = record + 1};
     }
     return false;
 }
@@ -441,12 +455,12 @@ static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
  * the sender's disk decides. An unreadable one may cover all its sender had. */
 static bool acknowledges(const struct sim_recorder *rec,
                          const struct rec_message *sent, uint64_t term,
-                         sim_tip entry)
+                         sim_tip entry, struct searched *searched)
 {
-    if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER) {
-        return had_in_term(rec, sent->made, term, entry);
+    if (sent->message.kind == SIM_MESSAGE_OTHER) {
+        return had_in_term(rec, sent->made, term, entry, searched);
     }
-    if (sent == NULL || sent->message.term != term ||
+    if (sent->message.term != term ||
         !sim_rec_is_acknowledgement(&sent->message)) {
         return false;
     }
@@ -463,6 +477,7 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     struct sim_set set = {{0}};
+    struct searched searched[SIM_MAX_NODES + 1] = {{0}};
     const struct rec_record *disk = sim_rec_disk(rec, r->node, record);
     sim_tip entry = sim_log_tree_ancestor(rec->tree, r->tip, index);
     if (disk != NULL && entry != SIM_NO_TIP &&
@@ -480,7 +495,9 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
             break; /* it did not lead, or did not have that entry */
         }
         const struct rec_message *sent = sim_rec_input(rec, at);
-        if (entry != SIM_NO_TIP && acknowledges(rec, sent, term, entry)) {
+        if (entry != SIM_NO_TIP && sent != NULL &&
+            !sim_set_has(&set, sent->from) &&
+            acknowledges(rec, sent, term, entry, &searched[sent->from])) {
             sim_set_add(&set, sent->from);
         }
     }
