@@ -256,10 +256,14 @@ bool sim_property_is_promise(enum sim_property property)
 const char *sim_property_hidden(enum sim_property property,
                                 const struct sim_node_type *type)
 {
-    if (sim_traits_of(type).is_black_box) {
-        return property == SIM_LINEARIZABILITY || property == SIM_PROGRESS
-                   ? NULL
-                   : "it is a black box";
+    struct sim_traits traits = sim_traits_of(type);
+    bool is_of_answers =
+        property == SIM_LINEARIZABILITY || property == SIM_PROGRESS;
+    bool is_of_roles =
+        property == SIM_ELECTION_SAFETY || property == SIM_MONOTONIC_TERM;
+    if (is_of_roles ? traits.hides_role
+                    : traits.hides_commits && !is_of_answers) {
+        return "it is a " SIM_OPAQUE_NOUN;
     }
     return (unsigned)property < COUNT && properties[property].hidden != NULL
                ? properties[property].hidden(type)

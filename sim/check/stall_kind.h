@@ -9,7 +9,7 @@ enum sim_stall_kind {
     SIM_STALL_NO_COMMIT,
     SIM_STALL_FOLLOWER_BEHIND,
     SIM_STALL_NEVER_CAUGHT_UP, /* The audit after the run has found that. */
-    SIM_STALL_NO_WRITE_SERVED, /* A black box does not show more. */
+    SIM_STALL_NO_WRITE_SERVED, /* The nodes hide their commits. */
     SIM_STALL_KINDS,
 };
 

@@ -1,5 +1,6 @@
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
+#include "sim/node/traits.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -367,8 +368,8 @@ static void remark_hidden(const struct window_state *state,
         window->n_logs > 0) {
         sim_remarks_add(remarks, SIM_REMARK_NO_EFFECT, state->pointer,
                         "what it expects of leaders, terms, commits, logs and "
-                        "members was not checked, because a black box hides "
-                        "them");
+                        "members was not checked, because a " SIM_OPAQUE_NOUN
+                        " hides them");
     }
 }
 

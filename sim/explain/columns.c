@@ -459,8 +459,8 @@ void sim_why_put_columns(const struct sim_recorder *rec,
     struct part part = part_of(rec, from_us, to_us);
     put_names(json);
     sim_json_put_number(json, "nodes", rec->n);
-    if (rec->machines[1].traits.is_black_box) {
-        sim_json_put_bool(json, "black_box", true);
+    if (rec->machines[1].traits.hides_role) {
+        sim_json_put_bool(json, SIM_OPAQUE_KEY, true);
     }
     put_records(&part, json);
     put_messages(&part, json);

@@ -174,7 +174,7 @@ void why__words_of_result(const struct why_walk *walk,
     } else {
         sim_text_add(text, "v%" PRIu64, value_of(operation));
     }
-    if (rec->machines[r->node].traits.is_black_box) {
+    if (rec->machines[r->node].traits.hides_commits) {
         sim_text_put(text, reads_refused(walk, operation)
                                ? ", although its write was refused"
                                : "");
@@ -195,8 +195,9 @@ void why__words_of_result(const struct why_walk *walk,
 
 #define WRITES_LAST                                                            \
     "A write that is answered with OK has to last, and every later read has "  \
-    "to see it or a newer value (dissertation, 6.3 and 6.4). A black box "     \
-    "does not show whether the write was lost or the read was stale. If no "   \
+    "to see it or a newer value (dissertation, 6.3 and 6.4). "                 \
+    "A " SIM_OPAQUE_NOUN                                                       \
+    " does not show whether the write was lost or the read was stale. If no "  \
     "read has ever returned a value, check its request."
 #define LEADER_CONFIRMS                                                        \
     "A leader answers a read only after a majority has confirmed that it "     \
@@ -263,7 +264,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
     }
     bool is_steady = sim_rec_assumes(walk->rec, last->result.node,
                                      SIM_ASSUMES_STEADY_CLOCKS);
-    if (walk->rec->machines[last->result.node].traits.is_black_box) {
+    if (walk->rec->machines[last->result.node].traits.hides_commits) {
         return is_steady ? WRITES_LAST : WRITES_LAST UNLESS_BY_LEASE;
     }
     if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {

@@ -57,7 +57,7 @@ bool sim_last_reads_go_on(struct sim_last_reads *reads)
 {
     const struct sim_cluster *cluster = reads->cluster;
     uint64_t within_us = cluster->scenario->expect.progress_within_us;
-    if (reads->is_over || !cluster->traits.is_black_box ||
+    if (reads->is_over || !cluster->traits.hides_commits ||
         within_us == SIM_UNLIMITED) {
         return false;
     }

@@ -1,4 +1,5 @@
-/* The last reads of a black box: is what it acknowledged still there?
+/* The last reads of a node that hides its commits: is what it acknowledged
+ * still there?
  *
  * It shows no log, so a lost write is seen only if a client asks for it. After
  * the last wait for progress, the workload stops, and one client reads each key

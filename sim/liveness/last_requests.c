@@ -23,7 +23,7 @@ static bool is_offered(const struct sim_cluster *cluster,
         return cluster->scenario->raft.lease_reads &&
                sim_cluster_can(cluster, SIM_FEATURE_READS | SIM_FEATURE_LEASES);
     case SIM_PROBE_READ_LOG:
-        return !cluster->traits.is_black_box;
+        return !cluster->traits.hides_commits;
     case SIM_PROBE_WRITE:
     case SIM_PROBE_REQUEST_COUNT:
         break;

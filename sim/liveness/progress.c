@@ -241,7 +241,8 @@ static void end_for_overload(struct sim_progress *progress)
     struct sim_cluster *cluster = progress->cluster;
     progress->waits = false;
     sim_trace_wait_off(cluster->trace, moment(progress), progress->number);
-    if (cluster->traits.is_black_box) { /* other writes were answered with OK */
+    if (cluster->traits
+            .hides_commits) { /* other writes were answered with OK */
         if (cluster->checker != NULL) {
             sim_checker_progress(cluster->checker, true, NULL);
         }
@@ -332,7 +333,7 @@ static void fail_despite_faults(struct sim_progress *progress,
 static void name_stall(const struct sim_progress *progress)
 {
     enum sim_stall_kind kind = SIM_STALL_UNNAMED;
-    if (progress->cluster->traits.is_black_box) {
+    if (progress->cluster->traits.hides_commits) {
         kind = SIM_STALL_NO_WRITE_SERVED;
     } else if (progress->missed.topic == SIM_TOPIC_FEW_ELECTIONS) {
         kind = SIM_STALL_NO_LEADER;

@@ -130,16 +130,12 @@ struct sim_program_end {
 
 struct sim_program {
     enum sim_storage storage;
-    bool hides_vote; /* it is concluded from messages, where they can be read */
-    bool hides_log;  /* what it applies stands in for it */
-    bool hides_messages; /* all of them are SIM_MESSAGE_OTHER */
-    bool is_black_box;   /* it shows nothing but the results of its service */
-    bool makes_calls;
-    bool has_scratch_files; /* see struct sim_kernel_world */
-    bool serves_writes;     /* it has a service of its own, */
-    bool serves_reads;      /* which also reads */
-    bool takes_initial;     /* it can be started from /initial */
-    uint64_t timeouts_us;   /* its own shortest and longest together; 0: none */
+    /* These are the traits of the same names in sim/node/traits.h. */
+    bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
+    bool makes_calls, has_scratch_files;
+    bool serves_writes, serves_reads;
+    uint64_t timeouts_us;
+    bool takes_initial; /* It can be started from /initial. */
 
     /* Starts a life, directly after create(). Returns true if the node has
      * recovered its own data, which is then in `*found`, from index 1 on. */

@@ -10,6 +10,11 @@
 
 #include "sim/node.h"
 
+/* What sentences and JSON call a node that hides its state. Code does not ask
+ * whether a node is one, but for the trait that it needs. */
+#define SIM_OPAQUE_NOUN "black box"
+#define SIM_OPAQUE_KEY "black_box"
+
 struct sim_traits {
     /* --- excuses --- */
 
@@ -45,9 +50,13 @@ struct sim_traits {
     /* It does not show its log. The entries that it applies stand in for it, so
      * a leader may seem to lack what is committed. */
     bool hides_log;
-    /* It shows no state at all, and its messages cannot be read. It is held to
-     * the results of its service alone. */
-    bool is_black_box;
+    /* It shows neither what it commits nor what it applies, and so hides its
+     * vote, its log and its messages too. It is held to the results of its
+     * service: a write that is answered with OK stands in for a commit. */
+    bool hides_commits;
+    /* It hides its role and its term as well as its commits, so no node ever
+     * seems to lead. Faults aim at a leader that is guessed. */
+    bool hides_role;
 
     /* --- how the world treats it --- */
 

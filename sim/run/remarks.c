@@ -140,8 +140,7 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_host(simulation->cluster, remarks);
         remark_storage(simulation->cluster, remarks);
     }
-    if (simulation->ended && simulation->cluster->traits.is_black_box &&
-        !simulation->has_served) {
+    if (simulation->was_idle) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "
                         "fault met a cluster that was seen to work");

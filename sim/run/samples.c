@@ -290,7 +290,7 @@ void sim_sampler_end(struct sim_sampler *sampler)
     }
     struct sim_samples *samples = sampler->samples;
     struct sim_sample sample = {.is_censored = false};
-    samples->shows_commits = !sampler->cluster->traits.is_black_box;
+    samples->shows_commits = !sampler->cluster->traits.hides_commits;
     samples->commits = sampler->cluster->committed;
     samples->shows_leaders = sampler->cluster->knows_leaders;
     if (samples->shows_leaders) {

@@ -50,7 +50,7 @@ enum sim_sampled {
 /* All zero: none. */
 struct sim_samples {
     struct sim_sample_list waits[SIM_SAMPLED_COUNT];
-    bool shows_commits; /* a black box does not */
+    bool shows_commits; /* If it is false, `commits` means nothing. */
     uint64_t commits;
     bool shows_leaders; /* else leaders are not sampled */
     uint64_t needless_elections;

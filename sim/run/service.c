@@ -18,7 +18,7 @@ void sim_service_free(struct sim_service *service)
 void sim_service_pass(struct sim_service *service,
                       const struct sim_cluster *cluster, uint64_t time_us)
 {
-    if (cluster->leader == SIM_NONE) {
+    if (cluster->leader == SIM_NONE && !cluster->traits.hides_role) {
         service->leaderless_us += time_us - service->seen_us;
     }
     service->seen_us = time_us;
@@ -82,7 +82,7 @@ uint64_t sim_service_unrecovered(const struct sim_service *service,
     bool is_led = cluster->leader != SIM_NONE &&
                   !cluster->machines[cluster->leader].paused;
     size_t n_entries = sim_log_tree_count(cluster->tree);
-    size_t n = service->n_open;
+    size_t n = cluster->traits.hides_commits ? 0 : service->n_open;
     while (is_led && n > 0 && service->open[n - 1].n_entries == n_entries) {
         n--;
     }

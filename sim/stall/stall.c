@@ -205,7 +205,7 @@ void sim_stall_diagnose(const struct sim_watch *watch,
         STALL_ADD(&stall, SIM_CAUSE_REFUSED_START, .node = node);
         return;
     }
-    if (cluster->traits.is_black_box) { /* all else goes by the nodes' state */
+    if (cluster->traits.hides_commits) { /* The other causes need them. */
         if (question->topic != SIM_TOPIC_NONE &&
             !stall__no_majority(&stall, time)) {
             stall__add_faults(&stall, SIM_CAUSE_FAULTS_MEANWHILE,

@@ -60,19 +60,18 @@ static void take_no_majority(const struct stall *stall, struct sim_wait *wait)
 static uint64_t take_longest(const struct stall *stall,
                              struct sim_interval time, struct sim_wait *wait)
 {
-    bool is_black_box = stall->cluster->traits.is_black_box;
-    uint64_t longest_us = is_black_box
-                              ? 0
-                              : sim_timeline_extent(stall->timeline, time,
-                                                    SIM_NONE, SIM_STATE_LEADER)
-                                    .us;
+    bool hides_role = stall->cluster->traits.hides_role;
+    uint64_t leaderless_us =
+        sim_timeline_extent(stall->timeline, time, SIM_NONE, SIM_STATE_LEADER)
+            .us;
+    uint64_t longest_us = hides_role ? 0 : leaderless_us;
     wait->reason = longest_us > 0 ? SIM_WAIT_NO_LEADER : SIM_WAIT_NO_ANSWER;
     for (size_t i = 0; i < sizeof troubles / sizeof *troubles; i++) {
         uint64_t us = sim_timeline_extent(stall->timeline, time, wait->node,
                                           troubles[i].states)
                           .us;
         bool names_leader = troubles[i].reason == SIM_WAIT_CUT_OFF;
-        if (us > longest_us && !(is_black_box && names_leader)) {
+        if (us > longest_us && !(hides_role && names_leader)) {
             longest_us = us;
             wait->reason = troubles[i].reason;
         }
@@ -128,12 +127,8 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
     uint64_t all_us = sim_length_us(time);
     uint64_t backlog = sim_turn_backlog(stall.cluster);
     struct sim_interval whole = {wait->from_us, wait->until_us};
-    bool is_black_box = stall.cluster->traits.is_black_box;
-    wait->leaderless_us = is_black_box
-                              ? 0
-                              : sim_timeline_extent(&watch->led, whole,
-                                                    SIM_NONE, SIM_STATE_LEADER)
-                                    .us;
+    wait->leaderless_us =
+        sim_timeline_extent(&watch->led, whole, SIM_NONE, SIM_STATE_LEADER).us;
     wait->led_until_us =
         sim_timeline_extent(timeline, time, wait->node,
                             SIM_STATE_LEADING | SIM_STATE_CUT_OFF)
@@ -152,7 +147,8 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
                all_us) {
         wait->reason = SIM_WAIT_OUT_OF_REACH;
     } else if (wait->node == SIM_NONE) { /* it had no leader to ask */
-        wait->reason = is_black_box ? SIM_WAIT_NO_ANSWER : SIM_WAIT_NO_LEADER;
+        wait->reason = stall.cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
+                                                        : SIM_WAIT_NO_LEADER;
     } else {
         take_settings(stall.scenario, wait);
         sim_set_add(&wait->nodes, wait->node);

@@ -94,7 +94,8 @@ SIM_RARE static void note(struct sim_watch *watch)
     stall__note_possible_majority(cluster, epoch);
     sim_timeline_commit(watch->timeline);
     sim_timeline_draft(&watch->led, cluster->now_us)->of[SIM_NONE].states =
-        when(cluster->leader == SIM_NONE, SIM_STATE_LEADER);
+        when(cluster->leader == SIM_NONE && !cluster->traits.hides_role,
+             SIM_STATE_LEADER);
     sim_timeline_commit(&watch->led);
 }
 

@@ -181,7 +181,7 @@ static void add_departure(struct sim_text *text, const char *how,
         [SIM_UNFINISHED_TORN] = "torn",
     };
     sim_text_add(text, "%s: node %" PRIu32, how, event->node);
-    if (!event->hides_state) {
+    if (!event->hides_role) {
         sim_text_add(text, ", %s of term %" PRIu64, sim_role_name(event->role),
                      event->term);
     }

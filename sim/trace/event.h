@@ -51,7 +51,7 @@ struct sim_world_event {
     struct sim_pair *links; /* from a to b; SIM_NONE: the clients. One may be
                                there twice */
     uint32_t n_nodes, n_links;
-    bool hides_state; /* the next two are not known */
+    bool hides_role; /* `role` and `term` are not known. */
     enum sim_role role;
     bool has_unfinished; /* writes, and what becomes of them: */
     enum sim_unfinished unfinished;

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -10,59 +9,40 @@
 
 /* Followers often give one reason, and the leader another. */
 #define MAX_QUOTES 3u
-#define REASON_SIZE 100u
 
-struct box_node {
-    uint64_t timer_until_us; /* its last send on a timer counts until then */
-    uint64_t timer_since_us; /* these have gone on without a gap since then */
-    struct {
-        char reason[REASON_SIZE]; /* empty if it did not fail */
-        uint64_t time_us;
-    } calls[2]; /* its last write, and its last read */
+struct traffic {
+    uint64_t timer_until_us; /* Its last send on a timer counts until then. */
+    uint64_t timer_since_us; /* Such sends have had no gap since then. */
+    /* The last message from each other node counts until then. */
+    uint64_t heard_until_us[SIM_MAX_NODES + 1];
 };
 
-struct black_box {
-    struct box_node *nodes; /* [1] to [n] */
-    uint64_t
-        *heard_until_us; /* for each link: its last message counts so long */
-    uint32_t guess, guess_life;
-    uint32_t former; /* the other guess before it */
+struct guess {
+    uint32_t leader, leader_life;
+    uint32_t former_leader;
+    struct traffic nodes[]; /* The index is the node, from 1. */
 };
 
-void cluster__add_black_box(struct sim_cluster *cluster)
+void cluster__add_guess(struct sim_cluster *cluster)
 {
-    if (cluster->traits.is_black_box) {
-        size_t n = (size_t)cluster->n + 1;
-        struct black_box *box = sim_calloc(1, sizeof *box);
-        box->nodes = sim_calloc(n, sizeof *box->nodes);
-        box->heard_until_us = sim_calloc(n * n, sizeof *box->heard_until_us);
-        world_of(cluster)->black_box = box;
+    if (cluster->traits.hides_role) {
+        world_of(cluster)->guess =
+            sim_calloc(1, sizeof(struct guess) +
+                              (cluster->n + 1) * sizeof(struct traffic));
     }
 }
-
-void cluster__free_black_box(struct sim_cluster *cluster)
-{
-    struct black_box *box = world_of(cluster)->black_box;
-    if (box != NULL) {
-        free(box->nodes);
-        free(box->heard_until_us);
-        free(box);
-    }
-}
-
-/* --- the guess ------------------------------------------------------------ */
 
 struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster)
 {
-    const struct black_box *box = world_of(cluster)->black_box;
-    if (box == NULL) {
+    const struct guess *guess = world_of(cluster)->guess;
+    if (guess == NULL) {
         return (struct sim_aim){
             cluster->leader, cluster->led[cluster->leader != SIM_NONE ? 1 : 0]};
     }
-    const struct sim_machine *machine = &cluster->machines[box->guess];
-    return machine->node != NULL && machine->lives == box->guess_life
-               ? (struct sim_aim){box->guess, box->former}
-               : (struct sim_aim){SIM_NONE, box->guess};
+    const struct sim_machine *machine = &cluster->machines[guess->leader];
+    return machine->node != NULL && machine->lives == guess->leader_life
+               ? (struct sim_aim){guess->leader, guess->former_leader}
+               : (struct sim_aim){SIM_NONE, guess->leader};
 }
 
 /* Heartbeats are more frequent than the shortest election timeout. */
@@ -71,19 +51,13 @@ static uint64_t recent_until_us(const struct sim_cluster *cluster)
     return cluster->now_us + cluster->scenario->raft.election_timeout_min_us;
 }
 
-static uint64_t *heard_until_us(const struct sim_cluster *cluster,
-                                uint32_t from, uint32_t to)
-{
-    struct black_box *box = world_of(cluster)->black_box;
-    return &box->heard_until_us[(size_t)from * (cluster->n + 1) + to];
-}
-
 static uint32_t count_partners(const struct sim_cluster *cluster, uint32_t node)
 {
+    const struct traffic *nodes = world_of(cluster)->guess->nodes;
     uint32_t count = 0;
     for (uint32_t other = 1; other <= cluster->n; other++) {
-        count += *heard_until_us(cluster, node, other) > cluster->now_us &&
-                 *heard_until_us(cluster, other, node) > cluster->now_us;
+        count += nodes[other].heard_until_us[node] > cluster->now_us &&
+                 nodes[node].heard_until_us[other] > cluster->now_us;
     }
     return count;
 }
@@ -91,7 +65,7 @@ static uint32_t count_partners(const struct sim_cluster *cluster, uint32_t node)
 /* Returns since when the node sends on its timer, or 0 if it does not. */
 static uint64_t sends_since_us(const struct sim_cluster *cluster, uint32_t node)
 {
-    const struct box_node *own = &world_of(cluster)->black_box->nodes[node];
+    const struct traffic *own = &world_of(cluster)->guess->nodes[node];
     return own->timer_until_us > cluster->now_us ? own->timer_since_us : 0;
 }
 
@@ -112,10 +86,10 @@ static bool seems_to_take_over(const struct sim_cluster *cluster, uint32_t node)
                : since_us > sends_since_us(cluster, leader);
 }
 
-void cluster__note_box_send(struct sim_cluster *cluster,
-                            const struct sim_observation *seen)
+void cluster__guess_from_send(struct sim_cluster *cluster,
+                              const struct sim_observation *seen)
 {
-    struct box_node *own = &world_of(cluster)->black_box->nodes[seen->node];
+    struct traffic *own = &world_of(cluster)->guess->nodes[seen->node];
     if (seen->input->kind == SIM_INPUT_TIMER) {
         if (own->timer_until_us <= cluster->now_us) {
             own->timer_since_us = cluster->now_us + 1;
@@ -124,35 +98,40 @@ void cluster__note_box_send(struct sim_cluster *cluster,
     }
 }
 
-void cluster__note_box_step(struct sim_cluster *cluster,
-                            const struct sim_observation *seen)
+void cluster__guess_from_step(struct sim_cluster *cluster,
+                              const struct sim_observation *seen)
 {
-    struct black_box *box = world_of(cluster)->black_box;
+    struct guess *guess = world_of(cluster)->guess;
     uint32_t node = seen->node;
     if (sim_observation_has(seen, SIM_OUTPUT_SEND)) {
-        cluster__note_box_send(cluster, seen);
+        cluster__guess_from_send(cluster, seen);
     }
     if (seen->input->kind == SIM_INPUT_MESSAGE) {
-        *heard_until_us(cluster, seen->input->message.from, node) =
+        guess->nodes[node].heard_until_us[seen->input->message.from] =
             recent_until_us(cluster);
     } else if (cluster->n > 1) {
         return;
     }
     if (seems_to_take_over(cluster, node)) {
-        box->former = box->guess != node ? box->guess : box->former;
-        box->guess = node;
-        box->guess_life = cluster->machines[node].lives;
+        guess->former_leader =
+            guess->leader != node ? guess->leader : guess->former_leader;
+        guess->leader = node;
+        guess->leader_life = cluster->machines[node].lives;
         cluster__note(cluster,
                       &(struct sim_happening){.kind = SIM_EVENT_LEADER_ELECTED,
                                               .node = node});
     }
 }
 
-void cluster__note_box_write(struct sim_cluster *cluster, uint32_t node)
+void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
 {
+    if (!cluster->traits.hides_commits) {
+        return;
+    }
     uint32_t leader = sim_cluster_aim(cluster).leader;
-    bool is_led =
-        leader != SIM_NONE && count_partners(cluster, leader) >= cluster->n / 2;
+    bool is_led = leader != SIM_NONE &&
+                  (!cluster->traits.hides_role ||
+                   count_partners(cluster, leader) >= cluster->n / 2);
     cluster__note(cluster, &(struct sim_happening){.kind = SIM_EVENT_WRITING,
                                                    .node = node,
                                                    .vote = !is_led,
@@ -161,20 +140,21 @@ void cluster__note_box_write(struct sim_cluster *cluster, uint32_t node)
 
 /* --- results -------------------------------------------------------------- */
 
-void cluster__note_box_result(struct sim_cluster *cluster, uint32_t node,
-                              const struct sim_output *output)
+void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
+                        const struct sim_output *output)
 {
-    struct box_node *own = &world_of(cluster)->black_box->nodes[node];
-    char *reason = own->calls[output->result.is_read].reason;
+    struct sim_failed_call *call =
+        &cluster->machines[node].failed_calls[output->result.is_read];
     if (output->result.outcome != SIM_OUTCOME_OK) {
         if (output->result.reason[0] != '\0' &&
             strcmp(output->result.reason, SIM_REASON_OF_BACKLOG) != 0) {
-            snprintf(reason, REASON_SIZE, "%s", output->result.reason);
-            own->calls[output->result.is_read].time_us = cluster->now_us;
+            snprintf(call->reason, sizeof call->reason, "%s",
+                     output->result.reason);
+            call->time_us = cluster->now_us;
         }
         return;
     }
-    reason[0] = '\0';
+    call->reason[0] = '\0';
     if (!output->result.is_read) {
         cluster__note(cluster, &(struct sim_happening){
                                    .kind = SIM_EVENT_COMMITTED,
@@ -187,10 +167,11 @@ void cluster__note_box_result(struct sim_cluster *cluster, uint32_t node,
 static const char *reason_of(const struct sim_cluster *cluster, uint32_t node,
                              bool of_read)
 {
-    const struct box_node *own = &world_of(cluster)->black_box->nodes[node];
-    return cluster->now_us - own->calls[of_read].time_us <=
+    const struct sim_failed_call *call =
+        &cluster->machines[node].failed_calls[of_read];
+    return cluster->now_us - call->time_us <=
                    cluster->scenario->expect.progress_within_us
-               ? own->calls[of_read].reason
+               ? call->reason
                : "";
 }
 
@@ -199,7 +180,7 @@ static bool has_new_reason(const struct sim_cluster *cluster, uint32_t node,
                            bool of_read)
 {
     const char *reason = reason_of(cluster, node, of_read);
-    uint32_t first = 0; /* which has no reason */
+    uint32_t first = 0; /* Machine 0 has no reason. */
     while (strcmp(reason_of(cluster, first, of_read), reason) != 0) {
         first++;
     }
@@ -212,7 +193,7 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
 {
     const char *call = of_reads ? "read" : "write";
     uint32_t count = 0;
-    if (!cluster->traits.is_black_box) {
+    if (!cluster->traits.hides_commits) {
         return;
     }
     for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTES; node++) {

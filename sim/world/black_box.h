@@ -22,20 +22,20 @@ struct sim_aim {
     uint32_t former_leader;
 };
 
-/* Returns the true leaders, or the guess for a black box. */
+/* Returns the true leaders, or the guess if the nodes hide their role. */
 struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster);
 
-/* Returns false if that never has a leader. */
+/* Returns whether that function can ever name a leader. */
 static inline bool sim_cluster_can_aim(const struct sim_cluster *cluster)
 {
-    return cluster->knows_leaders || cluster->traits.is_black_box;
+    return cluster->knows_leaders || cluster->traits.hides_role;
 }
 
 /* The most that the next function appends. */
 #define SIM_FAILED_CALLS_SIZE 480u
 
 /* Appends sentences that quote why the nodes' last reads or writes failed, and
- * that say if none has ever worked. Appends nothing unless it is a black box.
+ * that say if none has ever worked. Appends nothing if they show commits.
  */
 void sim_cluster_add_failed_calls(struct sim_text *text,
                                   const struct sim_cluster *cluster,

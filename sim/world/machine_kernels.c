@@ -53,9 +53,7 @@ static void begin_sync(void *context, uint32_t node, uint64_t ticket)
 {
     struct sim_cluster *cluster = context;
     uint64_t completes_us;
-    if (cluster->traits.is_black_box) {
-        cluster__note_box_write(cluster, node);
-    }
+    cluster__guess_write(cluster, node);
     if (sim_disk_sync(cluster->machines[node].disk, cluster->now_us,
                       KERNEL_SYNC + ticket, &completes_us)) {
         cluster__await_batch(cluster, node, completes_us);
@@ -139,8 +137,8 @@ bool cluster__end_kernel_step(struct sim_cluster *cluster,
     bool has_sent = sim_kernel_end_step(
         machine->kernel, has_counted || step_of(cluster)->is_seen ||
                              sim_observation_has(seen, SIM_OUTPUT_SEND));
-    if (has_sent && cluster->traits.is_black_box) {
-        cluster__note_box_send(cluster, seen);
+    if (has_sent && cluster->traits.hides_role) {
+        cluster__guess_from_send(cluster, seen);
     }
     return has_sent;
 }

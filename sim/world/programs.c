@@ -120,11 +120,11 @@ void cluster__take_data(struct sim_cluster *cluster,
     uint64_t completes_us;
     sim_store_change(machine->store, &changes);
     step_of(cluster)->is_seen |= changes.count > 0;
-    if (cluster->traits.is_black_box) {
-        cluster__note_box_step(cluster, seen);
-        if (changes.count > 0) {
-            cluster__note_box_write(cluster, node);
-        }
+    if (cluster->traits.hides_role) {
+        cluster__guess_from_step(cluster, seen);
+    }
+    if (changes.count > 0) {
+        cluster__guess_write(cluster, node);
     }
     if (!cluster__loses_unsynced(cluster) ||
         seen->input->kind == SIM_INPUT_START) {

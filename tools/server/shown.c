@@ -14,7 +14,7 @@ static void show(void *argument, uint64_t from, struct raftsim_view *out)
     struct raft_view view;
     /* After an error of the disk, the node starts again within this process.
      * Its state may then go back, which raftsim accepts only of a new process.
-     * A black box is never asked, so it goes on. */
+     * A server whose state is not shown never gets here, and goes on. */
     if (server->again_us != 0) {
         _exit(EXIT_FAILURE);
     }

@@ -363,12 +363,12 @@ static void take_object(const struct program_answer *answer)
 {
     program__refuse_unknown(answer->json, answer->top, program_answer_keys);
     take_data(answer);
-    bool shows_state = !answer->node->program->traits.is_black_box;
-    if (shows_state) {
+    const struct program *program = answer->node->program;
+    if (!program->traits.hides_role) {
         program__take_view(answer);
     }
     take_messages(answer);
-    if (shows_state && !answer->node->program->shows_variables) {
+    if (!program->traits.hides_commits && !program->shows_variables) {
         program__take_applied(answer);
     }
     take_verdict(answer);

@@ -170,7 +170,8 @@ uint32_t program_declarable(const struct sim_node_type *type)
 static void take_black_box(struct program *program, struct sim_json *json,
                            const struct sim_json_value *list)
 {
-    program->traits.is_black_box = true;
+    program->traits.hides_role = true;
+    program->traits.hides_commits = true;
     program->traits.hides_messages = true;
     program->traits.takes_initial = false;
     program->type.classify = NULL;
@@ -442,7 +443,7 @@ bool program__take_declaration(struct program *program, const char *line)
         take_object(program, &json, object);
     }
     if (is_json && program__member(&json, top, "commit") != NULL &&
-        !program->traits.is_black_box) {
+        !program->traits.hides_commits) {
         program->type.shows |= SIM_SHOWS_COMMIT_INDEX;
     }
     sim_json_close(&json, &problems);

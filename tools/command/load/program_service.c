@@ -36,11 +36,6 @@ static uint64_t hash_of_key(const struct sim_command *command)
     return sim_hash_value(&hash);
 }
 
-static bool is_black_box(const struct program_node *node)
-{
-    return node->program->traits.is_black_box;
-}
-
 /* --- calls ---------------------------------------------------------------- */
 
 bool program__is_call(const struct sim_input *input)
@@ -73,7 +68,8 @@ static bool is_buried(const struct program_node *node,
         if (request->asked_us + recent_us < input->now_us ||
             request->term != node->hard_state.term ||
             request->led != (node->role == SIM_LEADER) ||
-            (is_black_box(node) && request->outcome == SIM_OUTCOME_OK)) {
+            (node->program->traits.hides_commits &&
+             request->outcome == SIM_OUTCOME_OK)) {
             break;
         }
         n_pending += is_pending(request);
@@ -155,7 +151,8 @@ static void doubt_calls(struct program_node *node, bool are_reads,
 /* Returns how far the node is seen to have come. */
 static uint64_t count_applied(const struct program_node *node)
 {
-    return is_black_box(node) ? node->n_written : node->log.applied;
+    return node->program->traits.hides_commits ? node->n_written
+                                               : node->log.applied;
 }
 
 /* Counts a call that went wrong, and returns whether that has lasted. A single
@@ -248,10 +245,11 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
     return false;
 }
 
-/* A black box is known to work only while it answers writes with OK. */
-static void doubt_read_of_box(const struct program_answer *answer,
-                              const struct program_request *request,
-                              const struct sim_output *output)
+/* A node that hides its commits is known to work only while it answers writes
+ * with OK. */
+static void doubt_read_by_answers(const struct program_answer *answer,
+                                  const struct program_request *request,
+                                  const struct sim_output *output)
 {
     struct program_node *node = answer->node;
     bool is_empty = output->result.outcome == SIM_OUTCOME_OK;
@@ -383,8 +381,9 @@ static void take_result(const struct program_answer *answer,
     node->n_written += !is_read && request->outcome == SIM_OUTCOME_OK;
     doubt_fit(answer, program__is_true(json, item, "misfit"), output);
     if (is_read && node->served->values == 0) {
-        (is_black_box(node) ? doubt_read_of_box : doubt_read)(answer, request,
-                                                              output);
+        (node->program->traits.hides_commits
+             ? doubt_read_by_answers
+             : doubt_read)(answer, request, output);
     } else if (!is_read && node->served->writes == 0) {
         doubt_write(answer, output);
     }

@@ -276,7 +276,7 @@ void report_print_figures(const struct report *report, FILE *out)
     const struct sim_result *r = &outcome->result;
     char text[REPORT_NUMBER_SIZE];
     bool shows_state =
-        !sim_traits_of(report->options->simulation.node_type).is_black_box;
+        !sim_traits_of(report->options->simulation.node_type).hides_commits;
     print_cluster(out, scenario, shows_state);
     report_print_drawn(scenario, out);
     print_lacks(out, report);

@@ -48,7 +48,7 @@ struct scope scope_of(const struct sim_node_type *type)
     uint32_t replaced = replaced_parts(type);
     return (struct scope){
         .untested = replaced |
-                    (sim_traits_of(type).is_black_box ? SCOPE_STATE : 0u) |
+                    (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
                     (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
         .declarable =

@@ -18,7 +18,7 @@ enum {
     SCOPE_ANSWERS = 2,       /* "answers": to clients */
     SCOPE_STATE_MACHINE = 4, /* "state_machine" */
     SCOPE_APPLY_ORDER = 8,   /* "apply_order": only a run can tell this */
-    SCOPE_STATE = 16,        /* "state": it is a black box */
+    SCOPE_STATE = 16,        /* "state": the node hides its commits */
 };
 
 struct scope {

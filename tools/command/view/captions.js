@@ -230,7 +230,7 @@ export function captionOf(past, step) {
   if (operation !== undefined) {
     return [`client ${operation.client} ${wordsOfOperation(operation)}`];
   }
-  if (!after || past.run.black_box) {
+  if (!after || past.run.hidesRoles) {
     return [(step.cuts ? ofNetwork(past, step.time_us) : undefined) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {

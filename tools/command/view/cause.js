@@ -156,7 +156,7 @@ function extraLogs(scene, { before, received, sent, about, breach }, state) {
  */
 function logsOf(scene, finding, marked, step, width) {
   const { past } = scene;
-  if (past.run.black_box) {
+  if (past.run.hidesLogs) {
     return "";
   }
   const states = finding.nodes.flatMap((state) => state ?? []);

@@ -183,7 +183,7 @@ export class Diagram {
           : "down";
         pen.font = "10px system-ui, sans-serif";
         pen.fillStyle = theme.muted;
-        const shows = !past.run.black_box;
+        const shows = !past.run.hidesRoles;
         pen.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
         pen.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
       }

@@ -6,6 +6,7 @@ import { countedBy, indexesOf } from "view/evidence";
 import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
 import { unmetOf } from "view/opening";
+import { WHY_HIDDEN } from "view/records";
 import { troublesIn } from "view/spans";
 import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/words";
 
@@ -55,8 +56,8 @@ function exhibitsNow({ evidence, past, record, failed }) {
 /** @param {Scene} scene */
 export function showLogs(scene) {
   const { past, record } = scene;
-  if (past.run.black_box) {
-    get("logs").replaceChildren(make("p", "A black box does not show its roles, terms and logs."));
+  if (past.run.hidesLogs) {
+    get("logs").replaceChildren(make("p", WHY_HIDDEN));
     return;
   }
   const conditions = past.conditionsAt(past.run.records.time_us[record]);

@@ -92,7 +92,9 @@
  * @property {{record: string[], fate: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names
  * @property {number} nodes
- * @property {boolean} [black_box] roles, terms and logs are then not known
+ * @property {boolean} hidesRoles     the nodes show neither roles nor terms
+ * @property {boolean} hidesLogs      they show neither logs nor commits
+ * @property {boolean} hidesMessages  their messages cannot be read
  * @property {number} from_us   the records begin here, ...
  * @property {number} end_us    ... and end here, ...
  * @property {number} whole_us  ... of a run that took so long
@@ -184,13 +186,20 @@ export function sumUp(columns) {
   return table;
 }
 
+/** What the page says in the place of logs that are hidden. */
+export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
+
 /**
  * @param {any} data the object that the simulator wrote
  * @returns {Run}
  */
 export function readRun(data) {
+  const isOpaque = data.black_box === true;
   return {
     ...data,
+    hidesRoles: isOpaque,
+    hidesLogs: isOpaque,
+    hidesMessages: isOpaque,
     records: sumUp(data.records),
     messages: sumUp(data.messages),
     repeats: sumUp(data.repeats),

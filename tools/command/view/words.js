@@ -159,7 +159,7 @@ export function changesOf(past, record) {
 export function wordsOfMessage(past, message) {
   const { messages, names } = past.run;
   const kind = names.message[messages.kind[message]];
-  if (past.run.black_box) {
+  if (past.run.hidesMessages) {
     return "a message";
   }
   const words = [`${kind} of term ${messages.term[message]}`];

@@ -318,7 +318,7 @@ static void print_figures(const struct compare *compare, bool markdown,
         grid_add(grid, "%s", names[f]);
         for (uint32_t n = 0; n < n_nodes; n++) {
             /* Each figure rests on leaders or commits. */
-            if (sim_traits_of(compare->options.nodes[n].type).is_black_box) {
+            if (sim_traits_of(compare->options.nodes[n].type).hides_commits) {
                 grid_add(grid, "hidden");
             } else {
                 add_figure(grid, (enum figure)f, &all[n], runs);

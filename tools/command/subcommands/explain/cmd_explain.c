@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/explain/why.h"
 #include "sim/faults/asks.h"
+#include "sim/node/traits.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -146,8 +147,9 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
              n_off, n_off == 1 ? "" : "s", n_off == 1 ? "it" : "them");
     print_paragraph(
         "The rule",
-        scope_is_black_box(&scope)
-            ? "No rule could be checked, because a black box hides its state."
+        (scope.untested & SCOPE_STATE) != 0
+            ? "No rule could be checked, because a " SIM_OPAQUE_NOUN
+              " hides its state."
         : n_off > 0 ? text
         : outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0'
             ? "No step above breaks a rule of the paper or the "
