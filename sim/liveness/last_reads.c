@@ -1,7 +1,6 @@
 #include "sim/liveness/last_reads.h"
 
 #include "sim/clients/service.h"
-#include "sim/world/black_box.h"
 
 static bool is_possible(struct sim_last_reads *reads)
 {

@@ -9,7 +9,6 @@
 #include "sim/liveness/audit_checks.h"
 
 #include "sim/base/text.h"
-#include "sim/world/black_box.h"
 
 static bool is_offered(const struct sim_cluster *cluster,
                        enum sim_probe_request request)

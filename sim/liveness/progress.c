@@ -3,7 +3,6 @@
 #include <inttypes.h>
 
 #include "sim/base/text.h"
-#include "sim/world/black_box.h"
 
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u

@@ -6,7 +6,6 @@
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 #include "sim/liveness/progress.h"
-#include "sim/world/black_box.h"
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */

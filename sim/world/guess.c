@@ -1,14 +1,17 @@
-#include "sim/world/black_box.h"
-
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
+/* What is guessed of nodes that hide their role or their commits.
+ *
+ * Faults need a leader to aim at, so one is guessed from the traffic: it
+ * exchanges messages with a majority, and with more nodes than any other. Among
+ * equals, it is the latest to have begun sending on its own timer. A wrong
+ * guess only makes a fault hit another node. No check and no report may use it.
+ *
+ * Scripts get stand-ins for the events that they wait for: a new guess is an
+ * election, a write that is answered with OK is a commit, and a sync or a
+ * change of the store is a write. That is of a vote if no node seems to lead,
+ * and else of entries.
+ */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
-
-/* Followers often give one reason, and the leader another. */
-#define MAX_QUOTES 3u
 
 struct traffic {
     uint64_t timer_until_us; /* Its last send on a timer counts until then. */
@@ -136,80 +139,4 @@ void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
                                                    .node = node,
                                                    .vote = !is_led,
                                                    .entries = is_led});
-}
-
-/* --- results -------------------------------------------------------------- */
-
-void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
-                        const struct sim_output *output)
-{
-    struct sim_failed_call *call =
-        &cluster->machines[node].failed_calls[output->result.is_read];
-    if (output->result.outcome != SIM_OUTCOME_OK) {
-        if (output->result.reason[0] != '\0' &&
-            strcmp(output->result.reason, SIM_REASON_OF_BACKLOG) != 0) {
-            snprintf(call->reason, sizeof call->reason, "%s",
-                     output->result.reason);
-            call->time_us = cluster->now_us;
-        }
-        return;
-    }
-    call->reason[0] = '\0';
-    if (!output->result.is_read) {
-        cluster__note(cluster, &(struct sim_happening){
-                                   .kind = SIM_EVENT_COMMITTED,
-                                   .node = node,
-                                   .index = cluster->counts.served.writes});
-    }
-}
-
-/* Returns "" unless the call failed during a wait that ends now. */
-static const char *reason_of(const struct sim_cluster *cluster, uint32_t node,
-                             bool of_read)
-{
-    const struct sim_failed_call *call =
-        &cluster->machines[node].failed_calls[of_read];
-    return cluster->now_us - call->time_us <=
-                   cluster->scenario->expect.progress_within_us
-               ? call->reason
-               : "";
-}
-
-/* Returns whether the node has a reason that no node before it has. */
-static bool has_new_reason(const struct sim_cluster *cluster, uint32_t node,
-                           bool of_read)
-{
-    const char *reason = reason_of(cluster, node, of_read);
-    uint32_t first = 0; /* Machine 0 has no reason. */
-    while (strcmp(reason_of(cluster, first, of_read), reason) != 0) {
-        first++;
-    }
-    return first == node;
-}
-
-void sim_cluster_add_failed_calls(struct sim_text *text,
-                                  const struct sim_cluster *cluster,
-                                  bool of_reads)
-{
-    const char *call = of_reads ? "read" : "write";
-    uint32_t count = 0;
-    if (!cluster->traits.hides_commits) {
-        return;
-    }
-    for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTES; node++) {
-        if (has_new_reason(cluster, node, of_reads)) {
-            sim_text_add(text, "%s node %" PRIu32 " with \"%s\"",
-                         count++ > 0 ? ", at"
-                         : of_reads  ? ". The last read failed at"
-                                     : ". The last write failed at",
-                         node, reason_of(cluster, node, of_reads));
-        }
-    }
-    if ((of_reads ? cluster->counts.reads : cluster->counts.served.writes) ==
-        0) {
-        sim_text_add(text,
-                     ". No %s has worked in this run, which a wrong port or a "
-                     "wrong request can also cause",
-                     call);
-    }
 }
