@@ -78,6 +78,22 @@ static void go_on(struct sim_audit *audit)
     set_deadline(audit, check);
 }
 
+bool audit__is_fair(struct sim_audit *audit)
+{
+    struct sim_progress *progress = audit->progress;
+    return progress->tolerance.is_demanded
+               ? sim_majority_tolerates_faults(&progress->tolerance)
+               : sim_faults_is_calm(progress->faults);
+}
+
+struct sim_text audit__begin_report(const struct sim_audit *audit)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "after the run, with ");
+    sim_tolerance_add_faults(&text, &audit->progress->tolerance);
+    return text;
+}
+
 /* Fails a check whose requests were all served, but not by this member. */
 static void blame_straggler(struct sim_audit *audit,
                             const struct liveness_check *check, uint32_t node,
@@ -93,31 +109,25 @@ static void blame_straggler(struct sim_audit *audit,
                  node, sim_seconds(audit->attempt_us).text,
                  sim_seconds(cluster->now_us).text, last, cluster->leader,
                  applied);
-    audit->missed =
-        (struct sim_question){.topic = SIM_TOPIC_STRAGGLER,
-                              .node = node,
-                              .time = {audit->attempt_us, cluster->now_us},
-                              .stalls = true};
+    struct sim_question question = {.topic = SIM_TOPIC_STRAGGLER,
+                                    .node = node,
+                                    .time.from_us = audit->attempt_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_node(evidence, "stays behind", node);
     sim_show_index(evidence, "its log ends at", last);
     sim_show_index(evidence, "the leader has committed", applied);
-    sim_checker_unserved(cluster->checker, check->violation, text->bytes);
+    sim_progress_fail(audit->progress, check->violation, question, text);
     sim_checker_name_stall(cluster->checker, SIM_STALL_NEVER_CAUGHT_UP, node);
 }
 
 static void fail(struct sim_audit *audit, const struct liveness_check *check)
 {
     struct sim_cluster *cluster = audit->cluster;
-    char words[384];
-    struct sim_text text = sim_text_in(words, sizeof words);
-    bool has_faults = audit->tolerance->is_demanded;
     audit->goes_on = false;
-    if (has_faults && !sim_majority_tolerates_faults(audit->tolerance)) {
+    if (!audit__is_fair(audit)) {
         return;
     }
-    sim_text_put(&text, "after the run, with ");
-    sim_tolerance_add_faults(&text, audit->tolerance);
+    struct sim_text text = audit__begin_report(audit);
     uint32_t straggler =
         check->find_straggler != NULL ? check->find_straggler(audit) : SIM_NONE;
     if (straggler != SIM_NONE) {
@@ -131,20 +141,19 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
         sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
     }
     sim_text_put(&text, ".");
-    audit->missed =
-        (struct sim_question){.topic = check->topic,
-                              .time = {audit->began_us, cluster->now_us},
-                              .count = 1,
-                              .stalls = true,
-                              .waited_us = audit->began_us - audit->due_us};
+    struct sim_question question = {.topic = check->topic,
+                                    .time.from_us = audit->began_us,
+                                    .waited_us =
+                                        audit->began_us - audit->due_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_words(evidence,
-                   has_faults ? "with a majority, it did not"
-                              : "with nothing broken, it did not",
+                   audit->progress->tolerance.is_demanded
+                       ? "with a majority, it did not"
+                       : "with nothing broken, it did not",
                    check->what);
     sim_show_node(evidence, "the node", audit->node);
     sim_show_number(evidence, "attempts", audit->attempts);
-    sim_checker_unserved(cluster->checker, check->violation, words);
+    sim_progress_fail(audit->progress, check->violation, question, &text);
 }
 
 static void attempt(struct sim_audit *audit, const struct liveness_check *check)
@@ -225,11 +234,6 @@ static bool move(struct sim_audit *audit)
     return true;
 }
 
-static bool is_possible(const struct sim_audit *audit)
-{
-    return audit->tolerance->is_demanded || sim_faults_is_calm(audit->faults);
-}
-
 /* Returns whether the node's own disk and links make it answer later than an
  * election timeout in about half of all cases. */
 static bool is_always_late(const struct sim_cluster *cluster, uint32_t node)
@@ -264,8 +268,8 @@ static void find_reliable(struct sim_audit *audit)
             sim_set_add(&quick, node);
         }
     }
-    if (audit->tolerance->is_demanded) {
-        audit->reliable = audit->tolerance->serving;
+    if (audit->progress->tolerance.is_demanded) {
+        audit->reliable = audit->progress->tolerance.serving;
         return;
     }
     bool is_quorum = sim_configuration_is_quorum(cluster->members, &quick);
@@ -279,7 +283,7 @@ void sim_audit_look(struct sim_audit *audit)
     do {
         /* A node may have found its disk corrupted. */
         audit->goes_on =
-            audit->goes_on && is_possible(audit) &&
+            audit->goes_on && sim_progress_is_due(audit->progress) &&
             cluster->contract[0] == '\0' &&
             sim_checker_violation(cluster->checker) == NULL &&
             (audit__checks[audit->row].in_every_run ||
@@ -292,7 +296,7 @@ void sim_audit_begin(struct sim_audit *audit)
     struct sim_cluster *cluster = audit->cluster;
     if (cluster->checker == NULL ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED ||
-        !is_possible(audit)) {
+        !sim_progress_is_due(audit->progress)) {
         return;
     }
     find_reliable(audit);

@@ -22,22 +22,17 @@
 #ifndef SIM_AUDIT_H
 #define SIM_AUDIT_H
 
-#include "sim/faults/faults.h"
-#include "sim/liveness/majority.h"
-#include "sim/stall/stall.h"
-#include "sim/stall/turn.h"
+#include "sim/liveness/progress.h"
 
 /* The owner sets the pointers; the other fields begin as zero. */
 struct sim_audit {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
-    const struct sim_faults *faults;
     struct sim_operator *op;
-    struct sim_tolerance *tolerance;
+    struct sim_progress *progress;
     struct sim_set reliable; /* the nodes that checks may count on */
     bool is_whole;           /* all are, and nothing is broken */
     bool goes_on;
-    struct sim_question missed; /* why a check failed; all zero: none */
 
     /* The current check: */
     size_t row;
@@ -59,17 +54,21 @@ struct sim_audit {
     struct sim_action request; /* the latest one to the operator */
     uint64_t refusals;         /* the operator's count before it */
 
-    /* The last requests: */
-    bool is_asking; /* the probe waits for an answer */
-    enum sim_probe_request asked;
-    uint64_t asked_us;
-    uint64_t deadline_number;
+    /* The last reads and requests use the time limit of the current check. */
+    bool has_read_back;
+    uint64_t key; /* This is the number of the key that is being read, or 0. */
+    uint32_t reader;              /* This client reads it. */
+    enum sim_probe_request asked; /* The probe waits for this request. */
 
     /* Results that later checks use: */
     uint32_t subject;   /* the node that leaves the members and comes back */
     uint32_t paced_by;  /* the leader when `healed_us` was measured */
     uint64_t healed_us; /* the quickest burst of commands; 0: quick enough */
 };
+
+/* Begins or continues the last reads, and returns whether they go on. Call it
+ * before each event between the last wait for progress and the audit. */
+bool sim_audit_reads_back(struct sim_audit *audit);
 
 /* Begins the audit when the run is over. Does nothing if there are no checks,
  * if the scenario expects no progress, or if something is broken that need not
@@ -78,8 +77,5 @@ void sim_audit_begin(struct sim_audit *audit);
 
 /* Advances the audit after an event, and reports a failure to the checker. */
 void sim_audit_look(struct sim_audit *audit);
-
-/* Handles the SIM_DEADLINE_OF_REQUEST of this number. */
-void sim_audit_deadline(struct sim_audit *audit, uint64_t number);
 
 #endif

@@ -58,6 +58,18 @@ static uint32_t find_other_voter(const struct sim_audit *audit)
     return SIM_NONE;
 }
 
+/* Returns the first member whose log ends before `index`, or SIM_NONE. */
+static uint32_t find_behind(const struct sim_audit *audit, uint64_t index)
+{
+    for (uint32_t node = 1; node <= audit->cluster->n; node++) {
+        if (is_member(audit, node) &&
+            audit->cluster->machines[node].view.last.index < index) {
+            return node;
+        }
+    }
+    return SIM_NONE;
+}
+
 /* Returns whether the leader's log is committed, and every member has it. With
  * `as_applied`, what the leader has not applied does not count. */
 static bool is_settled(const struct sim_audit *audit, bool as_applied)
@@ -68,13 +80,7 @@ static bool is_settled(const struct sim_audit *audit, bool as_applied)
     }
     const struct sim_machine *leader = &cluster->machines[cluster->leader];
     uint64_t last = as_applied ? leader->last_applied : leader->view.last.index;
-    for (uint32_t node = 1; node <= cluster->n; node++) {
-        if (is_member(audit, node) &&
-            cluster->machines[node].view.last.index < last) {
-            return false;
-        }
-    }
-    return cluster->committed >= last;
+    return cluster->committed >= last && find_behind(audit, last) == SIM_NONE;
 }
 
 /* --- every request is answered -------------------------------------------- */
@@ -464,14 +470,7 @@ static uint32_t find_straggler(const struct sim_audit *audit)
         sim_clients_outstanding(audit->clients) > 0) {
         return SIM_NONE;
     }
-    uint64_t applied = cluster->machines[cluster->leader].last_applied;
-    for (uint32_t node = 1; node <= cluster->n; node++) {
-        if (is_member(audit, node) &&
-            cluster->machines[node].view.last.index < applied) {
-            return node;
-        }
-    }
-    return SIM_NONE;
+    return find_behind(audit, cluster->machines[cluster->leader].last_applied);
 }
 
 static bool knows_leaders(struct sim_audit *audit)

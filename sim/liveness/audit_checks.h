@@ -39,6 +39,13 @@ extern const struct liveness_check audit__checks[];
 /* Has sim_audit_look() called at that time. */
 void audit__wake(struct sim_audit *audit, uint64_t time_us);
 
+/* Returns whether the cluster still has to work. Faults that stay may have come
+ * to keep a correct Raft from that. */
+bool audit__is_fair(struct sim_audit *audit);
+
+/* Returns how the report of a miss begins, for sim_progress_fail(). */
+struct sim_text audit__begin_report(const struct sim_audit *audit);
+
 /* Begin the check of last_requests.c, and return its state after an event. */
 void audit__ask_last_requests(struct sim_audit *audit);
 enum liveness_state audit__last_requests_state(struct sim_audit *audit);

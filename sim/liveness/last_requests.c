@@ -1,14 +1,95 @@
-/* The last requests of a run: does every kind of request get its answer?
+/* The last reads and requests of a run. A client asks for one thing after the
+ * other, and each has to be answered within the scenario's progress_within.
  *
- * In this check of the audit, the probe asks for one thing after the other: a
- * session, a write and a read in it, and the other reads that the nodes offer.
- * Each has to be answered within the scenario's progress_within. While older
+ * If the nodes hide their commits, a lost write is seen only if a client asks
+ * for it. So after the last wait for progress, the workload stops, and a client
+ * reads each key that has had a write answered with OK. These reads are part of
+ * the run and of its history, which is checked next.
+ *
+ * The last requests are a check of the audit. The probe asks for a session, a
+ * write and a read in it, and the other reads that the nodes offer. While older
  * entries are still being committed, a request waits behind them, and its time
  * begins anew.
  */
+#include "sim/clients/service.h"
 #include "sim/liveness/audit_checks.h"
 
-#include "sim/base/text.h"
+static void set_deadline(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    audit->deadline_us =
+        cluster->now_us + cluster->scenario->expect.progress_within_us;
+}
+
+/* Reports that the request got no answer. `key` is NULL unless a last read did.
+ */
+static void fail(struct sim_audit *audit, enum sim_probe_request request,
+                 const uint8_t *key, uint32_t key_size)
+{
+    struct sim_cluster *cluster = audit->cluster;
+    if (cluster->checker == NULL || !audit__is_fair(audit)) {
+        return;
+    }
+    bool reads = request == SIM_PROBE_READ || request == SIM_PROBE_READ_LEASE;
+    struct sim_question question = {.topic = reads ? SIM_TOPIC_FEW_READS
+                                                   : SIM_TOPIC_FEW_COMMITS,
+                                    .time.from_us = audit->began_us};
+    struct sim_text text = audit__begin_report(audit);
+    sim_text_add(&text, ", a client asked %s", sim_probe_request_name(request));
+    if (key != NULL) {
+        sim_text_add(&text, " %.*s", (int)key_size, (const char *)key);
+    }
+    sim_text_add(&text, " at %s and got no answer in time",
+                 sim_seconds(audit->began_us).text);
+    if (key != NULL) {
+        sim_text_put(&text,
+                     ", although a write of that key was answered with OK");
+    }
+    sim_cluster_add_failed_calls(&text, cluster, reads);
+    sim_text_put(&text, ".");
+    sim_show_words(sim_checker_new_evidence(cluster->checker),
+                   "a client asked in vain", sim_probe_request_name(request));
+    sim_progress_fail(audit->progress, SIM_CHECK_CLIENTS_NOT_SERVED, question,
+                      &text);
+}
+
+/* --- the last reads ------------------------------------------------------- */
+
+/* Returns false if no key is left. */
+static bool read_next(struct sim_audit *audit)
+{
+    struct sim_client_action action;
+    audit->began_us = audit->cluster->now_us;
+    if (!sim_clients_read_back(audit->clients, audit->began_us, &audit->key,
+                               &action)) {
+        return false;
+    }
+    audit->reader = action.client;
+    sim_cluster_carry_out(audit->cluster, &action);
+    set_deadline(audit);
+    return true;
+}
+
+/* The deadline has no event, because the client has timeouts of its own. */
+bool sim_audit_reads_back(struct sim_audit *audit)
+{
+    const struct sim_cluster *cluster = audit->cluster;
+    if (audit->has_read_back || !cluster->traits.hides_commits ||
+        cluster->scenario->expect.progress_within_us == SIM_UNLIMITED) {
+        return false;
+    }
+    if (audit->key == 0 || sim_clients_is_done(audit->clients, audit->reader)) {
+        audit->has_read_back = !audit__is_fair(audit) || !read_next(audit);
+    } else if (cluster->now_us >= audit->deadline_us) {
+        uint32_t size;
+        const uint8_t *key = sim_clients_key(audit->clients, audit->key, &size);
+        audit->has_read_back = true;
+        fail(audit, SIM_PROBE_READ, key, size);
+    }
+    return !audit->has_read_back;
+}
+
+/* --- the last requests ---------------------------------------------------- */
 
 static bool is_offered(const struct sim_cluster *cluster,
                        enum sim_probe_request request)
@@ -30,17 +111,6 @@ static bool is_offered(const struct sim_cluster *cluster,
     return true;
 }
 
-static void set_deadline(struct sim_audit *audit)
-{
-    struct sim_cluster *cluster = audit->cluster;
-    audit->deadline_number++;
-    sim_turn_look(&audit->turn, cluster);
-    sim_event_queue_push(
-        cluster->queue,
-        cluster->now_us + cluster->scenario->expect.progress_within_us,
-        SIM_QUEUE_DEADLINE, SIM_DEADLINE_OF_REQUEST, audit->deadline_number);
-}
-
 /* Asks for `request`, or for the next one after it that the nodes offer. */
 static void ask(struct sim_audit *audit, enum sim_probe_request request)
 {
@@ -49,10 +119,9 @@ static void ask(struct sim_audit *audit, enum sim_probe_request request)
         request++;
     }
     audit->asked = request;
-    audit->asked_us = cluster->now_us;
+    audit->began_us = cluster->now_us;
     audit->turn = sim_turn_take(cluster);
-    audit->is_asking = request < SIM_PROBE_REQUEST_COUNT;
-    if (!audit->is_asking) {
+    if (request == SIM_PROBE_REQUEST_COUNT) {
         return;
     }
     struct sim_client_action action;
@@ -62,6 +131,7 @@ static void ask(struct sim_audit *audit, enum sim_probe_request request)
     sim_clients_probe_ask(audit->clients, cluster->now_us, request, &action);
     sim_cluster_carry_out(cluster, &action);
     set_deadline(audit);
+    audit__wake(audit, audit->deadline_us);
 }
 
 void audit__ask_last_requests(struct sim_audit *audit)
@@ -71,50 +141,21 @@ void audit__ask_last_requests(struct sim_audit *audit)
 
 enum liveness_state audit__last_requests_state(struct sim_audit *audit)
 {
-    if (audit->is_asking && sim_clients_probe_done(audit->clients)) {
+    const struct sim_cluster *cluster = audit->cluster;
+    audit->elections = cluster->counts.elections;
+    if (sim_clients_probe_done(audit->clients)) {
         /* Sessions that clients had asked for can close the probe's. */
-        bool lost = sim_cluster_can(audit->cluster, SIM_FEATURE_SESSIONS) &&
+        bool lost = sim_cluster_can(cluster, SIM_FEATURE_SESSIONS) &&
                     !sim_clients_probe_has_session(audit->clients);
         ask(audit, lost ? SIM_PROBE_SESSION : audit->asked + 1);
-    }
-    audit->elections = audit->cluster->counts.elections;
-    return audit->is_asking ? CHECK_WAITS : CHECK_PASSED;
-}
-
-void sim_audit_deadline(struct sim_audit *audit, uint64_t number)
-{
-    struct sim_cluster *cluster = audit->cluster;
-    char words[320 + SIM_FAILED_CALLS_SIZE];
-    struct sim_text text = sim_text_in(words, sizeof words);
-    if (!audit->is_asking || number != audit->deadline_number) {
-        return;
-    }
-    if (sim_turn_is_awaited(&audit->turn, cluster)) {
+    } else if (cluster->now_us >= audit->deadline_us) {
+        if (!sim_turn_is_awaited(&audit->turn, cluster)) {
+            fail(audit, audit->asked, NULL, 0);
+            return CHECK_PASSED; /* A violation ends the audit anyway. */
+        }
+        sim_turn_look(&audit->turn, cluster);
         set_deadline(audit);
-        return;
+        audit__wake(audit, audit->deadline_us);
     }
-    audit->is_asking = false;
-    if (audit->tolerance->is_demanded &&
-        !sim_majority_tolerates_faults(audit->tolerance)) {
-        return;
-    }
-    sim_text_put(&text, "after the run, with ");
-    sim_tolerance_add_faults(&text, audit->tolerance);
-    sim_text_add(&text, ", a client asked %s at %s and got no answer in time",
-                 sim_probe_request_name(audit->asked),
-                 sim_seconds(audit->asked_us).text);
-    bool reads =
-        audit->asked == SIM_PROBE_READ || audit->asked == SIM_PROBE_READ_LEASE;
-    sim_cluster_add_failed_calls(&text, cluster, reads);
-    sim_text_put(&text, ".");
-    audit->missed = (struct sim_question){
-        .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
-        .time = {audit->asked_us, cluster->now_us},
-        .count = 1,
-        .stalls = true};
-    sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
-    sim_show_words(sim_checker_new_evidence(cluster->checker),
-                   "a client asked in vain",
-                   sim_probe_request_name(audit->asked));
-    sim_checker_unserved(cluster->checker, SIM_CHECK_CLIENTS_NOT_SERVED, words);
+    return audit->asked < SIM_PROBE_REQUEST_COUNT ? CHECK_WAITS : CHECK_PASSED;
 }

@@ -1,6 +1,7 @@
 #include "sim/liveness/progress.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "sim/base/text.h"
 
@@ -37,12 +38,28 @@ static void begin(struct sim_progress *progress)
                          progress->number);
 }
 
+static void reach(struct sim_progress *progress)
+{
+    progress->waits = false;
+    if (progress->cluster->checker != NULL) {
+        sim_checker_progress(progress->cluster->checker, true, NULL);
+    }
+}
+
+/* Ends the wait without a result. */
+static void call_off(struct sim_progress *progress)
+{
+    progress->waits = false;
+    sim_trace_wait_off(progress->cluster->trace, moment(progress),
+                       progress->number);
+}
+
 /* Returns the first member that has not applied enough, or SIM_NONE. */
 static uint32_t find_straggler(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
     struct sim_set members = sim_configuration_members(cluster->members);
-    const struct sim_tolerance *tolerance = progress->tolerance;
+    const struct sim_tolerance *tolerance = &progress->tolerance;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if (sim_set_has(&members, node) && !cluster->machines[node].refused &&
             (!tolerance->is_demanded ||
@@ -95,10 +112,7 @@ static void look_for_end(struct sim_progress *progress)
         cluster->errors_ended && cluster->now_us < cluster->late_until_us;
     if (progress->committed && !awaits_hosts && !sim_has_no_leader(cluster) &&
         find_straggler(progress) == SIM_NONE && unsettled(progress) == NULL) {
-        progress->waits = false;
-        if (cluster->checker != NULL) {
-            sim_checker_progress(cluster->checker, true, NULL);
-        }
+        reach(progress);
     }
 }
 
@@ -126,7 +140,7 @@ static bool is_overloaded(const struct sim_progress *progress)
 static bool is_catching_up(const struct sim_progress *progress)
 {
     uint32_t node = find_straggler(progress);
-    return progress->tolerance->is_demanded && progress->is_late &&
+    return progress->tolerance.is_demanded && progress->is_late &&
            progress->committed && node != SIM_NONE &&
            (node != progress->seen_straggler ||
             progress->cluster->machines[node].last_applied >
@@ -173,10 +187,10 @@ static void look_at_time(struct sim_progress *progress)
  * whether they stay. */
 static bool keep_faults(struct sim_progress *progress)
 {
-    progress->tolerance->is_demanded = false;
+    progress->tolerance.is_demanded = false;
     bool stay = progress->cluster->scenario->expect.despite_faults &&
                 !sim_faults_is_calm(progress->faults) &&
-                sim_majority_tolerates_faults(progress->tolerance);
+                sim_majority_tolerates_faults(&progress->tolerance);
     if (!stay) {
         sim_faults_heal(progress->faults);
     }
@@ -200,17 +214,14 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
         undone || count != progress->seen_faults ||
         progress->cluster->counts.changes != progress->seen_changes ||
         progress->is_last_due;
-    if (undone && progress->tolerance->is_demanded) {
+    if (undone && progress->tolerance.is_demanded) {
         keep_faults(progress);
     }
-    bool calm = progress->tolerance->is_demanded ||
-                sim_faults_is_calm(progress->faults);
+    bool calm = sim_progress_is_due(progress);
     if (calm && (changed || !progress->was_calm)) {
         begin(progress);
     } else if (!calm && progress->waits) {
-        progress->waits = false;
-        sim_trace_wait_off(progress->cluster->trace, moment(progress),
-                           progress->number);
+        call_off(progress);
     }
     progress->seen_faults = count;
     progress->seen_changes = progress->cluster->counts.changes;
@@ -238,13 +249,10 @@ static bool has_to_ask_again(const struct sim_progress *progress)
 static void end_for_overload(struct sim_progress *progress)
 {
     struct sim_cluster *cluster = progress->cluster;
-    progress->waits = false;
-    sim_trace_wait_off(cluster->trace, moment(progress), progress->number);
+    call_off(progress);
     if (cluster->traits
             .hides_commits) { /* other writes were answered with OK */
-        if (cluster->checker != NULL) {
-            sim_checker_progress(cluster->checker, true, NULL);
-        }
+        reach(progress);
         return;
     }
     progress->overloaded++;
@@ -313,22 +321,6 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
     }
 }
 
-/* Tells the checker that the wait was missed while faults stayed. */
-static void fail_despite_faults(struct sim_progress *progress,
-                                const char *missing)
-{
-    char words[496 + SIM_FAILED_CALLS_SIZE];
-    struct sim_text text = sim_text_in(words, sizeof words);
-    bool is_behind = progress->missed.topic == SIM_TOPIC_STRAGGLER;
-    sim_text_put(&text, "with ");
-    sim_tolerance_add_faults(&text, progress->tolerance);
-    sim_text_add(&text, " and a majority working, %s.", missing);
-    sim_checker_unserved(progress->cluster->checker,
-                         is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
-                                   : SIM_CHECK_MINORITY_NOT_TOLERATED,
-                         words);
-}
-
 static void name_stall(const struct sim_progress *progress)
 {
     enum sim_stall_kind kind = SIM_STALL_UNNAMED;
@@ -344,33 +336,80 @@ static void name_stall(const struct sim_progress *progress)
     sim_checker_name_stall(progress->cluster->checker, kind, SIM_NONE);
 }
 
+void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
+                       struct sim_question question, struct sim_text *text)
+{
+    struct sim_cluster *cluster = progress->cluster;
+    question.time.until_us = cluster->now_us;
+    question.count = 1;
+    question.stalls = true;
+    if (!progress->missed.stalls) {
+        progress->missed = question;
+    }
+    sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
+    if (check == SIM_CHECK_NOT_RECOVERED_IN_TIME) {
+        sim_checker_progress(cluster->checker, false, text->bytes);
+    } else {
+        sim_checker_unserved(cluster->checker, check, text->bytes);
+    }
+    free(text->bytes);
+}
+
+static void fail_wait(struct sim_progress *progress)
+{
+    struct sim_question question = {.time.from_us = progress->since_us};
+    struct sim_text text = {0};
+    if (progress->tolerance.is_demanded) {
+        sim_text_put(&text, "with ");
+        sim_tolerance_add_faults(&text, &progress->tolerance);
+        sim_text_put(&text, " and a majority working, ");
+    }
+    find_missing(progress, &question, &text);
+    add_time(progress, &text);
+    sim_cluster_add_failed_calls(&text, progress->cluster, false);
+    if (progress->tolerance.is_demanded) {
+        sim_text_put(&text, ".");
+        sim_progress_fail(progress,
+                          question.topic == SIM_TOPIC_STRAGGLER
+                              ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
+                              : SIM_CHECK_MINORITY_NOT_TOLERATED,
+                          question, &text);
+    } else {
+        sim_progress_fail(progress, SIM_CHECK_NOT_RECOVERED_IN_TIME, question,
+                          &text);
+        name_stall(progress);
+    }
+}
+
 /* Returns whether the wait was not a fair one: a host was late, or the faults
  * that stayed have come to keep a correct Raft from working. These then heal.
  */
 static bool has_to_begin_anew(struct sim_progress *progress)
 {
     return progress->cluster->late_until_us > progress->since_us ||
-           (progress->tolerance->is_demanded && !keep_faults(progress));
+           (progress->tolerance.is_demanded && !keep_faults(progress));
+}
+
+static bool is_waiting(const struct sim_progress *progress, uint64_t number)
+{
+    return progress->waits && progress->number == number;
 }
 
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
 {
-    struct sim_cluster *cluster = progress->cluster;
-    if (progress->waits && progress->number == number &&
-        has_to_begin_anew(progress)) {
-        sim_trace_wait_off(cluster->trace, moment(progress), number);
+    if (is_waiting(progress, number) && has_to_begin_anew(progress)) {
+        call_off(progress);
         begin(progress);
     }
-    if (progress->waits && progress->number == number &&
-        progress->tolerance->is_demanded) {
-        look_for_end(progress); /* fewer nodes may have to follow now */
+    if (is_waiting(progress, number) && progress->tolerance.is_demanded) {
+        look_for_end(progress); /* Fewer nodes may have to follow now. */
     }
-    if (progress->waits && progress->number == number &&
+    if (is_waiting(progress, number) &&
         (is_overloaded(progress) || is_catching_up(progress))) {
         end_for_overload(progress);
     }
-    sim_trace_deadline(cluster->trace, moment(progress), number);
-    if (!progress->waits || progress->number != number) {
+    sim_trace_deadline(progress->cluster->trace, moment(progress), number);
+    if (!is_waiting(progress, number)) {
         return;
     }
     if (has_to_ask_again(progress)) {
@@ -380,23 +419,7 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         return;
     }
     progress->waits = false;
-    if (cluster->checker == NULL) {
-        return;
-    }
-    char missing[304 + SIM_FAILED_CALLS_SIZE];
-    struct sim_text text = sim_text_in(missing, sizeof missing);
-    progress->missed =
-        (struct sim_question){.time = {progress->since_us, cluster->now_us},
-                              .count = 1,
-                              .stalls = true};
-    find_missing(progress, &progress->missed, &text);
-    add_time(progress, &text);
-    sim_cluster_add_failed_calls(&text, cluster, false);
-    sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
-    if (progress->tolerance->is_demanded) {
-        fail_despite_faults(progress, missing);
-    } else {
-        sim_checker_progress(cluster->checker, false, missing);
-        name_stall(progress);
+    if (progress->cluster->checker != NULL) {
+        fail_wait(progress);
     }
 }

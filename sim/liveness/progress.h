@@ -38,7 +38,7 @@ struct sim_progress {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
     struct sim_faults *faults;
-    struct sim_tolerance *tolerance;
+    struct sim_tolerance tolerance;
     bool waits;
     uint64_t number;         /* identifies the wait */
     bool committed;          /* the probe's command is committed */
@@ -60,7 +60,8 @@ struct sim_progress {
     bool is_last_due;        /* the last wait has not begun */
     uint64_t overloaded;     /* waits that the load ended without a result */
     uint64_t backlog;        /* the uncommitted entries at the last of them */
-    struct sim_question missed; /* why a wait was missed; all zero: none */
+    /* This is the first miss of any check of liveness, or all zero. */
+    struct sim_question missed;
 };
 
 /* Heals the faults at the end of the scenario's duration, unless they have to
@@ -75,5 +76,18 @@ void sim_progress_look(struct sim_progress *progress, bool undone);
 /* Handles a SIM_QUEUE_DEADLINE: reports to the checker if the wait of this
  * number still goes on. */
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number);
+
+/* Returns whether the cluster has to work now: nothing is broken, or the faults
+ * stay and have to be tolerated. */
+static inline bool sim_progress_is_due(const struct sim_progress *progress)
+{
+    return progress->tolerance.is_demanded ||
+           sim_faults_is_calm(progress->faults);
+}
+
+/* Reports a miss that ends now to the checker, and frees `text`. Of `question`,
+ * the topic and the beginning of the time have to be set. */
+void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
+                       struct sim_question question, struct sim_text *text);
 
 #endif

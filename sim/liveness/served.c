@@ -1,11 +1,9 @@
 #include "sim/liveness/served.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
-#include "sim/liveness/progress.h"
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */
@@ -14,12 +12,10 @@
 /* The time between two looks at all clients. */
 #define PAUSE_US UINT64_C(100000)
 
-struct sim_served sim_served_new(struct sim_cluster *cluster,
-                                 const struct sim_clients *clients,
-                                 const struct sim_injector *injector,
-                                 const struct sim_faults *faults,
+struct sim_served sim_served_new(struct sim_progress *progress,
                                  const struct sim_operator *op)
 {
+    const struct sim_cluster *cluster = progress->cluster;
     const struct sim_scenario *scenario = cluster->scenario;
     uint64_t patience_us = scenario->expect.progress_within_us;
     bool expects_progress = patience_us != SIM_UNLIMITED;
@@ -27,10 +23,7 @@ struct sim_served sim_served_new(struct sim_cluster *cluster,
         patience_us = LEAST_PATIENCE_US;
     }
     return (struct sim_served){
-        .cluster = cluster,
-        .clients = clients,
-        .injector = injector,
-        .faults = faults,
+        .progress = progress,
         .op = op,
         .on = expects_progress && cluster->checker != NULL &&
               sim_majority_is_timely(cluster),
@@ -44,36 +37,24 @@ struct sim_served sim_served_new(struct sim_cluster *cluster,
  * so their sum changes with each of them. */
 static bool take_state(struct sim_served *served)
 {
-    const struct sim_cluster_counts *counts = &served->cluster->counts;
-    uint64_t changes = sim_faults_count(served->faults) + counts->restarts +
-                       counts->crashes + counts->changes +
+    const struct sim_cluster *cluster = served->progress->cluster;
+    const struct sim_cluster_counts *counts = &cluster->counts;
+    uint64_t changes = sim_faults_count(served->progress->faults) +
+                       counts->restarts + counts->crashes + counts->changes +
                        counts->configurations +
                        sim_operator_count(served->op).done;
     if (changes == served->seen_changes &&
-        served->cluster->n_running == served->seen_running) {
+        cluster->n_running == served->seen_running) {
         return false;
     }
     served->seen_changes = changes;
-    served->seen_running = served->cluster->n_running;
+    served->seen_running = cluster->n_running;
     return true;
-}
-
-static void fail(struct sim_served *served, enum sim_check check,
-                 enum sim_topic topic, uint64_t from_us, const char *text)
-{
-    struct sim_cluster *cluster = served->cluster;
-    served->missed = (struct sim_question){.topic = topic,
-                                           .time = {from_us, cluster->now_us},
-                                           .count = 1,
-                                           .stalls = true};
-    sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
-    sim_checker_unserved(cluster->checker, check, text);
 }
 
 static void look_at_elections(struct sim_served *served)
 {
-    const struct sim_cluster *cluster = served->cluster;
-    char text[200];
+    const struct sim_cluster *cluster = served->progress->cluster;
     uint64_t from_us = served->since_us + served->patience_us;
     if (cluster->now_us < from_us) {
         return;
@@ -84,17 +65,21 @@ static void look_at_elections(struct sim_served *served)
     }
     uint64_t elections = cluster->counts.elections - served->elections;
     if (elections > cluster->n &&
-        sim_majority_is_undisturbed(cluster, served->injector, true)) {
-        snprintf(text, sizeof text,
-                 "leaders do not stay: %" PRIu64
-                 " were elected since %s, although a majority works and "
-                 "nothing has changed since %s.",
-                 elections, sim_seconds(from_us).text,
-                 sim_seconds(served->since_us).text);
+        sim_majority_is_undisturbed(
+            cluster, served->progress->tolerance.injector, true)) {
+        struct sim_text text = {0};
+        sim_text_add(&text,
+                     "leaders do not stay: %" PRIu64
+                     " were elected since %s, although a majority works and "
+                     "nothing has changed since %s.",
+                     elections, sim_seconds(from_us).text,
+                     sim_seconds(served->since_us).text);
         sim_show_number(sim_checker_new_evidence(cluster->checker),
                         "leaders elected", elections);
-        fail(served, SIM_CHECK_LEADERS_DO_NOT_STAY, SIM_TOPIC_MANY_ELECTIONS,
-             served->since_us, text);
+        struct sim_question question = {.topic = SIM_TOPIC_MANY_ELECTIONS,
+                                        .time.from_us = served->since_us};
+        sim_progress_fail(served->progress, SIM_CHECK_LEADERS_DO_NOT_STAY,
+                          question, &text);
     }
 }
 
@@ -106,62 +91,63 @@ static void look_at_clients(struct sim_served *served)
         [SIM_REQUEST_READ] = "read",
         [SIM_REQUEST_READ_LEASE] = "read by lease",
     };
-    const struct sim_cluster *cluster = served->cluster;
+    const struct sim_cluster *cluster = served->progress->cluster;
     struct sim_unserved unserved;
-    char words[200 + SIM_FAILED_CALLS_SIZE];
-    if (cluster->now_us - served->since_us >= served->within_us &&
-        sim_clients_find_unserved(
-            served->clients, cluster->now_us - served->within_us, &unserved) &&
-        sim_majority_is_undisturbed(cluster, served->injector, false)) {
-        struct sim_text text = sim_text_in(words, sizeof words);
-        sim_text_add(&text,
-                     "client %" PRIu32
-                     " has been waiting for a %s since %s, and no other client "
-                     "got one, although a majority works",
-                     unserved.client, requests[unserved.request],
-                     sim_seconds(unserved.since_us).text);
-        bool reads = unserved.request == SIM_REQUEST_READ ||
-                     unserved.request == SIM_REQUEST_READ_LEASE;
-        bool commits_nothing = cluster->committed == served->committed_before;
-        bool is_leaderless =
-            cluster->counts.elections == served->elections_before &&
-            sim_has_no_leader(cluster);
-        enum sim_topic topic = is_leaderless ? SIM_TOPIC_FEW_ELECTIONS
-                               : reads       ? SIM_TOPIC_FEW_READS
-                                             : SIM_TOPIC_FEW_COMMITS;
-        sim_text_put(&text, is_leaderless ? "; there is no leader" : "");
-        sim_cluster_add_failed_calls(&text, cluster, reads);
-        sim_text_put(&text, ".");
-        sim_show_words(sim_checker_new_evidence(cluster->checker),
-                       "no client gets a", requests[unserved.request]);
-        fail(served, SIM_CHECK_CLIENTS_NOT_SERVED, topic,
-             unserved.since_us > served->since_us ? unserved.since_us
-                                                  : served->since_us,
-             words);
-        if (is_leaderless ||
-            (commits_nothing && !reads && cluster->leader != SIM_NONE)) {
-            sim_checker_name_stall(cluster->checker,
-                                   is_leaderless ? SIM_STALL_NO_LEADER
-                                                 : SIM_STALL_NO_COMMIT,
-                                   SIM_NONE);
-        }
+    if (cluster->now_us - served->since_us < served->within_us ||
+        !sim_clients_find_unserved(served->progress->clients,
+                                   cluster->now_us - served->within_us,
+                                   &unserved) ||
+        !sim_majority_is_undisturbed(
+            cluster, served->progress->tolerance.injector, false)) {
+        return;
     }
+    bool reads = unserved.request == SIM_REQUEST_READ ||
+                 unserved.request == SIM_REQUEST_READ_LEASE;
+    struct sim_question question = {
+        .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
+        .time.from_us = unserved.since_us > served->since_us
+                            ? unserved.since_us
+                            : served->since_us};
+    enum sim_stall_kind kind = SIM_STALL_UNNAMED;
+    struct sim_text text = {0};
+    sim_text_add(&text,
+                 "client %" PRIu32 " has been waiting for a %s since %s, and "
+                 "no other client got one, although a majority works",
+                 unserved.client, requests[unserved.request],
+                 sim_seconds(unserved.since_us).text);
+    if (cluster->counts.elections == served->elections_before &&
+        sim_has_no_leader(cluster)) {
+        question.topic = SIM_TOPIC_FEW_ELECTIONS;
+        kind = SIM_STALL_NO_LEADER;
+        sim_text_put(&text, "; there is no leader");
+    } else if (cluster->committed == served->committed_before && !reads &&
+               cluster->leader != SIM_NONE) {
+        kind = SIM_STALL_NO_COMMIT;
+    }
+    sim_cluster_add_failed_calls(&text, cluster, reads);
+    sim_text_put(&text, ".");
+    sim_show_words(sim_checker_new_evidence(cluster->checker),
+                   "no client gets a", requests[unserved.request]);
+    sim_progress_fail(served->progress, SIM_CHECK_CLIENTS_NOT_SERVED, question,
+                      &text);
+    sim_checker_name_stall(cluster->checker, kind, SIM_NONE);
 }
 
 void sim_served_look(struct sim_served *served, bool undone)
 {
+    const struct sim_cluster *cluster = served->progress->cluster;
     if (!served->on) {
         return;
     }
     if (take_state(served) || undone ||
-        served->cluster->busy_until_us > served->since_us) {
-        served->since_us = served->cluster->now_us;
-        served->committed_before = served->cluster->committed;
-        served->elections_before = served->cluster->counts.elections;
+        cluster->busy_until_us > served->since_us) {
+        served->since_us = cluster->now_us;
+        served->committed_before = cluster->committed;
+        served->elections_before = cluster->counts.elections;
         served->counts_elections = false;
     }
-    if (served->cluster->now_us >= served->next_look_us) {
-        served->next_look_us = served->cluster->now_us + PAUSE_US;
+    if (cluster->now_us >= served->next_look_us) {
+        served->next_look_us = cluster->now_us + PAUSE_US;
         look_at_elections(served);
         look_at_clients(served);
     }

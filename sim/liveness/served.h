@@ -12,17 +12,11 @@
 #ifndef SIM_SERVED_H
 #define SIM_SERVED_H
 
-#include "sim/clients/clients.h"
-#include "sim/faults/faults.h"
 #include "sim/faults/operator.h"
-#include "sim/liveness/majority.h"
-#include "sim/stall/stall.h"
+#include "sim/liveness/progress.h"
 
 struct sim_served {
-    struct sim_cluster *cluster;
-    const struct sim_clients *clients;
-    const struct sim_injector *injector;
-    const struct sim_faults *faults;
+    struct sim_progress *progress;
     const struct sim_operator *op;
     bool on;
     uint64_t patience_us; /* after this, leaders have to stay */
@@ -33,16 +27,12 @@ struct sim_served {
     uint64_t committed_before; /* the highest commit index at that time */
     uint64_t elections_before; /* the count of elections at that time */
     uint64_t next_look_us;
-    bool counts_elections;      /* patience_us is over */
-    uint64_t elections;         /* the count at that time */
-    struct sim_question missed; /* why it failed; all zero: it did not */
+    bool counts_elections; /* patience_us is over */
+    uint64_t elections;    /* the count at that time */
 };
 
 /* Returns the initial state. All arguments must outlive it. */
-struct sim_served sim_served_new(struct sim_cluster *cluster,
-                                 const struct sim_clients *clients,
-                                 const struct sim_injector *injector,
-                                 const struct sim_faults *faults,
+struct sim_served sim_served_new(struct sim_progress *progress,
                                  const struct sim_operator *op);
 
 /* Reports to the checker if clients are not served. Call it after each event;

@@ -81,16 +81,10 @@ static struct sim_question question_of(const struct sim_simulation *simulation,
 static const struct sim_question *
 question_of_progress(const struct sim_simulation *simulation)
 {
-    const struct sim_question *all[] = {
-        &simulation->progress.missed, &simulation->served.missed,
-        &simulation->last_reads.missed, &simulation->audit.missed};
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (all[i]->stalls && simulation->result.violated &&
-            simulation->result.violation.property == SIM_PROGRESS) {
-            return all[i];
-        }
-    }
-    return NULL;
+    const struct sim_question *missed = &simulation->progress.missed;
+    bool is_of_progress = missed->stalls && simulation->result.violated &&
+                          simulation->result.violation.property == SIM_PROGRESS;
+    return is_of_progress ? missed : NULL;
 }
 
 void sim_simulation_diagnose(const struct sim_simulation *simulation,

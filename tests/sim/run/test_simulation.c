@@ -732,11 +732,10 @@ Test(simulation, a_change_of_the_members_begins_the_wait_anew)
                 " [{'at': '9s', 'add': 3, 'as': 'learner'},"
                 " {'at': '9s', 'transfer': 'any'}]}",
                 1, &ruler_node_type);
-    struct sim_tolerance tolerance = {.cluster = rig->cluster};
     struct sim_progress progress = {.cluster = rig->cluster,
                                     .clients = rig->clients,
                                     .faults = rig->faults,
-                                    .tolerance = &tolerance};
+                                    .tolerance.cluster = rig->cluster};
     sim_progress_look(&progress, false);
     cr_expect_eq(progress.number, 1);
     sim_progress_look(&progress, false);
