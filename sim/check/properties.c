@@ -100,11 +100,11 @@ static void check_applied(struct sim_checker *checker, enum sim_property self,
 /* A new row goes at the end, and needs no constant. If the property has to
  * remember something, struct sim_checker gets fields for it. */
 static const struct {
-    const char
-        *name; /* scenarios and saved failures hold it: it never changes */
-    const char *title; /* with the source */
+    const char *name;  /* Saved failures hold the name, so it never changes. */
+    const char *title; /* The title names the source. */
     const char *text;
-    const char *(*hidden)(const struct sim_node_type *); /* NULL: never */
+    /* This is NULL if the property can be checked for every node. */
+    const char *(*hidden)(const struct sim_node_type *);
     /* Called after each step that nothing else failed, unless the property is
      * hidden. It calls checker__count() and checker__fail() with `self`. NULL:
      * the property is checked only where the checker follows what it is about
@@ -112,8 +112,9 @@ static const struct {
      */
     void (*step)(struct sim_checker *, enum sim_property self,
                  const struct sim_observation *);
-    uint32_t
-        outputs; /* only steps with one of these (sim_output_bit()); 0: all */
+    /* `step` gets only steps with one of these outputs (sim_output_bit()), or
+     * all steps if this is 0. */
+    uint32_t outputs;
     bool is_promise;
 } properties[] = {
     [SIM_ELECTION_SAFETY] =

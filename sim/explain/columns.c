@@ -67,7 +67,8 @@ static void put_names(struct sim_json_writer *json)
 struct part {
     const struct sim_recorder *rec;
     uint32_t first, end;
-    uint32_t first_message, end_message; /* that these made */
+    /* Those records made these messages. */
+    uint32_t first_message, end_message;
     uint32_t held[2 * SIM_MAX_NODES];
     size_t n_held;
 };

@@ -30,29 +30,30 @@ struct sim_audit {
     struct sim_clients *clients;
     struct sim_operator *op;
     struct sim_progress *progress;
-    struct sim_set reliable; /* the nodes that checks may count on */
-    bool is_whole;           /* all are, and nothing is broken */
+    struct sim_set reliable; /* The checks may count on these nodes. */
+    bool is_whole; /* All nodes are reliable, and nothing is broken. */
     bool goes_on;
 
-    /* The current check: */
+    /* These fields describe the current check. */
     size_t row;
-    uint32_t node;                  /* the node that it is about */
-    uint64_t due_us;                /* when it first began */
-    uint64_t began_us, deadline_us; /* its current time limit */
-    struct sim_turn turn;           /* sampled when the deadline was set */
+    uint32_t node;                  /* The check is about this node. */
+    uint64_t due_us;                /* The check first began then. */
+    uint64_t began_us, deadline_us; /* These bound its current time limit. */
+    struct sim_turn turn; /* It was sampled when the deadline was set. */
     uint32_t attempts;
-    uint64_t elections; /* the count when the audit began */
-    uint64_t seen;      /* the count when the deadline was set */
+    uint64_t elections; /* So many were counted when the audit began. */
+    uint64_t seen;      /* So many were counted when the deadline was set. */
 
-    /* The current attempt: */
+    /* These fields describe the current attempt. */
     bool is_open;
-    uint64_t attempt_us; /* its start, or that of the next one */
+    uint64_t attempt_us; /* This attempt began then, or the next one will. */
     uint64_t attempt_elections;
-    uint64_t mark;    /* an index, a count or a node, as the check needs */
-    uint64_t read_us; /* a read after a write: when it was sent; SIM_NEVER */
-    bool was_taken;   /* a read: the node did not reject it at once */
-    struct sim_action request; /* the latest one to the operator */
-    uint64_t refusals;         /* the operator's count before it */
+    uint64_t mark;    /* A check keeps an index, a count or a node here. */
+    uint64_t read_us; /* The read after a write was sent then, or SIM_NEVER. */
+    bool was_taken;   /* The node did not reject the read at once. */
+    struct sim_action request; /* The operator got this request last. */
+    /* The operator had counted so many before that request. */
+    uint64_t refusals;
 
     /* The last reads and requests use the time limit of the current check. */
     bool has_read_back;
@@ -60,10 +61,11 @@ struct sim_audit {
     uint32_t reader;              /* This client reads it. */
     enum sim_probe_request asked; /* The probe waits for this request. */
 
-    /* Results that later checks use: */
-    uint32_t subject;   /* the node that leaves the members and comes back */
-    uint32_t paced_by;  /* the leader when `healed_us` was measured */
-    uint64_t healed_us; /* the quickest burst of commands; 0: quick enough */
+    /* Later checks use these results. */
+    uint32_t subject;  /* This node leaves the members and comes back. */
+    uint32_t paced_by; /* This node led when `healed_us` was measured. */
+    /* The quickest burst took so long; 0 is quick enough. */
+    uint64_t healed_us;
 };
 
 /* Begins or continues the last reads, and returns whether they go on. Call it

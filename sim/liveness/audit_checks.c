@@ -411,7 +411,7 @@ static void add_subject(struct sim_audit *audit)
     if (cluster->leader != SIM_NONE &&
         sim_cluster_can(cluster, SIM_FEATURE_SNAPSHOTS)) {
         sim_cluster_compact(cluster, cluster->leader,
-                            0); /* so it needs a snapshot */
+                            0); /* The new voter then needs a snapshot. */
     }
     request(audit, SIM_ACTION_ADD);
 }

@@ -7,17 +7,18 @@
 
 enum liveness_state {
     CHECK_WAITS,
-    CHECK_AGAIN, /* this attempt came to nothing */
+    CHECK_AGAIN, /* This attempt came to nothing. */
     CHECK_PASSED,
 };
 
 struct liveness_check {
-    const char *what; /* continues "node 3 did not" */
+    const char *what; /* These words continue "node 3 did not". */
     /* Returns whether the check is for this node; it is made for each such
      * node. NULL: it is for the leader. */
     bool (*is_for)(const struct sim_audit *audit, uint32_t node);
-    bool (*applies)(struct sim_audit *audit); /* NULL: always */
-    void (*attempt)(struct sim_audit *audit); /* may be NULL */
+    /* With NULL, it always applies. */
+    bool (*applies)(struct sim_audit *audit);
+    void (*attempt)(struct sim_audit *audit); /* It may be NULL. */
     enum liveness_state (*state)(struct sim_audit *audit);
     /* Runs after the last attempt came to nothing; NULL: the check fails. */
     void (*give_up)(struct sim_audit *audit);
@@ -26,11 +27,12 @@ struct liveness_check {
     uint32_t (*find_straggler)(const struct sim_audit *audit);
     enum sim_check violation;
     enum sim_topic topic;
-    uint32_t max_attempts; /* a heartbeat apart; 0: until the deadline */
-    uint32_t timeouts;     /* the least deadline, in election timeouts */
-    bool outlasts_leader;  /* else an election ends an attempt */
-    bool needs_all;        /* it is left out unless all nodes are reliable */
-    bool in_every_run;     /* it then has deadlines of its own */
+    /* Attempts are a heartbeat apart. With 0, they go on until the deadline. */
+    uint32_t max_attempts;
+    uint32_t timeouts; /* The deadline is at least so many election timeouts. */
+    bool outlasts_leader; /* An election does not end an attempt. */
+    bool needs_all; /* The check is left out unless all nodes are reliable. */
+    bool in_every_run; /* Such a check sets its own deadlines. */
 };
 
 /* The checks in their order; a row without `state` ends them. */

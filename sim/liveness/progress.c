@@ -250,8 +250,8 @@ static void end_for_overload(struct sim_progress *progress)
 {
     struct sim_cluster *cluster = progress->cluster;
     call_off(progress);
-    if (cluster->traits
-            .hides_commits) { /* other writes were answered with OK */
+    if (cluster->traits.hides_commits) {
+        /* Other writes were answered with OK. */
         reach(progress);
         return;
     }

@@ -40,26 +40,28 @@ struct sim_progress {
     struct sim_faults *faults;
     struct sim_tolerance tolerance;
     bool waits;
-    uint64_t number;         /* identifies the wait */
-    bool committed;          /* the probe's command is committed */
-    uint64_t needs_index;    /* what every member then has to apply */
-    uint64_t seen_elections; /* the count at that commit */
-    uint32_t repeats;        /* how often the probe asked again in this wait */
+    uint64_t number;         /* The number identifies the wait. */
+    bool committed;          /* The probe's command is committed. */
+    uint64_t needs_index;    /* Every member then has to apply up to here. */
+    uint64_t seen_elections; /* So many were counted at that commit. */
+    uint32_t repeats; /* The probe has asked again so often in this wait. */
     uint64_t since_us;
-    uint64_t next_look_us; /* for a livelock, or for the last quarter */
+    /* A livelock or the last quarter is looked for then. */
+    uint64_t next_look_us;
     struct sim_livelock livelock;
     bool is_livelocked;
-    bool is_late;            /* the last quarter of the wait has begun */
-    uint64_t seen_answered;  /* other clients' answered commands then */
-    struct sim_turn turn;    /* the probe's turn, sampled then */
-    uint32_t seen_straggler; /* the first member that was behind then */
-    uint64_t seen_applied;   /* what that member had applied */
-    uint64_t seen_faults;    /* the count at the last look */
-    uint64_t seen_changes;   /* the count at the last look */
-    bool was_calm;           /* at the last look */
-    bool is_last_due;        /* the last wait has not begun */
-    uint64_t overloaded;     /* waits that the load ended without a result */
-    uint64_t backlog;        /* the uncommitted entries at the last of them */
+    bool is_late;            /* The last quarter of the wait has begun. */
+    uint64_t seen_answered;  /* Other clients had so many answers then. */
+    struct sim_turn turn;    /* The probe's turn was sampled then. */
+    uint32_t seen_straggler; /* This member was the first one behind then. */
+    uint64_t seen_applied;   /* That member had applied up to here. */
+    uint64_t seen_faults;    /* So many were counted at the last look. */
+    uint64_t seen_changes;   /* So many were counted at the last look. */
+    bool was_calm;           /* Progress was due at the last look. */
+    bool is_last_due;        /* The last wait has not begun. */
+    uint64_t overloaded; /* The load ended so many waits without a result. */
+    /* So many entries were uncommitted at the last of them. */
+    uint64_t backlog;
     /* This is the first miss of any check of liveness, or all zero. */
     struct sim_question missed;
 };

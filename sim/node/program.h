@@ -24,16 +24,19 @@
 #include "sim/node.h"
 
 enum sim_storage {
-    SIM_STORAGE_LENT, /* its adapter stores what it shows, and waits for that */
-    /* Its own data, of which a crash leaves */
-    SIM_STORAGE_IMMEDIATE, /* everything; */
-    SIM_STORAGE_SYNCED,    /* what was synced, and a prefix of the rest; */
-    SIM_STORAGE_FILES,     /* the same with /disk/loses_unsynced, else all. */
+    /* Its adapter stores what it shows, and waits for that. */
+    SIM_STORAGE_LENT,
+    /* With the others, the node stores its own data. */
+    SIM_STORAGE_IMMEDIATE, /* A crash leaves everything. */
+    /* A crash leaves what was synced, and a prefix of the rest. */
+    SIM_STORAGE_SYNCED,
+    /* This is SYNCED with /disk/loses_unsynced, and otherwise IMMEDIATE. */
+    SIM_STORAGE_FILES,
 };
 
 enum sim_data_kind {
     SIM_DATA_SET,
-    SIM_DATA_ADD, /* to the end of the bytes that the key has */
+    SIM_DATA_ADD, /* The bytes are appended to those that the key has. */
     SIM_DATA_DELETE,
 };
 
@@ -43,14 +46,17 @@ struct sim_data {
     const uint8_t *bytes;
     size_t size;
     enum sim_data_kind kind;
-    bool is_joined; /* to the next change: a crash leaves both or neither */
+    /* A crash leaves both this change and the next, or neither. */
+    bool is_joined;
 };
 
-/* What a step did to a node's own data. */
+/* A step did this to a node's own data. */
 struct sim_data_changes {
     const struct sim_data *items;
     size_t count;
-    uint64_t sync; /* to be reported when all so far is durable; 0: none */
+    /* Unless it is 0, this number is reported when all changes so far are
+     * durable. */
+    uint64_t sync;
 };
 
 /* The votes that a step may have given, although the node does not show them:
@@ -71,14 +77,15 @@ struct sim_logs {
     bool (*is_committed)(const struct sim_logs *logs,
                          struct sim_position entry);
     const void *cluster;
-    uint32_t node; /* whose own log is searched first */
+    uint32_t node; /* The log of this node is searched first. */
 };
 
 /* How the entries of a run came to be applied. */
 struct sim_apply_counts {
-    uint64_t listed;   /* entries that a program named one by one */
-    uint64_t inferred; /* commands that raftsim took from a program's log,
-                          because that only said how far to go */
+    uint64_t listed; /* A program named these entries one by one. */
+    /* raftsim took these commands from a program's log, because the program
+     * only said how far to go. */
+    uint64_t inferred;
 };
 
 /* Returns the word of the protocol and of traces, such as "unknown". */
@@ -92,28 +99,31 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
 /* The reason of a call that raftsim has kept from its node. */
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
-/* What the nodes' own service has answered in a run. */
+/* The nodes' own service has answered so much in a run. */
 struct sim_service_counts {
-    uint64_t writes; /* that were done */
-    uint64_t values; /* that reads returned */
+    uint64_t writes; /* These writes were answered with OK. */
+    uint64_t values; /* Reads returned these values. */
 };
 
 /* What a life begins with, beside the options and the image of create(). */
 struct sim_program_start {
     uint64_t now_us;
-    uint32_t life; /* from 1 */
+    uint32_t life; /* The first life is 1. */
     const struct sim_configuration *first_members;
-    const struct sim_node_options *usual; /* /raft without its exceptions */
+    /* These are the options of /raft, without its exceptions. */
+    const struct sim_node_options *usual;
     uint64_t snapshot_every, snapshot_keep;
     const struct sim_image *image;
-    struct sim_kernel *kernel;   /* sim/kernel/kernel.h; NULL: it has none */
-    const struct sim_data *data; /* its own, by key */
+    /* It is NULL if the node makes no system calls. */
+    struct sim_kernel *kernel;
+    const struct sim_data *data; /* This is the node's own data, by key. */
     size_t n_data;
     struct sim_logs logs;
     /* The run's commands that a node has got in a shorter form. */
     struct sim_intern *long_commands;
-    struct sim_apply_counts *applies; /* the run's; the node adds to them */
-    const struct sim_service_counts *served; /* the run's */
+    /* The node adds to these counts of the run. */
+    struct sim_apply_counts *applies;
+    const struct sim_service_counts *served; /* These count the whole run. */
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not tell theirs. */
     uint64_t *longest_wait_us;
@@ -123,9 +133,10 @@ struct sim_program_start {
 
 /* Why a step was SIM_NODE_REFUSED, as far as that tells failures apart. */
 struct sim_program_end {
-    char crash[SIM_CAUSE_SIZE]; /* "KeyError at raft.py:120"; or empty */
-    bool has_ended;             /* it has crashed, or its process has ended */
-    bool is_silent;             /* it did not answer in time */
+    /* It is empty, or such as "KeyError at raft.py:120". */
+    char crash[SIM_CAUSE_SIZE];
+    bool has_ended; /* The program has crashed, or its process has ended. */
+    bool is_silent; /* The program did not answer in time. */
 };
 
 struct sim_program {

@@ -7,14 +7,14 @@
 
 /* The leader that was elected last. */
 struct leadership {
-    uint32_t node; /* SIM_NONE: it no longer leads */
+    uint32_t node; /* It is SIM_NONE if the node no longer leads. */
     uint32_t life;
-    uint64_t term;       /* 0: there was none yet */
-    bool was_needless;   /* it lost its role needlessly */
-    uint64_t struck_us;  /* since when no leader works; SIM_NEVER */
-    uint64_t last_index; /* its last index at that time */
-    bool saw_fault;      /* while it led */
-    uint64_t lost_us;    /* when it lost its role */
+    uint64_t term;       /* It is 0 before the first leader. */
+    bool was_needless;   /* The leader lost its role needlessly. */
+    uint64_t struck_us;  /* No leader has worked since then, or SIM_NEVER. */
+    uint64_t last_index; /* The leader's log ended here at that time. */
+    bool saw_fault;      /* A fault struck while the node led. */
+    uint64_t lost_us;    /* The node lost its role then. */
 };
 
 struct sim_sampler {
@@ -25,11 +25,12 @@ struct sim_sampler {
     const struct sim_faults *faults;
     struct sim_samples *samples;
     uint64_t seen_changes, seen_disruptions;
-    bool has_begun; /* there was a leader, or an answer */
+    bool has_begun; /* There has been a leader, or an answer. */
     struct leadership leadership;
-    uint64_t *faults_us; /* without an answer since, oldest first */
+    /* No answer has followed these faults. The oldest is first. */
+    uint64_t *faults_us;
     size_t n_faults, capacity;
-    uint64_t unanswered_us; /* when a client last gave up waiting */
+    uint64_t unanswered_us; /* A client last gave up waiting then. */
     struct sim_histogram latencies;
 };
 

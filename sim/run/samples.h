@@ -32,7 +32,7 @@
 struct sim_sample {
     uint64_t us;
     uint64_t count;
-    bool is_censored; /* they had not ended when observation did */
+    bool is_censored; /* The waits had not ended when the observation did. */
 };
 
 struct sim_sample_list {
@@ -43,7 +43,7 @@ struct sim_sample_list {
 enum sim_sampled {
     SIM_SAMPLED_TO_LEADER,
     SIM_SAMPLED_TO_ANSWER,
-    SIM_SAMPLED_LATENCY, /* as exact as histogram.h */
+    SIM_SAMPLED_LATENCY, /* Latencies are as exact as histogram.h makes them. */
     SIM_SAMPLED_COUNT,
 };
 
@@ -52,7 +52,7 @@ struct sim_samples {
     struct sim_sample_list waits[SIM_SAMPLED_COUNT];
     bool shows_commits; /* If it is false, `commits` means nothing. */
     uint64_t commits;
-    bool shows_leaders; /* else leaders are not sampled */
+    bool shows_leaders; /* If it is false, leaders are not sampled. */
     uint64_t needless_elections;
 };
 

@@ -40,7 +40,7 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
         return false;
     }
     if (stall->stalls && kind == SIM_CAUSE_FAULTS) {
-        kind = SIM_CAUSE_FAULTS_MEANWHILE; /* they are not a reason */
+        kind = SIM_CAUSE_FAULTS_MEANWHILE; /* The faults are not a reason. */
     }
     for (size_t i = 0; i < stall->diagnosis->count; i++) {
         const struct sim_cause *known = &stall->diagnosis->causes[i];

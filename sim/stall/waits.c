@@ -146,7 +146,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
                        .us >=
                all_us) {
         wait->reason = SIM_WAIT_OUT_OF_REACH;
-    } else if (wait->node == SIM_NONE) { /* it had no leader to ask */
+    } else if (wait->node == SIM_NONE) { /* The client had no leader to ask. */
         wait->reason = stall.cluster->traits.hides_role ? SIM_WAIT_NO_ANSWER
                                                         : SIM_WAIT_NO_LEADER;
     } else {

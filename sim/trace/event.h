@@ -9,51 +9,58 @@
 
 /* Beside each kind, the fields that it fills. */
 enum sim_world_event_kind {
-    SIM_WORLD_FAULT,     /* action, nodes, links; number: of the fault */
-    SIM_WORLD_FAULT_END, /* the same */
-    /* Events of one `node`: */
-    SIM_WORLD_CRASH,        /* role, term, has_unfinished, unfinished */
-    SIM_WORLD_STOP,         /* role, term */
-    SIM_WORLD_STOP_PUT_OFF, /* it transfers its leadership first */
+    /* It has `action`, `nodes`, `links`, and its own `number`. */
+    SIM_WORLD_FAULT,
+    SIM_WORLD_FAULT_END, /* It has the same fields. */
+    /* These events have one `node`. */
+    SIM_WORLD_CRASH,        /* It has `role`, `term` and what is unfinished. */
+    SIM_WORLD_STOP,         /* It has `role` and `term`. */
+    SIM_WORLD_STOP_PUT_OFF, /* The node transfers its leadership first. */
     SIM_WORLD_RESTART,
-    SIM_WORLD_OTHER_SETTINGS, /* after its restart */
-    SIM_WORLD_SLOW_APPLY,     /* number: the microseconds that it takes */
-    SIM_WORLD_SLOW_RESTORE,   /* the same */
+    SIM_WORLD_OTHER_SETTINGS, /* They apply after the node's restart. */
+    SIM_WORLD_SLOW_APPLY,     /* It takes `number` microseconds. */
+    SIM_WORLD_SLOW_RESTORE,   /* It takes `number` microseconds. */
     SIM_WORLD_PAUSE,
     SIM_WORLD_RESUME,
-    SIM_WORLD_WRITE_FAILED,      /* number: of the write */
-    SIM_WORLD_DOWN_BY_WRITE,     /* that took it down */
-    SIM_WORLD_WRITES_LOST,       /* term, number: the last index that is left */
-    SIM_WORLD_FILES,             /* words: what has happened to its files */
-    SIM_WORLD_CORRUPTION_SPARED, /* too few intact disks would be left */
+    SIM_WORLD_WRITE_FAILED,  /* `number` identifies the write. */
+    SIM_WORLD_DOWN_BY_WRITE, /* A failed write took the node down. */
+    /* The node is left with `term` and `number` entries. */
+    SIM_WORLD_WRITES_LOST,
+    SIM_WORLD_FILES, /* `words` say what has happened to the node's files. */
+    SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
-    SIM_WORLD_TORN_RECORD,   /* number: its index */
-    SIM_WORLD_START_REFUSED, /* record; number: the index of an entry */
-    SIM_WORLD_REQUEST_LOST,  /* from a client */
-    SIM_WORLD_ANSWER_LOST,   /* to a client */
-    /* Events of the run: */
-    SIM_WORLD_OPERATOR,       /* action; words: a request, and its fate */
-    SIM_WORLD_SCENARIO_END,   /* everything heals */
-    SIM_WORLD_LAST_REQUESTS,  /* begin */
-    SIM_WORLD_LAST_REQUEST,   /* words: which one */
-    SIM_WORLD_LIVENESS_CHECK, /* node; words: what it has to do */
-    SIM_WORLD_OVERLOAD,       /* number: the entries that are not committed */
-    SIM_WORLD_TEXT,           /* words: of a program that uses the library */
+    SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */
+    /* It has `record`, and an entry's index in `number`. */
+    SIM_WORLD_START_REFUSED,
+    SIM_WORLD_REQUEST_LOST, /* The request came from a client. */
+    SIM_WORLD_ANSWER_LOST,  /* The answer was for a client. */
+    /* These events concern the whole run. */
+    /* It has `action`, and `words` tell a request's fate. */
+    SIM_WORLD_OPERATOR,
+    SIM_WORLD_SCENARIO_END,   /* Everything heals. */
+    SIM_WORLD_LAST_REQUESTS,  /* The last requests begin. */
+    SIM_WORLD_LAST_REQUEST,   /* `words` name the request. */
+    SIM_WORLD_LIVENESS_CHECK, /* `words` say what `node` has to do. */
+    SIM_WORLD_OVERLOAD,       /* `number` entries are not committed. */
+    SIM_WORLD_TEXT, /* A program that uses the library has given `words`. */
 };
 
 struct sim_world_event {
     enum sim_world_event_kind kind;
     uint32_t node;
-    const struct sim_action *origin; /* the step or nemesis that caused it;
-                                        NULL: none did */
-    const struct sim_action *action; /* for a healed fault, not the origin */
-    uint32_t *nodes;                 /* as they were named */
-    struct sim_pair *links; /* from a to b; SIM_NONE: the clients. One may be
-                               there twice */
+    /* This step or nemesis caused the event. It is NULL if none did. */
+    const struct sim_action *origin;
+    /* For a healed fault, this is not the origin. */
+    const struct sim_action *action;
+    uint32_t *nodes; /* The nodes are as they were named. */
+    /* A link leads from a to b, and SIM_NONE stands for the clients. A link may
+     * be listed twice. */
+    struct sim_pair *links;
     uint32_t n_nodes, n_links;
     bool hides_role; /* `role` and `term` are not known. */
     enum sim_role role;
-    bool has_unfinished; /* writes, and what becomes of them: */
+    /* Writes were unfinished, and the next field is their fate. */
+    bool has_unfinished;
     enum sim_unfinished unfinished;
     enum sim_record record;
     uint64_t term, number;

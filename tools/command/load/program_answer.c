@@ -293,7 +293,7 @@ static void take_verdict(const struct program_answer *answer)
     } else if (is_read ? rejects
                        : !accepts && sim_json_member(answer->json, answer->top,
                                                      "rejected") != NULL) {
-        reject(answer, tag); /* null is a leader that is not known */
+        reject(answer, tag); /* A null stands for a leader that is not known. */
     } else if (!is_read && accepts == rejects) {
         sim_json_refuse(answer->json, answer->top,
                         "a request needs either \"accepted\" or \"rejected\"");

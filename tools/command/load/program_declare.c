@@ -94,7 +94,7 @@ const struct help_line program_declaration_keys[] = {
 };
 
 struct flag {
-    const char *word; /* NULL: the end */
+    const char *word; /* NULL ends a list. */
     uint32_t bit;
 };
 

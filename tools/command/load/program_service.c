@@ -58,7 +58,8 @@ static bool is_buried(const struct program_node *node,
                       const struct sim_input *input, uint64_t tag)
 {
     uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
-    const struct program_request *last = NULL; /* of this client and kind */
+    /* This is the latest request of the same client and kind. */
+    const struct program_request *last = NULL;
     size_t n_pending = 0;
     for (size_t i = node->n_requests; i > 0; i--) {
         const struct program_request *request = &node->requests[i - 1];

@@ -12,20 +12,20 @@
 #include "sim/base/text.h"
 #include "sim/simulation.h"
 
-/* The parts of a service, with their names in JSON. */
+/* A run may leave these parts of a service untested. */
 enum {
-    SCOPE_READS = 1,         /* "reads" */
-    SCOPE_ANSWERS = 2,       /* "answers": to clients */
-    SCOPE_STATE_MACHINE = 4, /* "state_machine" */
-    SCOPE_APPLY_ORDER = 8,   /* "apply_order": only a run can tell this */
-    SCOPE_STATE = 16,        /* "state": the node hides its commits */
+    SCOPE_READS = 1,
+    SCOPE_ANSWERS = 2, /* These are its answers to clients. */
+    SCOPE_STATE_MACHINE = 4,
+    SCOPE_APPLY_ORDER = 8, /* Only a run can tell this. */
+    SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
 };
 
 struct scope {
-    uint32_t untested;   /* a sum of SCOPE_... */
-    uint32_t rules_off;  /* the reasons: a sum of SIM_OFF_... */
-    uint32_t declarable; /* the features that such a node can have */
-    bool has_own_leases; /* it reads by lease whatever a scenario says */
+    uint32_t untested;   /* This is a sum of SCOPE_... */
+    uint32_t rules_off;  /* The reasons are a sum of SIM_OFF_... */
+    uint32_t declarable; /* Such a node can have these features. */
+    bool has_own_leases; /* The node reads by lease whatever a scenario says. */
 };
 
 /* Returns what holds for every run of the type. */

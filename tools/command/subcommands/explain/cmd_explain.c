@@ -38,11 +38,12 @@ enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 struct explanation {
     struct subject subject;
     bool all, when;
-    struct decided decided; /* with `when` */
+    struct decided decided; /* It is set only with `when`. */
     enum format format;
     struct runner_outcome outcome;
     struct diagnosis diagnosis;
-    struct sim_remarks remarks; /* a scenario's; a saved failure has none */
+    /* A scenario has remarks, and a saved failure has none. */
+    struct sim_remarks remarks;
 };
 
 /* --- options -------------------------------------------------------------- */
