@@ -204,9 +204,8 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
             has_arrived ? sim_rec_get(rec, sent->arrived) : NULL;
         uint64_t left_us =
             sent->left_us != SIM_NEVER ? sent->left_us : made->time_us;
-        uint64_t end_us = has_arrived                  ? arrived->time_us
-                          : sent->lost_us != SIM_NEVER ? sent->lost_us
-                                                       : 0;
+        uint64_t lost_us = sent->lost_us != SIM_NEVER ? sent->lost_us : 0;
+        uint64_t end_us = has_arrived ? arrived->time_us : lost_us;
         const int64_t row[] = {
             sent->from,
             sent->to,

@@ -149,11 +149,14 @@ static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
         return;
     }
     uint32_t committed = find_commit(rec, entry);
+    const char *fate = "is committed";
+    if (committed > fact->record) {
+        fate = committed == REC_NONE ? "is never committed"
+                                     : "is not committed yet";
+    }
     sim_text_add(text, "; v%" PRIu64 " is %s, which %s", value_of(operation),
                  sim_words_place(sim_log_tree_position(rec->tree, entry)).text,
-                 committed <= fact->record ? "is committed"
-                 : committed == REC_NONE   ? "is never committed"
-                                           : "is not committed yet");
+                 fate);
     if (reads_refused(walk, operation)) {
         sim_text_put(text, ", although its write was refused");
     }

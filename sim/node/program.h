@@ -91,9 +91,10 @@ struct sim_apply_counts {
 /* Returns the word of the protocol and of traces, such as "unknown". */
 static inline const char *sim_outcome_name(enum sim_outcome outcome)
 {
-    return outcome == SIM_OUTCOME_OK        ? "ok"
-           : outcome == SIM_OUTCOME_UNKNOWN ? "unknown"
-                                            : "refused";
+    if (outcome == SIM_OUTCOME_OK) {
+        return "ok";
+    }
+    return outcome == SIM_OUTCOME_UNKNOWN ? "unknown" : "refused";
 }
 
 /* The reason of a call that raftsim has kept from its node. */

@@ -1,5 +1,5 @@
-/* Why the calls of a service failed. A stall quotes that if the nodes hide their
- * commits, because nothing else can explain it. */
+/* Why the calls of a service failed. A stall quotes that if the nodes hide
+ * their commits, because nothing else can explain it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -67,10 +67,10 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
     }
     for (uint32_t node = 1; node <= cluster->n && count < MAX_QUOTES; node++) {
         if (has_new_reason(cluster, node, of_reads)) {
-            sim_text_add(text, "%s node %" PRIu32 " with \"%s\"",
-                         count++ > 0 ? ", at"
-                         : of_reads  ? ". The last read failed at"
-                                     : ". The last write failed at",
+            sim_text_add(text, "%s at node %" PRIu32 " with \"%s\"",
+                         count++ > 0
+                             ? ","
+                             : sim_words(". The last %s failed", call).text,
                          node, reason_of(cluster, node, of_reads));
         }
     }

@@ -123,10 +123,11 @@ static void take_change(const struct program_answer *answer,
     }
     struct sim_data change = {
         .key = sim_answers_own(&node->answers, sim_strdup(key->string)),
-        .kind = deletes       ? SIM_DATA_DELETE
-                : set != NULL ? SIM_DATA_SET
-                              : SIM_DATA_ADD,
+        .kind = SIM_DATA_DELETE,
         .is_joined = is_joined};
+    if (!deletes) {
+        change.kind = set != NULL ? SIM_DATA_SET : SIM_DATA_ADD;
+    }
     if (given != NULL) {
         change.size = 1 + given->end - given->begin;
         uint8_t *bytes =

@@ -160,10 +160,8 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
         }
         bool is_first = left == scope->untested;
         left &= ~parts[i].bit;
-        sim_text_add(text, "%s%s%s",
-                     is_first    ? "Not tested: "
-                     : left == 0 ? " and "
-                                 : ", ",
+        const char *joint = left == 0 ? " and " : ", ";
+        sim_text_add(text, "%s%s%s", is_first ? "Not tested: " : joint,
                      parts[i].words, left == 0 ? "." : "");
     }
     if ((scope->untested & SCOPE_STATE_MACHINE) != 0) {

@@ -146,18 +146,19 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
              " rule%s could not be checked for this node; 'raftsim run "
              "--rules' names %s.",
              n_off, n_off == 1 ? "" : "s", n_off == 1 ? "it" : "them");
-    print_paragraph(
-        "The rule",
-        (scope.untested & SCOPE_STATE) != 0
-            ? "No rule could be checked, because a " SIM_OPAQUE_NOUN
-              " hides its state."
-        : n_off > 0 ? text
-        : outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0'
-            ? "No step above breaks a rule of the paper or the "
-              "dissertation; the cause is what was in the way."
-            : "No single step above breaks a rule of the paper or the "
-              "dissertation; the steps violate the property together.",
-        out);
+    const char *words =
+        "No single step above breaks a rule of the paper or the "
+        "dissertation; the steps violate the property together.";
+    if ((scope.untested & SCOPE_STATE) != 0) {
+        words = "No rule could be checked, because a " SIM_OPAQUE_NOUN
+                " hides its state.";
+    } else if (n_off > 0) {
+        words = text;
+    } else if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
+        words = "No step above breaks a rule of the paper or the "
+                "dissertation; the cause is what was in the way.";
+    }
+    print_paragraph("The rule", words, out);
 }
 
 /* Prints which node broke which rule, and how. */
