@@ -1,9 +1,8 @@
-/* The checks: every way in which a run can violate a property, and every way in
- * which a node can break the contract of sim/node.h. checks.def lists them.
+/* checks.def lists the checks: every way in which a run can violate a property,
+ * or a node can break the contract of sim/node.h.
  *
  * Two runs failed in the same way if the same check failed, so messages can be
- * reworded at any time.
- */
+ * reworded at any time. */
 #ifndef SIM_CHECKS_H
 #define SIM_CHECKS_H
 
@@ -29,16 +28,14 @@ const char *sim_check_name(enum sim_check check);
  * name and for NULL. */
 enum sim_check sim_check_named(const char *name);
 
-/* Returns the property that a failure of the check violates, or SIM_CONTRACT.
- */
+/* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
 
 /* Returns the words by which the first release recognised the failure, or the
  * identifier if the check is newer. Several checks can share their words. */
 const char *sim_check_kind(enum sim_check check);
 
-/* Returns the headline with its placeholders; NULL for a check of the contract.
- */
+/* Returns the headline with its placeholders, or NULL for a contract check. */
 const char *sim_check_headline(enum sim_check check);
 
 /* Returns the headline and the exhibits of the violation. A module that checks
@@ -54,12 +51,12 @@ struct sim_evidence *sim_checker_new_evidence(struct sim_checker *checker);
 void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
                           const char *text);
 
-/* Gives a missed wait its kind, and the headline of that. `node` is the
- * subject of the headline, or SIM_NONE. */
+/* Names the kind of stall behind a violation of Progress, and sets that kind's
+ * headline. `node` is the subject of the headline, or SIM_NONE. */
 void sim_checker_name_stall(struct sim_checker *checker,
                             enum sim_stall_kind kind, uint32_t node);
 
-/* Return the check that failed first. Call them only after a violation. */
+/* Both return the check that failed first. Call them only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
 enum sim_check sim_checker_failed(const struct sim_checker *checker);
 

@@ -185,7 +185,7 @@ void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
     rec->time_us = time_us;
 }
 
-/* Takes the failed step from the first node that the violation names. */
+/* The failed step is that of the first node that the violation names. */
 void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation)
 {
@@ -418,7 +418,7 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
 {
     struct rec_message *sent = &rec->messages[number];
-    if (sent->left_us != SIM_NEVER) { /* it is sent again */
+    if (sent->left_us != SIM_NEVER) { /* It is sent again. */
         return;
     }
     sent->left_us = rec->time_us;

@@ -1,17 +1,16 @@
 /* The recorder keeps the whole past of a run as plain records.
  *
- * It is told what the checker is told, and besides that which message is which:
- * when it was made, left, was lost, arrived. It concludes nothing; rules,
+ * It gets the same calls as the checker, and also follows each message: when it
+ * was made, left, was lost or arrived. It concludes nothing; rules,
  * explanations and the viewer read the records afterwards.
  *
  * It only watches: it holds no node, draws no random number, and the run's hash
  * is the same with it. Memory follows the length of the run, some 500 bytes a
  * step, so a run has a recorder only if something will read it.
  *
- * The order of calls is that of sim/check/checker.h: boot, step, durable,
- * crash; and besides, for the messages of a step, after it: send for each in
- * their order, then leaves or lost for each as it comes about.
- */
+ * Calls come in the order of sim/check/checker.h: boot, step, durable, crash.
+ * After a step, `send` is called for each of its messages in order, and later
+ * `leaves` or `lost` as that happens. */
 #ifndef SIM_RECORDER_H
 #define SIM_RECORDER_H
 
@@ -21,141 +20,145 @@
 #include "sim/record/timeline.h"
 #include "sim/trace/event.h"
 
-/* No record, or no message. */
+/* This number stands for no record, or no message. */
 #define REC_NONE UINT32_MAX
 
 enum rec_kind {
-    REC_START,   /* `view` as created, `tip` from the disk */
-    REC_CRASH,   /* `view` and `tip` of the last moment in memory */
-    REC_STEP,    /* `view` and `tip` after it */
-    REC_DURABLE, /* `disk` and `tip` of the disk; the view is of no meaning */
-    REC_EVENT,   /* an event of the world */
+    REC_START,   /* `view` is the new node's, and `tip` is its disk's. */
+    REC_CRASH,   /* `view` and `tip` are the last that were in memory. */
+    REC_STEP,    /* `view` and `tip` are those after the step. */
+    REC_DURABLE, /* `disk` and `tip` are the disk's; `view` means nothing. */
+    REC_EVENT,   /* Something happened in the world. */
 };
 
-/* The fields that few records need. A long run has millions of the others. */
+/* Few records need these fields, and a long run has millions of records. */
 struct rec_rare {
-    uint64_t first_index;          /* START: the first entry on its disk */
-    struct sim_world_event *event; /* EVENT: owned; else NULL */
-    /* STEP: */
-    struct sim_position snapshot; /* that it wrote; {0, 0}: none */
-    struct sim_position restored; /* that it took; {0, 0}: none */
-    uint64_t change_index;        /* the entry of `verdict`; 0: none */
-    enum sim_verdict_of_session
-        verdict;          /* for the first applied command that was not fresh */
-    uint32_t transfer_to; /* TRANSFER; SIM_NONE: the best suited */
-    uint64_t closed;      /* session that was closed by an applied entry */
-    char *warning;        /* that it gave; owned; or NULL */
+    uint64_t first_index; /* At a START, the disk begins with this entry. */
+    struct sim_world_event *event; /* An EVENT owns it; others have NULL. */
+    /* The rest is for a STEP. Each field is zero if the step did not do it. */
+    struct sim_position snapshot; /* It wrote this snapshot. */
+    struct sim_position restored; /* It restored this snapshot. */
+    /* The first command that it applied and that was not fresh has this index
+     * and this verdict. */
+    uint64_t change_index;
+    enum sim_verdict_of_session verdict;
+    uint32_t transfer_to; /* A TRANSFER's SIM_NONE means the best suited. */
+    uint64_t closed;      /* An applied entry closed this session. */
+    char *warning;        /* It gave this warning, which the record owns. */
 };
 
 struct rec_record {
     enum rec_kind kind : 4;
-    enum sim_input_kind input : 4; /* STEP */
-    uint8_t node;                  /* SIM_NONE: an EVENT */
-    bool by_write : 1;             /* CRASH */
-    /* STEP: */
-    bool lease : 1;         /* READ */
-    bool accepted : 1;      /* the request was accepted */
-    bool put_off : 1;       /* it was rejected with SIM_LATER */
-    bool answered : 1;      /* READ: it was answered or rejected */
-    bool in_session : 1;    /* PROPOSAL */
-    bool is_unreported : 1; /* it has not been told yet that its latest hard
-                               state is durable */
-    uint8_t excuses;        /* a sum of enum sim_excuse */
+    enum sim_input_kind input : 4; /* Only a STEP has an input. */
+    uint8_t node;                  /* An EVENT has SIM_NONE. */
+    bool by_write : 1;             /* A failed write caused the CRASH. */
+    /* The fields from here to `excuses` are for a STEP. */
+    bool lease : 1;      /* The READ may be answered by lease. */
+    bool accepted : 1;   /* The request was accepted. */
+    bool put_off : 1;    /* It was rejected with SIM_LATER. */
+    bool answered : 1;   /* The READ was answered or rejected. */
+    bool in_session : 1; /* The PROPOSAL belongs to a session. */
+    /* The node has not been told yet that its latest hard state is durable. */
+    bool is_unreported : 1;
+    uint8_t excuses; /* It is a sum of enum sim_excuse. */
 
-    uint32_t before; /* the last START, CRASH or STEP of the node before this
-                        record; REC_NONE */
-    uint32_t stored; /* the last START or DURABLE of the node before it */
+    /* Of the node's earlier records, `before` is the last START, CRASH or STEP,
+     * and `stored` is the last START or DURABLE. Each may be REC_NONE. */
+    uint32_t before;
+    uint32_t stored;
     sim_tip tip;
     uint64_t step;
     uint64_t time_us;
-    const struct sim_node_options
-        *options;          /* the node's in this life; NULL: unknown */
-    struct rec_rare *rare; /* its own, or the recorder's, which is all zero */
+    const struct sim_node_options *options; /* They are this life's, or NULL. */
+    struct rec_rare *rare; /* It is its own, or the recorder's all-zero one. */
     struct sim_view view;
-    /* STEP: */
-    uint32_t received;       /* the message that is the input, or REC_NONE */
-    uint32_t n_applied;      /* entries */
-    uint32_t ready, n_ready; /* tags of reads that may be answered, in
-                                struct sim_recorder's `tags` */
-    uint64_t tag;            /* the request's; 0: none */
-    uint64_t local_us;       /* the node's clock */
-    uint64_t deadline_us;    /* its timer after it; SIM_NEVER */
+    /* The fields from here to `deadline_us` are for a STEP. */
+    uint32_t received;  /* This message is the input, unless it is REC_NONE. */
+    uint32_t n_applied; /* It applied so many entries. */
+    /* These slice the recorder's `tags`: the reads that may be answered. */
+    uint32_t ready, n_ready;
+    uint64_t tag;         /* It names the request, or is 0. */
+    uint64_t local_us;    /* The node's clock showed this time. */
+    uint64_t deadline_us; /* Its timer is then set to this, or SIM_NEVER. */
     union {
-        struct sim_hard_state disk;  /* DURABLE; START: what it begins with */
-        struct {                     /* STEP: */
-            uint64_t applied_from;   /* the first entry that it applied */
-            uint64_t accepted_index; /* where the request was accepted */
+        /* A DURABLE has this on disk, and a START begins with it. */
+        struct sim_hard_state disk;
+        struct {
+            uint64_t applied_from; /* A STEP applied entries from here on. */
+            /* It accepted the request at this index. */
+            uint64_t accepted_index;
         };
     };
 };
 
-/* A write that a node's own service called done, or a read that it answered. */
+/* A node's own service reported a write as done, or answered a read. */
 struct rec_result {
     uint32_t record;
     uint32_t client;
     bool is_read;
 };
 
-/* What is known of a node in its latest life. */
+/* This describes a node in its latest life. */
 struct rec_machine {
     const struct sim_node_type *type;
     struct sim_traits traits;
-    const struct sim_node_options *options; /* NULL: nothing is known */
-    uint64_t hard_state_write; /* its latest, until it is reported; else 0 */
-    uint8_t excuses;           /* a sum of enum sim_excuse */
+    const struct sim_node_options *options; /* They are NULL if unknown. */
+    uint64_t
+        hard_state_write; /* It names the latest, until that is reported. */
+    uint8_t excuses;      /* It is a sum of enum sim_excuse. */
 };
 
-/* What became of a message. */
 enum rec_fate {
-    REC_ARRIVED,        /* it came to a step */
-    REC_UNDER_WAY,      /* it is in flight */
-    REC_NEVER_LEFT,     /* its sender crashed while it waited for a write */
-    REC_LOST_BY_CHANCE, /* the link dropped it */
-    REC_LOST_BY_CUT,    /* nothing passes there */
-    REC_FOUND_DOWN,     /* its receiver was down */
-    REC_ABSORBED,       /* its receiver's kernel had no use for it */
+    REC_ARRIVED,        /* It was the input of a step. */
+    REC_UNDER_WAY,      /* It is in flight. */
+    REC_NEVER_LEFT,     /* Its sender crashed while it waited for a write. */
+    REC_LOST_BY_CHANCE, /* The link dropped it. */
+    REC_LOST_BY_CUT,    /* The link was blocked. */
+    REC_FOUND_DOWN,     /* Its receiver was down. */
+    REC_ABSORBED,       /* Its receiver's kernel had no use for it. */
 };
 
 struct rec_message {
     uint32_t from, to;
-    uint32_t made;      /* the step that made it */
-    uint32_t arrived;   /* record of the first step it came to, or REC_NONE */
-    uint64_t left_us;   /* SIM_NEVER: it did not */
-    uint64_t left_step; /* the last step before it left */
-    uint32_t left;      /* the number of records then */
+    uint32_t made;      /* The step with this record made it. */
+    uint32_t arrived;   /* This step first received it, or it is REC_NONE. */
+    uint64_t left_us;   /* It is SIM_NEVER if the message did not leave. */
+    uint64_t left_step; /* It left after this step. */
+    uint32_t left;      /* There were so many records when it left. */
     enum rec_fate fate;
     uint64_t lost_us;
     struct sim_message message;
 };
 
-/* An operation of the clients' history, which may have forgotten it. */
+/* The recorder keeps operations, because the clients' history may not. */
 struct rec_operation {
     uint32_t client;
-    uint32_t node; /* that answered; SIM_NONE: none did so far */
+    uint32_t node; /* This node answered. It is SIM_NONE until one does. */
     uint64_t called_us, answered_us;
-    size_t text; /* its result, in struct sim_recorder's `texts`; SIZE_MAX: it
-                    has not ended */
+    size_t text; /* Its result is here in `texts`. SIZE_MAX means not ended. */
 };
 
 struct sim_recorder {
     const struct sim_log_tree *tree;
     struct sim_memberships *memberships;
     uint32_t n;
-    bool leases;   /* nodes may answer reads by lease */
-    bool is_shown; /* people will see the records. Else operations get no text,
-                      which costs more than all rules */
+    bool leases; /* Nodes may answer reads by lease. */
+    /* People will see the records. Only then do operations get a text, because
+     * that costs more than all rules. */
+    bool is_shown;
     uint64_t step, time_us;
-    uint32_t *latest; /* each node's last START, CRASH or STEP; REC_NONE */
-    uint32_t *stored; /* each node's last START or DURABLE; REC_NONE */
-    struct rec_machine *machines; /* indexed by node */
+    /* These hold `before` and `stored` for the next record of each node. */
+    uint32_t *latest;
+    uint32_t *stored;
+    struct rec_machine *machines; /* The index is the node. */
     struct rec_rare nothing_rare;
     struct rec_record *records;
     size_t n_records, records_capacity;
     struct rec_message *messages;
     size_t n_messages, messages_capacity;
-    bool has_opaque_messages;         /* some were SIM_MESSAGE_OTHER */
-    bool has_readable_messages;       /* some were of another kind */
-    struct rec_operation *operations; /* indexed by their numbers */
+    bool has_opaque_messages;         /* Some were SIM_MESSAGE_OTHER. */
+    bool has_readable_messages;       /* Some were of another kind. */
+    struct rec_operation *operations; /* The index is their number. */
     size_t n_operations, operations_capacity;
     uint64_t *tags;
     size_t n_tags, tags_capacity;
@@ -163,11 +166,12 @@ struct sim_recorder {
     size_t n_results, results_capacity;
     char *texts;
     size_t n_texts, texts_capacity;
-    enum sim_check check; /* that ended the run; SIM_CHECK_COUNT: none */
-    uint32_t failed;      /* the step that failed it; REC_NONE */
-    struct sim_timeline timeline; /* whole; sim/stall/watch.h writes it */
-    bool refused; /* the simulator refused the last step's outputs, so its log
-                     may differ from what it wrote */
+    enum sim_check check; /* It ended the run, unless it is SIM_CHECK_COUNT. */
+    uint32_t failed; /* This step failed that check, unless it is REC_NONE. */
+    struct sim_timeline timeline; /* sim/stall/watch.h writes it, whole. */
+    /* The simulator refused the last step's outputs, so the node's log may
+     * differ from what it wrote. */
+    bool refused;
 };
 
 /* Returns a recorder. `tree` holds the logs; it and the memberships must
@@ -182,7 +186,7 @@ void sim_recorder_set_node(struct sim_recorder *rec, uint32_t node,
                            const struct sim_node_type *type,
                            const struct sim_node_options *options);
 
-/* Sets the time and the step of the calls that come with none. */
+/* Sets the time and the step for the calls that do not pass them. */
 void sim_recorder_set_time(struct sim_recorder *rec, uint64_t step,
                            uint64_t time_us);
 
@@ -191,12 +195,11 @@ void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
                        const struct sim_view *view, uint64_t first_index);
 
-/* Records a step. `received` is the number of its input message, or
- * REC_NONE. */
+/* Records a step. `received` is its input message's number, or REC_NONE. */
 void sim_recorder_step(struct sim_recorder *rec,
                        const struct sim_observation *seen, uint32_t received);
 
-/* Records the disk, as sim_checker_durable(); after a crash, what survived. */
+/* Records the disk, as sim_checker_durable(), or what survived a crash. */
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
@@ -204,7 +207,7 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
 void sim_recorder_excuse(struct sim_recorder *rec, uint32_t node,
                          enum sim_excuse excuse);
 
-/* Records that `node` is about to crash; `by_write`: because a write failed. */
+/* Records that `node` is about to crash. `by_write` blames a failed write. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);
 
 /* Records a message of the last step of `node`, which may have to wait for a
@@ -223,8 +226,8 @@ void sim_recorder_event(struct sim_recorder *rec,
 void sim_recorder_ask(struct sim_recorder *rec,
                       const struct sim_client_action *action);
 
-/* Records that `check` ended the run: with that violation, or, for NULL,
- * because the last step broke the contract. */
+/* Records that `check` ended the run. `violation` is NULL if the last step
+ * broke the contract. */
 void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
                       const struct sim_violation *violation);
 

@@ -1,39 +1,39 @@
-/* What the check of a rule is given, and the topics. */
+/* This header has the topics, and the arguments of a rule's checks. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
 #include "sim/record/words.h"
 #include "sim/rules/rules.h"
 
-/* An append_request of the follower's own term. */
+/* A follower received this append_request of its own term. */
 struct rule_request {
-    struct sim_position prev; /* the entry that it follows */
-    uint64_t end;             /* the last index that it covers */
-    sim_tip expected;         /* the sender's log up to there; SIM_NO_TIP: the
-                                 step has no such request */
+    struct sim_position prev; /* The request follows this entry. */
+    uint64_t end;             /* It covers the indexes up to this one. */
+    /* The sender has this log up to `end`. SIM_NO_TIP means no such request. */
+    sim_tip expected;
 };
 
-/* A step or a start of a node. */
+/* A rule looks at this step, or start, of a node. */
 struct rule_step {
     const struct sim_recorder *rec;
     uint32_t record;
-    const struct rec_record *r; /* that record */
+    const struct rec_record *r; /* It is the record with that number. */
     const struct sim_view *before, *after;
     sim_tip tip_before;
-    const struct rec_message *input; /* NULL: it is not a message */
+    const struct rec_message *input; /* It is NULL unless a message came. */
     struct rule_request request;
     const struct rec_machine *machine;
-    bool is_indirect; /* it may react to other messages than `input` shows */
-    struct sim_text *how;          /* see sim_rules_check_record() */
-    struct sim_evidence *evidence; /* for a breach; NULL: not asked for */
+    bool is_indirect; /* It may react to other messages than `input` shows. */
+    struct sim_text *how;          /* See sim_rules_check_record(). */
+    struct sim_evidence *evidence; /* A breach fills it, unless it is NULL. */
 };
 
-/* A message that has left. */
+/* A rule looks at this message, which has left. */
 struct rule_message {
     const struct sim_recorder *rec;
     const struct rec_message *sent;
-    const struct rec_record *made; /* the step that made it */
-    const struct rec_record *disk; /* its sender's disk, when it left */
+    const struct rec_record *made; /* This step made it. */
+    const struct rec_record *disk; /* Its sender had this disk when it left. */
     struct sim_text *how;
     struct sim_evidence *evidence;
 };
@@ -74,8 +74,8 @@ bool rules__say_disk(const struct rule_message *m);
 
 /* --- states.c ------------------------------------------------------------ */
 
-/* Returns whether the node of the record may have got a majority of the votes
- * of `term` by then, seen or not, if that of the node `without` is left out. */
+/* Returns whether the record's node may have had a majority of the votes of
+ * `term` by then, seen or not, without the vote of the node `without`. */
 bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
                          uint64_t term, uint32_t without);
 

@@ -1,4 +1,4 @@
-/* Rules about changes of a log, and of the members by it. */
+/* These rules are about changes of a log, and of the members that it names. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -59,8 +59,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     return false;
 }
 
-/* So many steps of a node are searched for a request that it has not answered.
- */
+/* The search for an unanswered request goes back so many steps of a node. */
 #define RECENT_STEPS 64
 
 static int count_answers(const struct sim_recorder *rec, uint32_t record)
@@ -117,7 +116,7 @@ static bool changes_log(const struct rule_step *s)
 }
 
 /* Returns whether the follower deletes the entry that fails the consistency
- * check, and all after it. It may, because that conflicts with the leader's. */
+ * check, and all after it. It may, because that entry is not the leader's. */
 static bool drops_previous(const struct rule_step *s)
 {
     return !sim_rec_has_entry(s->rec, s->tip_before, s->request.prev) &&
@@ -126,8 +125,7 @@ static bool drops_previous(const struct rule_step *s)
                s->request.prev.index;
 }
 
-/* Returns whether the step stores entries of a request, or answers that the log
- * has them. */
+/* Returns whether the step stores a request's entries, or says it has them. */
 static bool takes_request(const struct rule_step *s)
 {
     return (changes_log(s) && !drops_previous(s)) ||
@@ -229,8 +227,7 @@ static bool takes_back(const struct rule_step *s)
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip);
 }
 
-/* Returns whether entries are deleted although none conflicts with the
- * request. */
+/* Returns whether entries are deleted though none conflicts with a request. */
 static bool deletes_match(const struct rule_step *s)
 {
     const struct sim_log_tree *tree = s->rec->tree;
@@ -283,10 +280,10 @@ static bool deletes_committed(const struct rule_step *s)
 
 /* --- members ------------------------------------------------------------- */
 
-/* A configuration in a log, and the one before it. */
+/* A change leads from the configuration of entry `former` to the next one. */
 struct change {
     sim_tip former;
-    const struct sim_configuration *from, *to; /* NULL: it cannot be read */
+    const struct sim_configuration *from, *to; /* Each is NULL if unreadable. */
 };
 
 /* Returns false if `entry` changes only learners, which decide nothing. */

@@ -1,4 +1,4 @@
-/* Checks records and messages against the rules of all topics. */
+/* This file checks records and messages against the rules of all topics. */
 #undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
@@ -286,13 +286,13 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
 
 #define MAX_RULES_OF_TOPIC 16u
 
-/* The rules about safety, which nearly all steps and messages pass quickly.
- * Only one that does not is held against all rules, in their order. Lists end
- * with NULL. */
+/* The filter has the rules about safety, which nearly all steps and messages
+ * pass quickly. Only the others are checked against all rules, in their order.
+ * Each list ends with NULL. */
 struct safety_filter {
     const struct sim_rule *of_steps[TOPIC_COUNT][MAX_RULES_OF_TOPIC + 1];
     const struct sim_rule *of_messages[MAX_RULES_OF_TOPIC + 1];
-    struct sim_text how; /* is never read */
+    struct sim_text how; /* It is never read. */
 };
 
 static void fill_filter(struct safety_filter *filter)

@@ -1,10 +1,8 @@
-/* The rules: what a correct node does in each step, as far as it can be seen
- * from outside.
+/* The rules say what a correct node does in each step, as seen from outside.
  *
- * A rule is one of the paper or the dissertation that a single step, or a
- * single message, can break. It is checked against what was recorded; where
- * that does not tell, there is no breach. So a sound implementation has none,
- * whatever happens to it.
+ * A rule comes from the paper or the dissertation, and a single step or message
+ * can break it. It is checked against the records; where they leave a doubt,
+ * there is no breach. So a sound implementation has none, whatever happens.
  *
  * Each rule is one row, in the file of its topic. A step breaks at most one
  * rule: the first, because the later ones may only follow from it. So a new row
@@ -12,8 +10,7 @@
  * the rule was broken, and adds exhibits for the viewer. A rule about safety is
  * asked only at steps that the topic's is_at_stake() lets through. If the steps
  * of some nodes do not show whether they keep it, it needs a form `by_states`,
- * or else `off_with` names the reasons.
- */
+ * or else `off_with` names the reasons. */
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
 
@@ -21,10 +18,10 @@
 #include "sim/record/queries.h"
 #include "sim/rules/off.h"
 
-/* What is at risk if a rule is broken. */
+/* The kind says what is at risk if a rule is broken. */
 enum sim_rule_kind {
-    SIM_SAFETY,       /* the log, the state or the reads */
-    SIM_AVAILABILITY, /* progress: it is about what a node owes in time */
+    SIM_SAFETY,       /* The log, the state or the reads are at risk. */
+    SIM_AVAILABILITY, /* Progress is at risk: a node owes something in time. */
 };
 
 #define SIM_RULE_MAX_CHECKS 3u
@@ -33,59 +30,62 @@ struct rule_step;
 struct rule_message;
 
 struct sim_rule {
-    const char *name; /* saved failures hold it: it never changes */
+    const char *name; /* It never changes, because saved failures hold it. */
     enum sim_rule_kind kind;
-    enum rec_aspect aspect; /* the side of a step that it is about */
-    const char *text;       /* what a correct node does, with the section */
-    const char *fault;      /* what a node does that breaks it, in a few words
-                               that follow "Node 3" */
+    enum rec_aspect aspect; /* The rule is about this side of a step. */
+    /* `text` says what a correct node does, and cites the section. */
+    const char *text;
+    /* These few words follow "Node 3" to describe a breach. */
+    const char *fault;
 
-    /* Its checks; NULL: it has none there. Each returns whether the rule is
-     * broken, and then has said how (see sim/rules/internal.h). */
+    /* Each of these checks may be NULL. It returns whether the rule is broken,
+     * and if so has said how (see sim/rules/internal.h). */
     bool (*start)(const struct rule_step *);
     bool (*step)(const struct rule_step *);
-    bool (*by_states)(const struct rule_step *); /* besides `step`, for a node
-        that batches events or has unreadable messages (see states.c) */
-    bool (*refused)(const struct rule_step *);   /* a step whose writes do not
-        fit the node's log, and end the run */
-    bool (*read)(const struct rule_step *, uint32_t asked); /* each read that
-        the step answers; `asked` is the record in which it arrived */
-    bool (*message)(const struct rule_message *);           /* as it leaves */
+    /* This runs besides `step` for a node that batches events or has unreadable
+     * messages (see states.c). */
+    bool (*by_states)(const struct rule_step *);
+    /* This checks a step whose writes do not fit the log, and end the run. */
+    bool (*refused)(const struct rule_step *);
+    /* This checks each read that the step answers. It arrived in `asked`. */
+    bool (*read)(const struct rule_step *, uint32_t asked);
+    /* This checks a message as it leaves. */
+    bool (*message)(const struct rule_message *);
 
     /* Returns whether the step's excuses (sim/node/excuses.h) spare it `step`
      * and `by_states`. A rule without excuses has NULL. */
     bool (*is_excused)(const struct rule_step *);
 
-    /* Checks of sim/check/ that a step fails only by breaking the rule. */
+    /* A step fails these checks of sim/check/ only by breaking the rule. */
     struct {
         enum sim_check check;
-        const char *how; /* NULL: there are no more */
+        const char *how; /* NULL ends the list. */
     } checks[SIM_RULE_MAX_CHECKS];
 
-    /* Adds the exhibits of such a step, where the check has none; or NULL. */
+    /* Adds exhibits for such a step if the check has none. It may be NULL. */
     void (*show)(const struct rule_step *);
 
-    uint32_t off_with;    /* a sum of SIM_OFF_...: each of these turns it off */
-    bool counts_majority; /* its breach may rest on another node's answer */
-    bool leases_rely; /* after its breach, a stale lease is not the fault of the
-                         leader that holds it */
+    uint32_t off_with;    /* Each SIM_OFF_... in this sum turns the rule off. */
+    bool counts_majority; /* A breach may rest on another node's answer. */
+    /* After a breach, a leader is not at fault for a stale lease. */
+    bool leases_rely;
 };
 
 struct sim_rule_topic {
     const char *title;
     const struct sim_rule *rules;
     size_t count;
-    /* For speed only: false if the step cannot be the first of its node to
-     * break one of them that is about safety. NULL: any step can. */
+    /* For speed only, this returns false if the step cannot be its node's first
+     * to break a safety rule of the topic. NULL lets all steps through. */
     bool (*is_at_stake)(const struct rule_step *);
 };
 
 /* Returns the topics from 0 on, and NULL after the last. */
 const struct sim_rule_topic *sim_rule_topic(size_t number);
 
-/* Return the rule that the record breaks, or the message as it left, or NULL.
- * Unless `how` is NULL, it gets words that continue a sentence about what the
- * node did: ", though it had voted for 2 in this term". */
+/* These return the rule that the record, or the message as it left, breaks, or
+ * NULL. Unless `how` is NULL, it gets words that continue a sentence about what
+ * the node did: ", though it had voted for 2 in this term". */
 const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               uint32_t record,
                                               struct sim_text *how);
@@ -93,16 +93,16 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
 
-/* Returns the same, and fills in a headline and exhibits. They are about a
- * message unless `number` is REC_NONE. */
+/* Returns the broken rule too, and fills in a headline and exhibits. It checks
+ * the message `number`, or `record` if `number` is REC_NONE. */
 const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
                                       uint32_t record, uint32_t number,
                                       struct sim_evidence *evidence);
 
 struct sim_breach {
-    const struct sim_rule *rule; /* NULL: all were kept */
-    uint32_t record;             /* that breaks it, or REC_NONE; else */
-    uint32_t message;            /* the message that does */
+    const struct sim_rule *rule; /* It is NULL if all rules were kept. */
+    uint32_t record;  /* This record breaks it, unless it is REC_NONE. */
+    uint32_t message; /* Otherwise this message breaks it. */
 };
 
 /* Returns the first record of the run that breaks a rule, or else the first
@@ -110,13 +110,13 @@ struct sim_breach {
 struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
                                       bool safety_only);
 
-/* Finds the first breach of each rule in that order, up to `room` of them.
- * Returns their number. */
+/* Finds the first breach of each rule, among records and then messages, up to
+ * `room` of them. Returns their number. */
 size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
                                struct sim_breach *breaches, size_t room);
 
-/* Returns whether a follower stored the entries of a request exactly where that
- * says, while the leader has the same entries elsewhere. */
+/* Returns whether a follower stored a request's entries exactly where the
+ * request says, while the leader has the same entries elsewhere. */
 bool rules__is_misplaced(const struct sim_recorder *rec,
                          const struct rec_message *sent);
 

@@ -1,4 +1,4 @@
-/* The forms of rules that need only the states of the nodes.
+/* These forms of the rules need only the states of the nodes.
  *
  * They are for a node whose step does not show what it reacts to, because its
  * messages cannot be read, or because its threads handle one long after it has
@@ -42,7 +42,7 @@ static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
 }
 
 /* Returns whether the step refuses its vote to the candidate that asks for it,
- * although that has a log as good as the node's. */
+ * although the candidate's log is as good as the node's. */
 static bool refuses_candidate(const struct rule_step *s)
 {
     const struct rec_message *answer =
@@ -152,8 +152,8 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
     return sim_configuration_is_quorum(members, &votes);
 }
 
-/* Returns the most up-to-date end, or else the least, that the node's log has
- * had by the record since just before it entered `term`. */
+/* Returns the most up-to-date end (with `most`, or else the least) that the
+ * node's log had from just before it entered `term` until the record. */
 static struct sim_position extreme_end(const struct sim_recorder *rec,
                                        uint32_t record, uint64_t term,
                                        bool most)
@@ -172,7 +172,7 @@ static struct sim_position extreme_end(const struct sim_recorder *rec,
     return found;
 }
 
-/* Returns whether the node gave the vote that it shows. One that names the same
+/* Returns whether the node gave the vote that it shows. A vote for the same
  * node as in an older term may be left over, unless that node needs it to
  * win. */
 static bool is_vote_given(const struct rule_step *s)
@@ -194,8 +194,8 @@ static bool is_vote_given(const struct rule_step *s)
            !rules__may_have_won(rec, won, has.term, s->r->node);
 }
 
-/* Some Rafts note the leader in place of their vote, so the other node has to
- * be a candidate still. */
+/* Some Rafts note the leader in place of their vote, so the node that is voted
+ * for must still be a candidate. */
 bool rules__elects_older_log(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -224,8 +224,7 @@ bool rules__elects_older_log(const struct rule_step *s)
 
 /* --- logs ---------------------------------------------------------------- */
 
-/* Returns the last record before `record` in which a node led `term`, or NULL.
- */
+/* Returns the last record before `record` in which `term` was led, or NULL. */
 static const struct rec_record *leader_of(const struct sim_recorder *rec,
                                           uint64_t term, uint32_t record)
 {
@@ -420,8 +419,7 @@ bool rules__keeps_log_after_snapshot(const struct rule_step *s)
 }
 
 /* Returns whether too few logs have the entry for any leader to have committed
- * it, and none has shown that it did. `*holders` gets the nodes that have
- * it. */
+ * it, and none has shown a commit. `*holders` gets the nodes that have it. */
 static bool is_on_minority(const struct rule_step *s, sim_tip entry,
                            struct sim_set *holders)
 {
@@ -469,7 +467,7 @@ static bool relies_on_minority(const struct rule_step *s, uint64_t index)
     return true;
 }
 
-/* A program's commit index covers its snapshot, so that is judged as such. */
+/* A program's commit index covers its snapshot, which the next rule checks. */
 bool rules__commits_without_leader(const struct rule_step *s)
 {
     return s->r->rare->snapshot.index != s->after->commit_index &&

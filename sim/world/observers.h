@@ -1,6 +1,6 @@
-/* What the cluster tells its observers: the trace, the checker, coverage and
- * the recorder. All see the same, and none of them can change it. In this
- * module only observers.c calls them, or knows which of them a run has. */
+/* The cluster reports to its observers here: the trace, the checker, coverage
+ * and the recorder. All see the same, and none can change it. In this module
+ * only observers.c calls them, or knows which of them a run has. */
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
@@ -18,7 +18,7 @@ void observers__free(struct sim_cluster *cluster);
 void observers__start(struct sim_cluster *cluster, uint32_t node,
                       const struct sim_image *image);
 
-/* Report the start of a step, then its end or that its outputs are unusable. */
+/* These report a step's start, then its end or its unusable outputs. */
 void observers__begin_step(struct sim_cluster *cluster,
                            const struct sim_observation *seen);
 void observers__step(struct sim_cluster *cluster,
@@ -33,7 +33,7 @@ void observers__excuse(struct sim_cluster *cluster, uint32_t node,
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
                               struct sim_unshown_votes votes);
 
-/* Report a crash, and then that all which survived on the disk was reported. */
+/* These report a crash, and then the end of the reports about its disk. */
 void observers__crash(struct sim_cluster *cluster, uint32_t node);
 void observers__down(struct sim_cluster *cluster, uint32_t node);
 
@@ -51,13 +51,13 @@ void observers__preload(struct sim_cluster *cluster, uint32_t node, sim_tip log,
 void observers__write(struct sim_cluster *cluster, uint32_t node,
                       sim_tip before, const struct sim_disk_write *write);
 
-/* Report a hard state that is durable at once: the disk before the step, and
- * the write after it. */
+/* These report a hard state that is durable at once: the disk before the step
+ * is reported, and the write after it. */
 void observers__disk(struct sim_cluster *cluster, uint32_t node);
 void observers__hard_state_written(struct sim_cluster *cluster, uint32_t node,
                                    uint64_t write_id);
 
-/* Report what a program has recovered, and that a disk lost durable writes. */
+/* These report what a program recovered, and a disk's lost durable writes. */
 void observers__recovery(struct sim_cluster *cluster, uint32_t node,
                          sim_tip tip, struct sim_hard_state hard_state);
 void observers__loss(struct sim_cluster *cluster, uint32_t node);
@@ -72,16 +72,16 @@ void observers__read_back(struct sim_cluster *cluster, uint32_t node,
 
 /* --- messages ------------------------------------------------------------- */
 
-/* Report that a step made the message, and that it leaves its machine. */
+/* These report that a step made the message, and that it leaves its machine. */
 void observers__send(struct sim_cluster *cluster, struct sim_packet *packet);
 void observers__leave(struct sim_cluster *cluster,
                       const struct sim_packet *packet);
 
 enum observed_fate {
-    OBSERVED_LOST, /* as it left */
+    OBSERVED_LOST, /* It was lost as it left. */
     OBSERVED_LOST_IN_FLIGHT,
     OBSERVED_FOUND_DOWN,
-    OBSERVED_ABSORBED, /* a kernel took it, and had no news */
+    OBSERVED_ABSORBED, /* A kernel took it, and had no news for the node. */
     OBSERVED_DOUBLED,
     OBSERVED_HELD,
     OBSERVED_RELEASED,
@@ -96,18 +96,18 @@ void observers__fate(struct sim_cluster *cluster,
  * violation whose text needs the past. */
 bool observers__need_all(const struct sim_cluster *cluster);
 
-/* Adds the logs that they will ask about, as sim_checker_tips() does. */
+/* Adds the logs that observers will ask about, as sim_checker_tips() does. */
 void observers__add_tips(const struct sim_cluster *cluster,
                          const struct sim_set *gone, struct sim_tips *live,
                          struct sim_tips *asked);
 
-/* Returns the part of the log `tip`, up to `index` at most, that they can do
- * without, or SIM_NO_TIP. */
+/* Returns the part of the log `tip`, up to `index` at most, that the observers
+ * can do without, or SIM_NO_TIP. */
 sim_tip observers__spare(const struct sim_cluster *cluster, sim_tip tip,
                          uint64_t index, const struct sim_set *gone);
 
-/* Lets them forget all below `index`, and name the configurations that they
- * still hold. */
+/* Lets the observers forget all below `index`. `held` gets the configurations
+ * that they still hold. */
 void observers__reclaim(struct sim_cluster *cluster, uint64_t index,
                         const struct sim_set *gone,
                         const struct sim_configuration *held[2]);
