@@ -111,7 +111,7 @@ void sweep_report_settle(struct sweep_report *report);
 /* All zero is an empty one. */
 void sweep_report_clear(struct sweep_report *report);
 
-/* --- as JSON (write.c, read.c) -------------------------------------------- */
+/* --- as JSON (json.c) ----------------------------------------------------- */
 
 /* One line; to be freed. */
 char *sweep_report_json(const struct sweep_report *report);
@@ -180,7 +180,7 @@ char *sweep_report_junit(const struct sweep_report *report, bool strict,
                          bool merged);
 
 /* Writes the files, and reports to GitHub if that runs the command. Returns
- * false, after printing the reason, if a file cannot be written (write.c). */
+ * false, after printing the reason, if a file cannot be written (json.c). */
 bool sweep_publish(const struct report_files *files,
                    const struct sweep_report *report);
 
