@@ -28,6 +28,15 @@ bool arguments_have(const struct arguments *arguments, const char *word)
     return i < arguments->count;
 }
 
+bool arguments_equal(const struct arguments *a, const struct arguments *b)
+{
+    bool is_equal = a->count == b->count;
+    for (size_t i = 0; is_equal && i < a->count; i++) {
+        is_equal = strcmp(a->argv[i], b->argv[i]) == 0;
+    }
+    return is_equal;
+}
+
 void arguments_free(struct arguments *arguments)
 {
     for (size_t i = 0; i < arguments->count; i++) {

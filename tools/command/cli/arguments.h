@@ -17,6 +17,9 @@ void arguments_add(struct arguments *arguments, const char *format, ...)
 
 bool arguments_have(const struct arguments *arguments, const char *word);
 
+/* Returns whether two lists have the same words in the same order. */
+bool arguments_equal(const struct arguments *a, const struct arguments *b);
+
 void arguments_free(struct arguments *arguments);
 
 #endif

@@ -26,6 +26,18 @@ const char *json_text_or_empty(const cJSON *object, const char *name)
     return text != NULL ? text : "";
 }
 
+bool json_lists(const cJSON *list, const char *text)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        if (cJSON_IsString(item) && strcmp(item->valuestring, text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool json_number(const cJSON *item, uint64_t *number)
 {
     if (!cJSON_IsNumber(item) || item->valuedouble < 0 ||
@@ -88,6 +100,16 @@ char *json_print(const cJSON *tree)
     char *text = cJSON_PrintUnformatted(copy);
     cJSON_Delete(copy);
     return text;
+}
+
+void json_put_words(struct sim_json_writer *json, const char *name,
+                    const struct arguments *words)
+{
+    sim_json_open_list(json, name);
+    for (size_t i = 0; i < words->count; i++) {
+        sim_json_put_text(json, NULL, words->argv[i]);
+    }
+    sim_json_close_list(json);
 }
 
 void json_put_if_any(struct sim_json_writer *json, const char *name,

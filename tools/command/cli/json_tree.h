@@ -17,6 +17,9 @@ const char *json_text(const cJSON *object, const char *name);
 /* Does the same, but returns "" in place of NULL. */
 const char *json_text_or_empty(const cJSON *object, const char *name);
 
+/* Returns whether the list has this string. */
+bool json_lists(const cJSON *list, const char *text);
+
 /* Reads a number from 0 to 2^53, above which digits are lost. Returns false for
  * anything else. */
 bool json_number(const cJSON *item, uint64_t *number);
@@ -30,7 +33,12 @@ bool json_hash(const cJSON *item, uint64_t *hash);
  * whereas cJSON's own printer rounds whole numbers of 16 digits. */
 char *json_print(const cJSON *tree);
 
+struct arguments;
 struct sim_json_writer;
+
+/* Writes a list of strings. */
+void json_put_words(struct sim_json_writer *json, const char *name,
+                    const struct arguments *words);
 
 /* Writes a string, unless it is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,

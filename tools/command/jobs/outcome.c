@@ -5,9 +5,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/process/pool.h"
-#include "tools/command/report/features.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/samples_json.h"
 #include "tools/command/report/scope.h"
@@ -48,6 +46,35 @@ void outcome_clear(struct outcome *outcome)
 }
 
 /* --- a line --------------------------------------------------------------- */
+
+#define AT(field) FIELD_AT(struct outcome, field)
+#define FIGURE_AT(field) FIELD_AT(struct outcome_figures, field)
+
+/* No row is required, because workers of older releases write fewer members. */
+static const struct field outcome_fields[] = {
+    {"hash", FIELD_CHARS, AT(hash)},
+    {"lacks", FIELD_FEATURES, AT(lacks)},
+    {"is_without", FIELD_FEATURES, AT(is_without)},
+    {0},
+};
+
+const struct field outcome_figure_fields[] = {
+    {"observed_us", FIELD_NUMBER, FIGURE_AT(observed_us), .merge = FIELD_SUM},
+    {"leaders_elected", FIELD_NUMBER, FIGURE_AT(elections), .merge = FIELD_SUM},
+    {"commits", FIELD_NUMBER, FIGURE_AT(commits), .merge = FIELD_SUM},
+    {"messages_sent", FIELD_NUMBER, FIGURE_AT(messages), .merge = FIELD_SUM},
+    {"bytes_sent", FIELD_NUMBER, FIGURE_AT(bytes), .merge = FIELD_SUM},
+    {"leaderless_us", FIELD_NUMBER, FIGURE_AT(leaderless_us),
+     .merge = FIELD_SUM},
+    {"recoveries", FIELD_NUMBER, FIGURE_AT(recoveries), .merge = FIELD_SUM},
+    {"recovery_us", FIELD_NUMBER, FIGURE_AT(recovery_us), .merge = FIELD_SUM},
+    {"longest_recovery_us", FIELD_NUMBER, FIGURE_AT(longest_recovery_us),
+     .merge = FIELD_MAX},
+    {"unrecovered", FIELD_NUMBER, FIGURE_AT(unrecovered), .merge = FIELD_SUM},
+    {"unrecovered_us", FIELD_NUMBER, FIGURE_AT(unrecovered_us),
+     .merge = FIELD_MAX},
+    {0},
+};
 
 /* Copies a member's text, cut off at `room`. */
 static void copy_text(const cJSON *object, const char *key, char *text,
@@ -113,31 +140,6 @@ static bool read_failure(const cJSON *line, const char *verdict,
     return failure->id.type != FAILURE_NONE && strlen(what) < FAILURE_WHAT_SIZE;
 }
 
-/* Reads the figures. Workers of older releases do not write all of them. */
-static void read_figures(const cJSON *line, struct outcome_figures *figures)
-{
-    const struct {
-        const char *key;
-        uint64_t *number;
-    } all[] = {
-        {"observed_us", &figures->observed_us},
-        {"leaders_elected", &figures->elections},
-        {"commits", &figures->commits},
-        {"messages_sent", &figures->messages},
-        {"bytes_sent", &figures->bytes},
-        {"leaderless_us", &figures->leaderless_us},
-        {"recoveries", &figures->recoveries},
-        {"recovery_us", &figures->recovery_us},
-        {"longest_recovery_us", &figures->longest_recovery_us},
-        {"unrecovered", &figures->unrecovered},
-        {"unrecovered_us", &figures->unrecovered_us},
-    };
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
-        json_number(json_member(line, all[i].key), all[i].number);
-    }
-    figures->violated = cJSON_IsObject(json_member(line, "violation"));
-}
-
 /* Reads a replay. One that goes on beyond its recording has not diverged. */
 static struct replay_facts read_replay(const cJSON *item)
 {
@@ -186,12 +188,11 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     if (strcmp(verdict, "interrupted") == 0) {
         return OUTCOME_UNDECIDED;
     }
-    copy_text(line, "hash", outcome->hash, sizeof outcome->hash);
-    outcome->lacks = features_read(json_member(line, "lacks"));
-    outcome->is_without = features_read(json_member(line, "is_without"));
+    field_rows_read(line, outcome_fields, outcome);
+    field_rows_read(line, outcome_figure_fields, &outcome->figures);
+    outcome->figures.violated = cJSON_IsObject(json_member(line, "violation"));
     outcome->rules_off = scope_read(line).rules_off;
     outcome->replay = read_replay(json_member(line, "replay"));
-    read_figures(line, &outcome->figures);
     read_remarks(json_member(line, "remarks"), remarks);
     outcome->no_fault_stayed =
         cJSON_IsTrue(json_member(line, "without_lasting_fault"));

@@ -7,6 +7,7 @@
 #include "sim/run/samples.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/report/field_rows.h"
 
 /* See struct sim_result; all zero after a death. */
 struct outcome_figures {
@@ -16,6 +17,9 @@ struct outcome_figures {
     uint64_t unrecovered, unrecovered_us;
     bool violated; /* a property, expected or not: the run ended there */
 };
+
+/* These rows read the figures of a run, and add up those of several. */
+extern const struct field outcome_figure_fields[];
 
 /* It is kept small, because a long sweep may hold many back. */
 struct outcome {

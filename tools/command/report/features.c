@@ -1,8 +1,7 @@
 #include "tools/command/report/features.h"
 
-#include <string.h>
-
 #include "sim/faults/asks.h"
+#include "tools/command/cli/json_tree.h"
 
 void features_put(struct sim_json_writer *json, const char *key,
                   uint32_t features)
@@ -19,16 +18,10 @@ void features_put(struct sim_json_writer *json, const char *key,
 
 uint32_t features_read(const cJSON *list)
 {
-    const cJSON *item;
     uint32_t features = 0;
-    cJSON_ArrayForEach(item, list)
-    {
-        for (uint32_t one = 1; one != 0 && cJSON_IsString(item); one <<= 1) {
-            const char *name = sim_feature_name(one);
-            if (name != NULL && strcmp(name, item->valuestring) == 0) {
-                features |= one;
-            }
-        }
+    for (uint32_t one = 1; one != 0; one <<= 1) {
+        const char *name = sim_feature_name(one);
+        features |= name != NULL && json_lists(list, name) ? one : 0;
     }
     return features;
 }

@@ -1,7 +1,6 @@
 #include "tools/command/report/implementation.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/command/cli/json_tree.h"
@@ -58,43 +57,10 @@ void implementation_copy_substituted(struct arguments *to,
     }
 }
 
-bool implementation_is_same_substituted(const struct arguments *a,
-                                        const struct arguments *b)
-{
-    bool is_same = count_of(a) == count_of(b);
-    for (size_t i = 0; is_same && i < count_of(a); i++) {
-        is_same = strcmp(a->argv[i], b->argv[i]) == 0;
-    }
-    return is_same;
-}
-
 void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct arguments *substituted)
 {
-    if (count_of(substituted) == 0) {
-        return;
+    if (count_of(substituted) > 0) {
+        json_put_words(json, "substituted", substituted);
     }
-    sim_json_open_list(json, "substituted");
-    for (size_t i = 0; i < substituted->count; i++) {
-        sim_json_put_text(json, NULL, substituted->argv[i]);
-    }
-    sim_json_close_list(json);
-}
-
-bool implementation_read_substituted(const cJSON *object,
-                                     struct arguments *substituted)
-{
-    const cJSON *list = json_member(object, "substituted");
-    const cJSON *item;
-    if (list != NULL && !cJSON_IsArray(list)) {
-        return false;
-    }
-    cJSON_ArrayForEach(item, list)
-    {
-        if (!cJSON_IsString(item)) {
-            return false;
-        }
-        arguments_add(substituted, "%s", item->valuestring);
-    }
-    return true;
 }

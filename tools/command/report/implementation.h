@@ -7,7 +7,6 @@
 #ifndef TOOLS_IMPLEMENTATION_H
 #define TOOLS_IMPLEMENTATION_H
 
-#include <cjson/cJSON.h>
 #include <stdio.h>
 
 #include "sim/base/json_write.h"
@@ -35,17 +34,8 @@ void implementation_end_line(const char *node,
 void implementation_copy_substituted(struct arguments *to,
                                      const struct arguments *from);
 
-/* Returns whether two lists have the same texts in the same order. */
-bool implementation_is_same_substituted(const struct arguments *a,
-                                        const struct arguments *b);
-
 /* Writes the member "substituted", unless the list is empty. */
 void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct arguments *substituted);
-
-/* Appends the texts of that member of `object`, if it has one. Returns false if
- * the member is not a list of strings. */
-bool implementation_read_substituted(const cJSON *object,
-                                     struct arguments *substituted);
 
 #endif

@@ -2,6 +2,7 @@ command_sources += files(
   'ending.c',
   'explain_json.c',
   'features.c',
+  'field_rows.c',
   'files.c',
   'implementation.c',
   'junit.c',

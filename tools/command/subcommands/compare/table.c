@@ -217,21 +217,7 @@ static uint64_t sum(const struct compare *compare, uint32_t node,
             const struct outcome_figures *one =
                 &compare_cell(compare, s, node)->runs[i].figures;
             count++;
-            all->observed_us += one->observed_us;
-            all->elections += one->elections;
-            all->commits += one->commits;
-            all->messages += one->messages;
-            all->bytes += one->bytes;
-            all->leaderless_us += one->leaderless_us;
-            all->recoveries += one->recoveries;
-            all->recovery_us += one->recovery_us;
-            all->unrecovered += one->unrecovered;
-            if (one->unrecovered_us > all->unrecovered_us) {
-                all->unrecovered_us = one->unrecovered_us;
-            }
-            if (one->longest_recovery_us > all->longest_recovery_us) {
-                all->longest_recovery_us = one->longest_recovery_us;
-            }
+            field_rows_merge(outcome_figure_fields, all, one);
         }
     }
     return count;

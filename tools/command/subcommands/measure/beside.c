@@ -139,20 +139,13 @@ static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
 static struct figure read_figure(const cJSON *object, const char *name)
 {
     const cJSON *number = json_member(object, name);
-    const cJSON *bound;
     if (!cJSON_IsNumber(number) || number->valuedouble < 0 ||
         number->valuedouble > MAX_FIGURE) {
         return (struct figure){FIGURE_NONE, 0};
     }
-    struct figure figure = {FIGURE_EXACT,
-                            (uint64_t)(number->valuedouble * 1000 + 0.5)};
-    cJSON_ArrayForEach(bound, json_member(object, "lower_bounds"))
-    {
-        if (cJSON_IsString(bound) && strcmp(bound->valuestring, name) == 0) {
-            figure.kind = FIGURE_ABOVE;
-        }
-    }
-    return figure;
+    bool is_bound = json_lists(json_member(object, "lower_bounds"), name);
+    return (struct figure){is_bound ? FIGURE_ABOVE : FIGURE_EXACT,
+                           (uint64_t)(number->valuedouble * 1000 + 0.5)};
 }
 
 static char *name_of(const cJSON *file, const char *operand)

@@ -102,21 +102,31 @@ static bool read_next(struct reports *reports)
     return true;
 }
 
+static bool parse_sweep(struct sweep_report *report,
+                        const struct reports *reports)
+{
+    return reports->text != NULL &&
+           sweep_report_parse(report, reports->path, reports->text,
+                              reports->size);
+}
+
 /* Merges all reports or none, because a missing one would go unnoticed. */
 static enum exit_code merge_sweeps(const struct command *command,
                                    struct reports *reports)
 {
     struct sweep_report all = {0};
-    enum exit_code code;
-    do {
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (parse_sweep(&all, reports)) {
+        sweep_report_settle(&all);
+        code = EXIT_AS_EXPECTED;
+    }
+    while (code == EXIT_AS_EXPECTED && read_next(reports)) {
         struct sweep_report one = {0};
-        code = reports->text != NULL &&
-                       sweep_report_parse(&one, reports->path, reports->text,
-                                          reports->size)
+        code = parse_sweep(&one, reports)
                    ? sweep_report_merge(&all, &one, reports->path)
                    : EXIT_BAD_INPUT;
         sweep_report_clear(&one);
-    } while (code == EXIT_AS_EXPECTED && read_next(reports));
+    }
     if (code == EXIT_AS_EXPECTED) {
         code = print_report(&all, reports->line->program, &command->files,
                             command->request.max_alike);

@@ -1,17 +1,64 @@
 /* The report of a sweep as JSON, and read back. */
 #include <string.h>
 
-#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
-#include "tools/command/report/features.h"
-#include "tools/command/report/implementation.h"
+#include "tools/command/report/field_rows.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
+
+/* --- the plain fields ----------------------------------------------------- */
+
+#define AT(field) FIELD_AT(struct sweep_report, field)
+#define SCENARIO_AT(field) FIELD_AT(struct sweep_scenario, field)
+
+const struct field sweep_report_fields[] = {
+    {"by_time", FIELD_FLAG, AT(by_time)},
+    {"node", FIELD_TEXT, AT(node),
+     .misfit =
+         "it ran another Raft implementation (--node) than the other reports"},
+    {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
+     .misfit = "its node was built with other libraries than that of the other "
+               "reports"},
+    {"double_check", FIELD_SEED, AT(double_check), FIELD_IF_SET | FIELD_CHECKED,
+     .misfit =
+         "it ran other seeds twice (--double-check) than the other reports"},
+    {"guided", FIELD_FLAG, AT(guided), FIELD_IF_SET,
+     .misfit =
+         "a guided sweep (--guided) cannot be joined with one that is not"},
+    {"single", FIELD_FLAG, AT(single), FIELD_IF_SET,
+     .misfit = "its nodes are programs, and those of the other reports are "
+               "not, or the other way round"},
+    {0},
+};
+
+static const char other_limits[] =
+    "its runs had other limits (--max-steps, --max-virtual-time) than those of "
+    "the other reports";
+
+const struct field sweep_limit_fields[] = {
+    {"steps", FIELD_NUMBER, AT(max_steps), FIELD_IF_SET | FIELD_CHECKED,
+     .unset = SIM_UNLIMITED, .misfit = other_limits},
+    {"virtual_time_us", FIELD_NUMBER, AT(max_time_us),
+     FIELD_IF_SET | FIELD_CHECKED, .misfit = other_limits},
+    {0},
+};
+
+/* The scenario's path is printed after each misfit. */
+const struct field sweep_scenario_fields[] = {
+    {"path", FIELD_TEXT, SCENARIO_AT(path), FIELD_REQUIRED,
+     .misfit =
+         "the other reports do not have this scenario at this position: "},
+    {"hash", FIELD_HASH, SCENARIO_AT(hash), FIELD_REQUIRED,
+     .misfit = "the scenario file differs from that of the other reports: "},
+    {"shrunk_with", FIELD_TEXT, SCENARIO_AT(shrunk_with), FIELD_IF_SET},
+    {"lacks", FIELD_FEATURES, SCENARIO_AT(lacks), FIELD_IF_SET,
+     .merge = FIELD_ANY},
+    {0},
+};
 
 /* --- writing -------------------------------------------------------------- */
 
@@ -36,19 +83,6 @@ static void put_shards(struct sim_json_writer *writer,
         whole.has[shard] = sweep_report_has(report, shard);
     }
     shards_put(writer, &whole);
-}
-
-static void put_limits(struct sim_json_writer *writer,
-                       const struct sweep_report *report)
-{
-    sim_json_open_object(writer, "limits");
-    if (report->max_steps != SIM_UNLIMITED) {
-        sim_json_put_number(writer, "steps", report->max_steps);
-    }
-    if (report->max_time_us > 0) {
-        sim_json_put_number(writer, "virtual_time_us", report->max_time_us);
-    }
-    sim_json_close_object(writer);
 }
 
 /* A run that died has neither steps nor a hash, and one that no longer fails
@@ -124,17 +158,12 @@ static void put_scenario(struct sim_json_writer *writer,
                          const struct sweep_scenario *scenario, uint32_t size)
 {
     sim_json_open_object(writer, NULL);
-    sim_json_put_text(writer, "path", scenario->path);
-    sim_json_put_hash(writer, "hash", scenario->hash);
-    if (scenario->shrunk_with != NULL) {
-        sim_json_put_text(writer, "shrunk_with", scenario->shrunk_with);
-    }
+    const struct field *rest =
+        field_rows_put(writer, sweep_scenario_fields, scenario, "lacks");
     sim_json_put_number(writer, "runs", ranges_size(&scenario->done));
     sim_json_put_number(writer, "failed", scenario->n_failures);
     put_ranges(writer, "done", &scenario->done);
-    if (scenario->lacks != 0) {
-        features_put(writer, "lacks", scenario->lacks);
-    }
+    field_rows_put(writer, rest, scenario, NULL);
     sim_json_open_list(writer, "failures");
     for (size_t i = 0; i < scenario->n_failures; i++) {
         sim_json_open_object(writer, NULL);
@@ -163,20 +192,11 @@ char *sweep_report_json(const struct sweep_report *report)
     sim_json_put_number(&writer, "version", SWEEP_FORMAT_VERSION);
     sim_json_put_text(&writer, "raftsim", RAFTSIM_VERSION);
     put_ranges(&writer, "seeds", &report->seeds);
-    sim_json_put_bool(&writer, "by_time", report->by_time);
+    const struct field *rest =
+        field_rows_put(&writer, sweep_report_fields, report, "node");
     put_shards(&writer, report);
-    put_limits(&writer, report);
-    sim_json_put_text(&writer, "node", report->node);
-    implementation_put_substituted(&writer, &report->substituted);
-    if (report->double_check > 0) {
-        sim_json_put_seed(&writer, "double_check", report->double_check);
-    }
-    if (report->guided) {
-        sim_json_put_bool(&writer, "guided", true);
-    }
-    if (report->single) {
-        sim_json_put_bool(&writer, "single", true);
-    }
+    field_rows_put_object(&writer, "limits", sweep_limit_fields, report);
+    field_rows_put(&writer, rest, report, NULL);
     sim_json_put_bool(&writer, "complete", sweep_report_is_complete(report));
     sim_json_put_number(&writer, "runs", sweep_report_runs(report));
     sim_json_put_number(&writer, "failed", sweep_report_failed(report));
@@ -225,12 +245,6 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
         ranges_add(ranges, seeds);
     }
     return true;
-}
-
-/* Returns a copy of a string that need not be there, to be freed. */
-static char *copy_text(const cJSON *object, const char *key)
-{
-    return sim_strdup(json_text_or_empty(object, key));
 }
 
 #define NAME_LETTERS "abcdefghijklmnopqrstuvwxyz_"
@@ -377,18 +391,11 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
 {
     const cJSON *failures = json_member(item, "failures");
     const cJSON *failure;
-    const char *path = json_text(item, "path");
-    if (path == NULL ||
-        !json_hash(json_member(item, "hash"), &scenario->hash) ||
+    if (!field_rows_read(item, sweep_scenario_fields, scenario) ||
         !read_ranges(json_member(item, "done"), &scenario->done) ||
         !cJSON_IsArray(failures)) {
         return false;
     }
-    scenario->path = sim_strdup(path);
-    if (json_text(item, "shrunk_with") != NULL) {
-        scenario->shrunk_with = copy_text(item, "shrunk_with");
-    }
-    scenario->lacks = features_read(json_member(item, "lacks"));
     cJSON_ArrayForEach(failure, failures)
     {
         if (!read_failure(scenario, failure)) {
@@ -399,33 +406,19 @@ static bool read_scenario(struct sweep_scenario *scenario, const cJSON *item,
            read_digests(scenario, json_member(item, "batches"), size);
 }
 
-/* Reads a limit, and leaves it unchanged if it is not there. */
-static bool read_limit(const cJSON *limits, const char *key, uint64_t *limit)
-{
-    const cJSON *item = json_member(limits, key);
-    return item == NULL || json_number(item, limit);
-}
-
 static bool read_report(struct sweep_report *report, const cJSON *object)
 {
     const cJSON *scenarios = json_member(object, "scenarios");
-    const cJSON *limits = json_member(object, "limits");
-    const cJSON *twice = json_member(object, "double_check");
-    const cJSON *node = json_member(object, "node");
     const cJSON *item;
-    report->node =
-        node == NULL ? sim_strdup(NODE_BUILTIN) : copy_text(object, "node");
-    report->by_time = cJSON_IsTrue(json_member(object, "by_time"));
-    report->guided = cJSON_IsTrue(json_member(object, "guided"));
-    report->single = cJSON_IsTrue(json_member(object, "single"));
+    bool has_node = json_member(object, "node") != NULL;
+    report->node = sim_strdup(has_node ? "" : NODE_BUILTIN);
     report->max_steps = SIM_UNLIMITED;
     if (!read_ranges(json_member(object, "seeds"), &report->seeds) ||
         report->seeds.count == 0 || !shards_read(&report->shards, object) ||
-        !read_limit(limits, "steps", &report->max_steps) ||
-        !read_limit(limits, "virtual_time_us", &report->max_time_us) ||
-        (twice != NULL && !json_seed(twice, &report->double_check)) ||
+        !field_rows_read(object, sweep_report_fields, report) ||
+        !field_rows_read(json_member(object, "limits"), sweep_limit_fields,
+                         report) ||
         !read_corpus(&report->corpus, json_member(object, "corpus")) ||
-        !implementation_read_substituted(object, &report->substituted) ||
         !cJSON_IsArray(scenarios)) {
         return false;
     }

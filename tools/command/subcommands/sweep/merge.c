@@ -2,10 +2,8 @@
  * comes of the same reports. */
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/report/implementation.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
 
@@ -25,19 +23,11 @@ static bool same_scenarios(const struct sweep_report *report,
                       "");
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        const struct sweep_scenario *a = &report->scenarios[i];
         const struct sweep_scenario *b = &other->scenarios[i];
-        if (strcmp(a->path, b->path) != 0) {
-            return refuse(path,
-                          "the other reports do not have this scenario at "
-                          "this position: ",
-                          b->path);
-        }
-        if (a->hash != b->hash) {
-            return refuse(path,
-                          "the scenario file differs from that of the other "
-                          "reports: ",
-                          b->path);
+        const char *problem =
+            field_rows_misfit(sweep_scenario_fields, &report->scenarios[i], b);
+        if (problem != NULL) {
+            return refuse(path, problem, b->path);
         }
     }
     return true;
@@ -47,31 +37,12 @@ static bool same_scenarios(const struct sweep_report *report,
 static const char *misfit(const struct sweep_report *report,
                           const struct sweep_report *other)
 {
-    if (report->max_steps != other->max_steps ||
-        report->max_time_us != other->max_time_us) {
-        return "its runs had other limits (--max-steps, --max-virtual-time) "
-               "than those of the other reports";
+    const char *problem = field_rows_misfit(sweep_limit_fields, report, other);
+    if (problem == NULL) {
+        problem = field_rows_misfit(sweep_report_fields, report, other);
     }
-    if (strcmp(report->node, other->node) != 0) {
-        return "it ran another Raft implementation (--node) than the other "
-               "reports";
-    }
-    if (!implementation_is_same_substituted(&report->substituted,
-                                            &other->substituted)) {
-        return "its node was built with other libraries than that of the other "
-               "reports";
-    }
-    if (report->double_check != other->double_check) {
-        return "it ran other seeds twice (--double-check) than the other "
-               "reports";
-    }
-    if (report->single != other->single) {
-        return "its nodes are programs, and those of the other reports are "
-               "not, or the other way round";
-    }
-    if (report->guided != other->guided) {
-        return "a guided sweep (--guided) cannot be joined with one that is "
-               "not";
+    if (problem != NULL) {
+        return problem;
     }
     if (report->by_time != other->by_time) {
         return "a sweep by --time cannot be joined with one by --seeds";
@@ -238,38 +209,10 @@ static void join_shards(struct sweep_report *report,
     }
 }
 
-/* As `other`, but with no seed run. */
-static void begin(struct sweep_report *report, const struct sweep_report *other)
-{
-    report->by_time = other->by_time;
-    report->guided = other->guided;
-    report->single = other->single;
-    report->shards = other->shards;
-    report->max_steps = other->max_steps;
-    report->max_time_us = other->max_time_us;
-    report->double_check = other->double_check;
-    report->node = sim_strdup(other->node);
-    implementation_copy_substituted(&report->substituted, &other->substituted);
-    report->n_scenarios = other->n_scenarios;
-    report->scenarios =
-        sim_calloc(other->n_scenarios, sizeof *report->scenarios);
-    for (uint32_t i = 0; i < other->n_scenarios; i++) {
-        report->scenarios[i].path = sim_strdup(other->scenarios[i].path);
-        report->scenarios[i].hash = other->scenarios[i].hash;
-        if (other->scenarios[i].shrunk_with != NULL) {
-            report->scenarios[i].shrunk_with =
-                sim_strdup(other->scenarios[i].shrunk_with);
-        }
-    }
-}
-
 enum exit_code sweep_report_merge(struct sweep_report *report,
                                   const struct sweep_report *other,
                                   const char *path)
 {
-    if (report->n_scenarios == 0) {
-        begin(report, other);
-    }
     const char *problem = misfit(report, other);
     if (!same_scenarios(report, other, path)) {
         return EXIT_BAD_INPUT;
@@ -287,10 +230,11 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
         return EXIT_BROKEN;
     }
     sweep_corpus_join(&report->corpus, &other->corpus);
+    field_rows_merge(sweep_report_fields, report, other);
     ranges_join(&report->seeds, &other->seeds);
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         struct sweep_scenario *scenario = &report->scenarios[i];
-        scenario->lacks |= other->scenarios[i].lacks;
+        field_rows_merge(sweep_scenario_fields, scenario, &other->scenarios[i]);
         join_remarks(scenario, &other->scenarios[i]);
         ranges_join(&scenario->done, &other->scenarios[i].done);
         join_failures(scenario, &other->scenarios[i]);

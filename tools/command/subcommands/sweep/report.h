@@ -20,6 +20,7 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
+#include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/subcommands/sweep/kept.h"
@@ -34,9 +35,9 @@ struct sweep_digest {
 };
 
 struct sweep_scenario {
-    char *path;        /* as it was given */
-    uint64_t hash;     /* of the file's bytes */
-    char *shrunk_with; /* that key of the file, or NULL */
+    char *path;               /* as it was given */
+    uint64_t hash;            /* of the file's bytes */
+    char *shrunk_with;        /* that key of the file, or NULL */
     uint32_t machine_version; /* likewise; reports do not have it */
     struct ranges done;
     uint32_t lacks; /* SIM_FEATURE_... that its runs wanted in vain */
@@ -49,12 +50,12 @@ struct sweep_scenario {
 };
 
 struct sweep_report {
-    struct ranges seeds;  /* that were wanted. By time: from the first to the
-                             end of all seeds */
-    bool by_time;         /* as many of them as there was time for */
-    struct shards shards; /* `has` matters only with `by_time` */
-    uint64_t max_steps;   /* SIM_UNLIMITED: no limit */
-    uint64_t max_time_us; /* virtual; 0: no limit */
+    struct ranges seeds;   /* that were wanted. By time: from the first to the
+                              end of all seeds */
+    bool by_time;          /* as many of them as there was time for */
+    struct shards shards;  /* `has` matters only with `by_time` */
+    uint64_t max_steps;    /* SIM_UNLIMITED: no limit */
+    uint64_t max_time_us;  /* virtual; 0: no limit */
     uint64_t double_check; /* seeds that it divides were run twice; 0: none */
     bool guided;           /* runs learnt from each other */
     bool single;           /* each seed is a batch: nodes are programs */
@@ -113,11 +114,16 @@ void sweep_report_clear(struct sweep_report *report);
 
 /* --- as JSON (json.c) ----------------------------------------------------- */
 
+/* These rows describe a report, its object "limits", and a scenario. */
+extern const struct field sweep_report_fields[], sweep_limit_fields[],
+    sweep_scenario_fields[];
+
 /* One line; to be freed. */
 char *sweep_report_json(const struct sweep_report *report);
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
- * it is not the report of a sweep. The caller clears the report in both cases. */
+ * it is not the report of a sweep. The caller clears the report in both cases.
+ */
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size);
 
@@ -125,8 +131,7 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
 
 /* Adds what `other`, of the file `path`, has. EXIT_AS_EXPECTED; or, after
  * saying so on stderr, EXIT_BAD_INPUT if the two are not of one kind of sweep,
- * and EXIT_BROKEN if the same run ended differently in them. An empty report
- * takes whatever it gets. */
+ * and EXIT_BROKEN if the same run ended differently in them. */
 enum exit_code sweep_report_merge(struct sweep_report *report,
                                   const struct sweep_report *other,
                                   const char *path);
@@ -139,12 +144,12 @@ void sweep_print_failure(const struct sweep_scenario *scenario,
 
 /* How a summary is printed. */
 struct sweep_summary {
-    const char *program; /* as typed */
+    const char *program;              /* as typed */
     const struct sim_node_type *type; /* that ran; NULL: not known */
-    uint64_t max_alike;  /* so many failures of a kind were listed */
-    bool saved;          /* and saved */
-    bool strict;         /* each nemesis that never struck is named */
-    bool quiet;          /* nothing of what went well */
+    uint64_t max_alike; /* so many failures of a kind were listed */
+    bool saved;         /* and saved */
+    bool strict;        /* each nemesis that never struck is named */
+    bool quiet;         /* nothing of what went well */
 };
 
 /* What was run, what failed, and what that says (summary.c). */

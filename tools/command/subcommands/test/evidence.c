@@ -236,7 +236,7 @@ static void shrink(struct test *test, struct test_example *example,
         char *output = ask(test, words, example->run.saved, EXIT_AS_EXPECTED,
                            time_us + GRACE_US, "shrinking failures");
         cJSON *result = cJSON_Parse(output);
-        example->shrinking = test_shrinking_read(result);
+        field_rows_read(result, test_shrinking_fields, &example->shrinking);
         if (cJSON_IsTrue(json_member(result, "smaller"))) {
             example->shrunk = sim_strdup(path);
         } else if (result != NULL) {

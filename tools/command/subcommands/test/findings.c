@@ -41,8 +41,7 @@ static bool is_same_finding(const struct test_finding *a,
 static void join_follow_ups(struct test_follow_up *follow_up,
                             struct test_follow_up other)
 {
-    follow_up->runs += other.runs;
-    follow_up->is_over = follow_up->is_over && other.is_over;
+    field_rows_merge(test_follow_up_fields, follow_up, &other);
     if (other.harm != NULL &&
         (follow_up->harm == NULL || strcmp(other.harm, follow_up->harm) < 0)) {
         free(follow_up->harm);

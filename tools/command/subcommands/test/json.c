@@ -2,16 +2,71 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/json_tree.h"
-#include "tools/command/cli/terminal.h"
-#include "tools/command/report/features.h"
-#include "tools/command/report/implementation.h"
+#include "tools/command/report/field_rows.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define FORMAT "raftsim test"
 #define FORMAT_VERSION 1u
+
+/* --- the plain fields ----------------------------------------------------- */
+
+#define AT(field) FIELD_AT(struct test_verdict, field)
+#define FINDING_AT(field) FIELD_AT(struct test_finding, field)
+#define SHRINKING_AT(field) FIELD_AT(struct test_shrinking, field)
+#define FOLLOW_UP_AT(field) FIELD_AT(struct test_follow_up, field)
+
+const char test_other_node[] =
+    "it tested another Raft implementation (--node) than the other reports";
+
+const struct field test_verdict_fields[] = {
+    {"digest", FIELD_HASH, AT(digest), FIELD_REQUIRED, .merge = FIELD_SUM},
+    {"cut_short", FIELD_FLAG, AT(is_cut_short), .merge = FIELD_ANY},
+    {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .misfit = test_other_node},
+    {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
+     .misfit = test_other_node},
+    {"set", FIELD_WORDS, AT(set)},
+    {"left_out", FIELD_WORDS, AT(left_out), FIELD_IF_SET},
+    {"lacks", FIELD_FEATURES, AT(lacks), .misfit = test_other_node},
+    {"unchecked", FIELD_PROPERTIES, AT(unchecked)},
+    {"election_timeout_us", FIELD_NUMBER, AT(election_timeout_us), FIELD_IF_SET,
+     .misfit = test_other_node},
+    {"rules", FIELD_FLAG, AT(rules)},
+    {"settings", FIELD_HASH, AT(settings), FIELD_REQUIRED,
+     .misfit = "its test had other options (--runs, --start-from, --set, "
+               "--rules, --allow) than those of the other reports"},
+    {0},
+};
+
+static const struct field finding_fields[] = {
+    {"rule", FIELD_LINE, FINDING_AT(example.rule), FIELD_IF_SET},
+    {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
+    {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
+    {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
+    {"place", FIELD_NUMBER, FINDING_AT(example.place), FIELD_REQUIRED},
+    {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
+    {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
+    {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
+    {"text", FIELD_LINE, FINDING_AT(example.text), FIELD_REQUIRED},
+    {"saved", FIELD_LINE, FINDING_AT(example.run.saved), FIELD_IF_SET},
+    {"shrunk", FIELD_LINE, FINDING_AT(example.shrunk), FIELD_IF_SET},
+    {"page", FIELD_LINE, FINDING_AT(example.page), FIELD_IF_SET},
+    {0},
+};
+
+const struct field test_shrinking_fields[] = {
+    {"steps_before", FIELD_NUMBER, SHRINKING_AT(steps_before)},
+    {"steps", FIELD_NUMBER, SHRINKING_AT(steps)},
+    {"out_of_time", FIELD_FLAG, SHRINKING_AT(is_out_of_time)},
+    {0},
+};
+
+const struct field test_follow_up_fields[] = {
+    {"runs", FIELD_NUMBER, FOLLOW_UP_AT(runs), .merge = FIELD_SUM},
+    {"finished", FIELD_FLAG, FOLLOW_UP_AT(is_over), .merge = FIELD_ALL},
+    {"harm", FIELD_LINE, FOLLOW_UP_AT(harm), FIELD_IF_SET},
+    {0},
+};
 
 /* --- writing -------------------------------------------------------------- */
 
@@ -47,9 +102,8 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_exactly(&finding->id));
-    json_put_if_any(json, "rule", example->rule);
-    json_put_if_any(json, "first_rule", finding->first_rule);
-    sim_json_put_bool(json, "allowed", finding->is_allowed);
+    const struct field *rest =
+        field_rows_put(json, finding_fields, finding, "scenario");
     sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
     sim_json_put_number(json, "runs", test_sum(finding->runs));
     sim_json_open_object(json, "topics");
@@ -60,72 +114,21 @@ static void put_finding(struct sim_json_writer *json,
         }
     }
     sim_json_close_object(json);
-    sim_json_put_text(json, "scenario", example->scenario);
-    sim_json_put_number(json, "place", example->place);
-    sim_json_put_seed(json, "seed", example->run.seed);
-    sim_json_put_number(json, "steps", example->run.steps);
+    rest = field_rows_put(json, rest, finding, "headline");
     json_put_if_any(json, "stall", sim_stall_kind_name(example->run.stall));
-    json_put_if_any(json, "headline", example->run.headline);
-    sim_json_put_text(json, "text", example->text);
+    rest = field_rows_put(json, rest, finding, "saved");
     diagnosis_put(json, &example->diagnosis);
-    json_put_if_any(json, "saved", example->run.saved);
-    json_put_if_any(json, "shrunk", example->shrunk);
+    rest = field_rows_put(json, rest, finding, "page");
     if (example->shrinking.steps_before > 0) {
-        sim_json_open_object(json, "shrinking");
-        sim_json_put_number(json, "steps_before",
-                            example->shrinking.steps_before);
-        sim_json_put_number(json, "steps", example->shrinking.steps);
-        sim_json_put_bool(json, "out_of_time",
-                          example->shrinking.is_out_of_time);
-        sim_json_close_object(json);
+        field_rows_put_object(json, "shrinking", test_shrinking_fields,
+                              &example->shrinking);
     }
-    json_put_if_any(json, "page", example->page);
+    field_rows_put(json, rest, finding, NULL);
     if (finding->result == TEST_DEVIATES) {
-        sim_json_open_object(json, "follow_up");
-        sim_json_put_number(json, "runs", finding->follow_up.runs);
-        sim_json_put_bool(json, "finished", finding->follow_up.is_over);
-        json_put_if_any(json, "harm", finding->follow_up.harm);
-        sim_json_close_object(json);
+        field_rows_put_object(json, "follow_up", test_follow_up_fields,
+                              &finding->follow_up);
     }
     sim_json_close_object(json);
-}
-
-static void put_words(struct sim_json_writer *json, const char *key,
-                      const struct arguments *words)
-{
-    sim_json_open_list(json, key);
-    for (size_t i = 0; i < words->count; i++) {
-        sim_json_put_text(json, NULL, words->argv[i]);
-    }
-    sim_json_close_list(json);
-}
-
-static void put_settings(struct sim_json_writer *json,
-                         const struct test_verdict *verdict)
-{
-    sim_json_put_text(json, "node", verdict->node);
-    implementation_put_substituted(json, &verdict->substituted);
-    put_words(json, "set", &verdict->set);
-    if (verdict->left_out.count > 0) {
-        put_words(json, "left_out", &verdict->left_out);
-    }
-    scope_put(json, &verdict->scope);
-    features_put(json, "lacks", verdict->lacks);
-    sim_json_open_list(json, "unchecked");
-    for (uint32_t i = 0; i < sim_property_count(); i++) {
-        if ((verdict->unchecked >> i & 1) != 0) {
-            sim_json_put_text(json, NULL,
-                              sim_property_name((enum sim_property)i));
-        }
-    }
-    sim_json_close_list(json);
-    if (verdict->election_timeout_us > 0) {
-        sim_json_put_number(json, "election_timeout_us",
-                            verdict->election_timeout_us);
-    }
-    sim_json_put_bool(json, "rules", verdict->rules);
-    sim_json_put_hash(json, "settings", verdict->settings);
-    shards_put(json, &verdict->shards);
 }
 
 char *test_verdict_json(const struct test_verdict *verdict)
@@ -149,9 +152,11 @@ char *test_verdict_json(const struct test_verdict *verdict)
     test_add_doubt(&doubt, verdict);
     json_put_if_any(json, "reason", doubt.bytes);
     free(doubt.bytes);
-    sim_json_put_hash(json, "digest", verdict->digest);
-    sim_json_put_bool(json, "cut_short", verdict->is_cut_short);
-    put_settings(json, verdict);
+    const struct field *rest =
+        field_rows_put(json, test_verdict_fields, verdict, "lacks");
+    scope_put(json, &verdict->scope);
+    field_rows_put(json, rest, verdict, NULL);
+    shards_put(json, &verdict->shards);
     sim_json_open_list(json, "topics");
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         put_topic(json, verdict, topic);
@@ -167,30 +172,10 @@ char *test_verdict_json(const struct test_verdict *verdict)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* Returns a copy that is safe to print on one line, or NULL if it is absent. */
-static char *copy_of(const cJSON *object, const char *name)
-{
-    const char *text = json_text(object, name);
-    char *copy = text != NULL ? sim_strdup(text) : NULL;
-    if (copy != NULL) {
-        terminal_make_plain(copy, TERMINAL_ONE_LINE);
-    }
-    return copy;
-}
-
-struct test_shrinking test_shrinking_read(const cJSON *item)
-{
-    struct test_shrinking shrinking = {
-        .is_out_of_time = cJSON_IsTrue(json_member(item, "out_of_time"))};
-    json_number(json_member(item, "steps_before"), &shrinking.steps_before);
-    json_number(json_member(item, "steps"), &shrinking.steps);
-    return shrinking;
-}
-
+/* Adds the finding even if it is damaged, so that the verdict frees it. */
 static bool read_finding(struct test_verdict *verdict, const cJSON *item)
 {
-    struct test_finding finding = {
-        .is_allowed = cJSON_IsTrue(json_member(item, "allowed"))};
+    struct test_finding finding = {.example.run = failed_run_new()};
     struct test_example *example = &finding.example;
     const char *what = json_text_or_empty(item, "what");
     const char *kind = json_text_or_empty(item, "kind");
@@ -199,54 +184,22 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
         failure_from(&finding.id, what, kind, json_text_or_empty(item, "rule"));
     }
     finding.result = test_result_of(&finding.id);
-    snprintf(finding.first_rule, sizeof finding.first_rule, "%s",
-             json_text_or_empty(item, "first_rule"));
-    if (finding.id.type == FAILURE_NONE || json_text(item, "text") == NULL ||
-        json_text(item, "scenario") == NULL ||
-        !json_number(json_member(item, "place"), &example->place) ||
-        !json_number(json_member(item, "steps"), &example->run.steps) ||
-        !json_seed(json_member(item, "seed"), &example->run.seed)) {
-        return false;
-    }
+    bool good = field_rows_read(item, finding_fields, &finding) &&
+                finding.id.type != FAILURE_NONE;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         json_number(
             json_member(json_member(item, "topics"), test_topics[topic].name),
             &finding.runs[topic]);
     }
-    example->scenario = copy_of(item, "scenario");
-    example->run = failed_run_copy(&example->run);
-    failed_run_set(&example->run.headline, copy_of(item, "headline"));
     example->run.stall =
         sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
-    example->text = copy_of(item, "text");
-    example->rule = copy_of(item, "rule");
     example->diagnosis = diagnosis_read(item);
-    example->run.saved = copy_of(item, "saved");
-    example->shrunk = copy_of(item, "shrunk");
-    example->shrinking = test_shrinking_read(json_member(item, "shrinking"));
-    example->page = copy_of(item, "page");
-    const cJSON *follow_up = json_member(item, "follow_up");
-    json_number(json_member(follow_up, "runs"), &finding.follow_up.runs);
-    finding.follow_up.is_over =
-        cJSON_IsTrue(json_member(follow_up, "finished"));
-    finding.follow_up.harm = copy_of(follow_up, "harm");
+    field_rows_read(json_member(item, "shrinking"), test_shrinking_fields,
+                    &example->shrinking);
+    field_rows_read(json_member(item, "follow_up"), test_follow_up_fields,
+                    &finding.follow_up);
     test_verdict_add(verdict, finding);
-    return true;
-}
-
-static uint32_t read_properties(const cJSON *list)
-{
-    uint32_t properties = 0;
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
-        for (uint32_t i = 0; i < sim_property_count() && cJSON_IsString(item);
-             i++) {
-            const char *name = sim_property_name((enum sim_property)i);
-            properties |= (uint32_t)(strcmp(name, item->valuestring) == 0) << i;
-        }
-    }
-    return properties;
+    return good;
 }
 
 /* Reads a topic. A report of an earlier release lacks the later ones. */
@@ -265,42 +218,18 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
     return false;
 }
 
-static void read_words(const cJSON *list, struct arguments *words)
-{
-    const cJSON *item;
-    cJSON_ArrayForEach(item, list)
-    {
-        if (cJSON_IsString(item)) {
-            arguments_add(words, "%s", item->valuestring);
-        }
-    }
-}
-
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
 {
     const cJSON *topics = json_member(object, "topics");
     const cJSON *findings = json_member(object, "findings");
     const cJSON *item;
-    verdict->node = copy_of(object, "node");
-    verdict->lacks = features_read(json_member(object, "lacks"));
-    verdict->unchecked = read_properties(json_member(object, "unchecked"));
-    verdict->rules = cJSON_IsTrue(json_member(object, "rules"));
-    verdict->is_cut_short = cJSON_IsTrue(json_member(object, "cut_short"));
-    json_number(json_member(object, "election_timeout_us"),
-                &verdict->election_timeout_us);
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->floor_made);
     verdict->scope = scope_read(object);
-    read_words(json_member(object, "set"), &verdict->set);
-    read_words(json_member(object, "left_out"), &verdict->left_out);
-    bool good =
-        verdict->node != NULL && cJSON_IsArray(findings) &&
-        cJSON_GetArraySize(topics) > 0 &&
-        implementation_read_substituted(object, &verdict->substituted) &&
-        json_hash(json_member(object, "digest"), &verdict->digest) &&
-        json_hash(json_member(object, "settings"), &verdict->settings) &&
-        shards_read(&verdict->shards, object) &&
-        shards_present(&verdict->shards) > 0;
+    bool good = field_rows_read(object, test_verdict_fields, verdict) &&
+                cJSON_IsArray(findings) && cJSON_GetArraySize(topics) > 0 &&
+                shards_read(&verdict->shards, object) &&
+                shards_present(&verdict->shards) > 0;
     cJSON_ArrayForEach(item, topics)
     {
         good = good && read_topic(verdict, item);

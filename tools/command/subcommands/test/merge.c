@@ -1,28 +1,21 @@
 /* Joins the verdicts of shards. */
 #include <string.h>
 
-#include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/verdict.h"
 
 static const char *misfit(const struct test_verdict *verdict,
                           const struct test_verdict *other)
 {
-    if (strcmp(verdict->node, other->node) != 0 ||
-        !implementation_is_same_substituted(&verdict->substituted,
-                                            &other->substituted) ||
-        verdict->lacks != other->lacks ||
-        verdict->election_timeout_us != other->election_timeout_us) {
-        return "it tested another Raft implementation (--node) than the other "
-               "reports";
-    }
-    if (memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
+    const char *problem =
+        field_rows_misfit(test_verdict_fields, verdict, other);
+    /* Another node explains another floor. */
+    if (problem != test_other_node &&
+        memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
         return "its test had another floor than those of the other reports; "
                "run all shards with the same raftsim";
     }
-    if (verdict->settings != other->settings) {
-        return "its test had other options (--runs, --start-from, --set, "
-               "--rules, "
-               "--allow) than those of the other reports";
+    if (problem != NULL) {
+        return problem;
     }
     if (verdict->shards.count != other->shards.count) {
         return "it has another number of shards than the other reports";
@@ -47,8 +40,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     if (shards_present(&verdict->shards) == verdict->shards.count) {
         verdict->shards = shards_one(1, 1);
     }
-    verdict->is_cut_short = verdict->is_cut_short || other->is_cut_short;
-    verdict->digest += other->digest;
+    field_rows_merge(test_verdict_fields, verdict, other);
     verdict->floor_made += other->floor_made;
     verdict->scope.rules_off |= other->scope.rules_off;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {

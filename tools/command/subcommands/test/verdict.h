@@ -16,6 +16,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
+#include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/topics.h"
@@ -32,8 +33,6 @@ enum test_result {
     TEST_UNSAFE,
     TEST_RESULTS,
 };
-
-struct cJSON;
 
 /* What came of shrinking. All zero: it was not begun, or it failed. */
 struct test_shrinking {
@@ -192,8 +191,13 @@ char *test_verdict_json(const struct test_verdict *verdict);
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program);
 
-/* Reads the object "shrinking" of a report, or the line of 'shrink --json'. */
-struct test_shrinking test_shrinking_read(const struct cJSON *item);
+/* These rows describe the structs above. The line of 'shrink --json' has the
+ * members of a shrinking too. */
+extern const struct field test_verdict_fields[], test_shrinking_fields[],
+    test_follow_up_fields[];
+
+/* This is the misfit of reports that are about different implementations. */
+extern const char test_other_node[];
 
 /* Reads the text of the file at `path`. Returns false, after printing why, if
  * it is not such a report. The caller clears the verdict in both cases. */

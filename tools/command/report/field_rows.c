@@ -1,0 +1,256 @@
+#include "tools/command/report/field_rows.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/simulation.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/report/features.h"
+
+static void *field_of(const struct field *row, const void *owner)
+{
+    return (char *)owner + row->offset;
+}
+
+static bool is_text(const struct field *row)
+{
+    return row->type == FIELD_TEXT || row->type == FIELD_LINE ||
+           row->type == FIELD_CHARS;
+}
+
+static const char *text_of(const struct field *row, const void *field)
+{
+    const char *text = row->type == FIELD_CHARS ? field : *(char *const *)field;
+    return text != NULL ? text : "";
+}
+
+static bool is_same(const struct field *row, const void *a, const void *b)
+{
+    if (is_text(row)) {
+        return strcmp(text_of(row, a), text_of(row, b)) == 0;
+    }
+    return row->type == FIELD_WORDS ? arguments_equal(a, b)
+                                    : memcmp(a, b, row->size) == 0;
+}
+
+/* --- writing -------------------------------------------------------------- */
+
+static bool is_set(const struct field *row, const void *field)
+{
+    if (is_text(row)) {
+        return text_of(row, field)[0] != '\0';
+    }
+    if (row->type == FIELD_WORDS) {
+        return ((const struct arguments *)field)->count > 0;
+    }
+    assert(row->size <= sizeof row->unset);
+    return memcmp(field, &row->unset, row->size) != 0;
+}
+
+static void put_properties(struct sim_json_writer *json, const char *key,
+                           uint32_t properties)
+{
+    sim_json_open_list(json, key);
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if ((properties >> i & 1) != 0) {
+            sim_json_put_text(json, NULL,
+                              sim_property_name((enum sim_property)i));
+        }
+    }
+    sim_json_close_list(json);
+}
+
+static void put_field(struct sim_json_writer *json, const struct field *row,
+                      const void *field)
+{
+    switch (row->type) {
+    case FIELD_NUMBER:
+        sim_json_put_number(json, row->key, *(const uint64_t *)field);
+        break;
+    case FIELD_SEED:
+        sim_json_put_seed(json, row->key, *(const uint64_t *)field);
+        break;
+    case FIELD_HASH:
+        sim_json_put_hash(json, row->key, *(const uint64_t *)field);
+        break;
+    case FIELD_FLAG:
+        sim_json_put_bool(json, row->key, *(const bool *)field);
+        break;
+    case FIELD_TEXT:
+    case FIELD_LINE:
+    case FIELD_CHARS:
+        sim_json_put_text(json, row->key, text_of(row, field));
+        break;
+    case FIELD_WORDS:
+        json_put_words(json, row->key, field);
+        break;
+    case FIELD_FEATURES:
+        features_put(json, row->key, *(const uint32_t *)field);
+        break;
+    case FIELD_PROPERTIES:
+        put_properties(json, row->key, *(const uint32_t *)field);
+        break;
+    }
+}
+
+const struct field *field_rows_put(struct sim_json_writer *json,
+                                   const struct field *rows, const void *owner,
+                                   const char *stop)
+{
+    const struct field *row = rows;
+    for (; row->key != NULL && (stop == NULL || strcmp(row->key, stop) != 0);
+         row++) {
+        const void *field = field_of(row, owner);
+        if ((row->flags & FIELD_IF_SET) == 0 || is_set(row, field)) {
+            put_field(json, row, field);
+        }
+    }
+    assert((row->key == NULL) == (stop == NULL));
+    return row;
+}
+
+void field_rows_put_object(struct sim_json_writer *json, const char *key,
+                           const struct field *rows, const void *owner)
+{
+    sim_json_open_object(json, key);
+    field_rows_put(json, rows, owner, NULL);
+    sim_json_close_object(json);
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+static bool read_text(const struct field *row, const char *text, void *field)
+{
+    if (text != NULL && row->type == FIELD_CHARS) {
+        snprintf(field, row->size, "%s", text);
+    } else if (text != NULL) {
+        char **copy = field;
+        free(*copy);
+        *copy = sim_strdup(text);
+        if (row->type == FIELD_LINE) {
+            terminal_make_plain(*copy, TERMINAL_ONE_LINE);
+        }
+    }
+    return text != NULL;
+}
+
+static bool read_words(const cJSON *list, struct arguments *words)
+{
+    const cJSON *item;
+    cJSON_ArrayForEach(item, list)
+    {
+        if (cJSON_IsString(item)) {
+            arguments_add(words, "%s", item->valuestring);
+        }
+    }
+    return cJSON_IsArray(list) &&
+           words->count == (size_t)cJSON_GetArraySize(list);
+}
+
+static uint32_t read_properties(const cJSON *list)
+{
+    uint32_t properties = 0;
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        const char *name = sim_property_name((enum sim_property)i);
+        properties |= (uint32_t)json_lists(list, name) << i;
+    }
+    return properties;
+}
+
+/* Returns whether the item has the row's type. */
+static bool read_field(const struct field *row, const cJSON *item, void *field)
+{
+    switch (row->type) {
+    case FIELD_NUMBER:
+        return json_number(item, field);
+    case FIELD_SEED:
+        return json_seed(item, field);
+    case FIELD_HASH:
+        return json_hash(item, field);
+    case FIELD_FLAG:
+        *(bool *)field = cJSON_IsTrue(item);
+        return cJSON_IsBool(item);
+    case FIELD_TEXT:
+    case FIELD_LINE:
+    case FIELD_CHARS:
+        return read_text(row, cJSON_GetStringValue(item), field);
+    case FIELD_WORDS:
+        return read_words(item, field);
+    case FIELD_FEATURES:
+        *(uint32_t *)field = features_read(item);
+        break;
+    case FIELD_PROPERTIES:
+        *(uint32_t *)field = read_properties(item);
+        break;
+    }
+    return cJSON_IsArray(item);
+}
+
+bool field_rows_read(const cJSON *object, const struct field *rows, void *owner)
+{
+    bool good = true;
+    for (const struct field *row = rows; row->key != NULL; row++) {
+        const cJSON *item = json_member(object, row->key);
+        if (item == NULL) {
+            good = good && (row->flags & FIELD_REQUIRED) == 0;
+        } else if (!read_field(row, item, field_of(row, owner))) {
+            good = good && (row->flags & (FIELD_CHECKED | FIELD_REQUIRED)) == 0;
+        }
+    }
+    return good;
+}
+
+/* --- merging -------------------------------------------------------------- */
+
+const char *field_rows_misfit(const struct field *rows, const void *owner,
+                              const void *other)
+{
+    for (const struct field *row = rows; row->key != NULL; row++) {
+        if (row->misfit != NULL &&
+            !is_same(row, field_of(row, owner), field_of(row, other))) {
+            return row->misfit;
+        }
+    }
+    return NULL;
+}
+
+static void merge_field(const struct field *row, void *field, const void *other)
+{
+    switch (row->merge) {
+    case FIELD_KEEP:
+        break;
+    case FIELD_SUM:
+        assert(row->type == FIELD_NUMBER || row->type == FIELD_HASH);
+        *(uint64_t *)field += *(const uint64_t *)other;
+        break;
+    case FIELD_MAX:
+        assert(row->type == FIELD_NUMBER);
+        if (*(const uint64_t *)other > *(uint64_t *)field) {
+            *(uint64_t *)field = *(const uint64_t *)other;
+        }
+        break;
+    case FIELD_ANY:
+        if (row->type == FIELD_FLAG) {
+            *(bool *)field |= *(const bool *)other;
+        } else {
+            assert(row->type == FIELD_FEATURES ||
+                   row->type == FIELD_PROPERTIES);
+            *(uint32_t *)field |= *(const uint32_t *)other;
+        }
+        break;
+    case FIELD_ALL:
+        assert(row->type == FIELD_FLAG);
+        *(bool *)field &= *(const bool *)other;
+        break;
+    }
+}
+
+void field_rows_merge(const struct field *rows, void *owner, const void *other)
+{
+    for (const struct field *row = rows; row->key != NULL; row++) {
+        merge_field(row, field_of(row, owner), field_of(row, other));
+    }
+}

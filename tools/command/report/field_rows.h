@@ -1,0 +1,87 @@
+/* The plain fields of a report as rows of a table. A row names a member of JSON
+ * and the field of a struct, and says how two reports are merged in it. One
+ * table describes one object of JSON, in the order in which it is written.
+ *
+ * Members that are derived from others, or that have a structure of their own,
+ * have no row. The caller writes them between two calls of field_rows_put(). */
+#ifndef TOOLS_FIELD_ROWS_H
+#define TOOLS_FIELD_ROWS_H
+
+#include "sim/base/json_write.h"
+#include "tools/command/cli/json_tree.h"
+
+enum field_type {
+    /* The field is a uint64_t. JSON has seeds and hashes as strings. */
+    FIELD_NUMBER,
+    FIELD_SEED,
+    FIELD_HASH,
+    /* The field is a bool. */
+    FIELD_FLAG,
+    /* The field is an owned string, or NULL. A line is made safe to print on
+     * one line when it is read. */
+    FIELD_TEXT,
+    FIELD_LINE,
+    /* The field is an array of char. A longer string is cut off. */
+    FIELD_CHARS,
+    /* The field is a struct arguments. */
+    FIELD_WORDS,
+    /* The field is a uint32_t with a bit for each name in a list. */
+    FIELD_FEATURES,
+    FIELD_PROPERTIES,
+};
+
+/* Without a flag, a member is always written, and the reader ignores it if it
+ * is missing or has another type. */
+enum {
+    FIELD_IF_SET = 1,   /* It is not written while it is empty or `unset`. */
+    FIELD_CHECKED = 2,  /* The reader refuses another type. */
+    FIELD_REQUIRED = 4, /* The reader also refuses an object without it. */
+};
+
+enum field_merge {
+    FIELD_KEEP, /* The first report's value stays. */
+    FIELD_SUM,
+    FIELD_MAX,
+    FIELD_ANY, /* A flag or a bit is set if either report has it. */
+    FIELD_ALL, /* A flag is set if both reports have it. */
+};
+
+/* A row that is all zero ends a table. */
+struct field {
+    const char *key;
+    enum field_type type;
+    size_t offset, size; /* FIELD_AT() sets them. */
+    unsigned flags;
+    uint64_t unset; /* FIELD_IF_SET leaves this number out. */
+    enum field_merge merge;
+    /* If the row has this message, reports that differ here are not merged. */
+    const char *misfit;
+};
+
+#define FIELD_AT(type, field)                                                  \
+    .offset = offsetof(type, field), .size = sizeof(((type *)NULL)->field)
+
+/* Writes the rows before the one whose key is `stop`, and returns that row, so
+ * that the next call can continue there. If `stop` is NULL, it writes all. */
+const struct field *field_rows_put(struct sim_json_writer *json,
+                                   const struct field *rows, const void *owner,
+                                   const char *stop);
+
+/* Writes all rows as the member `key`, or as an item of a list if it is NULL.
+ */
+void field_rows_put_object(struct sim_json_writer *json, const char *key,
+                           const struct field *rows, const void *owner);
+
+/* Reads all rows, and returns false if it refuses any. The field of a missing
+ * member keeps its value. The caller frees the texts in both cases. */
+bool field_rows_read(const cJSON *object, const struct field *rows,
+                     void *owner);
+
+/* Returns the first `misfit` of a row in which the two differ, or NULL. */
+const char *field_rows_misfit(const struct field *rows, const void *owner,
+                              const void *other);
+
+/* Merges the fields of `other` into those of `owner`. */
+void field_rows_merge(const struct field *rows, void *owner, const void *other);
+
+#endif
