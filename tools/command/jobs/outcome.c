@@ -194,8 +194,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     outcome->rules_off = scope_read(line).rules_off;
     outcome->replay = read_replay(json_member(line, "replay"));
     read_remarks(json_member(line, "remarks"), remarks);
-    outcome->no_fault_stayed =
-        cJSON_IsTrue(json_member(line, "without_lasting_fault"));
+    for (size_t i = 0; i < RUN_COUNTS; i++) {
+        outcome->counts[i] = run_counts_read(line, i);
+    }
     const cJSON *samples = json_member(line, "samples");
     if (samples != NULL) {
         outcome->samples = sim_calloc(1, sizeof *outcome->samples);

@@ -8,6 +8,7 @@
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/report/field_rows.h"
+#include "tools/command/report/run_counts.h"
 
 /* See struct sim_result; all zero after a death. */
 struct outcome_figures {
@@ -32,9 +33,9 @@ struct outcome {
     /* SIM_FEATURE_... that the node does not have, and that the scenario asks
      * for, or would make use of. */
     uint32_t lacks, is_without;
-    uint32_t rules_off;   /* SIM_OFF_...; perhaps only those that its type does
-                             not tell */
-    bool no_fault_stayed; /* see struct sim_result */
+    uint32_t rules_off; /* SIM_OFF_...; perhaps only those that its type does
+                           not tell */
+    uint64_t counts[RUN_COUNTS];
     struct outcome_figures figures;
     struct replay_facts replay;  /* It is interrupted if the line has none. */
     struct sim_samples *samples; /* owned; NULL: the line has none */

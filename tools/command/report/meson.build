@@ -17,6 +17,7 @@ command_sources += files(
   'report_situations.c',
   'report_waits.c',
   'result_json.c',
+  'run_counts.c',
   'samples_json.c',
   'scope.c',
 )

@@ -15,6 +15,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/result_json.h"
+#include "tools/command/report/run_counts.h"
 #include "tools/command/report/samples_json.h"
 #include "tools/command/report/scope.h"
 
@@ -345,8 +346,8 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     if (report->remarks != NULL) {
         result_json_put_remarks(json, "remarks", report->remarks);
     }
-    if (report->options->is_brief && result->no_fault_stayed) {
-        sim_json_put_bool(json, "without_lasting_fault", true);
+    if (report->options->is_brief) {
+        run_counts_put(json, result);
     }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);

@@ -83,9 +83,11 @@ static void put_topic(struct sim_json_writer *json,
     sim_json_put_text(json, "result", test_result_name(result));
     sim_json_put_number(json, "runs", verdict->runs[topic]);
     sim_json_put_number(json, "floor", verdict->floor[topic]);
-    if (verdict->excused[topic] > 0) {
-        sim_json_put_number(json, "without_lasting_fault",
-                            verdict->excused[topic]);
+    for (size_t i = 0; i < RUN_COUNTS; i++) {
+        if (verdict->counts[i][topic] > 0) {
+            sim_json_put_number(json, run_counts[i].key,
+                                verdict->counts[i][topic]);
+        }
     }
     json_put_if_any(json, "reason", reason.bytes);
     sim_json_close_object(json);
@@ -209,8 +211,9 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
         if (strcmp(json_text_or_empty(item, "name"), test_topics[topic].name) ==
             0) {
             json_number(json_member(item, "floor"), &verdict->floor[topic]);
-            json_number(json_member(item, "without_lasting_fault"),
-                        &verdict->excused[topic]);
+            for (size_t i = 0; i < RUN_COUNTS; i++) {
+                verdict->counts[i][topic] = run_counts_read(item, i);
+            }
             return json_number(json_member(item, "runs"),
                                &verdict->runs[topic]);
         }

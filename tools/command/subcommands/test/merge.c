@@ -45,7 +45,9 @@ bool test_verdict_merge(struct test_verdict *verdict,
     verdict->scope.rules_off |= other->scope.rules_off;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->runs[topic] += other->runs[topic];
-        verdict->excused[topic] += other->excused[topic];
+        for (size_t i = 0; i < RUN_COUNTS; i++) {
+            verdict->counts[i][topic] += other->counts[i][topic];
+        }
     }
     for (size_t i = 0; i < other->n_findings; i++) {
         test_verdict_add(verdict, other->findings[i]);

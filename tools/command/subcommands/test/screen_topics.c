@@ -93,11 +93,14 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     if (has_misfit(verdict, topic)) {
         sim_text_put(text, " (without a scenario that --set does not fit)");
     }
-    if (verdict->excused[topic] > 0) {
-        sim_text_add(text, " (%" PRIu64 " without a lasting fault%s)",
-                     verdict->excused[topic],
-                     scope_is_black_box(&verdict->scope) ? " or an early write"
-                                                         : "");
+    for (size_t i = 0; i < RUN_COUNTS; i++) {
+        bool needs_early_write =
+            i == RUN_COUNT_EXCUSED && scope_is_black_box(&verdict->scope);
+        if (verdict->counts[i][topic] > 0) {
+            sim_text_add(text, " (%" PRIu64 " %s%s)", verdict->counts[i][topic],
+                         run_counts[i].words,
+                         needs_early_write ? " or an early write" : "");
+        }
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *cause = &verdict->findings[i];

@@ -91,10 +91,12 @@ void test_take_run(struct test *test, const struct test_source *source,
     uint32_t topic = test_topic_at(source->place);
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
-    verdict->excused[topic] +=
-        outcome->no_fault_stayed && topic != TEST_FOLLOW_UP;
-    verdict->digest +=
-        topic != TEST_FOLLOW_UP ? hash_of(source->name, outcome) : 0;
+    if (topic != TEST_FOLLOW_UP) {
+        verdict->digest += hash_of(source->name, outcome);
+        for (size_t i = 0; i < RUN_COUNTS; i++) {
+            verdict->counts[i][topic] += outcome->counts[i];
+        }
+    }
     assert(source->place < sizeof test->repeats / sizeof *test->repeats);
     uint32_t *repeats = &test->repeats[source->place];
     if (outcome->failure == NULL) {

@@ -88,9 +88,10 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic)
 {
-    enum test_result worst = verdict->runs[topic] > verdict->excused[topic]
-                                 ? TEST_PASSED
-                                 : TEST_NOT_TESTED;
+    enum test_result worst =
+        verdict->runs[topic] > verdict->counts[RUN_COUNT_EXCUSED][topic]
+            ? TEST_PASSED
+            : TEST_NOT_TESTED;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         enum test_result own =
@@ -171,7 +172,8 @@ enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
         }
     }
     if (scope_is_black_box(&verdict->scope) && verdict->shards.count == 1 &&
-        2 * test_sum(verdict->excused) > test_verdict_runs(verdict)) {
+        2 * test_sum(verdict->counts[RUN_COUNT_EXCUSED]) >
+            test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
     }
     return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_NO_DOUBT;

@@ -18,6 +18,7 @@
 #include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
+#include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/topics.h"
 
@@ -91,7 +92,7 @@ struct test_verdict {
     bool is_missing_shards; /* they were to be there; in no file */
     bool is_cut_short;      /* an interrupt or an error ended it */
     uint64_t runs[TEST_MAX_TOPICS];
-    uint64_t excused[TEST_MAX_TOPICS]; /* those in which no fault could stay */
+    uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     /* The runs of the floor, in all shards. Older reports have none. */
     uint64_t floor[TEST_MAX_TOPICS];
     uint64_t floor_made;           /* in the shards that are present */

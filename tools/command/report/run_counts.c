@@ -1,0 +1,30 @@
+#include "tools/command/report/run_counts.h"
+
+#include "sim/base/json_write.h"
+
+const struct run_count run_counts[RUN_COUNTS] = {
+#define RUN_COUNT(constant, key, words, value) {key, words},
+#include "tools/command/report/run_counts.def"
+#undef RUN_COUNT
+};
+
+void run_counts_put(struct sim_json_writer *json,
+                    const struct sim_result *result)
+{
+#define RUN_COUNT(constant, key, words, value)                                 \
+    if (value) {                                                               \
+        _Generic((value), bool                                                 \
+                 : sim_json_put_bool, default                                  \
+                 : sim_json_put_number)(json, key, (value));                   \
+    }
+#include "tools/command/report/run_counts.def"
+#undef RUN_COUNT
+}
+
+uint64_t run_counts_read(const cJSON *object, size_t count)
+{
+    const cJSON *item = json_member(object, run_counts[count].key);
+    uint64_t number = cJSON_IsTrue(item) ? 1 : 0;
+    json_number(item, &number);
+    return number;
+}

@@ -1,0 +1,26 @@
+/* The counts of run_counts.def, on their way from a worker to the verdict. */
+#ifndef TOOLS_RUN_COUNTS_H
+#define TOOLS_RUN_COUNTS_H
+
+#include "sim/simulation.h"
+#include "tools/command/cli/json_tree.h"
+
+enum {
+#define RUN_COUNT(constant, key, words, value) constant,
+#include "tools/command/report/run_counts.def"
+#undef RUN_COUNT
+    RUN_COUNTS
+};
+
+extern const struct run_count {
+    const char *key, *words;
+} run_counts[RUN_COUNTS];
+
+/* Writes a run's counts into a worker's line. */
+void run_counts_put(struct sim_json_writer *json,
+                    const struct sim_result *result);
+
+/* Returns one count of a worker's line, or of a topic in a report. */
+uint64_t run_counts_read(const cJSON *object, size_t count);
+
+#endif
