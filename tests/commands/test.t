@@ -121,6 +121,9 @@ The lines of causes, without the numbers that depend on the swarms.
   $ raftsim merge 1.json | pick '^minority-down'
   minority-down not tested no fault could stay in any of its 2 runs
   [1]
+  $ for i in 1 2; do check --node $tick --runs 11 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
+  [1]
+  $ raftsim merge part1 part2 --json both >/dev/null; cmp both 1.json
 
 ## What a node lacks takes one line, and is no failure
 
