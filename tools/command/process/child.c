@@ -1,4 +1,4 @@
-/* For wait4(), MAP_ANONYMOUS and F_SETSIG. */
+/* wait4(), MAP_ANONYMOUS and F_SETSIG need this. */
 #define _GNU_SOURCE
 
 #include "tools/command/process/child.h"
@@ -69,7 +69,7 @@ static void confine(const struct child_options *options)
     if (options->own_group) {
         setpgid(0, 0);
     }
-    if (options->variable != NULL) { /* while memory is not limited */
+    if (options->variable != NULL) { /* Memory is not limited yet. */
         setenv(options->variable, "1", 1);
     }
     if (options->no_core) {
@@ -206,7 +206,7 @@ bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
     uint64_t core = options->takes_turns ? core_keep(wall_clock_us()) : 0;
-    fflush(NULL); /* or a copy would print it again */
+    fflush(NULL); /* Otherwise a copy would print it again. */
     pid_t pid = open_streams(options, pipes) ? fork() : -1;
     if (pid == 0) {
         become(options, pipes);
@@ -226,7 +226,7 @@ bool child_start(struct child *child, const struct child_options *options)
         child_close(&pipes[i][1]);
     }
     if (pid > 0 && options->own_group) {
-        setpgid(pid, pid); /* the child may not have come to it yet */
+        setpgid(pid, pid); /* The child may not have done so yet. */
     }
     if (pid > 0 && options->own_group && options->argv != NULL &&
         !options->may_outlive) {
@@ -320,7 +320,7 @@ static void reap(struct child *child)
     struct pollfd said = {.fd = child->status, .events = POLLIN};
     struct rusage usage = {0};
     int status = 0;
-    kill_all(child); /* while the id of its group is still its own */
+    kill_all(child); /* The id of its group is still its own now. */
     while (wait4(child->pid, &status, 0, &usage) < 0 && errno == EINTR) {
     }
     if (poll(&said, 1, 0) > 0) {

@@ -1,5 +1,5 @@
-/* The one way to start a child process: another program, or a copy of this one
- * that calls a function.
+/* This is the one way to start a child process, which is another program, or a
+ * copy of this one that calls a function.
  *
  * A child is started, may be written to, read from and killed, and is reaped
  * once. There are no signal handlers, and only the given child is waited for.
@@ -18,68 +18,70 @@
 /* A wait checks for an interrupt at this interval. */
 #define CHILD_TURN_US UINT64_C(50000)
 
-/* As `memory_bytes`: lifts the limit that this process has. */
+/* As `memory_bytes`, this lifts the limit that this process has. */
 #define CHILD_ALL_MEMORY UINT64_MAX
 
-/* What a copy of this process does. Derive from it to add context. */
+/* A copy of this process does this work. Derive from it to add context. */
 struct child_work {
-    int (*run)(struct child_work *self); /* returns the exit code */
+    int (*run)(struct child_work *self); /* It returns the exit code. */
 };
 
 enum child_stream {
-    CHILD_SHARED,  /* the same stream as this process has */
-    CHILD_NOWHERE, /* /dev/null */
-    CHILD_PIPE,    /* for child_write() or child_read() */
+    CHILD_SHARED,  /* The child has the same stream as this process. */
+    CHILD_NOWHERE, /* The child has /dev/null. */
+    CHILD_PIPE, /* The child has a pipe, for child_write() or child_read(). */
 };
 
 struct child_options {
-    char *const *argv;       /* a program, or NULL */
-    struct child_work *work; /* what to do if `argv` is NULL */
-    bool on_path;            /* a program without a '/' is looked up there */
-    const char *variable;    /* set to 1 in its environment; NULL: none */
+    char *const *argv;       /* It names a program, or is NULL. */
+    struct child_work *work; /* The child does this if `argv` is NULL. */
+    bool on_path;            /* A program without a '/' is looked up on PATH. */
+    const char *variable;    /* The child has it set to 1, unless it is NULL. */
     enum child_stream in, out, err;
-    FILE *input; /* its standard input in place of `in`; NULL: none */
-    /* In a process group of its own, the Ctrl-C of a terminal does not reach
-     * it, and whatever it starts ends with it. What a program starts also ends
-     * with this process, unless it `may_outlive` that. */
+    FILE *input; /* It replaces `in` as standard input, unless it is NULL. */
+    /* In a process group of its own, the child does not get a terminal's
+     * Ctrl-C, and whatever it starts ends with it. What a program starts also
+     * ends with this process, unless `may_outlive` is set. */
     bool own_group;
-    bool takes_turns;      /* with this process: see child_join() */
-    bool may_outlive;      /* else Linux kills it when this process ends */
-    bool no_core;          /* it leaves no core file */
-    uint64_t cpu_us;       /* the system ends it 1 to 2 s later; 0: no limit */
-    uint64_t memory_bytes; /* its address space; 0: as this process */
+    bool takes_turns; /* It takes turns with this process (child_join()). */
+    bool may_outlive; /* Without this, Linux kills it when this process ends. */
+    bool no_core;     /* It leaves no core file. */
+    uint64_t cpu_us;  /* The system ends it 1 to 2 s past this, unless 0. */
+    /* This limits its address space. With 0, it has this process's limit. */
+    uint64_t memory_bytes;
 };
 
 enum child_end_kind {
-    CHILD_EXITED,      /* `code` is its exit code */
-    CHILD_KILLED,      /* `code` is the number of the signal */
-    CHILD_NOT_STARTED, /* `code` is the errno */
-    /* The reasons of child_kill(): */
-    CHILD_CPU_LIMIT,   /* also the system's limit */
-    CHILD_SILENT,      /* it printed no line for too long */
-    CHILD_LONG_LINE,   /* it printed a line without an end */
-    CHILD_STOPPED,     /* it is not needed any more */
-    CHILD_INTERRUPTED, /* this process was interrupted */
+    CHILD_EXITED,      /* `code` is its exit code. */
+    CHILD_KILLED,      /* `code` is the number of the signal. */
+    CHILD_NOT_STARTED, /* `code` is the errno. */
+    /* The rest are reasons for child_kill(). */
+    CHILD_CPU_LIMIT,   /* It used up its processor time, or got SIGXCPU. */
+    CHILD_SILENT,      /* It printed no line for too long. */
+    CHILD_LONG_LINE,   /* It printed a line without an end. */
+    CHILD_STOPPED,     /* It is not needed any more. */
+    CHILD_INTERRUPTED, /* This process was interrupted. */
 };
 
 struct child_end {
     enum child_end_kind kind;
     int code;
-    bool returned;            /* its work returned, and nothing called exit() */
-    uint64_t wall_us, cpu_us; /* how long it ran */
-    const char *complaint;    /* the end of its standard error, where a pool has
-                                 kept that; else "" */
+    bool returned; /* Its work returned, and nothing called exit(). */
+    uint64_t wall_us, cpu_us; /* It ran for so long. */
+    /* This is the end of its standard error if a pool kept that, or else "". */
+    const char *complaint;
 };
 
 struct child {
-    pid_t pid;        /* 0: none */
-    int in, out, err; /* this end of each pipe, for poll(); -1: closed */
-    int status;       /* a pipe that says that its work has returned */
-    int tie[2];       /* a pipe whose end kills its group */
+    pid_t pid;        /* It is 0 if there is no process. */
+    int in, out, err; /* poll() takes these ends of the pipes; -1 is closed. */
+    int status;       /* This pipe says that its work has returned. */
+    int tie[2];       /* Closing this pipe kills its group. */
     bool own_group, was_killed;
     uint64_t started_us;
-    uint64_t core;        /* as core_keep() gave it, when it was moved last */
-    struct child_end end; /* final once `pid` is 0 */
+    /* core_keep() returned this when the child was last moved. */
+    uint64_t core;
+    struct child_end end; /* It is final once `pid` is 0. */
 };
 
 /* Starts the child. Returns false if it cannot; `child->end` says why. */
@@ -90,7 +92,7 @@ bool child_start(struct child *child, const struct child_options *options);
 void child_join(struct child *child, uint64_t now_us);
 
 /* Writes as much as the child takes now, or with `waits`, everything. Returns
- * how much is done with: what a dead child does not take is dropped. */
+ * how many bytes were written, or dropped because the child is dead. */
 size_t child_write(const struct child *child, const char *bytes, size_t size,
                    bool waits);
 
@@ -117,14 +119,14 @@ bool child_wait(struct child *child, uint64_t timeout_us);
 /* Kills it for `reason` unless it was reaped, reaps it and closes its pipes. */
 void child_finish(struct child *child, enum child_end_kind reason);
 
-/* Closes its pipes, in a fork of the process that has started it. */
+/* Closes the child's pipes in a fork of the process that started it. */
 void child_let_go(struct child *child);
 
 /* Returns zeroed memory that is shared with children forked from now on. */
 void *child_share(size_t size);
 void child_unshare(void *memory, size_t size);
 
-/* Returns a name such as "SIGSEGV", or NULL. Safe in a signal handler. */
+/* Returns a name such as "SIGSEGV", or NULL. A signal handler may call it. */
 const char *child_signal_name(int number);
 
 /* Appends that name, or "signal 10". */

@@ -1,4 +1,4 @@
-/* For sched_getcpu() and sched_setaffinity(). */
+/* sched_getcpu() and sched_setaffinity() need this. */
 #define _GNU_SOURCE
 
 #include "tools/command/process/core.h"
@@ -11,7 +11,7 @@
 
 #include "tools/command/process/tree.h"
 
-/* A choice takes about a thousandth of this. */
+/* The core is chosen anew after this time, and that takes about 0.1% of it. */
 #define CHOICE_US UINT64_C(100000)
 
 static struct {

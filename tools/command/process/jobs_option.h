@@ -1,10 +1,10 @@
-/* The option --jobs, of all commands that start workers. */
+/* All commands that start workers share the option --jobs. */
 #ifndef TOOLS_JOBS_OPTION_H
 #define TOOLS_JOBS_OPTION_H
 
 #include "tools/command/cli/options.h"
 
-/* A group of one row, for a uint32_t: how many run at the same time. */
+/* This group has one row. Its uint32_t says how many workers run at once. */
 extern const struct option_row jobs_option[];
 
 #endif

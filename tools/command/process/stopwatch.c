@@ -18,8 +18,8 @@
  * and the child may have waited for it. */
 #define LONGEST_GAP_US (2 * STOPWATCH_SAMPLE_US)
 
-/* The fields of proc_pid_stat(5). The times are those of a process, and of the
- * children that it has reaped. */
+/* These number the fields of proc_pid_stat(5). The times are those of a
+ * process, and of the children that it has reaped. */
 enum { FIELD_STATE = 3, FIELD_FIRST_TIME = 14, FIELD_LAST_TIME = 17 };
 
 struct census {
@@ -43,7 +43,7 @@ static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
     }
     line[fread(line, 1, sizeof line - 1, file)] = '\0';
     fclose(file);
-    const char *at = strrchr(line, ')'); /* the name may have spaces */
+    const char *at = strrchr(line, ')'); /* The name may have spaces. */
     for (int field = FIELD_STATE; field <= FIELD_LAST_TIME && at != NULL &&
                                   (at = strchr(at + 1, ' ')) != NULL;
          field++) {

@@ -12,26 +12,26 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* The longest interval between two samples. */
+/* Two samples are at most this far apart. */
 #define STOPWATCH_SAMPLE_US UINT64_C(250000)
 
 struct stopwatch {
-    uint64_t taken_us;  /* what it shows */
-    uint64_t asleep_us; /* the part of that in which all threads slept */
+    uint64_t taken_us;  /* The stopwatch shows this time. */
+    uint64_t asleep_us; /* All threads slept for this part of it. */
 
-    /* The latest sample. Most waits end before the first. */
+    /* These hold the latest sample. Most waits end before the first. */
     bool has_sample;
     uint64_t wall_us, cpu_us;
 };
 
-/* What a sample sees of all the threads. */
+/* A sample covers all the threads. */
 struct stopwatch_sample {
     uint64_t wall_us;
-    uint64_t cpu_us; /* since they began */
-    uint32_t n_busy; /* the processors that they would use on an idle machine */
+    uint64_t cpu_us; /* They have used this much since they began. */
+    uint32_t n_busy; /* They would use so many processors on an idle machine. */
 };
 
-/* Returns one that starts now, without a system call. */
+/* Returns a stopwatch that starts now, without a system call. */
 static inline struct stopwatch stopwatch_at(uint64_t now_us)
 {
     return (struct stopwatch){.wall_us = now_us};

@@ -1,5 +1,5 @@
-/* The threads of a process and of its descendants, as Linux's /proc has them.
- * Elsewhere there are none. */
+/* Linux's /proc lists the threads of a process and of its descendants. On other
+ * systems, no thread is visited. */
 #ifndef TOOLS_TREE_H
 #define TOOLS_TREE_H
 

@@ -1,22 +1,22 @@
-/* One worker of a pool: a child and its output. Private to the pool. */
+/* A worker is a child and its output. Only the pool includes this header. */
 #ifndef TOOLS_POOL_WORKER_H
 #define TOOLS_POOL_WORKER_H
 
 #include "tools/command/process/pool.h"
 #include "tools/command/process/stopwatch.h"
 
-/* The output of a worker that was not handed on yet. */
+/* This output of a worker was not handed on yet. */
 struct pool_text {
     char *bytes;
     size_t size, capacity;
-    size_t tail; /* bytes after the last newline */
+    size_t tail; /* So many bytes follow the last newline. */
 };
 
 struct pool_worker {
     struct child child;
-    struct stopwatch silence; /* since its latest line, or its start */
-    struct pool_text text;    /* from its standard output */
-    char *complaint;          /* POOL_COMPLAINT_SIZE bytes and a zero */
+    struct stopwatch silence; /* It runs since the latest line, or the start. */
+    struct pool_text text;    /* This comes from its standard output. */
+    char *complaint;          /* It has POOL_COMPLAINT_SIZE bytes and a NUL. */
     size_t complaint_size;
 };
 

@@ -9,7 +9,7 @@
 #include "sim/scenario/units.h"
 #include "tools/command/cli/json_tree.h"
 
-/* The largest bandwidth and frequency that a scenario accepts. */
+/* A scenario accepts no larger bandwidth or frequency than these. */
 #define MAX_BYTES_A_SECOND UINT64_C(1000000000000)
 #define MAX_TIMES_IN_1000_S UINT64_C(1000000000)
 
@@ -48,7 +48,7 @@ static cJSON *new_range(const struct sim_key *key)
     return range;
 }
 
-/* Returns the key's default, if that has to do with time; else NULL. */
+/* Returns the key's default if that has to do with time, or else NULL. */
 static cJSON *new_default(const struct sim_key *key)
 {
     enum sim_form form = key->type->form;
@@ -77,7 +77,7 @@ static void add_defaults(cJSON *object, const struct sim_key *key)
     sim_keys_below(key, &keys);
     for (size_t i = 0; i < keys.count; i++) {
         if (json_member(object, keys.names[i]) == NULL) {
-            /* It does nothing with NULL. */
+            /* cJSON adds nothing for NULL. */
             cJSON_AddItemToObject(object, keys.names[i],
                                   new_default(keys.rows[i]));
         }
@@ -226,7 +226,7 @@ static void widen_links(cJSON *network)
     cJSON_ArrayForEach(link, json_member(network, "links"))
     {
         if (json_member(link, "bandwidth") !=
-            NULL) { /* it may have no other key */
+            NULL) { /* It may have no other key. */
             cJSON_ReplaceItemInObjectCaseSensitive(
                 link, "bandwidth", cJSON_CreateString("1000GB/s"));
         }
@@ -257,7 +257,7 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
     cJSON *expect = object_at(scenario, "expect");
     cJSON *network = json_member(scenario, "network");
     cJSON *step;
-    struct sim_keys of_windows; /* all counts and deadlines */
+    struct sim_keys of_windows; /* These are all counts and deadlines. */
     sim_keys_below(sim_key_find("expect.during"), &of_windows);
     for (size_t i = 0; i < of_windows.count; i++) {
         cJSON_DeleteItemFromObjectCaseSensitive(expect, of_windows.names[i]);
@@ -289,7 +289,7 @@ void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type)
 
 /* --- limits --------------------------------------------------------------- */
 
-/* The head of a loop over a value, or over the alternatives of its "one_of". */
+/* This begins a loop over a value, or over the alternatives of its "one_of". */
 #define FOR_EACH_DRAW(each, item)                                              \
     for (cJSON * (each) = first_draw(item); (each) != NULL;                    \
          (each) = (each) == (item) ? NULL : (each)->next)
@@ -324,7 +324,7 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
     }
     FOR_EACH_DRAW(each, rate)
     {
-        if (cJSON_IsString(each) && /* "max" is not a frequency */
+        if (cJSON_IsString(each) && /* "max" is not a frequency. */
             (!sim_read_frequency(each->valuestring, UINT64_MAX, &value) ||
              value > most)) {
             cJSON_SetValuestring(each, frequency_text(most).text);
@@ -367,7 +367,7 @@ static void limit_draws(cJSON *nodes, double most)
         largest = each->valuedouble > largest ? each->valuedouble : largest;
     }
     if (drawn != NULL || smallest > most || largest <= most) {
-        return; /* there is no choice, or no need */
+        return; /* There is no choice, or no need to limit it. */
     }
     cJSON *places = cJSON_AddArrayToObject(nodes, "drawn");
     for (int i = 0; i < count; i++) {

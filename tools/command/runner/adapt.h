@@ -1,6 +1,6 @@
-/* A scenario, rewritten for an implementation that it was not written for. All
- * changes go by the table of keys, and move no value to another place, so a
- * seed draws the same alternatives as before. */
+/* These functions adapt a scenario to an implementation that it was not written
+ * for. All changes go by the table of keys, and move no value to another place,
+ * so a seed draws the same alternatives as before. */
 #ifndef TOOLS_ADAPT_H
 #define TOOLS_ADAPT_H
 
@@ -15,8 +15,8 @@ uint64_t adapt_usual_timeout_us(void);
 
 /* Multiplies all times of a valid scenario, defaults included, so that the
  * usual timeout becomes `timeout_us`. Rates and bandwidths are divided. The
- * nodes are taken to have no other timeouts, so the usual ones replace those
- * that the scenario names: checks go by them. */
+ * usual timeouts replace those that the scenario names, because the nodes are
+ * assumed to have no others, and the checks go by them. */
 void adapt_scale(cJSON *scenario, uint64_t timeout_us);
 
 /* Reduces a valid scenario to what every correct Raft meets, whatever its speed
@@ -24,8 +24,8 @@ void adapt_scale(cJSON *scenario, uint64_t timeout_us);
  * work in. */
 void adapt_make_portable(cJSON *scenario, const struct sim_node_type *type);
 
-/* Keeps the size of its clusters and its load to what a program can
- * bear. Doing that again changes nothing. */
+/* Keeps the scenario's cluster sizes and load within a program's limits. Doing
+ * that again changes nothing. */
 void adapt_to_limits(cJSON *scenario, struct program_limits limits);
 
 #endif

@@ -1,28 +1,26 @@
-/* What a run leaves when its node ends the process, as by an assertion or a bad
- * pointer: a note on standard error with the step and what survives it, and the
+/* If a node ends the process, as by an assertion or a bad pointer, the run
+ * leaves a note on standard error with the step and what survives it, and the
  * trace up to the input that the node was given. */
 #ifndef TOOLS_DEATH_H
 #define TOOLS_DEATH_H
 
 #include "sim/simulation.h"
 
-/* The end of a trace, which is not in its file yet. */
+/* This end of a trace is not in its file yet. */
 struct death_trace {
-    int file;  /* a descriptor; -1: none */
-    bool echo; /* to stderr, where the rest is already */
+    int file;  /* It is a descriptor, or -1 for none. */
+    bool echo; /* The trace also goes to stderr, which has all of it already. */
     size_t size;
     char text[16384];
 };
 
-/* Makes a signal that ends the process complete `trace` and, with `tells`,
- * print a note on the run with this seed. It leaves signals alone that have
- * another action than the default. */
+/* Makes a fatal signal complete `trace` and, with `tells`, print a note on the
+ * run with this seed. It takes over only signals with the default action. */
 void death_watch(uint64_t seed, bool tells, const struct death_trace *trace);
 
 /* Sets the run's simulation, so that the note can name the step. */
 void death_watch_steps(const struct sim_simulation *simulation);
 
-/* Stops watching, because the run is over. */
 void death_unwatch(void);
 
 /* Makes a watched run write to `place` where it was when the process ended, by

@@ -1,5 +1,5 @@
-/* The seeds that share the draws of a scenario (sim/scenario/draws.h), as one
- * word of a command line: "17,17,4,...", one for each share. */
+/* Several seeds can share the draws of a scenario (sim/scenario/draws.h). A
+ * command line has them in one word, one for each share: "17,17,4,...". */
 #ifndef TOOLS_DRAWS_H
 #define TOOLS_DRAWS_H
 
@@ -8,13 +8,13 @@
 #include "sim/scenario/draws.h"
 #include "tools/command/cli/input.h"
 
-/* Room for the word and its end. */
+/* This is room for the word and its NUL. */
 #define DRAWS_SIZE 336u
 
 /* Reads such a word. Returns false if the text is not one. */
 bool draws_read(const char *text, struct sim_draws *draws);
 
-/* Returns `text`, of DRAWS_SIZE bytes. */
+/* Writes the word into `text`, which has DRAWS_SIZE bytes, and returns it. */
 const char *draws_print(const struct sim_draws *draws, char *text);
 
 /* Returns the scenario's text with these draws made, so that they are the same

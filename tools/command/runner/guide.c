@@ -16,7 +16,7 @@
 #define ANEW_PPM 50000u
 #define ALONE_PPM 150000u
 
-/* What a run costs beside its steps, as steps. */
+/* A run's cost is its steps plus this number. */
 #define STEPS_OF_START 1000u
 
 struct guide_run {
@@ -27,11 +27,11 @@ struct guide_run {
 };
 
 struct guide {
-    struct guide_run runs[GUIDE_SEEDS]; /* this round's, with the best first
-                                           after each batch */
+    /* This round's runs are sorted after each batch, with the best first. */
+    struct guide_run runs[GUIDE_SEEDS];
     size_t n_runs;
-    size_t n_parents;      /* this many at the front may be parents */
-    struct sim_draws next; /* for the next or the present run */
+    size_t n_parents;      /* So many at the front may be parents. */
+    struct sim_draws next; /* The next or the present run has these draws. */
 };
 
 const char *guide_conflict(const struct run_request *request)
@@ -200,7 +200,7 @@ void guide_learn(struct guide *guide, const struct sim_result *result)
     if (guide == NULL) {
         return;
     }
-    /* One that failed ended early, and would look cheap. */
+    /* A run that failed ended early, and would look cheap. */
     if (result->verdict == SIM_VERDICT_AS_EXPECTED) {
         add(guide, result);
     }

@@ -1,4 +1,4 @@
-/* What guided runs of a scenario learn from each other.
+/* Guided runs of a scenario learn from each other.
  *
  * A seed draws two things: before the run, what the scenario leaves to chance
  * (the cluster, its settings, which nemeses there are), and then what happens.
@@ -23,7 +23,7 @@
 #include "tools/command/runner/batches.h"
 #include "tools/command/runner/request.h"
 
-/* A round: long enough to learn, and short enough for many workers. */
+/* A round is long enough to learn, and short enough for many workers. */
 #define GUIDE_SEEDS 250u
 
 /* Returns why the request cannot be guided as it asks, or NULL. */

@@ -6,8 +6,8 @@
 
 #include "sim/base/json.h"
 
-/* How far below the top a key is looked for that was written without its path:
- * "workload.operations.read". */
+/* A key that was written without its path is looked for down to this depth, as
+ * in "workload.operations.read". */
 #define SEARCH_DEPTH 3u
 
 /* A longer list of keys does not help the user. */
@@ -52,7 +52,7 @@ static bool is_place(const char *name)
 /* --- what was meant ------------------------------------------------------- */
 
 /* Adds the path below `key` of the first key, exactly `depth` levels down, that
- * has this name, or if `is_exact` is false nearly that. */
+ * has this name. A similar name is enough unless `is_exact` is set. */
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
 static bool search(const struct sim_key *key, const char *name, bool is_exact,
                    unsigned depth, struct sim_text *path)

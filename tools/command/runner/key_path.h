@@ -1,4 +1,4 @@
-/* The path of a key, as --set and --vary take it: names with dots between them.
+/* --set and --vary take the path of a key, which is names joined by dots.
  * In a list, a part is one of:
  *
  *   faults.0.at        a position, from 0; also faults[0].at and /faults/0/at
@@ -22,14 +22,14 @@ struct key_part {
         PART_EVERY,
         PART_HAVING,
     } kind;
-    char name[32]; /* as it is written */
+    char name[32]; /* It is spelled as in the path. */
     size_t position;
-    struct sim_key key; /* describes the value that it leads to */
+    struct sim_key key; /* It describes the value that the part leads to. */
 };
 
 struct key_path {
     struct key_part parts[KEY_PATH_MAX_PARTS];
-    size_t count; /* at least one */
+    size_t count; /* It is at least 1. */
 };
 
 /* Reads the first `size` bytes of `text`. Returns false, with a clause added to
@@ -37,7 +37,7 @@ struct key_path {
 bool key_path_read(struct key_path *path, const char *text, size_t size,
                    struct sim_text *problem);
 
-/* Returns the key at its end. */
+/* Returns the key at the end of the path. */
 const struct sim_key *key_path_end(const struct key_path *path);
 
 #endif

@@ -91,7 +91,7 @@ static void write_seeds(const void *field, struct arguments *values)
 const struct option_type request_seeds = {
     .read = read_seeds, .write = write_seeds, .is_joined = true};
 
-/* Failures that are neither of a property nor of a rule (failure.h). */
+/* These failures belong to neither a property nor a rule (failure.h). */
 static const char *const other_failures[] = {"contract", "died",
                                              "not_repeatable"};
 
@@ -247,8 +247,8 @@ struct run_request run_request_single(const struct run_request *request,
 
 /* --- the scenario's text -------------------------------------------------- */
 
-/* Puts `member` in place of `there`, or else at the end of `object`, so that
- * every line and column before it stays for the places of errors. */
+/* Puts `member` in place of `there`, or else at the end of `object`. All before
+ * it keeps its line and column, which errors name. */
 static void set(struct sim_text *text, const char *bytes,
                 const struct sim_json_value *object,
                 const struct sim_json_value *there, const char *member)

@@ -1,4 +1,4 @@
-/* What a user asks of the runs of a scenario, and the options that say it.
+/* A request holds what a user's options ask of the runs of a scenario.
  *
  * A new option is a field and a row in this file. The commands that the row
  * names then parse it, show it in their help, and pass it on to workers and to
@@ -14,36 +14,36 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"
 
-/* All zero: nothing is asked for. It owns no memory. To vary a request, copy it
- * and change fields: what the code does not know of then stays. */
+/* A request owns no memory, and asks for nothing if it is all zero. To vary
+ * one, copy it and change fields, so that all other fields carry over. */
 struct run_request {
-    struct option_number seed; /* not given: the scenario's own */
-    const char *node;          /* NULL: builtin, or that of a saved failure */
-    const struct sim_node_type *type; /* that node's; see run_request_load() */
-    bool may_not_start; /* a failed start is the saved failure, not an error */
-    struct arguments set; /* see settings.h */
+    struct option_number seed; /* It replaces the scenario's own, if given. */
+    const char *node; /* NULL means builtin, or the node of a saved failure. */
+    const struct sim_node_type *type; /* run_request_load() sets it. */
+    bool may_not_start; /* A failed start is the saved failure, not an error. */
+    struct arguments set; /* See settings.h. */
     bool rules;
-    bool portable;                /* see adapt.h */
-    uint64_t election_timeout_us; /* to scale times to; 0: they stay */
-    struct arguments allow;       /* names; see failure_is_allowed() */
+    bool portable;                /* See adapt.h. */
+    uint64_t election_timeout_us; /* Times are scaled to it, unless it is 0. */
+    struct arguments allow;       /* failure_is_allowed() reads these names. */
     struct option_number max_steps;
-    uint64_t max_time_us; /* virtual; 0: no limit */
-    const char *without;  /* see without.h; or NULL */
+    uint64_t max_time_us; /* It limits virtual time, unless it is 0. */
+    const char *without;  /* It may be NULL. See without.h. */
     bool no_checks;
-    uint64_t double_check;  /* seeds that it divides run twice; 0: none does */
-    char draws[DRAWS_SIZE]; /* see draws.h; empty: those of the seed */
+    uint64_t double_check;  /* Its multiples run twice, unless it is 0. */
+    char draws[DRAWS_SIZE]; /* If it is empty, the seed draws (draws.h). */
     bool until_failure;
     struct option_seeds seeds;
-    bool guided;          /* see guide.h */
-    const char *failures; /* a directory; NULL: none are saved */
+    bool guided;          /* See guide.h. */
+    const char *failures; /* They are saved in this directory, unless NULL. */
     uint64_t max_alike;
-    struct option_number search; /* runs; see replay_search() */
+    struct option_number search; /* It counts runs. See replay_search(). */
     bool strict;
-    const char *trace; /* a path; or NULL */
+    const char *trace; /* It is a path, or NULL. */
     bool verbose, json, brief, samples, quiet;
 };
 
-/* The types that only a request has, named after their fields. */
+/* Only a request has these types, which are named after their fields. */
 extern const struct option_type request_node, request_without, request_draws,
     request_seeds, request_set, request_allow, request_election_timeout;
 

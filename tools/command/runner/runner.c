@@ -16,27 +16,26 @@
 #include "tools/command/load/program.h"
 #include "tools/command/runner/death.h"
 
-/* Steps between two looks at the clock and at interruptions: about a tenth of a
- * millisecond, or with programs as nodes, of a second. */
+/* The runner looks at the clock and for interrupts after so many steps. They
+ * take about 0.1 ms, or 0.1 s if the nodes are programs. */
 #define SLICE_STEPS 256u
 
-/* The most steps of a run that is recorded unasked: about 100 MB. */
+/* A run is recorded unasked only up to so many steps (about 100 MB). */
 #define MAX_RECORDED_STEPS 200000u
 
-/* Slices up to the mark of a run: some seconds of virtual time. */
+/* A run's mark comes after so many slices: some seconds of virtual time. */
 #define MARK_SLICES 32u
 
 /* timeout(1) signals its command and then its group, so the same signal can
- * come twice. One that comes later than this after the first is a second one.
- */
+ * come twice. A signal counts as a second one only after this time. */
 #define SAME_SIGNAL_MS 300
 
-/* A process that has not looked for an interrupt so long after it came is held
- * up by a node, which may never return. */
+/* If the process has not noticed an interrupt after this time, a node is
+ * holding it up, and may never return. */
 #define UNNOTICED_S 2u
 
 /* The signal handlers can report only through global variables. */
-static volatile sig_atomic_t interrupted; /* the signal, or 0 */
+static volatile sig_atomic_t interrupted; /* It holds the signal, or 0. */
 static volatile sig_atomic_t is_noticed;
 static struct timespec interrupted_at;
 
@@ -107,12 +106,12 @@ bool runner_is_ended_by_node(const struct sim_result *result)
            strcmp(result->check, "contract.step_refused_input") == 0;
 }
 
-/* The trace on its way to files. A buffer of `file` would be lost with the
- * process, so it has none, and what is not written yet is in `end`. */
+/* This sink writes the trace to files. `file` has no buffer, which would be
+ * lost with the process; `end` holds what is not written yet. */
 struct file_sink {
     struct sim_trace_sink base;
-    FILE *file; /* NULL: none */
-    int error;  /* errno of the first write that failed */
+    FILE *file; /* It may be NULL. */
+    int error;  /* It is the errno of the first write that failed. */
     struct death_trace end;
 };
 
@@ -150,7 +149,6 @@ static void file_sink_line(struct sim_trace_sink *base, const char *text,
     }
 }
 
-/* The trace in memory. */
 struct text_sink {
     struct sim_trace_sink base;
     struct sim_text text;
@@ -173,10 +171,10 @@ static void show_progress(struct progress_bar *bar,
     progress_bar_draw(bar, result->time_us, scenario->duration_us, text.text);
 }
 
-/* A run in progress. It points to itself, so it must not be moved. */
+/* A live run points to itself, so it must not be moved. */
 struct live_run {
     struct file_sink sink;
-    struct sim_options options; /* the simulation's, with that sink */
+    struct sim_options options; /* They send the trace to that sink. */
     uint64_t start_us;
     struct runner_mark mark;
 };
@@ -192,7 +190,7 @@ static void live_run_begin(struct live_run *live,
                          .echo = options->verbose}},
         .options = options->simulation,
         .start_us = wall_clock_us()};
-    file_sink_flush(&live->sink); /* what was written before */
+    file_sink_flush(&live->sink); /* This flushes what was written before. */
     if (options->trace != NULL || options->verbose) {
         live->options.trace = &live->sink.base;
     }
@@ -399,7 +397,7 @@ char *runner_story(const struct sim_scenario *scenario,
     struct text_sink sink = {.base = {text_sink_line}};
     *differs = false;
     if (outcome->result.is_silent) {
-        return NULL; /* it would take as long again */
+        return NULL; /* A second run would take as long again. */
     }
     struct sim_options again = options->simulation;
     const struct sim_result *first = &outcome->result;

@@ -1,6 +1,5 @@
-/* Runs one simulation to its end for a person who waits for it: with a progress
- * line, an ear for Ctrl-C, a look at the wall clock, and the trace on its way
- * to where it was asked for. */
+/* The runner takes one simulation to its end for a person who waits. It shows
+ * progress, watches for Ctrl-C, reads the wall clock, and writes the trace. */
 #ifndef TOOLS_RUNNER_H
 #define TOOLS_RUNNER_H
 
@@ -13,8 +12,8 @@
 
 #include <stdio.h>
 
-/* Looks at a run that is over, with its story if it has one, before it is gone.
- * Derive from it to add context. */
+/* A guest looks at a finished run, and at its story if it has one, before the
+ * run is freed. Derive from it to add context. */
 struct runner_guest {
     void (*look)(struct runner_guest *self,
                  const struct sim_simulation *simulation,
@@ -22,34 +21,37 @@ struct runner_guest {
 };
 
 struct runner_options {
-    struct sim_options simulation; /* its trace is set by the runner */
-    const char *node;              /* the word of its node_type (load/node.h) */
-    FILE *trace;                   /* in whatever format; NULL: none */
-    bool verbose;                  /* the trace, a story, to stderr as well */
-    bool tells_death; /* a node that takes the process with it: where that was
-                         (runner/death.h) */
-    bool situations;  /* all in the summary, not their number */
-    bool is_brief;    /* see sim_simulation_skip_statistics() */
-    struct sim_remarks *remarks; /* gets those of a run that is over; NULL */
-    struct sim_samples *samples; /* the same, but for runner_run_twice() */
-    struct runner_guest *guest;  /* of runner_explain(); NULL: nobody */
+    struct sim_options simulation; /* The runner sets its trace. */
+    const char *node; /* This word names its node_type (load/node.h). */
+    FILE *trace;      /* It gets the trace in any format, unless it is NULL. */
+    bool verbose;     /* The trace, a story, goes to stderr as well. */
+    /* If a node ends the process, a note says where in the run (death.h). */
+    bool tells_death;
+    /* The summary lists all coverage points, not their number. */
+    bool situations;
+    bool is_brief; /* See sim_simulation_skip_statistics(). */
+    /* These may be NULL. A finished run fills `remarks` and, except in
+     * runner_run_twice(), `samples`. Only runner_explain() calls `guest`. */
+    struct sim_remarks *remarks;
+    struct sim_samples *samples;
+    struct runner_guest *guest;
 };
 
 struct runner_outcome {
     struct sim_result result;
     uint64_t wall_us;
     struct runner_mark {
-        uint64_t slices; /* of the runner's loop; 0: none was made */
+        uint64_t slices; /* So many slices had run; 0 means no mark. */
         uint64_t hash;
-    } mark;           /* an early point of a run of programs */
-    bool interrupted; /* by Ctrl-C: the result is of the part that ran */
-    int trace_error;  /* errno of a trace that could not be written: the run
-                         was stopped there; else 0 */
-    char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE]; /* what was in the
-                         way of each unmet expectation, and
-                         [SIM_OBSTACLE_TO_PROGRESS]; empty: nobody asked, or it
-                         cannot be told */
-    struct sim_blame blame; /* only runner_explain() sets it */
+    } mark;           /* It is an early point of a run of programs. */
+    bool interrupted; /* Ctrl-C came, so the result covers the part that ran. */
+    /* If the trace could not be written, this errno stopped the run. */
+    int trace_error;
+    /* These say what was in the way of each unmet expectation, and of progress
+     * at [SIM_OBSTACLE_TO_PROGRESS]. A text is empty if it was not asked for,
+     * or is not known. */
+    char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
+    struct sim_blame blame; /* Only runner_explain() sets it. */
 };
 
 /* From now on Ctrl-C ends the current run in good order; a second one ends the
@@ -57,31 +59,29 @@ struct runner_outcome {
  * runner_is_interrupted() for two seconds. */
 void runner_catch_interrupt(void);
 
-/* Whether an interrupt was caught. */
 bool runner_is_interrupted(void);
 
-/* Whether a node ended the run: it refused its input, or is a program that did
- * not answer. Then that is what went wrong, even if it comes in another step
- * each time. */
+/* Returns whether a node ended the run: it refused its input, or is a program
+ * that did not answer. That is then the failure, even if its step varies. */
 bool runner_is_ended_by_node(const struct sim_result *result);
 
-/* `bar`, which was started, shows how far it has come; NULL: nothing does. */
+/* Runs the scenario. A started `bar` shows the progress, unless it is NULL. */
 void runner_run(const struct sim_scenario *scenario,
                 const struct runner_options *options, struct progress_bar *bar,
                 struct runner_outcome *outcome);
 
-/* The same, run twice side by side (sim/run/double_check.h): the outcome is of
- * the first. True if the two differ; then `difference` says how, and is to be
- * cleared. */
+/* Runs the scenario twice side by side (sim/run/double_check.h). The outcome is
+ * the first run's. Returns true if the two differ; `difference` then says how,
+ * and has to be cleared. */
 bool runner_run_twice(const struct sim_scenario *scenario,
                       const struct runner_options *options,
                       struct progress_bar *bar, struct runner_outcome *outcome,
                       struct sim_difference *difference);
 
-/* The same as runner_run(), with the story of the violation that ended the run,
- * or of the expectations that it missed, in at most `max_lines` lines (see
- * sim_simulation_tell_why()), and with the outcome's obstacles; the options
- * have `explain`. False if there was neither. */
+/* Does as runner_run(), with `explain` in the options, and finds the obstacles.
+ * `story` explains the violation or the missed expectations in at most
+ * `max_lines` lines (sim_simulation_tell_why()). Returns false if there was
+ * neither. */
 bool runner_explain(const struct sim_scenario *scenario,
                     const struct runner_options *options,
                     struct progress_bar *bar, size_t max_lines,
@@ -94,16 +94,15 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
                            const struct runner_options *options,
                            struct runner_outcome *outcome);
 
-/* Whether a second run differs up to the outcome's mark, if it has one. Of a
- * long run, that costs much less than runner_story(). */
+/* Returns whether a second run differs up to the outcome's mark, if it has one.
+ * For a long run, that costs much less than runner_story(). */
 bool runner_begins_otherwise(const struct sim_scenario *scenario,
                              const struct runner_options *options,
                              const struct runner_outcome *outcome);
 
-/* The story of the last `steps` steps of a run that ended in a violation or a
- * broken contract: it is run again, up to the same end. The string is to be
- * freed. NULL if the second run was interrupted, or if it differed from the
- * first, which `*differs` says: then something in it does not repeat. */
+/* Repeats a run that ended in a violation or a broken contract, and returns the
+ * story of its last `steps` steps, to be freed. Returns NULL if the second run
+ * was interrupted, or differed from the first, which sets `*differs`. */
 char *runner_story(const struct sim_scenario *scenario,
                    const struct runner_options *options,
                    const struct runner_outcome *outcome, uint64_t steps,

@@ -74,8 +74,8 @@ static cJSON *new_list(const struct sim_key *key, const cJSON *old)
     return list;
 }
 
-/* Returns what has to replace `old`, the value of `key` or NULL, for `part` to
- * lead into it, or NULL if it can stay. */
+/* Returns what has to replace `old` so that `part` can lead into it, or NULL if
+ * it can stay. `old` is the value of `key`, or NULL. */
 static cJSON *new_container(const struct sim_key *key, const cJSON *old,
                             const struct key_part *part)
 {
@@ -94,7 +94,7 @@ static cJSON *new_container(const struct sim_key *key, const cJSON *old,
     }
     cJSON *object = cJSON_CreateObject();
     if (key->type->form == SIM_FORM_OBJECT && key->type->item != NULL &&
-        cJSON_IsNumber(old)) { /* it is short for its first key */
+        cJSON_IsNumber(old)) { /* A number is short for the first key. */
         cJSON_AddNumberToObject(object, key->type->keys[0].name,
                                 old->valuedouble);
     }
@@ -174,7 +174,8 @@ static bool edit_within(struct edit *edit, size_t i, cJSON *container)
         return edit_value(edit, i, container,
                           json_member(container, part->name));
     }
-    if (part->kind == PART_POSITION) { /* the one after the last is added */
+    /* The position after the last adds an item. */
+    if (part->kind == PART_POSITION) {
         size_t room = (size_t)n_items + (cJSON_IsNull(edit->value) ? 0 : 1);
         return part->position < room
                    ? edit_value(
@@ -220,7 +221,7 @@ cJSON *settings_value(const char *word, const char *path)
 
 /* --- all of them ---------------------------------------------------------- */
 
-/* The settings, with another word or none in one place. */
+/* An attempt replaces the setting at `place` by `word`, or by nothing. */
 struct attempt {
     const cJSON *scenario;
     const struct arguments *settings;
@@ -423,7 +424,7 @@ static void restore(const struct edit *edit, size_t i, const cJSON *from,
             (cJSON_IsArray(item) && cJSON_IsArray(there))) {
             restore(edit, i + 1, item, there);
         } else if (cJSON_IsNull(edit->value)) {
-            continue; /* what it removes is gone with the rest */
+            continue; /* What it removes is gone with the rest. */
         } else if (there == NULL) {
             /* The copy has the member's name. */
             cJSON_AddItemToArray(to, cJSON_Duplicate(item, 1));

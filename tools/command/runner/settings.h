@@ -1,6 +1,5 @@
-/* Settings: words of the form KEY=VALUE (key_path.h, values.h) that change the
- * text of a scenario, as if its file said so. The value null removes a key or
- * an item. */
+/* A setting, KEY=VALUE (key_path.h, values.h), changes a scenario's text as if
+ * its file said so. The value null removes a key or an item. */
 #ifndef TOOLS_SETTINGS_H
 #define TOOLS_SETTINGS_H
 
@@ -33,9 +32,9 @@ char *settings_apply(const struct arguments *settings, const char *file,
 char *settings_try(const struct arguments *settings, const char *bytes,
                    size_t size);
 
-/* Gives each key that the settings name the value again that it has in `set`,
- * the scenario that they made. `adapted` is a copy of that, in which no value
- * has moved to another place. */
+/* Resets each key of `adapted` that the settings name to its value in `set`,
+ * the scenario that they made. `adapted` is a changed copy of `set`, in which
+ * no value has moved to another place. */
 void settings_restore(const struct arguments *settings, const cJSON *set,
                       cJSON *adapted);
 

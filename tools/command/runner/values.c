@@ -17,7 +17,7 @@
 /* Numbers with more digits may not be exact. */
 #define EXACT_DIGITS 15u
 
-/* The type of a key that the format lacks. The reader will refuse it. */
+/* A key that the format lacks has this type. The reader will refuse it. */
 static const struct sim_key_type any_type = {.form = SIM_FORM_WORD};
 
 static struct sim_key key_of_member(const struct sim_key *key, const char *name)
@@ -43,7 +43,8 @@ static struct sim_key key_of_item(const struct sim_key *key)
 struct reader {
     const char *at;
     unsigned depth;
-    const char *expected; /* what is missing at `at`; NULL: all is well */
+    /* This says what is missing at `at`, or is NULL if all is well. */
+    const char *expected;
 };
 
 static cJSON *read_word(enum sim_form form, const char *word)

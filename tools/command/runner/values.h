@@ -1,4 +1,4 @@
-/* The values of a scenario as a command line writes them: JSON in which
+/* A command line writes the values of a scenario as JSON in which
  * quotation marks may be left out, and in which A..B is a range or a uniform
  * distribution, whichever the key takes:
  *

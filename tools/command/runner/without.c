@@ -9,10 +9,10 @@
 
 #define PREFIX "/nemeses/"
 
-/* Room for the digits of a position. */
+/* This is room for the digits of a position. */
 #define MAX_DIGITS 12u
 
-/* Reads the item at `*list`, which moves to the next one, or becomes NULL.
+/* Reads the item at `*list`, and moves `*list` to the next one, or to NULL.
  * Returns false if the item is malformed. */
 static bool next_item(const char **list, uint32_t *place)
 {

@@ -1,9 +1,8 @@
-/* Nemeses that are left out of a run: "/nemeses/3,/nemeses/7".
+/* A list such as "/nemeses/3,/nemeses/7" leaves these nemeses out of a run.
  *
  * They never act. Each nemesis draws from a stream of its own, and a scenario
- * draws by place in the file, so everything else is drawn as it was before: of
- * two runs of one seed, with and without a nemesis, the first difference is
- * what that nemesis did. */
+ * draws by place in the file, so everything else is drawn as before. So two
+ * runs of one seed, with and without a nemesis, first differ by what it did. */
 #ifndef TOOLS_WITHOUT_H
 #define TOOLS_WITHOUT_H
 
