@@ -39,7 +39,7 @@ static void add_names(struct arguments *all, const char *folder,
     struct arguments names;
     folder_stems(folder, suffix, &names);
     for (size_t i = 0; i < names.count; i++) {
-        if (strcmp(names.argv[i], "go") != 0) { /* that kit builds folders */
+        if (strcmp(names.argv[i], "go") != 0) { /* That kit builds folders. */
             arguments_add(all, "%s", names.argv[i]);
         }
     }

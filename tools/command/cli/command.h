@@ -1,29 +1,30 @@
-/* What a command of raftsim is given, and the exit codes that all share. */
+/* This header has a command's arguments, and the exit codes that all share. */
 #ifndef TOOLS_COMMAND_H
 #define TOOLS_COMMAND_H
 
 enum exit_code {
     EXIT_AS_EXPECTED = 0,
-    EXIT_UNEXPECTED = 1, /* a violation, or an unmet expectation */
-    EXIT_BAD_INPUT = 2,  /* the user's mistake: usage, files, scenarios */
-    EXIT_BROKEN = 3,     /* a node or the simulator broke its contract */
+    EXIT_UNEXPECTED = 1, /* A run had a violation, or an unmet expectation. */
+    EXIT_BAD_INPUT = 2,  /* The user's usage, files or scenarios are wrong. */
+    EXIT_BROKEN = 3,     /* A node or the simulator broke its contract. */
     EXIT_INTERRUPTED = 130,
 };
 
-/* How command lines and files name this project's own Raft. */
+/* Command lines and files call this project's own Raft by this name. */
 #define NODE_BUILTIN "builtin"
 
-/* A sentence on what this build lacks for the command 'view', or NULL. */
+/* This sentence says what this build lacks for 'view'. It may be NULL. */
 extern const char *const cmd_view_lacks;
 
-/* A command line whose options are valid. */
+/* The options of this command line are valid. */
 struct command_line {
-    const char *program; /* as typed: for commands that a person can paste */
+    /* The name is as typed, for commands that a person can paste. */
+    const char *program;
     const char *command;
-    void *values; /* the command's struct, as its options filled it */
+    void *values; /* The options have filled this struct of the command. */
     char **operands;
     int n_operands;
-    char **words; /* all after the program's name; NULL ends them */
+    char **words; /* These follow the program's name, and NULL ends them. */
 };
 
 struct help_page;

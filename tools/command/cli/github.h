@@ -1,5 +1,5 @@
-/* Annotations for GitHub, where its runner starts the command: lines that the
- * runner looks for in the output, and shows beside the files of a change. */
+/* GitHub's runner looks for annotations in the output of a command that it
+ * starts, and shows them beside the files of a change. */
 #ifndef TOOLS_GITHUB_H
 #define TOOLS_GITHUB_H
 

@@ -1,4 +1,4 @@
-/* What all formats of help pages share. */
+/* All formats of help pages share these functions. */
 #include "tools/command/cli/help.h"
 
 #include <stdlib.h>

@@ -1,8 +1,5 @@
-/* Commands and help pages as data, and what prints them.
- *
- * A command is a help_page beside its code. Parsing, --help, the man pages and
- * the completions for shells are all made from it.
- */
+/* Commands and help pages are data. A command is a help_page beside its code,
+ * from which its parsing, --help, man page and shell completions are made. */
 #ifndef TOOLS_HELP_H
 #define TOOLS_HELP_H
 
@@ -13,7 +10,7 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/options.h"
 
-/* One of:
+/* A line is one of these:
  *   {NULL, "text"}     a paragraph;
  *   {"term", "text"}   a term and its meaning; a term that begins with spaces
  *                      belongs to the one above;
@@ -25,49 +22,48 @@ struct help_line {
 };
 
 struct help_section {
-    const char *heading; /* NULL ends the list */
+    const char *heading; /* NULL ends the list. */
     const struct help_line *lines;
 };
 
 struct help_format;
 
-/* What a command takes after its options; shells complete it. */
+/* A command takes these after its options, and shells complete them. */
 enum help_operands {
     OPERANDS_NONE,
-    OPERANDS_SCENARIOS, /* JSON files, and the names of shipped scenarios */
-    OPERANDS_FILES,     /* JSON files */
+    OPERANDS_SCENARIOS, /* It takes JSON files and shipped scenarios. */
+    OPERANDS_FILES,     /* It takes JSON files. */
     OPERANDS_FOLDER,
     OPERANDS_PAGES,
 };
 
 struct help_page {
-    const char *name; /* "run"; "" for the overview */
-    char chapter;     /* the man section: '1' commands, '5' files, '7' others */
-    const char *purpose; /* "run scenarios and report the results" */
-    /* NULL if the page is not a command's. Then it has no usage or options. */
+    const char *name; /* An example is "run". The overview has "". */
+    char chapter; /* Its man section is '1' (commands), '5' (files) or '7'. */
+    /* The purpose is a phrase like "run scenarios and report the results". */
+    const char *purpose;
+    /* A page that is not a command's has NULL, and no usage or options. */
     enum exit_code (*run)(const struct command_line *line);
-    /* What follows the name on a command line; the options that it does not
-     * mention are added to it. */
+    /* This follows the name on a command line. Options it omits are added. */
     const char *usage;
     const struct option_row *options;
-    size_t size; /* the size of the struct that they fill */
+    size_t size; /* The struct that they fill has this size. */
     enum help_operands operands;
-    /* Ends the error "COMMAND needs ..." for a line without operands; NULL:
-     * that is not an error, or `run` decides. */
+    /* This ends the error "COMMAND needs ..." for a line without operands. With
+     * NULL, that is not an error, or `run` decides. */
     const char *needs;
-    bool needs_one; /* several operands are that error too */
+    bool needs_one; /* Several operands are that error too. */
     const struct help_section *sections;
-    void (*verbatim)(FILE *out); /* prints in place of a page; or NULL */
-    /* Prints sections made from other tables, after the first one; or NULL. */
+    void (*verbatim)(FILE *out); /* If set, it prints in place of a page. */
+    /* If set, it prints sections from other tables, after the first one. */
     void (*more)(const struct help_format *format, FILE *out);
-    /* Prints the page's table for the manual; or NULL. */
+    /* If set, it prints the page's table for the manual. */
     void (*markdown)(FILE *out);
     /* Prints the table of this name, if the page has several. Returns false,
      * after printing an error, if there is none. */
     bool (*table)(const char *name, FILE *out);
 };
 
-/* How a page is printed. */
 struct help_format {
     void (*begin)(const struct help_page *page, FILE *out);
     void (*heading)(const char *heading, FILE *out);
@@ -79,11 +75,11 @@ struct help_format {
 extern const struct help_format help_as_text;
 extern const struct help_format help_as_man;
 
-/* Sections that several pages have. */
+/* Several pages share these sections. */
 extern const struct help_line help_environment[];
 extern const struct help_line help_run_exit[];
 
-/* The two lines of an example that write lost.json, a scenario that fails. */
+/* These two lines of an example write lost.json, a scenario that fails. */
 extern const char help_failing_scenario[];
 extern const char help_failing_scenario_end[];
 

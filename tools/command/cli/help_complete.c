@@ -1,4 +1,4 @@
-/* What may follow on a command line, for the completions of the shells. */
+/* This file finds what may follow on a command line, for shell completions. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,8 +12,8 @@
 struct completion {
     FILE *out;
     const struct help_page *const *pages;
-    const char *begins; /* what each offered word has to begin with */
-    /* What a shell takes for a part of the word: "--trace-format=". */
+    const char *begins; /* Each offered word has to begin with this. */
+    /* A shell takes this for a part of the word: "--trace-format=". */
     char before[HELP_TERM_SIZE];
 };
 
@@ -100,8 +100,8 @@ static void offer_pages(const struct completion *at, bool commands_only)
     }
 }
 
-/* Returns the option that `word` names, "-s" or "--seed", if it takes an
- * argument; `size` bytes of it count. */
+/* Returns the option, such as "-s" or "--seed", that the first `size` bytes of
+ * `word` name, if it takes an argument. */
 static const struct option_row *find_option(const struct option_table *table,
                                             const char *word, size_t size)
 {

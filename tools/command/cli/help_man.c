@@ -1,4 +1,4 @@
-/* The help pages as man pages: the macros of man(7). */
+/* This file prints the help pages as man pages, with the macros of man(7). */
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/command/cli/help.h"
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-/* The indentation of a term that belongs to another. */
+/* A term that belongs to another is indented by so much. */
 #define STEP 4u
 
 /* Lines of the source are broken before a word that would end beyond this. */

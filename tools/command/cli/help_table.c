@@ -1,4 +1,4 @@
-/* The manual's table of all options. */
+/* This file prints the manual's table of all options. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,13 +7,13 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/help.h"
 
-/* An option, and the commands for which it has this meaning. */
+/* The option has the same meaning for these commands. */
 struct entry {
     struct option_row option;
     struct sim_text commands;
 };
 
-/* Sorted by name, and then in the order of their first commands. */
+/* They are sorted by name, and then in the order of their first commands. */
 struct entries {
     struct entry *items;
     size_t count, capacity;

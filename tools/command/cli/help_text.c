@@ -1,4 +1,4 @@
-/* The help pages as text, for a terminal of 80 columns. */
+/* This file prints the help pages as text, for a terminal of 80 columns. */
 #include "tools/command/cli/help.h"
 
 #include <string.h>

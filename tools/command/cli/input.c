@@ -40,7 +40,7 @@ static char *read_all(FILE *stream, size_t most, size_t *size)
         free(text);
         return NULL;
     }
-    text[*size] = '\0'; /* there was room for more */
+    text[*size] = '\0'; /* The last read left room for this. */
     return text;
 }
 
@@ -100,7 +100,7 @@ static char *from_utf16(char *text, size_t *size)
     }
     char *converted = sim_calloc(*size / 2 * 3 + 1, 1);
     size_t end = 0;
-    uint32_t before = 0; /* the first half of a pair */
+    uint32_t before = 0; /* It keeps the first half of a surrogate pair. */
     for (size_t i = 0; i + 1 < *size; i += 2) {
         uint32_t code = (uint32_t)bytes[i + (size_t)high] << 8 |
                         bytes[i + 1 - (size_t)high];

@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/units.h"
 
-/* A hundred years. */
+/* This is a hundred years. */
 #define MAX_DURATION_US (UINT64_C(3155760000) * 1000000u)
 
 /* No process and no page fits into less than MIN_BYTES. */

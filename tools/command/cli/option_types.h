@@ -1,13 +1,13 @@
-/* The usual types of options, each with the C type of its field. A field that
- * is all zero means that the option was not given. Choices, seeds, sizes and
- * shares have no `write` so far, because no worker gets one of them. */
+/* These are the usual types of options. A field that is all zero means that the
+ * option was not given. Choices, seeds, sizes and shares have no `write`,
+ * because no worker gets one of them. */
 #ifndef TOOLS_OPTION_TYPES_H
 #define TOOLS_OPTION_TYPES_H
 
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/seeds.h"
 
-/* The largest whole number that JSON holds exactly, and so the `max` of an
+/* JSON holds whole numbers exactly up to this one, so it is the `max` of an
  * option that is saved in a file and read back. */
 #define OPTION_JSON_MAX ((UINT64_C(1) << 53) - 1)
 
@@ -18,33 +18,34 @@ struct option_number {
 
 struct option_seeds {
     bool given;
-    bool from_input; /* "-", which only a worker takes: it reads its batches */
+    /* The value is "-", which only a worker takes: it reads its batches. */
+    bool from_input;
     struct seeds range;
 };
 
-/* bool */
+/* It sets a bool. */
 extern const struct option_type option_flag;
 
-/* const char *: any text */
+/* It sets a `const char *` to any text. */
 extern const struct option_type option_text;
 
-/* struct arguments: any text, each time that the option is given */
+/* It adds any text to a struct arguments, each time that it is given. */
 extern const struct option_type option_list;
 
-/* An enum: the position of the word among the row's `choices` */
+/* It sets an enum to the position of the word among the row's `choices`. */
 extern const struct option_type option_choice;
 
-/* uint64_t: from 1 to the row's `max` */
+/* It sets a uint64_t, from 1 to the row's `max`. */
 extern const struct option_type option_count;
 
-/* struct option_number: from 0 to the row's `max` */
+/* It sets a struct option_number, from 0 to the row's `max`. */
 extern const struct option_type option_number;
 
-/* struct option_seeds: "A..B" */
+/* It sets a struct option_seeds from "A..B". */
 extern const struct option_type option_seeds;
 
-/* uint64_t, in the units of scenarios (sim/scenario/units.h): microseconds,
- * above 0; bytes, 1 MiB at least; parts per million, up to 100%. */
+/* These read units (sim/scenario/units.h) into a uint64_t: microseconds above
+ * 0, bytes from 1 MiB on, and parts per million up to 100%. */
 extern const struct option_type option_duration, option_size, option_share;
 
 /* These are the parts of option_text, for types that share one of them. */

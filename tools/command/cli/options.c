@@ -10,7 +10,7 @@
 
 #include "sim/base/json.h"
 
-/* What getopt_long() returns for the long name of row 0: above all letters. */
+/* getopt_long() returns this, which is above all letters, for row 0's name. */
 #define FIRST_ROW 256
 
 /* --- the table ------------------------------------------------------------ */
@@ -123,7 +123,7 @@ static void explain(const struct option_table *table, int key, const char *word)
     }
 }
 
-/* The table as getopt_long() wants it. */
+/* getopt_long() wants the table in this form. */
 struct syntax {
     struct option longs[OPTIONS_MAX * (1 + OPTIONS_MAX_ABBREVIATIONS) + 1];
     char letters[2 * OPTIONS_MAX + 2];

@@ -1,12 +1,11 @@
-/* Options as rows of a table. A row names a field of the command's struct;
+/* Options are rows of a table. A row names a field of the command's struct;
  * parsing, help, man pages, completions, the manual's table and the command
  * lines of workers all follow from it.
  *
  * The syntax is GNU's: long options may be shortened while they stay
- * unambiguous, options may follow operands, and `--` ends them. Of an option
- * that is given twice the last counts, unless it is a list. Built on
- * getopt_long(), so one command line a process.
- */
+ * unambiguous, options may follow operands, and `--` ends them. If an option is
+ * given twice, the last counts, unless it is a list. The parser uses
+ * getopt_long(), so a process can parse only one command line. */
 #ifndef TOOLS_OPTIONS_H
 #define TOOLS_OPTIONS_H
 
@@ -21,56 +20,55 @@
 
 struct option_row;
 
-/* How a field is read and written. The usual ones are in option_types.h. */
+/* A type reads and writes a field. The usual ones are in option_types.h. */
 struct option_type {
     /* Returns false after options_refuse(). `text` is NULL for a flag, and
      * outlives the field. */
     bool (*read)(const struct option_row *row, const char *text, void *field);
-    /* Adds the text of each value that the field holds: none if it is all zero.
-     * May be NULL if no such option leaves this process. */
+    /* Adds the text of each value in the field, and none if that is all zero.
+     * It may be NULL if no such option leaves this process. */
     void (*write)(const void *field, struct arguments *values);
-    /* Sets a default that no text can state; or NULL. */
+    /* Sets a default that no text can state. It may be NULL. */
     void (*preset)(void *field);
-    /* Releases what `read` has allocated; or NULL. */
+    /* Releases what `read` has allocated. It may be NULL. */
     void (*release)(void *field);
     /* Workers get "--name=value" in one word, which wrapper scripts match. */
     bool is_joined;
 };
 
-/* What a shell offers as the value, beside the row's choices. */
+/* A hint says what a shell offers as the value, beside the row's choices. */
 enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 
-/* Which command lines an option is passed on to. Each includes those before. */
+/* An option is passed on to these command lines. Each includes those before. */
 enum option_reach {
-    REACH_PROCESS, /* none */
-    REACH_WORKERS, /* the command lines of workers */
-    REACH_REPEATS, /* those that reproduce a run, because it can change the
-                      result */
+    REACH_PROCESS, /* It is not passed on. */
+    REACH_WORKERS, /* Workers get it. */
+    /* Commands that reproduce a run get it, because it can change a result. */
+    REACH_REPEATS,
 };
 
-/* An option, or a group of them. A row that is all zero ends a list of rows. */
+/* A row is an option or a group of them. An all-zero row ends a list. */
 struct option_row {
     const char *name;
-    char letter; /* 's'; 0: none */
-    /* Abbreviations that a release took, and that a later option would make
-     * ambiguous. */
+    char letter; /* It is 0 if the option has no short form. */
+    /* A release took these, and a later option would make them ambiguous. */
     const char *abbreviations[OPTIONS_MAX_ABBREVIATIONS];
-    const char *value; /* "N"; NULL: it is a flag */
+    const char *value; /* Help shows this, such as "N". A flag has NULL. */
     const struct option_type *type;
-    size_t offset;      /* the field's, in the struct that the rows describe */
-    const char *preset; /* the default, as typed; NULL: the field is zero */
-    uint64_t max;       /* the largest number; 0: UINT64_MAX */
-    const char *const *choices; /* words to offer; NULL ends them */
+    size_t offset; /* The field is here in the struct that the rows describe. */
+    const char *preset; /* It is the default, as typed. NULL leaves zero. */
+    uint64_t max;       /* No number may be larger. 0 means UINT64_MAX. */
+    const char *const *choices; /* These words are offered; NULL ends them. */
     enum option_hint hint;
     enum option_reach reach;
-    const char *commands; /* "run sweep": only they take it; NULL: any */
-    const char *help;     /* one paragraph; the preset is appended */
-    /* Instead of an option: the rows of the struct at `offset`, which several
-     * commands share. They have no groups themselves. */
+    /* Only these commands take it, such as "run sweep". NULL means all. */
+    const char *commands;
+    const char *help; /* It is one paragraph, and the preset is appended. */
+    /* A group is not an option, but has the rows of the struct at `offset`,
+     * which several commands share. Those rows have no groups themselves. */
     const struct option_row *group;
 };
 
-/* The options of one command. */
 struct option_table {
     struct option_row rows[OPTIONS_MAX];
     size_t count;
@@ -83,8 +81,8 @@ void options_list(struct option_table *table, const struct option_row *rows,
 
 enum options_result {
     OPTIONS_GOOD,
-    OPTIONS_HELP,  /* --help was given; what follows it is not read */
-    OPTIONS_WRONG, /* the reason is on stderr */
+    OPTIONS_HELP,  /* --help was given, and what follows it is not read. */
+    OPTIONS_WRONG, /* The reason is on stderr. */
 };
 
 /* Sets the fields of `values`, which are zero, from the presets and then from
@@ -117,8 +115,8 @@ bool options_refuse(const char *name, const char *text, const char *format, ...)
 void options_unknown(const char *what, const char *given,
                      const char *const *known, size_t count);
 
-/* Points to the help page `page` on stderr, after a usage error; NULL: to the
- * overview. */
+/* Points to the help page `page`, or to the overview if that is NULL, on stderr
+ * after a usage error. */
 void options_hint(const char *page);
 
 /* Prints a usage error of `command` with that hint. Returns false. */

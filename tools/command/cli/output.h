@@ -1,6 +1,6 @@
-/* Files that a command writes. An existing file is replaced only if it holds an
- * earlier output of the same kind, because `sweep --json *.json` names a
- * scenario as the place for a report, and the user may have no copy of it. */
+/* A command replaces an existing file only if that holds an earlier output of
+ * the same kind, because `sweep --json *.json` names a scenario as the place
+ * for a report, and the user may have no copy of it. */
 #ifndef TOOLS_OUTPUT_H
 #define TOOLS_OUTPUT_H
 
@@ -21,7 +21,7 @@ bool output_check(const char *option, const char *path, enum file_kind kind);
 
 struct output_file {
     const char *option;
-    const char *path; /* "-": standard output; NULL: not wanted */
+    const char *path; /* "-" is standard output, and NULL means not wanted. */
     enum file_kind kind;
 };
 

@@ -43,7 +43,7 @@ char *quoting_command(const char *program, const char *command,
     return line.bytes;
 }
 
-/* Moves behind a word as add_quoted() writes it; false if there is none. */
+/* Skips a word as add_quoted() writes it. Returns false if there is none. */
 static bool skip_word(const char **at)
 {
     const char *begin = *at;

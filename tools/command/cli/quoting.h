@@ -1,4 +1,4 @@
-/* Command lines that a person can paste into a shell. */
+/* These functions make command lines that a person can paste into a shell. */
 #ifndef TOOLS_QUOTING_H
 #define TOOLS_QUOTING_H
 

@@ -1,7 +1,6 @@
-/* The scenario files that a command line names. A folder stands for the files
- * in it whose names end with .json, in the order of names; folders in it and
- * hidden files are left out. For the names of shipped scenarios, see shipped.h.
- */
+/* A command line names scenario files or folders. A folder stands for its
+ * *.json files, in the order of names, without its folders and hidden files.
+ * For the names of shipped scenarios, see shipped.h. */
 #ifndef TOOLS_SCENARIO_FILES_H
 #define TOOLS_SCENARIO_FILES_H
 
@@ -17,8 +16,7 @@ bool scenario_files_add(struct arguments *files, char **operands, int count);
 
 bool scenario_files_is_folder(const char *path);
 
-/* Adds the files of one folder. `what` names them in an error: "saved
- * failures". */
+/* Adds one folder's files. An error calls them `what`: "saved failures". */
 bool scenario_files_add_folder(struct arguments *files, const char *folder,
                                const char *what);
 

@@ -1,4 +1,4 @@
-/* The scenarios that come with raftsim, which a command line names without a
+/* Some scenarios come with raftsim, and a command line names them without a
  * path: "leader-crash", "etcd/change-torn". */
 #ifndef TOOLS_SHIPPED_H
 #define TOOLS_SHIPPED_H

@@ -42,7 +42,7 @@ static bool is_name(const char *node)
 static bool is_anchored(const char *node)
 {
     static const char between[] = SPACES "'\"=";
-    if (access(node, F_OK) == 0) { /* a path, which may have spaces */
+    if (access(node, F_OK) == 0) { /* It is a path, which may have spaces. */
         return node[0] == '/';
     }
     char *words = sim_strdup(node);
@@ -123,7 +123,7 @@ static int open_store(enum store store, bool make)
     return folder;
 }
 
-/* A file of the store. Its name only finds it: the whole text has to agree. */
+/* The name only finds a file of the store; its whole text has to agree. */
 struct record {
     struct sim_text text;
     char name[32];
@@ -169,7 +169,7 @@ static bool put(int store, const struct record *record)
     return close(file) == 0 && written;
 }
 
-/* Returns whether a store has the node; with `add`, after adding it. */
+/* Returns whether a store has the node. With `add`, it adds the node first. */
 static bool is_stored(const char *node, const char *folder, bool add)
 {
     struct record record = record_of(node, folder);

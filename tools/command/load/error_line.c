@@ -3,11 +3,11 @@
 #include <ctype.h>
 #include <string.h>
 
-/* What may stand before a form. */
+/* The start says what may stand before a form. */
 enum start {
     STARTS_LINE,
     STARTS_WORD,
-    ENDS_NAME, /* anything: the form is the end of a class's name */
+    ENDS_NAME, /* Anything may, because the form ends the name of a class. */
 };
 
 /* Each form contains "rror", "xception", "panic" or "ssert". Releases took any
@@ -56,7 +56,7 @@ bool error_line_matches(const char *line)
 {
     size_t indent = strspn(line, " \t");
     if (indent > 0 && strncmp(line + indent, "at ", 3) == 0) {
-        return false; /* a frame of the stack, below the error */
+        return false; /* It is a frame of the stack, below the error. */
     }
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
         if (has_form(line + indent, &forms[i])) {

@@ -1,4 +1,4 @@
-/* XOPEN: wordexp(). */
+/* wordexp() needs XOPEN. */
 #define _XOPEN_SOURCE 700
 
 #include "tools/command/load/launch.h"
@@ -89,7 +89,8 @@ static void set_variables(void)
     char *folder = package != NULL ? realpath(package, NULL) : NULL;
     char *command = realpath("/proc/self/exe", NULL);
     setenv("PYTHONUNBUFFERED", "1", 0);
-    setenv("PYTHONHASHSEED", "0", 0); /* the order of sets of strings */
+    /* A fixed seed fixes the order of sets of strings. */
+    setenv("PYTHONHASHSEED", "0", 0);
     if (folder != NULL) {
         add_python_path(folder);
     }
@@ -110,7 +111,7 @@ static bool is_assignment(const char *word)
     return size > 0 && word[size] == '=';
 }
 
-/* Splits a command. env(1) sets its leading variables, only for it. */
+/* Splits a command. env(1) sets its leading variables for that command only. */
 static struct arguments split(const char *line, size_t *program)
 {
     struct arguments words = {0};

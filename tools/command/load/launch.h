@@ -1,17 +1,17 @@
-/* The command line of a program that a word of --node names. */
+/* The kind of a word of --node decides the command line of its program. */
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 
 #include "tools/command/cli/arguments.h"
 
 enum launch_kind {
-    LAUNCH_NONE,    /* a shared object, or nothing that is known */
-    LAUNCH_COMMAND, /* it has a space in it, and is not the name of a file */
-    LAUNCH_KIT,     /* a name: NAME.kit prints the command line */
-    LAUNCH_FOLDER,  /* a folder of Go code: go.kit builds it */
-    LAUNCH_PYTHON,  /* a file *.py that is not executable */
-    LAUNCH_NATIVE,  /* a file *.json: the settings of the native kit */
-    LAUNCH_FILE,    /* a path that can be run, unless it can be loaded */
+    LAUNCH_NONE,    /* It is a shared object, or nothing that is known. */
+    LAUNCH_COMMAND, /* It has a space in it, and is not the name of a file. */
+    LAUNCH_KIT,     /* It is a name, and NAME.kit prints the command line. */
+    LAUNCH_FOLDER,  /* It is a folder of Go code, which go.kit builds. */
+    LAUNCH_PYTHON,  /* It is a file *.py that is not executable. */
+    LAUNCH_NATIVE,  /* It is a file *.json with settings of the native kit. */
+    LAUNCH_FILE,    /* It is a path that can be run, unless it can be loaded. */
 };
 
 enum launch_kind launch_kind_of(const char *word);

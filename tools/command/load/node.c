@@ -49,7 +49,7 @@ static bool is_named_as_library(const char *path)
     return size >= 3 && strcmp(path + size - 3, ".so") == 0;
 }
 
-/* The commands that run a file with this ending. */
+/* Each of these commands runs the files with its ending. */
 static const struct interpreter {
     const char *ending, *command;
 } interpreters[] = {

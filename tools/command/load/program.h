@@ -1,5 +1,5 @@
-/* Nodes that are programs: each life of a node has a process, which gets a line
- * of JSON for each input and prints a line for each answer. The page
+/* A node can be a program. Each of its lives then has a process, which gets a
+ * line of JSON for each input and prints a line for each answer. The page
  * tools/manual/protocol.md has the protocol. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
@@ -20,7 +20,7 @@ const struct sim_node_type *program_type(const char *word,
  * a valid first answer, after printing its own error on stderr. */
 bool program_check_start(void);
 
-/* Frees the last type, of which no node is left. */
+/* Frees the last type. None of its nodes may be left. */
 void program_forget(void);
 
 /* The check of a program that crashed begins with this. */
@@ -31,11 +31,12 @@ bool program_is_type(const struct sim_node_type *type);
 /* Returns whether it is a program whose processes serve several runs. */
 bool program_stays_alive(const struct sim_node_type *type);
 
-/* The limits that a program declares; 0: none. */
+/* A program declares these limits. 0 means no limit. */
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
     uint64_t max_command_bytes;
-    uint64_t timeouts_us; /* the sum of its shortest and longest */
+    /* This is the sum of its shortest and longest election timeout. */
+    uint64_t timeouts_us;
 };
 
 struct program_limits program_limits(const struct sim_node_type *type);
@@ -50,7 +51,7 @@ bool program_print_unstated_limit(const struct sim_node_type *type);
 const struct arguments *program_substituted(const struct sim_node_type *type);
 
 /* Returns the name that a program declares for its build, which is safe to
- * print; or NULL. `type` may be NULL. */
+ * print, or NULL. `type` may be NULL. */
 const char *program_binary(const struct sim_node_type *type);
 
 /* Returns the features that a program of this kind can have: those of the
@@ -73,30 +74,30 @@ struct program_watcher {
 /* Returns whether it is a program that declares `watches`. */
 bool program_watches(const struct sim_node_type *type);
 
-/* Sets the watcher of all such programs; NULL: none. */
+/* Sets the watcher of all such programs. NULL removes it. */
 void program_set_watcher(struct program_watcher *watcher);
 
-/* Where the debugger of a program is to stop. */
+/* The debugger of a program is to stop here. */
 struct program_stop {
     uint64_t step;
-    char *function; /* of a statement in that step; NULL: its first one */
+    /* These name a statement in that step. NULL means its first one. */
+    char *function;
     uint64_t line;
 
     /* The run sets these. */
     uint64_t steps_made;
-    bool is_sent;        /* to a node */
-    uint64_t stopped_in; /* the last step in which it has stopped, or 0 */
+    bool is_sent;        /* A node has got the stop. */
+    uint64_t stopped_in; /* It last stopped in this step, or never if 0. */
 };
 
 /* Returns whether it is a program that declares `debugs`. */
 bool program_debugs(const struct sim_node_type *type);
 
-/* Sets the stop for the next run of such a program; NULL: none. The debugger
- * uses standard input and output, and if the user quits, this process ends. */
+/* Sets the stop, or NULL, for the next run of such a program. The debugger uses
+ * standard input and output, and if the user quits, this process ends. */
 void program_set_stop(struct program_stop *stop);
 
-/* The keys of a declaration and of an answer, with what they mean. No others
- * are accepted. */
+/* These explain all the keys that a declaration and an answer may have. */
 extern const struct help_line program_declaration_keys[];
 extern const struct help_line program_answer_keys[];
 

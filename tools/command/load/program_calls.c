@@ -1,7 +1,6 @@
-/* The system calls of a program (sim/kernel/kernel.h), and their replies.
- *
- * A step may have many calls, and their form is fixed, so they are read here
- * without the parser of JSON. */
+/* This file serves the system calls of a program (sim/kernel/kernel.h). A step
+ * may have many calls, and their form is fixed, so they are read without the
+ * parser of JSON. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

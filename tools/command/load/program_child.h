@@ -1,4 +1,4 @@
-/* A process that answers each line with a line. */
+/* The child is a process that answers each line with a line. */
 #ifndef TOOLS_PROGRAM_CHILD_H
 #define TOOLS_PROGRAM_CHILD_H
 
@@ -11,38 +11,40 @@
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
-/* With all but its first four members zero, it is not started. */
+/* Before the start, all but the first four members are zero. */
 struct program_child {
-    /* The limit for an answer, as process/stopwatch.h measures it. The
+    /* An answer may take this long, as process/stopwatch.h measures it. The
      * first answer includes the start. */
     unsigned patience_s;
-    bool quiet;            /* its standard error is not passed on */
-    struct sim_text *kept; /* if quiet, gets the start of that; or NULL */
+    bool quiet;            /* Its standard error is not passed on. */
+    struct sim_text *kept; /* If `quiet`, this gets its start, unless NULL. */
     /* It is the first process. It gets a hint if it seems to wait without
      * having answered, and all cores, because it may compile the program. */
     bool hints;
     bool started;
     struct child process;
-    char *text; /* what it has printed since the last input */
+    char *text; /* It has printed this since the last input. */
     size_t size, capacity;
-    size_t answered; /* so many bytes of that were the answer */
-    char problem[PROGRAM_PROBLEM_SIZE]; /* what it did wrong: a sentence */
+    size_t answered; /* So many bytes of that were the answer. */
+    /* This sentence says what it did wrong. */
+    char problem[PROGRAM_PROBLEM_SIZE];
     struct sim_program_end end;
-    char line[512]; /* the start of an unfinished line on its standard error */
+    char line[512]; /* An unfinished line on its standard error begins so. */
     size_t n_line;
-    char last_line[128]; /* the last line there that states an error, or else
-                            the last */
-    bool states_error;   /* `last_line` is one, and came after the last input */
-    char place[SIM_CAUSE_SIZE]; /* the last function in a traceback there */
+    /* This is the last line there that states an error, or else the last. */
+    char last_line[128];
+    bool states_error; /* That line is an error since the last input. */
+    /* A traceback there named this function last. */
+    char place[SIM_CAUSE_SIZE];
 };
 
 /* Starts the program. Its standard error goes to this process's, unless
  * `child->quiet`. Returns false if that fails, and sets `child->problem`. */
 bool program_child_start(struct program_child *child, char *const *argv);
 
-/* Sends the line `text`, and waits for the answer: `*line`, with a NUL in place
- * of its newline, valid until the next input. Returns false if none comes, and
- * sets `child->problem`. */
+/* Sends the line `text`, and waits for the answer. `*line` gets that, with a
+ * NUL in place of its newline, and is valid until the next input. Returns false
+ * if none comes, and sets `child->problem`. */
 bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line);
 
@@ -50,7 +52,7 @@ bool program_child_ask(struct program_child *child, const char *text,
 bool program_child_fail(struct program_child *child, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Do the same if it does not answer, or says that it has crashed. */
+/* These do the same if it does not answer, or says that it has crashed. */
 bool program_child_give_up(struct program_child *child);
 void program_child_crashed(struct program_child *child, const char *crash);
 

@@ -1,9 +1,7 @@
-/* The bytes of a command as a program sees them.
- *
- * A program that declares "max_command_bytes" gets a stand-in of that size for
+/* A program that declares "max_command_bytes" gets a stand-in of that size for
  * each longer command: a mark, the command's number in the run, and as much of
  * the command's end as fits. raftsim takes the stand-in for the command
- * wherever the program shows it. One that is damaged stands for nothing. */
+ * wherever the program shows it. A damaged stand-in stands for nothing. */
 #undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
@@ -14,7 +12,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/load/program_internal.h"
 
-/* No command of a client begins with this, and no text in UTF-8. */
+/* Neither a client's command nor a text in UTF-8 begins with this byte. */
 #define MARK 0xffu
 
 #define NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
@@ -38,7 +36,7 @@ void program__put_command(struct program_node *node, const char *name,
     free(stand_in);
 }
 
-/* Returns the command that the bytes stand in for, and its size; or NULL. */
+/* Returns the command that the bytes stand in for, with its size, or NULL. */
 static const uint8_t *command_behind(const struct program_node *node,
                                      const uint8_t *bytes, uint32_t *size)
 {

@@ -1,5 +1,5 @@
-/* The debugger of a program. Its process is not in the terminal's foreground,
- * so raftsim prints and reads for it. */
+/* The process of a program is not in the terminal's foreground, so raftsim
+ * prints and reads for its debugger. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -19,8 +19,8 @@
 
 #define PROMPT "[\"debugger\""
 
-/* The process group of the life that has stopped, or 0. A signal handler has no
- * parameter for it. */
+/* This is the process group of the life that has stopped, or 0. It is global,
+ * because a signal handler has no parameter for it. */
 static volatile sig_atomic_t stopped_group;
 
 /* Ends the program too, because what the user has typed may never return. */

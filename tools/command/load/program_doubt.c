@@ -19,11 +19,11 @@
 /* The process of a trial has the word for what is in doubt in this variable. */
 #define TRIAL_VARIABLE "RAFTSIM_TRIAL"
 
-/* In a trial of lengths, each command has so many bytes as this one says. */
+/* In a trial of lengths, this variable says how many bytes each command has. */
 #define BYTES_VARIABLE "RAFTSIM_TRIAL_BYTES"
 
-/* The longest command of a portable run of the native kit, which has two values
- * of 64 bytes. */
+/* The longest command of a portable run of the native kit has this size, with
+ * two values of 64 bytes. */
 #define LONGEST_COMMAND_BYTES 168u
 
 /* A limit on the length counts only if it is the same with so many seeds. */
@@ -153,8 +153,8 @@ static bool takes(const struct program *program, uint32_t bytes, uint32_t seed)
     return run_trial(program, part, n_nodes, bytes, seed) == EXIT_HAS_WORKED;
 }
 
-/* Returns the most bytes that work; or 0 if all do, if none does, or if it is
- * a matter of chance, which is a defect. */
+/* Returns the most bytes that work. Returns 0 if all sizes work, if none does,
+ * or if it is a matter of chance, which is a defect. */
 static uint32_t find_limit(const struct program *program)
 {
     uint32_t works = PROGRAM_MIN_COMMAND_BYTES;

@@ -1,4 +1,4 @@
-/* The lines that a program gets. */
+/* This file writes the lines that a program gets. */
 #include "sim/base/memory.h"
 #include "tools/command/load/program_internal.h"
 
@@ -243,7 +243,7 @@ void program__put_input(struct program_node *node,
                         const struct sim_input *input)
 {
     if (input->kind == SIM_INPUT_START) {
-        return; /* program__put_start() has written it */
+        return; /* program__put_start() has written it. */
     }
     if (node->kernel != NULL && sim_kernel_has_news(node->kernel)) {
         open_input(&node->line, "ready");

@@ -20,18 +20,18 @@
 #include "sim/base/text.h"
 #include "tools/command/load/program_internal.h"
 
-/* What an answer tells about its step, beside the log. */
+/* An answer says this about its step, beside the log. */
 struct sight {
-    struct node_state state; /* as the Raft's variables have it */
-    bool is_unfinished;      /* it says that a thread is in a change */
-    bool is_syncing;         /* it waits for its disk */
-    bool may_wait_in_change; /* it does so, and cannot say "unfinished" */
-    struct sim_set sent_to;  /* the receivers of what cannot be read */
+    struct node_state state; /* The Raft's variables have this state. */
+    bool is_unfinished;      /* The node says that a thread is in a change. */
+    bool is_syncing;         /* The node waits for its disk. */
+    bool may_wait_in_change; /* It does so, and cannot say "unfinished". */
+    struct sim_set sent_to;  /* These nodes were sent unreadable messages. */
 
     /* The rest is from messages that can be read. */
-    uint32_t sent_vote;  /* in the term of `state`, or SIM_NONE */
-    uint64_t sent_index; /* they depend on the log up to this index */
-    bool sent_as_leader; /* in the term of `state` */
+    uint32_t sent_vote;  /* They give this vote in its term, or SIM_NONE. */
+    uint64_t sent_index; /* They depend on the log up to this index. */
+    bool sent_as_leader; /* It sent them as leader of its term. */
 };
 
 /* --- the names of roles --------------------------------------------------- */
@@ -68,7 +68,7 @@ bool program__role_named(const char *text, enum sim_role *role)
         const size_t plural = strlen("followers");
         if (end > name && strncasecmp(text, "followers", plural) == 0 &&
             isalpha((unsigned char)text[plural]) == 0) {
-            text += plural - 1; /* those of a leader */
+            text += plural - 1; /* These are the followers of a leader. */
         } else if (isalpha((unsigned char)*text) != 0) {
             *end++ = (char)tolower((unsigned char)*text);
         }
@@ -275,8 +275,8 @@ static enum sim_role role_that_counts(const struct program_node *node,
     return counts ? now.role : SIM_FOLLOWER;
 }
 
-/* Returns the vote that counts while an unfinished node shows another one than
- * it has `given` in this term. */
+/* Returns the vote that counts while an unfinished node shows a vote other than
+ * the one that it has `given` in this term. */
 static uint32_t unfinished_vote(const struct program_view *view,
                                 const struct sight *sight, uint32_t given)
 {
@@ -330,9 +330,8 @@ static uint32_t vote_that_counts(const struct program_node *node,
     return unfinished_vote(view, sight, given);
 }
 
-/* Notes a vote that waits, and returns true, if the node has written to its
- * candidate. The message cannot be read, so an election may rest on that vote.
- */
+/* Notes a waiting vote, and returns true, if the node has written to its
+ * candidate. The message is unreadable, so an election may rest on the vote. */
 static bool note_if_sent(struct program_node *node, const struct sight *sight,
                          struct node_state state, struct sim_hard_state shown)
 {
