@@ -67,14 +67,10 @@ long description_retry(struct description *description, unsigned event,
                                        void *argument),
                        void *argument);
 
-/* These four work as read(), write(), readv() and writev() do. */
+/* These two work as read() and write() do. */
 long description_read(struct description *description, void *data, size_t size);
 long description_write(struct description *description, const void *data,
                        size_t size);
-long description_readv(struct description *description,
-                       const struct iovec *parts, size_t count);
-long description_writev(struct description *description,
-                        const struct iovec *parts, size_t count);
 
 /* Takes over a reference, and returns the lowest free descriptor. It uses only
  * O_CLOEXEC of `flags`. */

@@ -190,9 +190,9 @@ HANDLER(call_fstatfs, int descriptor, struct statfs *status)
 
 /* O_DIRECT takes whole sectors, from memory that is aligned as they are
  * (open(2)). A read at the end of the file returns 0 before that is checked. */
-long files_check_parts(const struct description *description,
-                       const struct iovec *parts, size_t count, long offset,
-                       bool writes)
+static long check_parts(const struct description *description,
+                        const struct iovec *parts, size_t count, long offset,
+                        bool writes)
 {
     struct stat status;
     if (!is_open(description)) {
@@ -231,8 +231,8 @@ long files_check_buffer(const struct description *description, void *data,
 {
     return is_open(description) && !memory_could_hold(data, size)
                ? -EFAULT
-               : files_check_parts(description, &(struct iovec){data, size}, 1,
-                                   offset, writes);
+               : check_parts(description, &(struct iovec){data, size}, 1,
+                             offset, writes);
 }
 
 static long read_at(const struct description *file, void *data, size_t size,
@@ -284,37 +284,6 @@ HANDLER(call_pwrite64, int descriptor, void *data, size_t size, long offset)
     struct description *file = descriptors_get(descriptor);
     long error = files_check_buffer(file, data, size, offset, true);
     return error != 0 ? error : write_at(file, data, size, offset);
-}
-
-HANDLER(call_preadv, int descriptor, const struct iovec *parts, unsigned count,
-        long offset)
-{
-    const struct description *file = descriptors_get(descriptor);
-    long error = files_check_parts(file, parts, count, offset, false);
-    if (error != 0) {
-        return error;
-    }
-    size_t room = vector_size(parts, count);
-    char *data = sim_realloc(NULL, room + 1, 1);
-    long size = read_at(file, data, room, offset);
-    vector_scatter(parts, data, size > 0 ? (size_t)size : 0);
-    free(data);
-    return size;
-}
-
-HANDLER(call_pwritev, int descriptor, const struct iovec *parts, unsigned count,
-        long offset)
-{
-    struct description *file = descriptors_get(descriptor);
-    long error = files_check_parts(file, parts, count, offset, true);
-    if (error != 0) {
-        return error;
-    }
-    struct byte_buffer all = {0};
-    vector_gather(parts, count, &all);
-    long size = write_at(file, all.data, all.size, offset);
-    bytes_free(&all);
-    return size;
 }
 
 HANDLER(call_lseek, int descriptor, long offset, int whence)
@@ -416,29 +385,66 @@ HANDLER(call_preadv2, int descriptor, const struct iovec *parts, unsigned count,
         long offset, long unused, int flags)
 {
     (void)unused;
-    if ((flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0) {
-        return -EOPNOTSUPP;
+    struct description *file = descriptors_get(descriptor);
+    long error = (flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0
+                     ? -EOPNOTSUPP
+                     : check_parts(file, parts, count, offset, false);
+    if (error != 0) {
+        return error;
     }
-    return offset == FILES_POSITION
-               ? description_readv(descriptors_get(descriptor), parts, count)
-               : call_preadv(descriptor, parts, count, offset);
+    size_t room = vector_size(parts, count);
+    char *data = sim_realloc(NULL, room + 1, 1);
+    long size = offset == FILES_POSITION ? description_read(file, data, room)
+                                         : read_at(file, data, room, offset);
+    vector_scatter(parts, data, size > 0 ? (size_t)size : 0);
+    free(data);
+    return size;
 }
 
 HANDLER(call_pwritev2, int descriptor, const struct iovec *parts,
         unsigned count, long offset, long unused, int flags)
 {
     (void)unused;
-    if ((flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0) {
-        return -EOPNOTSUPP;
+    struct description *file = descriptors_get(descriptor);
+    long error = (flags & ~(SYNC_FLAGS | RWF_HIPRI)) != 0
+                     ? -EOPNOTSUPP
+                     : check_parts(file, parts, count, offset, true);
+    if (error != 0) {
+        return error;
     }
-    long size =
-        offset == FILES_POSITION
-            ? description_writev(descriptors_get(descriptor), parts, count)
-            : call_pwritev(descriptor, parts, count, offset);
-    long error =
-        size > 0 && (flags & SYNC_FLAGS) != 0 ? call_fsync(descriptor) : 0;
+    struct byte_buffer all = {0};
+    vector_gather(parts, count, &all);
+    long size = offset == FILES_POSITION
+                    ? description_write(file, all.data, all.size)
+                    : write_at(file, all.data, all.size, offset);
+    bytes_free(&all);
+    error = size > 0 && (flags & SYNC_FLAGS) != 0 ? call_fsync(descriptor) : 0;
     /* Only the disk's own errors count, because not all files can be synced. */
     return error == -EIO || error == -ENOSPC ? error : size;
+}
+
+HANDLER(call_preadv, int descriptor, const struct iovec *parts, unsigned count,
+        long offset)
+{
+    return offset < 0 ? -EINVAL
+                      : call_preadv2(descriptor, parts, count, offset, 0, 0);
+}
+
+HANDLER(call_pwritev, int descriptor, const struct iovec *parts, unsigned count,
+        long offset)
+{
+    return offset < 0 ? -EINVAL
+                      : call_pwritev2(descriptor, parts, count, offset, 0, 0);
+}
+
+HANDLER(call_readv, int descriptor, const struct iovec *parts, unsigned count)
+{
+    return call_preadv2(descriptor, parts, count, FILES_POSITION, 0, 0);
+}
+
+HANDLER(call_writev, int descriptor, const struct iovec *parts, unsigned count)
+{
+    return call_pwritev2(descriptor, parts, count, FILES_POSITION, 0, 0);
 }
 
 HANDLER_0(call_sync)
@@ -581,6 +587,8 @@ const struct call files_calls[] = {
     CALL(SYS_fstatfs, call_fstatfs),
     CALL(SYS_pread64, call_pread64),
     CALL(SYS_pwrite64, call_pwrite64),
+    CALL(SYS_readv, call_readv),
+    CALL(SYS_writev, call_writev),
     CALL(SYS_preadv, call_preadv),
     CALL(SYS_pwritev, call_pwritev),
     CALL(SYS_preadv2, call_preadv2),

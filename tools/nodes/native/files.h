@@ -43,13 +43,8 @@ long files_statfs(struct statfs *status);
 /* As an offset, this stands for the description's own position. */
 #define FILES_POSITION (-1L)
 
-/* Returns the error that Linux gives before it reads or writes these parts, or
+/* Returns the error that Linux gives before it reads or writes this buffer, or
  * 0. The description may be of any type, or NULL. */
-long files_check_parts(const struct description *description,
-                       const struct iovec *parts, size_t count, long offset,
-                       bool writes);
-
-/* Does the same for one buffer. */
 long files_check_buffer(const struct description *description, void *data,
                         size_t size, long offset, bool writes);
 
