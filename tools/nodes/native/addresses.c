@@ -136,14 +136,14 @@ const char *addresses_own_name(void)
     return name != NULL ? name : "localhost";
 }
 
-void addresses_put_hosts(struct byte_buffer *text)
+void addresses_put_hosts(struct sim_text *text)
 {
-    bytes_put(text, "127.0.0.1 localhost\n");
+    sim_text_put(text, "127.0.0.1 localhost\n");
     for (size_t i = 0; i < table.count; i++) {
         const struct route *route = &table.routes[i];
         if (route->name != NULL) {
             struct in_addr number = {htonl(route->address.host)};
-            bytes_format(text, "%s %s\n", inet_ntoa(number), route->name);
+            sim_text_add(text, "%s %s\n", inet_ntoa(number), route->name);
         }
     }
 }

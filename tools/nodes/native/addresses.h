@@ -26,6 +26,6 @@ struct address addresses_of(uint32_t node);
 const char *addresses_own_name(void);
 
 /* Adds the text of /etc/hosts. */
-void addresses_put_hosts(struct byte_buffer *text);
+void addresses_put_hosts(struct sim_text *text);
 
 #endif

@@ -22,7 +22,7 @@
 
 struct context {
     uintptr_t id; /* 0 once it is destroyed */
-    struct byte_buffer events;
+    struct sim_text events;
     size_t n_jobs;
     struct context *next;
 };
@@ -34,7 +34,7 @@ struct job {
     uintptr_t address;           /* of the program's request */
     int descriptor;              /* a duplicate of its file's */
     struct description *counter; /* an eventfd, or NULL */
-    struct byte_buffer parts;
+    struct sim_text parts;
 };
 
 static struct context *contexts;
@@ -169,7 +169,7 @@ static long submit(struct context *context, const struct iocb *request)
     if (call == SYS_preadv || call == SYS_pwritev) {
         bytes_add(&job->parts, pointer_to(request->aio_buf),
                   request->aio_nbytes * sizeof(struct iovec));
-        job->request.aio_buf = (uintptr_t)job->parts.data;
+        job->request.aio_buf = (uintptr_t)job->parts.bytes;
     }
     if (counter != NULL) {
         counter->n_references++;
@@ -215,7 +215,7 @@ HANDLER(call_io_getevents, size_t id, long least, long most,
         threads_poll();
         return context->id != 0 ? 0 : -EINVAL;
     }
-    memcpy(events, context->events.data, count * each);
+    memcpy(events, context->events.bytes, count * each);
     bytes_drop(&context->events, count * each);
     return (long)count;
 }

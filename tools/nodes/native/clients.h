@@ -24,7 +24,6 @@ void clients_report(struct sim_json_writer *answer);
 
 /* For a thread of the kit: makes a request of a node, as the settings describe
  * one. Returns whether the answer, which it adds to `reply`, is an OK. */
-bool clients_ask(uint32_t node, const cJSON *request,
-                 struct byte_buffer *reply);
+bool clients_ask(uint32_t node, const cJSON *request, struct sim_text *reply);
 
 #endif

@@ -89,7 +89,7 @@ long vector_check(const struct iovec *parts, size_t count);
 
 /* Joins the parts of a vector, and spreads data over them. */
 void vector_gather(const struct iovec *parts, size_t count,
-                   struct byte_buffer *all);
+                   struct sim_text *all);
 size_t vector_size(const struct iovec *parts, size_t count);
 void vector_scatter(const struct iovec *parts, const char *data, size_t size);
 

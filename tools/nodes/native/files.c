@@ -412,11 +412,11 @@ HANDLER(call_pwritev2, int descriptor, const struct iovec *parts,
     if (error != 0) {
         return error;
     }
-    struct byte_buffer all = {0};
+    struct sim_text all = {0};
     vector_gather(parts, count, &all);
     long size = offset == FILES_POSITION
-                    ? description_write(file, all.data, all.size)
-                    : write_at(file, all.data, all.size, offset);
+                    ? description_write(file, all.bytes, all.size)
+                    : write_at(file, all.bytes, all.size, offset);
     bytes_free(&all);
     error = size > 0 && (flags & SYNC_FLAGS) != 0 ? call_fsync(descriptor) : 0;
     /* Only the disk's own errors count, because not all files can be synced. */
@@ -488,13 +488,13 @@ HANDLER_0(is_unsupported)
 
 /* --- folders -------------------------------------------------------------- */
 
-static struct dirent64 *entry_at(const struct byte_buffer *entries,
+static struct dirent64 *entry_at(const struct sim_text *entries,
                                  size_t position)
 {
-    return (void *)(entries->data + position);
+    return (void *)(entries->bytes + position);
 }
 
-static void add_entry(struct byte_buffer *entries, const char *name,
+static void add_entry(struct sim_text *entries, const char *name,
                       uint64_t inode, unsigned char type)
 {
     size_t position = entries->size;
@@ -517,7 +517,7 @@ static int is_lasting(const struct dirent *entry)
 
 static void add_real_entries(struct file *folder)
 {
-    struct byte_buffer *entries = &folder->entries;
+    struct sim_text *entries = &folder->entries;
     struct dirent **found = NULL;
     size_t n_own = entries->size;
     char *real = paths_real(folder->path);
@@ -577,7 +577,7 @@ HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
     if (end == first && end < folder->entries.size) {
         return -EINVAL;
     }
-    memcpy(entries, folder->entries.data + first, end - first);
+    memcpy(entries, folder->entries.bytes + first, end - first);
     folder->position = end;
     return (long)(end - first);
 }

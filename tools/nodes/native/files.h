@@ -20,7 +20,7 @@ struct file {
 
     /* A folder that has been read keeps its entries here, in the form of
      * getdents64(). */
-    struct byte_buffer entries;
+    struct sim_text entries;
     size_t position;
 };
 
@@ -56,7 +56,7 @@ char *paths_real(const char *path);
 void paths_set_program(const char *path);
 
 /* Adds the text of a file that is made up. Returns false for any other. */
-bool made_up_text(const char *path, struct byte_buffer *text);
+bool made_up_text(const char *path, struct sim_text *text);
 
 bool made_up_hides(const char *path);
 

@@ -40,11 +40,11 @@ static uint64_t turn_ms(void)
                          : TURN_TIMEOUTS * settings.timeouts_ms[1];
 }
 
-static void write_real(const char *path, const struct byte_buffer *bytes)
+static void write_real(const char *path, const struct sim_text *bytes)
 {
     FILE *file = fopen(path, "wb");
     if (file == NULL ||
-        fwrite(bytes->data, 1, bytes->size, file) < bytes->size ||
+        fwrite(bytes->bytes, 1, bytes->size, file) < bytes->size ||
         fclose(file) != 0) {
         kit_fail("%s: %s", path, strerror(errno));
     }
@@ -52,15 +52,15 @@ static void write_real(const char *path, const struct byte_buffer *bytes)
 
 /* --- disks ---------------------------------------------------------------- */
 
-static void add_record(struct byte_buffer *disk, int64_t size, const char *path)
+static void add_record(struct sim_text *disk, int64_t size, const char *path)
 {
     bytes_add(disk, &size, sizeof size);
     bytes_add(disk, path, strlen(path) + 1);
 }
 
-static void add_file(struct byte_buffer *disk, const char *path)
+static void add_file(struct sim_text *disk, const char *path)
 {
-    struct byte_buffer data = {0};
+    struct sim_text data = {0};
     int file = (int)machine_call("open", "isi", -1, path, O_RDONLY);
     while (machine_call("read", "in", file, PART_BYTES) > 0) {
         size_t size = 0;
@@ -69,19 +69,19 @@ static void add_file(struct byte_buffer *disk, const char *path)
     }
     machine_call("close", "i", file);
     add_record(disk, (int64_t)data.size, path);
-    bytes_add(disk, data.data, data.size);
+    bytes_add(disk, data.bytes, data.size);
     bytes_free(&data);
 }
 
 /* Adds the paths in a folder, each with its 0; a folder's ends with '/'. */
-static void list_into(struct byte_buffer *paths, const char *path)
+static void list_into(struct sim_text *paths, const char *path)
 {
     int folder = (int)machine_call("open", "isi", -1, path, O_DIRECTORY);
     for (long count = machine_call("list", "i", folder); count > 0; count--) {
         size_t size = 0;
         const char *name = machine_data(&size);
         reply_next_int();
-        bytes_format(paths, "%s%s%s", path, name,
+        sim_text_add(paths, "%s%s%s", path, name,
                      reply_next_int() != 0 ? "/" : "");
         bytes_add(paths, "", 1);
     }
@@ -90,12 +90,12 @@ static void list_into(struct byte_buffer *paths, const char *path)
 
 static void keep_disk(void)
 {
-    struct byte_buffer disk = {0};
-    struct byte_buffer paths = {0};
+    struct sim_text disk = {0};
+    struct sim_text paths = {0};
     memory_write_back();
     list_into(&paths, "/");
-    for (size_t at = 0; at < paths.size; at += strlen(paths.data + at) + 1) {
-        char *path = sim_strdup(paths.data + at);
+    for (size_t at = 0; at < paths.size; at += strlen(paths.bytes + at) + 1) {
+        char *path = sim_strdup(paths.bytes + at);
         if (path[strlen(path) - 1] == '/') {
             add_record(&disk, FOLDER, path);
             list_into(&paths, path);
@@ -113,15 +113,15 @@ static void keep_disk(void)
 
 void forming_restore(const char *folder)
 {
-    struct byte_buffer disk = {0};
+    struct sim_text disk = {0};
     char *real = sim_format("%s/%" PRIu32, folder, life.node);
     if (!bytes_add_file(&disk, real)) {
         kit_fail("%s: %s", real, strerror(errno));
     }
     for (size_t at = 0; at < disk.size;) {
         int64_t size = 0;
-        memcpy(&size, disk.data + at, lesser(sizeof size, disk.size - at));
-        const char *path = disk.data + lesser(at + sizeof size, disk.size);
+        memcpy(&size, disk.bytes + at, lesser(sizeof size, disk.size - at));
+        const char *path = disk.bytes + lesser(at + sizeof size, disk.size);
         at += sizeof size + strlen(path) + 1;
         if (at > disk.size ||
             (size != FOLDER && (size_t)size > disk.size - at)) {
@@ -133,7 +133,7 @@ void forming_restore(const char *folder)
         }
         int file =
             (int)machine_call("open", "isi", -1, path, O_WRONLY | O_CREAT);
-        machine_call("write", "ib", file, disk.data + at, (size_t)size);
+        machine_call("write", "ib", file, disk.bytes + at, (size_t)size);
         machine_call("close", "i", file);
         at += (size_t)size;
     }
@@ -156,7 +156,7 @@ static void wait_for_turn(uint32_t number)
 static void ask_until_ok(uint32_t node, const char *key)
 {
     const cJSON *request = settings_member(own_turn(), key);
-    struct byte_buffer reply = {0};
+    struct sim_text reply = {0};
     for (uint32_t i = 1; request != NULL; i++) {
         threads_wait(SLEEPS,
                      life.now_ns + turn_ms() * NS_PER_MS / ATTEMPTS_PER_TURN);
@@ -167,7 +167,7 @@ static void ask_until_ok(uint32_t node, const char *key)
         if (i == ATTEMPTS_PER_TURN) {
             kit_fail("/form: \"%s\" of node %" PRIu32
                      " gets no OK, but: %.200s",
-                     key, life.node, reply.data);
+                     key, life.node, reply.bytes);
         }
     }
     bytes_free(&reply);
@@ -198,10 +198,10 @@ const char *forming_take_turn(void)
 /* With this timeout, raftsim does not scale the program's clock. */
 static void write_scenario(const char *path)
 {
-    struct byte_buffer text = {0};
+    struct sim_text text = {0};
     uint64_t timeout_us =
         (settings.timeouts_ms[0] + settings.timeouts_ms[1]) * 1000 / 3;
-    bytes_format(&text,
+    sim_text_add(&text,
                  "{\"description\": \"The nodes join one by one.\", "
                  "\"nodes\": %" PRIu32 ", \"duration\": \"%" PRIu64 "ms\", "
                  "\"raft\": {\"election_timeout\": \"%" PRIu64 "us\", "
@@ -244,7 +244,7 @@ static void form(const char *folder, const char *mark)
 {
     char *output = sim_format("%s/output", folder);
     char *last = sim_format("%s/%" PRIu32, folder, life.nodes);
-    struct byte_buffer text = {0};
+    struct sim_text text = {0};
     int status = 0;
     pid_t child = fork();
     if (child == 0) {
@@ -256,12 +256,12 @@ static void form(const char *folder, const char *mark)
     }
     if (ended < 0 || status != 0 || access(last, F_OK) != 0) {
         bytes_add_file(&text, output);
-        fputs(text.data + text.size - lesser(text.size, PAGE_BYTES), stderr);
+        fputs(text.bytes + text.size - lesser(text.size, PAGE_BYTES), stderr);
         kit_fail("a cluster of %" PRIu32 " nodes did not form. All that they "
                  "printed is in %s.",
                  life.nodes, output);
     }
-    bytes_put(&text, "");
+    sim_text_put(&text, "");
     write_real(mark, &text);
     bytes_free(&text);
     free(last);

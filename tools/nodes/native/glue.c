@@ -24,7 +24,7 @@
 static struct {
     struct description *socket;
     struct thread *reader; /* that blocks in a read of it, or NULL */
-    struct byte_buffer to_glue, from_glue;
+    struct sim_text to_glue, from_glue;
     bool is_asked; /* and has not answered */
     uint64_t from; /* of the latest question */
     bool takes_long_lines;
@@ -46,7 +46,7 @@ static long read_glue(struct description *socket, void *data, size_t size)
     if (size == 0) {
         return -EAGAIN;
     }
-    memcpy(data, glue.to_glue.data, size);
+    memcpy(data, glue.to_glue.bytes, size);
     bytes_drop(&glue.to_glue, size);
     return (long)size;
 }
@@ -170,17 +170,17 @@ static void check_entries(const char *answer)
 /* Cuts off the line "." if the glue has written it. */
 static bool take_answer(void)
 {
-    struct byte_buffer *text = &glue.from_glue;
+    struct sim_text *text = &glue.from_glue;
     size_t size = text->size;
-    if (size < 2 || text->data[size - 1] != '\n') {
+    if (size < 2 || text->bytes[size - 1] != '\n') {
         return false;
     }
-    size -= text->data[size - 2] == '\r' ? 2 : 1;
-    if (size == 0 || text->data[size - 1] != '.' ||
-        (size > 1 && text->data[size - 2] != '\n')) {
+    size -= text->bytes[size - 2] == '\r' ? 2 : 1;
+    if (size == 0 || text->bytes[size - 1] != '.' ||
+        (size > 1 && text->bytes[size - 2] != '\n')) {
         return false;
     }
-    text->data[size - 1] = '\0';
+    text->bytes[size - 1] = '\0';
     text->size = 0;
     glue.is_asked = false;
     return true;
@@ -197,7 +197,7 @@ static char *ask(uint64_t from, size_t line_bytes)
     }
     glue.is_asked = true;
     glue.from = from;
-    bytes_format(&glue.to_glue, "%s%0*llu\n", verb,
+    sim_text_add(&glue.to_glue, "%s%0*llu\n", verb,
                  (int)(greater(line_bytes, strlen(verb)) - strlen(verb)),
                  (unsigned long long)from);
     if (glue.reader != NULL) {
@@ -207,7 +207,7 @@ static char *ask(uint64_t from, size_t line_bytes)
         while (!threads_run()) {
         }
     }
-    return take_answer() ? glue.from_glue.data : NULL;
+    return take_answer() ? glue.from_glue.bytes : NULL;
 }
 
 char *glue_ask(uint64_t from)
@@ -266,7 +266,7 @@ void glue_tell(const char *format, ...)
     if (glue.socket != NULL) {
         remember_command(line.bytes);
         bytes_add(&glue.to_glue, line.bytes, line.size);
-        bytes_put(&glue.to_glue, "\n");
+        sim_text_put(&glue.to_glue, "\n");
         description_notify(glue.socket);
     }
     free(line.bytes);

@@ -24,7 +24,7 @@ struct ticket {
 };
 
 static struct {
-    struct byte_buffer input;
+    struct sim_text input;
     struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
@@ -36,7 +36,7 @@ static struct {
  * is read ahead, and a fork can take over. */
 const char *machine_receive(void)
 {
-    struct byte_buffer *input = &machine.input;
+    struct sim_text *input = &machine.input;
     input->size = 0;
     do {
         ssize_t size =
@@ -45,9 +45,9 @@ const char *machine_receive(void)
             _exit(0);
         }
         input->size -= READ_BYTES - (size_t)size;
-    } while (input->data[input->size - 1] != '\n');
-    input->data[input->size] = '\0';
-    return input->data;
+    } while (input->bytes[input->size - 1] != '\n');
+    input->bytes[input->size] = '\0';
+    return input->bytes;
 }
 
 void machine_send(struct sim_json_writer *line)
@@ -68,18 +68,6 @@ void kit_fail(const char *format, ...)
 {
     struct sim_text text = {0};
     va_list list;
-    va_start(list, format);
-    sim_text_add_list(&text, format, list);
-    va_end(list);
-    answer_only("error", text.bytes);
-    _exit(2);
-}
-
-void kit_refuse(const char *format, ...)
-{
-    struct sim_text text = {0};
-    va_list list;
-    sim_text_put(&text, "the native kit cannot simulate ");
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
@@ -146,7 +134,7 @@ const char *machine_data(size_t *size)
 static long take_reply(void)
 {
     machine_receive();
-    machine.rest = machine.input.data;
+    machine.rest = machine.input.bytes;
     skip('[');
     long result = take_int();
     skip(',');

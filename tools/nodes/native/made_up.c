@@ -27,33 +27,33 @@ static const char *const fixed[][2] = {
 };
 
 /* Servers take their identity from this, which is new with each opening. */
-static void put_uuid(struct byte_buffer *text)
+static void put_uuid(struct sim_text *text)
 {
     uint16_t parts[8];
     process_draw(parts, sizeof parts);
-    bytes_format(text, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", parts[0],
+    sim_text_add(text, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", parts[0],
                  parts[1], parts[2], parts[3] & 0xfffu,
                  (parts[4] & 0x3fffu) | 0x8000u, parts[5], parts[6], parts[7]);
 }
 
-bool made_up_text(const char *path, struct byte_buffer *text)
+bool made_up_text(const char *path, struct sim_text *text)
 {
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
         if (strcmp(path, fixed[i][0]) == 0) {
-            bytes_put(text, fixed[i][1]);
+            sim_text_put(text, fixed[i][1]);
         }
     }
     if (strcmp(path, "/etc/hosts") == 0) {
         addresses_put_hosts(text);
     } else if (strcmp(path, "/proc/sys/kernel/hostname") == 0) {
-        bytes_format(text, "%s\n", addresses_own_name());
+        sim_text_add(text, "%s\n", addresses_own_name());
     } else if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) {
         put_uuid(text);
     } else if (strcmp(path, "/proc/uptime") == 0) {
-        bytes_format(text, "%" PRIu64 ".00 0.00\n", life.now_ns / NS_PER_S);
+        sim_text_add(text, "%" PRIu64 ".00 0.00\n", life.now_ns / NS_PER_S);
     } else if (strcmp(path, "/proc/self/maps") == 0) {
         /* The C library finds the first thread's stack there. */
-        bytes_format(
+        sim_text_add(
             text, "%" PRIxPTR "-%" PRIxPTR " rw-p 00000000 00:00 0 [stack]\n",
             LOADER_STACK_END - PROCESS_STACK_BYTES, LOADER_STACK_END);
     }

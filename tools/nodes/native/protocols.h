@@ -15,14 +15,14 @@ struct protocol {
     const char *missing[4]; /* any of them; the list ends with NULL */
 
     /* `line` is the member "request" of `request`, with its words filled in. */
-    void (*put_request)(struct byte_buffer *bytes, const char *line,
+    void (*put_request)(struct sim_text *bytes, const char *line,
                         const cJSON *request,
                         const struct request_words *words);
 
     /* If `got` begins with a whole reply, adds its text and returns its size.
      * Otherwise returns 0. `got` has data, if only its final NUL. */
-    size_t (*take_reply)(const struct byte_buffer *got, bool is_at_end,
-                         struct byte_buffer *text);
+    size_t (*take_reply)(const struct sim_text *got, bool is_at_end,
+                         struct sim_text *text);
 };
 
 /* Returns NULL if there is none of that name. */

@@ -94,7 +94,7 @@ uint32_t socket_route(struct address address)
     traffic.is_begun = traffic.is_begun || is_remote(node);
     if (!is_remote(node)) {
         traffic.astray.size = 0;
-        bytes_format(&traffic.astray, "%s:%u",
+        sim_text_add(&traffic.astray, "%s:%u",
                      inet_ntoa((struct in_addr){htonl(address.host)}),
                      address.port);
     }

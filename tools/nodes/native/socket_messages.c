@@ -262,7 +262,7 @@ HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
 
 HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
 {
-    struct byte_buffer all = {0};
+    struct sim_text all = {0};
     long error = check_message(message);
     if (error != 0) {
         return error;
@@ -273,7 +273,7 @@ HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
     vector_gather(message->msg_iov, message->msg_iovlen, &all);
     /* This call ignores an empty address, and cuts a long one. */
     long size = call_sendto(
-        descriptor, all.data, all.size, flags,
+        descriptor, all.bytes, all.size, flags,
         message->msg_namelen > 0 ? message->msg_name : NULL,
         (int)lesser(message->msg_namelen, sizeof(struct sockaddr_storage)));
     bytes_free(&all);

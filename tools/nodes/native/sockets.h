@@ -12,9 +12,8 @@ struct traffic {
     bool has_reached_peer;  /* in this life */
     struct sim_set sent_to; /* in this step; the step clears it */
     bool has_dialed;        /* another node, likewise */
-    struct byte_buffer ports; /* on which it listens, for people */
-    struct byte_buffer
-        astray; /* an address that led to no other node, or empty */
+    struct sim_text ports;  /* on which it listens, for people */
+    struct sim_text astray; /* an address that led to no other node, or empty */
 };
 
 extern struct traffic traffic;
