@@ -21,9 +21,9 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_KINDS
 };
 
-/* Something that a node did. The value is the new term, vote, role, commit
- * index or snapshot index; the first index that it appended, deleted or
- * applied; or the position of a message among those of its step. */
+/* A state change is something that a node did. The value is the new term, vote,
+ * role, commit index or snapshot index; the first index that it appended,
+ * deleted or applied; or the position of a message among those of its step. */
 struct sim_state_change {
     enum sim_state_change_kind kind;
     uint64_t value;
@@ -31,27 +31,27 @@ struct sim_state_change {
 
 #define SIM_BLAME_MAX_CHANGES 4u
 
-/* All zero is one that blames nothing. */
+/* A zeroed one blames nothing. */
 struct sim_blame {
-    const char *rule; /* that was broken; it lives for ever; or NULL */
+    const char *rule; /* This literal names the broken rule, or is NULL. */
     char headline[sizeof((struct sim_evidence *)0)->headline];
-    bool led_there; /* the failure was traced back to this step */
-    uint32_t node;  /* SIM_NONE: no step is to blame */
+    bool led_there; /* The failure was traced back to this step. */
+    uint32_t node;  /* It is SIM_NONE if no step is to blame. */
     uint64_t step;
 
     /* The first of these for which a statement is found is the guilty one. */
     struct sim_state_change changes[SIM_BLAME_MAX_CHANGES];
     size_t n_changes;
-    uint64_t change_step; /* in which they showed */
-    uint64_t from_step;   /* their statements ran from this step on */
-    uint64_t until_step;  /* a save that they began may take until this step */
-    bool was_lost;   /* they were right, but the restart in `step` lost them */
-    bool kept_files; /* that crash has lost nothing that was written */
+    uint64_t change_step; /* They showed in this step. */
+    uint64_t from_step;   /* Their statements ran from this step on. */
+    uint64_t until_step;  /* A save that they began may take until this step. */
+    bool was_lost;   /* They were right, but the restart in `step` lost them. */
+    bool kept_files; /* That crash has lost nothing that was written. */
 
     /* If the node has counted a majority that it did not have, and its last
      * message was an unreadable one from a node that is not part of it: where
      * that was sent. The mistake may be on either side. */
-    uint32_t reply_node; /* SIM_NONE: there is no such message */
+    uint32_t reply_node; /* It is SIM_NONE if there is no such message. */
     uint64_t reply_step;
 
     /* A vote that was followed by a second one, or lost in a restart; else all
@@ -65,8 +65,8 @@ struct sim_blame {
     /* After a stall or a node's end, each node's last steps begin here. Else,
      * and for a node that is down, it is 0. */
     uint64_t last_steps[SIM_MAX_NODES + 1];
-    uint64_t
-        stuck_since_us; /* a lock that is held since then is not just slow */
+    /* A lock that is held since then is not just slow. */
+    uint64_t stuck_since_us;
 };
 
 /* Returns the word of the protocol of programs, such as "truncate". */

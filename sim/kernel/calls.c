@@ -1,4 +1,4 @@
-/* Finds the function of a call, runs it, and collects the values it gives. */
+/* This file finds a call's function, runs it, and collects its values. */
 #include <string.h>
 
 #include "sim/base/memory.h"

@@ -1,5 +1,5 @@
-/* The table of descriptors, the news about them, and the calls that take a
- * descriptor of any kind. */
+/* This file keeps the descriptors and the news about them, and has the calls
+ * that take a descriptor of any kind. */
 #include <stdlib.h>
 #include <string.h>
 

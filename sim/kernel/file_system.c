@@ -161,7 +161,7 @@ void fs__apply(const struct fs_change *change, bool is_live)
     if (change->kind == FS_SYNC) {
         return;
     }
-    assert(inode != NULL); /* only a sync can be of all files */
+    assert(inode != NULL); /* Only a sync can be of all files. */
     struct sim_fs_content *content = is_live ? &inode->live : &inode->durable;
     if (change->kind == FS_NAME) {
         fs__set_name(inode, is_live, (const char *)change->bytes,

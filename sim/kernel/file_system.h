@@ -1,12 +1,12 @@
-/* The files of one machine: what its process sees, what is durable, and the
- * changes between the two.
+/* A file system has the files of one machine: what its process sees, what is
+ * durable, and the changes between the two.
  *
  * Each change is made to the live state at once, and waits in a list. The sync
  * of a file makes that file's changes durable, and the sync of a folder the
  * changes of its names (fsync(2)). A rename is atomic. Once very many changes
  * wait, the oldest become durable by themselves, as by the kernel's write-back.
  *
- * What a power failure leaves of the waiting changes (enum sim_unfinished):
+ * A power failure leaves this of the waiting changes (enum sim_unfinished):
  *   lost, kept  none, all;
  *   random      a prefix;
  *   torn        a prefix for each file, which ends within a write, and a prefix
@@ -31,7 +31,7 @@ struct sim_fs_name {
     struct sim_inode *inode;
 };
 
-/* The bytes of a file, or the sorted names of a folder. */
+/* A file has bytes, and a folder has sorted names. */
 struct sim_fs_content {
     uint8_t *bytes;
     size_t size, capacity;
@@ -39,30 +39,31 @@ struct sim_fs_content {
     size_t n_names, names_capacity;
 };
 
-/* A file or a folder. It is valid as long as its file system, but its content
- * only while it has a name or is held. */
+/* An inode is a file or a folder. It is valid as long as its file system, but
+ * its content only while it has a name or is held. */
 struct sim_inode {
-    uint32_t number; /* from 1 */
+    uint32_t number; /* The root has the number 1. */
     bool is_folder;
-    uint32_t n_links;         /* its live names */
-    struct sim_inode *parent; /* of a folder */
-    uint64_t modified_us;     /* the time of day, which the caller sets */
-    char *label;              /* its name in reports */
+    uint32_t n_links;         /* It has so many live names. */
+    struct sim_inode *parent; /* This folder has named it last. */
+    uint64_t modified_us;     /* The caller sets this time of day. */
+    char *label;              /* Reports call it by this name. */
     struct sim_fs_content live;
 
     /* Only the file system uses these: */
     struct sim_fs_content durable;
-    uint32_t n_holds; /* names, waiting changes and descriptors */
-    bool is_stale;    /* `live` has what neither `durable` nor a change has */
+    uint32_t n_holds; /* So many names, changes and descriptors hold it. */
+    /* `live` has something that neither `durable` nor a change has. */
+    bool is_stale;
     bool is_marked;
-    uint32_t n_waiting, n_seen; /* its changes, during a power failure */
+    uint32_t n_waiting, n_seen; /* A power failure counts its changes here. */
 };
 
 struct sim_fs;
 
 /* Returns a file system with an empty root. */
 struct sim_fs *sim_fs_new(void);
-void sim_fs_free(struct sim_fs *fs); /* may be NULL */
+void sim_fs_free(struct sim_fs *fs); /* It accepts NULL. */
 
 struct sim_inode *sim_fs_root(const struct sim_fs *fs);
 
@@ -70,7 +71,7 @@ struct sim_inode *sim_fs_root(const struct sim_fs *fs);
 struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
                                  const char *name);
 
-/* Keep an inode's content for a descriptor, and let it go. */
+/* An inode keeps its content while it is held. Both accept NULL. */
 void sim_fs_hold(struct sim_inode *inode);
 void sim_fs_release(struct sim_inode *inode);
 
@@ -89,8 +90,8 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
                   const uint8_t *bytes, size_t size);
 void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
 
-/* Lets no kill fall just before a change that was made since that moment. A
- * power failure still can. */
+/* Ties each change since that moment to the one before it, so that a kill
+ * cannot fall between them. A power failure still can. */
 void sim_fs_continue(struct sim_fs *fs, uint64_t moment);
 
 /* --- syncs; an inode of NULL stands for all ------------------------------- */
@@ -109,7 +110,8 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t moment);
 
-/* --- crashes; `told` gets the words for a report, if there are any -------- */
+/* --- crashes; `words` gets the words for a report, if there are any --------
+ */
 
 /* Says that the changes so far have certainly been made. */
 void sim_fs_settle(struct sim_fs *fs);

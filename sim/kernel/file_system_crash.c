@@ -1,4 +1,4 @@
-/* What the end of a process, or of the power, leaves of a file system. */
+/* This file decides what a kill or a power failure leaves of a file system. */
 #include <string.h>
 
 #include "sim/kernel/file_system_internal.h"
@@ -79,13 +79,13 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
 
 /* --- a power failure ------------------------------------------------------ */
 
-/* What decides the fate of each part of each inode. */
+/* An outage decides the fate of each part of each inode. */
 struct outage {
     uint64_t salt;
-    size_t n_kept; /* a prefix of all changes */
+    size_t n_kept; /* So many of the first changes are kept. */
 };
 
-/* The parts of an inode beside its sectors. */
+/* An inode has these two parts beside its sectors. */
 #define PART_SIZE UINT64_MAX
 #define PART_TEAR (UINT64_MAX - 1)
 
@@ -239,7 +239,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
     }
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct sim_inode *inode = fs->changes[i].inode;
-        assert(fs->changes[i].kind != FS_SYNC); /* all are settled */
+        assert(fs->changes[i].kind != FS_SYNC); /* All syncs are settled. */
         inode->n_waiting = inode->is_stale ? inode->n_waiting + 1 : 1;
         inode->n_seen = 0;
         inode->is_stale = true;

@@ -1,4 +1,4 @@
-/* The inside of a file system:
+/* The two files of a file system share what is declared here:
  *
  *   file_system.c        inodes, changes and syncs
  *   file_system_crash.c  what the end of a process, or of the power, leaves
@@ -15,31 +15,32 @@ enum fs_change_kind {
     FS_WRITE,
     FS_RESIZE,
     FS_NAME,
-    FS_SYNC, /* it takes effect when it is settled */
+    FS_SYNC, /* It takes effect when it is settled. */
 };
 
-/* A change that is not durable. It holds its inodes. */
+/* A change waits until it is durable, and holds its inodes meanwhile. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool is_joined; /* to the next one, as the halves of a rename are */
-    bool continues; /* see sim_fs_continue() */
-    bool is_chosen; /* see fs__make_chosen_durable() */
+    bool is_joined; /* It is the first half of a rename. */
+    bool continues; /* No kill falls just before it. */
+    bool is_chosen; /* It is about to leave the list. */
     uint64_t moment;
-    struct sim_inode *inode;  /* for FS_SYNC, NULL stands for all */
-    struct sim_inode *target; /* of FS_NAME; NULL: the name is removed */
-    size_t offset;            /* for FS_RESIZE, the new size */
+    struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
+    /* FS_NAME names it, or removes the name for NULL. */
+    struct sim_inode *target;
+    size_t offset; /* FS_RESIZE has the new size here. */
     size_t size;
-    uint8_t *bytes; /* the data, or the name with its NUL */
+    uint8_t *bytes; /* These are the data, or the name with its NUL. */
 };
 
 struct sim_fs {
-    struct sim_inode **inodes; /* the root is the first */
+    struct sim_inode **inodes; /* The root is the first. */
     size_t n_inodes, inodes_capacity;
     struct fs_change *changes;
     size_t n_changes, changes_capacity;
-    size_t n_bytes; /* in those changes */
+    size_t n_bytes; /* The changes hold so many bytes. */
     uint64_t moment;
-    uint64_t settled; /* the changes before this moment cannot be taken back */
+    uint64_t settled; /* No change before this moment can be taken back. */
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);
@@ -55,7 +56,7 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
 struct sim_inode *fs__look_up(const struct sim_fs_content *content,
                               const char *name);
 
-/* Remove the chosen changes from the list, with and without effect. */
+/* Both remove the chosen changes from the list. Only the first applies them. */
 void fs__make_chosen_durable(struct sim_fs *fs);
 void fs__drop_chosen(struct sim_fs *fs);
 

@@ -1,4 +1,4 @@
-/* The calls on the data of open files, and the disk below them. */
+/* These calls work on the data of open files, and on the disk below them. */
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
 

@@ -1,14 +1,14 @@
-/* The inside of the kernels:
+/* The files of the kernels share what is declared here:
  *
- *   calls.def   the list of calls
- *   calls.c     how a call is made
- *   kernel.c    lives and steps
+ *   calls.def      the list of calls
+ *   calls.c        how a call is found and made
+ *   kernel.c       machines, with their lives and steps
  *   descriptors.c  descriptors and their news
- *   paths.c     the calls that follow a path (file_system.h)
- *   files.c     the data of open files, and the disk
- *   sockets.c   opening, connecting and closing sockets and pipes
- *   transfer.c  their data and events
- *   packets.c   what happens between the two ends of a stream; datagrams
+ *   paths.c        the calls that follow a path (file_system.h)
+ *   files.c        the data of open files, and the disk
+ *   sockets.c      opening, connecting and closing sockets and pipes
+ *   transfer.c     their data and events
+ *   packets.c      what happens between the two ends of a stream; datagrams
  */
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
@@ -19,7 +19,7 @@
 #include "sim/kernel/file_system.h"
 #include "sim/kernel/kernel.h"
 
-/* Linux's numbers, which the system that raftsim runs on need not have. */
+/* These are Linux's numbers, which the host system need not have. */
 enum linux_error {
     LINUX_EPERM = 1,
     LINUX_ENOENT = 2,
@@ -91,45 +91,47 @@ enum linux_option {
 /* --- streams -------------------------------------------------------------- */
 
 enum end_state {
-    END_UNBORN,     /* the request to connect has not reached a listener */
-    END_CONNECTING, /* it waits for the listener's answer */
-    END_ACCEPTING,  /* it has answered, and waits for the first packet */
+    END_UNBORN,     /* The request to connect has not reached a listener. */
+    END_CONNECTING, /* It waits for the listener's answer. */
+    END_ACCEPTING,  /* It has answered, and waits for the first packet. */
     END_OPEN,
-    END_GONE, /* it was reset, has timed out, or has lost its power */
+    END_GONE, /* It was reset, has timed out, or has lost its power. */
 };
 
-/* One end of a stream, with the bytes that it writes. */
+/* Each end of a stream holds the bytes that it writes. */
 struct stream_end {
     struct stream_end *peer;
-    uint32_t number; /* twice that of its stream, plus 1 for the listener's */
+    /* The connecting end has an even number, and its peer the next. */
+    uint32_t number;
     uint32_t node, port;
-    uint32_t life; /* of its machine */
+    uint32_t life; /* It was made in this life of its machine. */
     enum end_state state;
     struct open_file *file; /* It is NULL once the socket is closed. */
-    bool is_local;          /* a pair or a pipe, which has no ports */
+    bool is_local; /* It belongs to a pair or a pipe, and has no port. */
 
-    /* Offsets in its bytes, of which it keeps those from `first` on: */
+    /* These are offsets in its bytes. It keeps those from `first` on. */
     uint64_t first, read, arrived, sent, written;
     uint8_t *bytes;
     size_t capacity;
-    bool is_shut;         /* no more is written */
-    bool has_ended;       /* the peer has heard that it is shut */
-    bool is_full;         /* it waits to hear that the peer has read */
-    bool lingers;         /* it was closed first, and so keeps its port */
-    uint64_t posted;      /* the highest value that `sent` has had */
-    uint32_t last_posted; /* see struct sim_kernel_packet */
+    bool is_shut;         /* It writes no more. */
+    bool has_ended;       /* The peer has heard that it is shut. */
+    bool is_full;         /* It waits to hear that the peer has read. */
+    bool lingers;         /* It was closed first, and so keeps its port. */
+    uint64_t posted;      /* This is the highest value that `sent` has had. */
+    uint32_t last_posted; /* post() returned this for its last new data. */
 
-    bool is_abandoned; /* its reset brings no data */
+    bool is_abandoned; /* Its reset brings no data. */
     bool owes_packet;
     bool awaits_retry;
-    uint32_t n_retries, n_probes; /* since the peer was last reached */
+    /* They count from when the peer was last reached. */
+    uint32_t n_retries, n_probes;
     uint64_t lost_since_us, heard_us, closed_us;
-    uint64_t keepalive_us; /* its next alarm */
+    uint64_t keepalive_us; /* Its next alarm for a probe rings then. */
 };
 
 struct datagram {
     struct datagram *next;
-    uint32_t node, port; /* its sender */
+    uint32_t node, port; /* It comes from there, or goes to that node. */
     size_t size;
     uint8_t bytes[];
 };
@@ -140,7 +142,7 @@ enum open_kind {
     OPEN_INODE,
     OPEN_NULL,
     OPEN_RANDOM,
-    OPEN_STREAM, /* this one and those after it have events */
+    OPEN_STREAM, /* This kind and those after it have events. */
     OPEN_DATAGRAMS,
     OPEN_PIPE,
 };
@@ -149,47 +151,47 @@ struct socket_option {
     int64_t name, value;
 };
 
-/* What one or more descriptors refer to. */
+/* One or more descriptors refer to an open file. */
 struct open_file {
     enum open_kind kind;
     struct sim_kernel *kernel;
     uint32_t n_descriptors;
-    int64_t descriptor; /* the first one that referred to it */
-    int64_t flags;      /* of open() */
+    int64_t descriptor; /* This descriptor referred to it first. */
+    int64_t flags;      /* open() was given these. */
 
     struct sim_inode *inode;
     size_t offset;
-    int64_t lock;       /* of flock() */
-    int64_t sync_error; /* it has not heard of a failed sync of its inode */
+    int64_t lock;       /* flock() has set it. */
+    int64_t sync_error; /* Its next sync reports this earlier failure. */
 
-    uint32_t port; /* 0: it has none yet */
-    bool is_bound; /* by bind(), or as a listener's connection */
-    uint32_t peer_node, peer_port; /* of datagrams */
-    struct open_file *twin;        /* of a pair of datagram sockets */
+    uint32_t port; /* It is 0 until the socket has one. */
+    bool is_bound; /* bind() or a listener has given it the port. */
+    /* A socket for datagrams is connected there. */
+    uint32_t peer_node, peer_port;
+    struct open_file *twin; /* It is the other one of a pair for datagrams. */
     struct stream_end *end;
-    bool is_connect_pending; /* connect() has not reported the outcome */
-    bool reads_nothing, writes_nothing; /* after shutdown() */
-    int64_t error;                      /* the next call reports it */
+    bool is_connect_pending; /* connect() has not reported the outcome. */
+    bool reads_nothing, writes_nothing; /* shutdown() and pipe() set these. */
+    int64_t error;                      /* The next call reports it. */
     bool listens;
     size_t backlog;
-    struct open_file **waiting; /* connections that are not accepted yet */
+    struct open_file **waiting; /* These connections are not accepted yet. */
     size_t n_waiting, waiting_capacity;
     struct datagram *datagrams, *last_datagram;
     size_t n_queued_bytes;
     struct socket_option *options;
     size_t n_options, options_capacity;
-    int64_t events; /* as they were last noticed */
+    int64_t events; /* kernel__notice() saw these last. */
 };
 
 struct kernel_sync {
     int64_t ticket;
-    int64_t result; /* of its call; the error once it has failed */
+    int64_t result; /* Its call returns this, or else its error. */
     struct sim_inode *inode;
-    struct open_file *file; /* NULL: it is closed, or the sync is of all */
+    struct open_file *file; /* It is NULL after close(), and for sync(). */
     uint64_t moment;
 };
 
-/* A growing list of numbers. */
 struct kernel_numbers {
     int64_t *items;
     size_t count, capacity;
@@ -200,34 +202,35 @@ struct sim_kernel {
     uint32_t node;
     uint32_t life;
     bool has_power, is_starting, is_in_step, has_failed;
-    bool holds_back; /* nothing leaves for other machines */
+    bool holds_back; /* Nothing leaves for other machines. */
     struct sim_prng prng;
-    uint64_t salt;       /* for the order of folders */
-    uint64_t day_us;     /* the time of day, less the program's clock */
-    uint64_t skipped_us; /* what the call "skip" has added in this life */
-    uint64_t call_us;    /* the time of day of the current call */
+    uint64_t salt; /* It decides the order of a folder's names. */
+    /* The time of day is so far ahead of the program's clock. */
+    uint64_t day_us;
+    uint64_t skipped_us; /* The call "skip" has added so much in this life. */
+    uint64_t call_us;    /* The current call is made at this time of day. */
     int64_t moved_us;
 
-    struct open_file **files; /* by descriptor */
+    struct open_file **files; /* A descriptor is a position in this table. */
     size_t n_files, files_capacity;
-    size_t first_free;     /* no descriptor below it is free */
-    uint32_t segment_size; /* of the call "segment"; 0: the usual one */
-    uint32_t n_ports;      /* how many free ports were given out */
+    size_t first_free;     /* No descriptor below it is free. */
+    uint32_t segment_size; /* The call "segment" sets it; 0 is the default. */
+    uint32_t n_ports;      /* So many free ports were given out. */
 
     struct sim_fs *fs;
-    struct kernel_sync *syncs; /* the first `n_done` have ended */
+    struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;
 
-    struct kernel_numbers ready; /* descriptors with news */
-    struct kernel_numbers owing; /* ends that owe a packet */
-    size_t n_owing_held; /* so many of the first wait for the step's end */
-    struct datagram *leaving, *last_leaving; /* packets of this step */
-    uint32_t step;                           /* counts across its lives */
+    struct kernel_numbers ready; /* These descriptors have news. */
+    struct kernel_numbers owing; /* These ends owe a packet. */
+    size_t n_owing_held; /* So many of the first wait for the step's end. */
+    struct datagram *leaving, *last_leaving; /* These leave with this step. */
+    uint32_t step;                           /* It counts on across lives. */
     uint64_t step_us;
-    struct kernel_numbers void_steps; /* their packets never arrive */
+    struct kernel_numbers void_steps; /* Their packets never arrive. */
 
-    struct sim_call_value *values; /* of the current call */
+    struct sim_call_value *values; /* The current call gives these. */
     size_t n_values, values_capacity;
 };
 
@@ -235,10 +238,10 @@ struct sim_kernels {
     struct sim_kernel_world world;
     bool is_alone;
     uint32_t n;
-    struct sim_kernel *of;    /* [1] to [n] */
-    struct stream_end **ends; /* by number; each pair is one block */
+    struct sim_kernel *of;    /* It has the elements 1 to n. */
+    struct stream_end **ends; /* Each stream's two ends are one allocation. */
     size_t n_ends, ends_capacity;
-    uint8_t *buffer; /* for a packet, or the data of a call */
+    uint8_t *buffer; /* It holds the data that the current call gives. */
     size_t buffer_capacity;
 };
 
@@ -286,13 +289,13 @@ int64_t kernel__add_descriptor(struct open_file *file);
 void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 
 /* Adds the file, which may be NULL, to the news if its events have changed or
- * if something `is_new` in it. */
+ * if `is_new` says that more has arrived. */
 void kernel__notice(struct open_file *file, bool is_new);
 
 /* Reports words that may contain any name of a file, and frees them. */
 void kernel__report(const struct sim_kernel *kernel, char *words);
 
-/* Add a value to the result of the current call. */
+/* These two add a value to the result of the current call. */
 void kernel__give_number(struct sim_kernel *kernel, int64_t number);
 void kernel__give_bytes(struct sim_kernel *kernel, const void *bytes,
                         size_t size);
@@ -304,7 +307,7 @@ void files__format(struct sim_kernel *kernel);
 
 bool files__is_full(const struct sim_kernel *kernel);
 
-/* Returns the error of a call, and reports the first one of a life. */
+/* Returns ENOSPC or EIO for a failed call, and reports the first of a life. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
 
@@ -337,7 +340,7 @@ uint32_t sockets__node_of(const struct sim_kernel *kernel, int64_t number);
 /* Returns whether at least half of the end's buffer is free. */
 bool sockets__has_room(const struct stream_end *end);
 
-/* Returns the socket that gets what arrives at a port from there, or NULL. */
+/* Returns the socket that takes what that sender sends to `port`, or NULL. */
 struct open_file *sockets__at_port(const struct sim_kernel *kernel,
                                    enum open_kind kind, uint32_t port,
                                    uint32_t from_node, uint32_t from_port);
@@ -371,8 +374,8 @@ void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end);
 void packets__send_datagram(struct open_file *file, uint32_t node,
                             uint32_t port, const struct sim_call_value *data);
 
-/* Sends the packets that stay within the machine or, if it is the end of a step
- * or no step at all, each one. Returns whether one has left. */
+/* Sends the packets that are owed. Within a step, only those that stay on the
+ * machine are sent. Returns whether one has left the machine. */
 bool packets__flush(struct sim_kernel *kernel, bool is_within_step);
 
 /* Forgets the datagrams of the current step. */

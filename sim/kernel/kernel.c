@@ -1,11 +1,11 @@
-/* The machines, with their lives, their steps and their time of day. */
+/* This file keeps the machines, with their lives, steps and time of day. */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
 #include "sim/kernel/internal.h"
 
-/* The time of day at the start of a run. Each machine is ahead by about a
+/* A run starts at this time of day. Each machine is ahead by about a
  * second more than the last, because Rafts seed their timeouts with it. */
 #define EPOCH_US UINT64_C(1700000000000000)
 #define SKEW_US UINT64_C(1000000)

@@ -1,6 +1,6 @@
-/* The kernels of a run's machines: the descriptors, files, sockets and pipes of
- * programs that make system calls. Linux is their model, and they use its
- * numbers for errors, flags and events, as on x86-64.
+/* Each machine of a run has a kernel, which keeps the descriptors, files,
+ * sockets and pipes of programs that make system calls. Linux is their model,
+ * and they use its numbers for errors, flags and events, as on x86-64.
  *
  * No call blocks. A socket that is not ready gives EAGAIN, and a call that
  * waits for the disk gives a ticket. What changes later is collected as news,
@@ -23,14 +23,14 @@
 #include "sim/random/prng.h"
 #include "sim/scenario/actions.h"
 
-struct sim_kernels; /* those of all machines */
+struct sim_kernels; /* It holds the kernels of all machines. */
 struct sim_kernel;
 
 /* --- calls ---------------------------------------------------------------- */
 
 #define SIM_CALL_MAX_ARGUMENTS 4u
 
-/* A number or, if `bytes` is not NULL, a string. */
+/* A value is a number or, if `bytes` is not NULL, a string. */
 struct sim_call_value {
     int64_t number;
     const uint8_t *bytes;
@@ -39,16 +39,16 @@ struct sim_call_value {
 
 struct sim_call_type {
     const char *name;
-    /* A letter for each argument: s for a string, n for any number, and for a
+    /* Each argument has a letter: s for a string, n for any number, and for a
      * descriptor d (any), f (a file or folder) or k (a socket). */
     const char *arguments;
     int64_t (*make)(struct sim_kernel *kernel,
                     const struct sim_call_value *arguments);
 };
 
-/* What a call gives. The values are valid until the kernel is used again. */
+/* The values of a result are valid until the kernel is used again. */
 struct sim_call_result {
-    int64_t result; /* negative: minus the number of an error */
+    int64_t result; /* A negative one is minus the number of an error. */
     const struct sim_call_value *values;
     size_t n_values;
 };
@@ -66,8 +66,8 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
                                        const struct sim_call_value *arguments,
                                        uint64_t now_us);
 
-/* Give the next piece of news, and return false if there is none: a descriptor
- * with its events of poll(), and a ticket with its result. */
+/* These two give the next piece of news, or return false. It is a descriptor
+ * with its events of poll(), or a ticket with its result. */
 bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
                            int64_t *events);
 bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
@@ -83,22 +83,22 @@ bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
 /* --- the world around them ------------------------------------------------ */
 
-/* A packet for another machine. */
+/* A kernel posts this packet to another machine. */
 struct sim_kernel_packet {
     uint32_t from, to;
     const uint8_t *bytes;
     size_t size;
-    bool is_new;     /* it has data that the current step has written */
-    bool is_again;   /* it repeats data of the packet for which post() has */
-    uint32_t number; /* returned this */
+    bool is_new;     /* It has data that the current step has written. */
+    bool is_again;   /* It repeats data of an earlier packet. */
+    uint32_t number; /* post() has returned this for that packet. */
 };
 
-/* Times are virtual. */
+/* The cluster provides this to the kernels. All its times are virtual. */
 struct sim_kernel_world {
     void *context;
-    uint64_t retry_us;      /* after which a lost packet is first sent again */
-    uint64_t second_us;     /* a second of the programs' clocks */
-    bool has_scratch_files; /* each life begins without files */
+    uint64_t retry_us;  /* A lost packet is first sent again after this time. */
+    uint64_t second_us; /* A second of the programs' clocks takes so long. */
+    bool has_scratch_files; /* Each life begins without files. */
 
     uint64_t (*now_us)(void *context);
     /* Sends a packet, and returns any number for it. Later, the packet is given
@@ -120,7 +120,7 @@ struct sim_kernel_world {
  * its packets vanish, and its disk takes no time. */
 struct sim_kernels *sim_kernels_new(uint32_t n,
                                     const struct sim_kernel_world *world);
-void sim_kernels_free(struct sim_kernels *kernels); /* may be NULL */
+void sim_kernels_free(struct sim_kernels *kernels); /* It accepts NULL. */
 
 struct sim_kernel *sim_kernel_of(struct sim_kernels *kernels, uint32_t node);
 
@@ -154,7 +154,7 @@ bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);
 void sim_kernel_describe(struct sim_text *text, const uint8_t *bytes,
                          size_t size);
 
-/* Take a packet that has arrived at a machine with power, or is lost. */
+/* These two take a packet that has reached a machine with power, or is lost. */
 void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                          uint32_t to, const uint8_t *bytes, size_t size);
 void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);

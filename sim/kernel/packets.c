@@ -1,4 +1,4 @@
-/* What happens between the two ends of a stream, and how datagrams travel. */
+/* Packets travel between the two ends of a stream, or carry a datagram. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +12,7 @@
 /* The wait for a retransmission doubles so often. */
 #define MAX_BACKOFFS 2u
 
-/* The longest beginning of the data in a description. */
+/* A description shows at most so much of the data. */
 #define PREVIEW_SIZE 110u
 
 enum packet_kind {
@@ -21,19 +21,19 @@ enum packet_kind {
     PACKET_DATA,
     PACKET_RESET,
     PACKET_DATAGRAM,
-    PACKET_UNREACHABLE, /* no socket has taken a datagram */
+    PACKET_UNREACHABLE, /* No socket has taken a datagram. */
 };
 
-/* The beginning of a packet, without padding. The data follows. */
+/* A packet begins with this header, which has no padding. The data follows. */
 struct packet_header {
-    uint8_t zero; /* no other message of a program begins with that */
+    uint8_t zero; /* No other message of a program begins with a zero. */
     uint8_t kind;
-    uint8_t is_last;      /* the sender writes no more */
-    uint8_t is_connected; /* the sender of a datagram hears of errors */
-    uint32_t step;        /* the sender's */
-    uint32_t end;         /* the number of the end that sends it */
+    uint8_t is_last;      /* The sender writes no more. */
+    uint8_t is_connected; /* The sender of a datagram hears of errors. */
+    uint32_t step;        /* The sender made it in this step. */
+    uint32_t end;         /* The end with this number sends it. */
     uint16_t from_port, to_port;
-    uint64_t offset; /* at which the data ends */
+    uint64_t offset; /* Its data ends at this offset. */
 };
 
 /* An alarm is the number of an end times two, plus one of these. */
@@ -198,7 +198,8 @@ static uint64_t next_probe_us(const struct sim_kernels *all,
            end->n_probes * option_us(all, end, LINUX_TCP_KEEPINTVL);
 }
 
-/* An alarm that is too early looks again, so only an earlier one is set. */
+/* An alarm that rings too early sets the next, so only an earlier one is set.
+ */
 void packets__keep_alive(struct sim_kernel *kernel, struct stream_end *end)
 {
     struct sim_kernels *all = kernel->all;
@@ -330,7 +331,8 @@ static void take_data(struct sim_kernel *kernel, struct stream_end *end,
         end->state = END_OPEN;
         sockets__queue(listener, end);
     }
-    /* Data that will never be read, after close() or a full shutdown(). */
+    /* Data is refused after close() or a full shutdown(), because it would
+     * never be read. */
     if (header->offset > end->peer->arrived &&
         (end->file == NULL ||
          (end->is_shut && end->file->reads_nothing && !end->is_local))) {
@@ -451,7 +453,8 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                                              .to_port = header.from_port},
                      &(struct sim_call_value){.size = 0});
     }
-    /* The step that the news cause sends what is owed, with its own data. */
+    /* If there is news, a step follows, and sends what is owed with its data.
+     */
     if (!sim_kernel_has_news(kernel)) {
         packets__flush(kernel, false);
     }

@@ -1,4 +1,4 @@
-/* The calls that follow a path: opening, listing and changing names. */
+/* These calls follow a path, to open a file or to list or change names. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,8 +26,8 @@ static struct path path_at(const struct sim_call_value *arguments)
 /* A place is where a path leads. */
 struct place {
     struct sim_inode *folder;
-    char name[NAME_SIZE];    /* empty after ".", ".." or the root */
-    struct sim_inode *inode; /* NULL: nothing has that name */
+    char name[NAME_SIZE];    /* It is empty after ".", ".." or the root. */
+    struct sim_inode *inode; /* It is NULL if nothing has that name. */
     bool ends_in_slash;
 };
 
@@ -259,7 +259,7 @@ int64_t files__stat(struct sim_kernel *kernel,
     return 0;
 }
 
-/* A name with its position in a listing, which is a hash, as in ext4. */
+/* A name's position in a listing is a hash, as in ext4. */
 struct listed {
     uint64_t position;
     const struct sim_fs_name *name;

@@ -1,4 +1,4 @@
-/* The calls that open, configure, connect and close sockets and pipes. */
+/* These calls open, configure, connect and close sockets and pipes. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +8,7 @@
 enum linux_socket_type { LINUX_SOCK_STREAM = 1, LINUX_SOCK_DGRAM = 2 };
 enum linux_shutdown { LINUX_SHUT_RD, LINUX_SHUT_WR, LINUX_SHUT_RDWR };
 
-/* Linux's defaults and limits. */
+/* These are Linux's defaults and limits. */
 #define BUFFER_SIZE 212992
 #define MIN_BUFFER_SIZE 4608
 #define MAX_BACKLOG 4096

@@ -1,4 +1,4 @@
-/* The data of sockets and pipes: reading, writing, and the events of poll(). */
+/* This file reads and writes sockets and pipes, and knows their events. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,12 +15,12 @@ enum linux_event {
 
 #define LINUX_MSG_PEEK 2
 
-/* Linux's limits. */
+/* These are Linux's limits. */
 #define PIPE_SIZE 65536
 #define ATOMIC_PIPE_SIZE 4096u
 #define DATAGRAM_SIZE 65507u
 
-/* What a datagram takes of the buffer beside its data. */
+/* A datagram takes so much of the buffer beside its data. */
 #define DATAGRAM_OVERHEAD 768u
 
 #define SEGMENT_SIZE 1448u

@@ -1,5 +1,5 @@
-/* The diagnosis of a failure: the step that is to blame, the statement in the
- * user's source that made its change, and where threads are stuck. `test`,
+/* The diagnosis of a failure names the step that is to blame, the statement in
+ * the user's source that made its change, and where threads are stuck. `test`,
  * `explain` and `view` all show it, and `raftsim help explain` lists its keys.
  */
 #ifndef TOOLS_DIAGNOSIS_H
@@ -13,59 +13,59 @@ struct sim_json_writer;
 struct diagnosis_frame {
     const char *file, *function;
     uint64_t line;
-    const char **source; /* the lines around it, if they were read */
+    const char **source; /* These lines are around it, if they were read. */
     size_t n_source;
-    uint64_t source_from; /* the number of the first of these lines */
+    uint64_t source_from; /* The first of these lines has this number. */
 };
 
-/* What happened, and where. A place that was not found is all zero. */
+/* A place says what happened, and where. It is all zero if it was not found. */
 struct diagnosis_place {
     const char *text;
-    struct diagnosis_frame *frames; /* the innermost one, then its callers */
-    size_t n_frames;                /* 0: the line is not known */
+    struct diagnosis_frame *frames; /* Callers follow the innermost one. */
+    size_t n_frames;                /* It is 0 if the line is not known. */
 };
 
 struct diagnosis_statement {
     struct diagnosis_place place;
     enum sim_state_change_kind kind;
-    uint64_t step; /* in which it ran */
-    bool was_lost; /* its change was right, but a restart has lost it */
-    struct diagnosis_place decision; /* the last answer that it relied on */
-    /* A reply that it has miscounted, and the answer which that relied on. */
+    uint64_t step; /* It ran in this step. */
+    bool was_lost; /* Its change was right, but a restart has lost it. */
+    struct diagnosis_place decision; /* It relied on this answer last. */
+    /* It has miscounted this reply, whose sender relied on that answer. */
     struct diagnosis_place reply, reply_decision;
-    /* The way of a lost change to the disk and back. */
+    /* A lost change went to the disk and back at these places. */
     struct diagnosis_place write, read;
 };
 
-/* The threads that do the same at one line. */
+/* This stands for all threads that do the same at one line. */
 struct diagnosis_thread {
     struct diagnosis_place place;
-    struct diagnosis_place holder; /* of the lock for which they wait */
+    struct diagnosis_place holder; /* Their lock is held here. */
     struct sim_set nodes;
-    uint64_t count;  /* of waits, or of exceptions */
+    uint64_t count;  /* There were so many waits, or exceptions. */
     bool catches;    /* They keep catching an exception, and do not wait. */
     bool is_stuck;   /* They have waited for a lock for too long. */
     bool is_suspect; /* They are stuck, or the error is not the network's. */
 };
 
-/* Blocks of memory that are freed together. */
+/* These blocks of memory are freed together. */
 struct diagnosis_memory {
     void **blocks;
     size_t count, capacity;
 };
 
-/* All zero is an empty one. Its texts are safe to print. */
+/* A zeroed diagnosis is empty. Its texts are safe to print. */
 struct diagnosis {
-    uint32_t node; /* SIM_NONE: no step is to blame */
+    uint32_t node; /* It is SIM_NONE if no step is to blame. */
     uint64_t step;
-    const char *rule, *headline; /* NULL: the step has broken no rule */
+    const char *rule, *headline; /* They are NULL if the step broke no rule. */
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;
     struct diagnosis_statement statement;
-    struct diagnosis_thread *threads; /* the most suspect ones first */
+    struct diagnosis_thread *threads; /* The most suspect ones come first. */
     size_t n_threads;
-    struct diagnosis_memory memory; /* owns all that the fields point to */
+    struct diagnosis_memory memory; /* It owns all that the fields point to. */
 };
 
 /* Returns the diagnosis of a run of runner_explain(), which it may repeat. */

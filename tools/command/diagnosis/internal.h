@@ -1,10 +1,11 @@
-/* What the files of the diagnosis call of each other. */
+/* The files of the diagnosis share what is declared here. */
 #ifndef TOOLS_DIAGNOSIS_INTERNAL_H
 #define TOOLS_DIAGNOSIS_INTERNAL_H
 
 #include "tools/command/diagnosis/watch.h"
 
-/* Return zeroed elements, and a copy that is safe to print. */
+/* The first returns zeroed elements, the second a copy that is safe to print.
+ */
 void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
                      size_t size);
 const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
@@ -44,7 +45,7 @@ diagnosis__find_read(const struct search *search,
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct watched_steps *watched);
 
-/* Its parts. The first returns whether the last watched node has crashed. */
+/* These three are its parts. The first returns whether it found a crash. */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct watched_steps *watched);
 void diagnosis__find_statement(struct diagnosis *diagnosis,

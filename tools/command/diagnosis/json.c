@@ -1,4 +1,4 @@
-/* A diagnosis as JSON, and read back. */
+/* This file writes a diagnosis as JSON, and reads it back. */
 #include <string.h>
 
 #include "sim/base/json_write.h"

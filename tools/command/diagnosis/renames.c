@@ -1,5 +1,5 @@
-/* Follows a file that a node has saved through its renames and links, to the
- * place where the node's restart reads it. */
+/* This code follows a file that a node has saved through its renames and links,
+ * to the place where the node's restart reads it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,7 +26,7 @@ static const struct watched_item *find_read_of(const struct search *search,
     return NULL;
 }
 
-/* The names that a file has had. One that it has lost is empty. */
+/* A file has had these names. One that it has lost is empty. */
 struct names {
     char *paths[MAX_NAMES];
     size_t count;

@@ -1,4 +1,4 @@
-/* Places in the source of a user's Raft, with their lines. */
+/* This file reads the lines around a place in the source of a user's Raft. */
 #define _XOPEN_SOURCE 700
 
 #include <stdlib.h>

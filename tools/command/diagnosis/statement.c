@@ -1,5 +1,5 @@
-/* The guilty statement: the watched item that made the change which is blamed,
- * and the other places that explain it. */
+/* This file finds the guilty statement, which is the watched item that made the
+ * blamed change, and the other places that explain it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* A diagnosis for people. */
+/* This file prints a diagnosis for people. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

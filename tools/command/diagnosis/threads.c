@@ -1,5 +1,5 @@
-/* The threads at the end of a run: where they wait, which of them are stuck,
- * and which keep catching an exception. */
+/* This file finds where threads wait at the end of a run, which of them are
+ * stuck, and which keep catching an exception. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +9,7 @@
 /* A thread keeps catching an exception that it has caught so often. */
 #define REPEATED_CATCHES 3u
 
-/* The items that are alike, and the last of them. */
+/* A group sums up items that are alike, and keeps the last of them. */
 struct group {
     struct diagnosis_thread thread;
     const struct watched_item *item;

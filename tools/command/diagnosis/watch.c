@@ -6,13 +6,13 @@
 #include "tools/command/diagnosis/internal.h"
 #include "tools/command/load/program.h"
 
-/* Steps between two looks at interruptions. */
+/* The replay looks for an interruption after so many steps. */
 #define SLICE_STEPS 256u
 
 struct replay {
     struct program_watcher base;
     const struct sim_blame *blame;
-    struct sim_simulation *simulation; /* NULL while it is being made */
+    struct sim_simulation *simulation; /* It is NULL while it is being made. */
     struct watched_steps watched;
 };
 

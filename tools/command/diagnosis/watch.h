@@ -1,11 +1,11 @@
-/* A watched replay: the run is repeated, and programs tell what the statements
- * of their source did in some of the steps. */
+/* In a watched replay, the run is repeated, and programs tell what the
+ * statements of their source did in some of the steps. */
 #ifndef TOOLS_WATCH_H
 #define TOOLS_WATCH_H
 
 #include "tools/command/diagnosis/diagnosis.h"
 
-/* What an item can be besides an enum sim_state_change_kind. */
+/* An item is one of these, or an enum sim_state_change_kind. */
 enum {
     WATCHED_WRITE = SIM_STATE_CHANGE_KINDS,
     WATCHED_SYNC,
@@ -25,14 +25,14 @@ struct watched_step {
     uint32_t node;
 };
 
-/* An item of the list "watched" in the protocol of programs. A number that is
+/* A program lists such items as "watched" in its answer. A number that is
  * missing is UINT64_MAX, and a text is empty. */
 struct watched_item {
     struct watched_step step;
     unsigned what;
     uint64_t value, message;
     const char *to;
-    struct diagnosis_place place; /* has its "text" and "stack" */
+    struct diagnosis_place place; /* It has the item's "text" and "stack". */
 };
 
 /* The items of all steps are in one list, in their order. A last WATCHED_STEP

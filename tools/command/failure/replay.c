@@ -84,10 +84,10 @@ const struct replay_words replay_words[REPLAY_STATES] = {
 
 /* --- the search ----------------------------------------------------------- */
 
-/* One run of a search. */
+/* An attempt is one run of a search. */
 struct attempt {
     struct died_work base;
-    struct artifact artifact; /* a shallow copy, with a scenario of its own */
+    struct artifact artifact; /* This shallow copy has a scenario of its own. */
     struct runner_options options;
     struct runner_outcome outcome;
     struct replay replay;

@@ -1,4 +1,4 @@
-/* A failure that was kept, run again from its decisions. */
+/* A replay runs a saved failure again, from its decisions. */
 #ifndef TOOLS_REPLAY_H
 #define TOOLS_REPLAY_H
 
@@ -7,34 +7,35 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/replay_state.h"
 
-/* A search of other seeds for a failure whose run does not repeat. */
+/* A search tries other seeds for a failure whose run does not repeat. */
 struct replay_search {
-    uint64_t runs;   /* 0: there was none */
-    uint64_t others; /* runs that failed another check */
+    uint64_t runs;   /* It is 0 if there was no search. */
+    uint64_t others; /* So many runs failed another check. */
     bool found;
-    uint64_t seed;          /* of the last run */
-    enum failure_type type; /* of the failure, if it was found */
-    char *saved;            /* the path of the new failure, or NULL */
+    uint64_t seed;          /* The last run had this seed. */
+    enum failure_type type; /* The failure that was found has this type. */
+    char *saved;            /* It is the path of the new failure, or NULL. */
 };
 
 struct replay {
     enum replay_end end;
-    struct failure failure; /* of this run */
-    bool follows;           /* there were decisions to follow */
+    struct failure failure; /* This run has failed so, if at all. */
+    bool follows;           /* The file has decisions to follow. */
     struct sim_parting parting;
-    bool same_hash;       /* the very same run */
-    bool raftsim_changed; /* since it was saved, for this node */
-    bool binary_changed;  /* see artifact_has_other_binary() */
+    bool same_hash; /* It was the very same run. */
+    /* raftsim has changed for this node since the file was saved. */
+    bool raftsim_changed;
+    bool binary_changed; /* The node names another build than the file. */
     struct replay_search search;
-    bool is_strict; /* an undecided failure counts as failing */
-    bool twice;     /* it was run twice, */
-    bool differs;   /* and does not repeat still: */
+    bool is_strict; /* An undecided failure counts as failing. */
+    bool twice;     /* It was run twice. */
+    bool differs;   /* The two runs differed. */
     struct sim_difference difference;
 };
 
-/* Runs it again, from its decisions; one that did not repeat from its seed, and
- * twice, side by side. `options` say how it is told, the artifact gives the
- * rest. To be cleared. */
+/* Runs the saved failure from its decisions. A run that was not reproducible is
+ * made twice from its seed instead. `options` say how the run is printed. The
+ * caller clears `replay`. */
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
@@ -54,14 +55,14 @@ extern const struct replay_words replay_words[REPLAY_STATES];
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code);
 
-/* It was run once more, and was not the same run: that is what fails. */
+/* Notes that a further run differed, which then counts as the failure. */
 void replay_differs(const struct artifact *artifact,
                     const struct sim_result *result, struct replay *replay);
 
 void replay_clear(struct replay *replay);
 
-/* What became of it, for people: a few lines. `implementation` has the words
- * for the one that ran. */
+/* Prints in a few lines what became of the failure. `implementation` names the
+ * Raft that ran. */
 void replay_print(const struct artifact *artifact, const struct replay *replay,
                   const char *implementation, FILE *out);
 

@@ -9,7 +9,7 @@
 
 #include "tools/command/failure/failure.h"
 
-/* How the replay's own run ended. */
+/* The replay's own run ends in one of these ways. */
 enum replay_end {
     REPLAY_SAME,        /* It failed the same check. */
     REPLAY_OTHER,       /* It failed another check. */
@@ -27,7 +27,7 @@ struct replay_facts {
     bool found_again; /* A search found the failure with another seed. */
 };
 
-/* What the facts show. The three states after FIXED are undecided: the run did
+/* The three states after FIXED are undecided: the run did
  * not fail, but it may be another run than the saved one. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,

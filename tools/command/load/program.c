@@ -49,7 +49,7 @@ static struct sim_node *create(const struct sim_node_options *options,
                                const struct sim_image *image)
 {
     struct program_node *node = sim_calloc(1, sizeof *node);
-    (void)image; /* begin() gets it, too */
+    (void)image; /* begin() gets it, too. */
     node->base.type = &latest->type;
     node->program = latest;
     node->options = *options;

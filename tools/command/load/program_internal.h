@@ -49,22 +49,23 @@ struct program {
     struct sim_node_type type;
     struct sim_program traits;
     char name[SIM_NODE_NAME_MAX + 1];
-    char *word; /* the word of --node */
+    char *word; /* The user gave this to --node. */
     struct arguments words;
-    bool declares; /* if not, it gets the inputs of the first protocol only */
+    /* If it does not, it gets only the first protocol's inputs. */
+    bool declares;
     bool stays_alive;
     bool shows_variables;
     bool watches;
-    struct program_watcher *watcher; /* NULL: no input is watched */
+    struct program_watcher *watcher; /* It is NULL if no input is watched. */
     bool debugs;
-    struct program_stop *stop; /* or NULL */
-    uint32_t not_offered;      /* the features that its kit does not offer */
-    bool is_silent; /* it did not answer when it was asked what it declares */
-    struct sim_text errors; /* what it printed while it was loaded */
+    struct program_stop *stop; /* It is NULL without a debugger. */
+    uint32_t not_offered;      /* Its kit does not offer these features. */
+    bool is_silent; /* It did not answer when it was asked what it declares. */
+    struct sim_text errors; /* It printed these while it was loaded. */
     struct program_limits limits;
     struct arguments substituted;
-    char *binary;     /* or NULL */
-    bool is_on_trial; /* this process only finds out whether the file works */
+    char *binary;     /* It names the program's build, or is NULL. */
+    bool is_on_trial; /* This process only finds out whether the file works. */
     /* The sizes of clusters at which a trial has shown that a part works. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
     struct program *before;
@@ -74,35 +75,35 @@ struct program {
 struct program_request {
     uint64_t tag;
     enum sim_input_kind kind;
-    bool is_open; /* a read or a command that "ready" or "refused" may name */
+    bool is_open; /* "ready" or "refused" may still name it. */
 
     /* A call of its service: */
     bool is_call;
     bool is_unanswered;
-    enum sim_outcome outcome; /* UNKNOWN until it is answered */
+    enum sim_outcome outcome; /* It is UNKNOWN until the call is answered. */
     uint64_t asked_us, answered_us;
-    uint64_t term; /* the node's then, and whether it led */
+    uint64_t term; /* The node had this term when it was asked. */
     bool led;
-    uint64_t key; /* a hash */
+    uint64_t key; /* It is a hash of the key. */
 };
 
 /* Calls of a service that went wrong alike, while none has worked in the run.
  */
 struct program_doubt {
     uint64_t count;
-    uint64_t term, since_us, applied; /* at the first one */
+    uint64_t term, since_us, applied; /* They are noted at the first call. */
 };
 
 /* What answers have said of the log, and raftsim has not yet taken. */
 struct program_change {
-    bool waits; /* it is kept for a later answer, because it may be half made */
-    bool has_grown; /* this answer has only added entries to one that waited */
+    bool waits;     /* It may be half made, and so waits for a later answer. */
+    bool has_grown; /* This answer has only added entries to one that waited. */
     bool has_snapshot;
     struct sim_position snapshot;
     uint64_t keep_from;
-    char *data;     /* the snapshot's "data", or NULL */
-    bool truncates; /* the entries from `from` on are removed */
-    uint64_t from;  /* the index of the first of `entries` */
+    char *data;     /* It is the snapshot's "data", or NULL. */
+    bool truncates; /* The entries from `from` on are removed. */
+    uint64_t from;  /* The first of `entries` has this index. */
     struct sim_entry *entries;
     size_t n_entries, capacity;
 };
@@ -110,23 +111,22 @@ struct program_change {
 /* What the program has shown of its log and its state machine. */
 struct program_log {
     struct program_change change;
-    struct sim_entry *entries; /* from index 1 on, also within its snapshot */
+    struct sim_entry *entries; /* They begin at index 1, despite a snapshot. */
     size_t n_entries, capacity;
     struct sim_position snapshot;
-    bool is_installed; /* the snapshot is not of its own state machine */
-    bool is_unwritten; /* it waits for its entries to be written and applied */
-    uint64_t
-        keep_from; /* the first entry that the snapshot leaves in the log */
-    char *data;    /* the snapshot's "data", or NULL */
+    bool is_installed; /* The snapshot is not of its own state machine. */
+    bool is_unwritten; /* It waits for its entries to be written and applied. */
+    uint64_t keep_from; /* The snapshot leaves the entries from here on. */
+    char *data;         /* It is the snapshot's "data", or NULL. */
     uint64_t applied;
-    uint64_t said_commit, said_applied; /* the last numbers in its answers */
-    uint64_t restore;  /* a restore that waits for its snapshot; 0: none */
-    uint64_t restored; /* the last restore that was made */
-    bool
-        is_out_of_order; /* it applied or restored `wrong_index` out of order */
+    uint64_t said_commit, said_applied; /* Its answers gave these last. */
+    uint64_t restore;  /* This restore, if not 0, waits for its snapshot. */
+    uint64_t restored; /* The last restore went to this index. */
+    /* It has applied or restored `wrong_index` out of order. */
+    bool is_out_of_order;
     bool is_wrong_restore;
     uint64_t wrong_index;
-    struct sim_state_machine *machine; /* for the images of snapshots */
+    struct sim_state_machine *machine; /* It makes the images of snapshots. */
     uint64_t machine_index;
 };
 
@@ -135,14 +135,14 @@ struct program_log {
 
 struct program_command {
     uint64_t hash;
-    uint64_t n_repeats; /* those that came while the leader had a backlog */
+    uint64_t n_repeats; /* So many came while the leader had a backlog. */
 };
 
 /* The commands that a leader has accepted in its term, and not applied. */
 struct program_repeats {
     uint64_t term;
-    uint64_t applied;   /* the index up to which entries are accounted for */
-    uint64_t n_waiting; /* including the repetitions that it got */
+    uint64_t applied;   /* The entries up to here are accounted for. */
+    uint64_t n_waiting; /* It includes the repetitions that the leader got. */
     struct program_command commands[PROGRAM_COMMANDS];
 };
 
@@ -154,65 +154,69 @@ struct node_state {
 
 /* What program_view.c remembers of earlier answers. */
 struct program_view {
-    struct node_state last; /* as the last answer had it */
+    struct node_state last; /* The last answer had this state. */
     bool was_unfinished;
     /* The role or the vote has not changed since the term rose, and the thread
      * that raised the term may still be about to change it. */
     bool has_old_role, has_old_vote;
-    bool has_same_vote; /* it names the same node as before the term rose */
+    bool has_same_vote; /* It names the same node as before the term rose. */
     /* The latest sync and ticket at the time when the term rose. */
     uint64_t last_old_sync, last_old_ticket;
     /* It has written to the candidate of a vote that waited: of any in this
      * term, and of that in `last`. */
     bool has_sent_vote, has_sent_last_vote;
-    struct sim_unshown_votes unshown; /* those of this step */
+    struct sim_unshown_votes unshown; /* They belong to this step. */
 };
 
 struct program_node {
-    struct sim_node base; /* first */
+    struct sim_node base; /* It has to come first. */
     struct program *program;
     struct sim_node_options options;
     struct sim_configuration first_members;
     struct sim_logs logs;
-    struct sim_intern *long_commands; /* the run's; NULL outside of one */
-    struct sim_apply_counts *applies; /* shared by the nodes of the run */
-    uint64_t *longest_wait_us;        /* likewise */
+    /* It is the run's, or NULL outside one. */
+    struct sim_intern *long_commands;
+    struct sim_apply_counts *applies; /* The nodes of a run share these. */
+    uint64_t *longest_wait_us;        /* They share this too. */
     uint64_t speed;
     struct sim_answers answers;
     struct program_child child;
-    struct sim_json_writer line; /* the next input */
-    bool is_watched;             /* that input is */
-    bool is_debugged;            /* this life has got the stop */
-    bool has_failed;             /* see `child.problem` */
-    bool has_started; /* its answer to "start" waits for the first step */
+    struct sim_json_writer line; /* It holds the next input. */
+    bool is_watched;             /* That input is watched. */
+    bool is_debugged;            /* This life has got the stop. */
+    bool has_failed;             /* `child.problem` has the reason. */
+    bool has_started; /* Its answer to "start" waits for the first step. */
 
     enum sim_role role;
-    struct sim_hard_state hard_state; /* as written last */
+    struct sim_hard_state hard_state; /* This one was written last. */
     struct program_view view;
     struct program_log log;
-    uint64_t commit;                /* as the program says */
-    uint64_t due_commit, due_write; /* shown once that write is durable */
+    uint64_t commit; /* The program has reported it. */
+    /* The index is shown once that write is durable. */
+    uint64_t due_commit, due_write;
     uint64_t shown_commit;
 
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
-    const struct sim_service_counts *served; /* the run's */
+    const struct sim_service_counts *served; /* They count for the whole run. */
     struct program_doubt failed_writes, failed_reads, empty_reads;
-    struct program_doubt misfits[2]; /* of writes, and of reads */
-    uint64_t n_written;              /* writes that it has answered with OK */
+    struct program_doubt misfits[2]; /* One is for writes, and one for reads. */
+    uint64_t n_written; /* It has answered so many writes with OK. */
 
-    struct sim_kernel *kernel; /* NULL: it makes no calls */
-    uint64_t now_us;     /* of the current input, by the program's clock */
-    uint64_t day_us;     /* as it was told last */
-    uint8_t *call_bytes; /* the strings of the current call */
+    struct sim_kernel *kernel; /* It is NULL if the program makes no calls. */
+    /* The program's clock has this time at the current input. */
+    uint64_t now_us;
+    uint64_t day_us; /* The program last heard that the time of day is so far
+                        ahead. */
+    uint8_t *call_bytes; /* They hold the strings of the current call. */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done;
 
-    struct sim_data
-        *changes; /* those of this step; the answers own their bytes */
+    /* This step made them, and the answers own their bytes. */
+    struct sim_data *changes;
     size_t n_changes, changes_capacity;
-    uint64_t sync; /* the one that this step asks for; 0: none */
+    uint64_t sync; /* This step asks for this sync, unless it is 0. */
     uint64_t last_sync, last_synced;
 };
 

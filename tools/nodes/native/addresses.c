@@ -18,7 +18,7 @@
 struct route {
     struct address address;
     uint32_t node;
-    char *name; /* of the host; NULL if it is given as a number */
+    char *name; /* It is NULL if the host is given as a number. */
 };
 
 static struct {

@@ -21,7 +21,7 @@
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
 struct context {
-    uintptr_t id; /* 0 once it is destroyed */
+    uintptr_t id; /* It is 0 once the context is destroyed. */
     struct sim_text events;
     size_t n_jobs;
     struct context *next;
@@ -31,9 +31,9 @@ struct context {
 struct job {
     struct context *context;
     struct iocb request;
-    uintptr_t address;           /* of the program's request */
-    int descriptor;              /* a duplicate of its file's */
-    struct description *counter; /* an eventfd, or NULL */
+    uintptr_t address;           /* The program has its request here. */
+    int descriptor;              /* It is a duplicate of the file's. */
+    struct description *counter; /* It is an eventfd, or NULL. */
     struct sim_text parts;
 };
 

@@ -21,23 +21,24 @@ struct description_type {
     /* Returns the events of poll(). A type without this operation is a file,
      * which is always ready. */
     unsigned (*events)(const struct description *description);
-    long (*unread)(const struct description *description); /* FIONREAD */
+    /* It answers FIONREAD. */
+    long (*unread)(const struct description *description);
     void (*close)(struct description *description);
 };
 
 /* A type that needs more fields has this struct as its first field. */
 struct description {
     const struct description_type *type;
-    int flags; /* of F_GETFL */
+    int flags; /* F_GETFL returns these. */
     int n_references;
-    int number;      /* raftsim's descriptor, or a real one; else -1 */
-    unsigned events; /* as raftsim has told them last */
-    uint64_t edges;  /* how often something new has happened */
-    uint64_t read_timeout_ns, write_timeout_ns; /* 0: none */
+    int number;      /* It is raftsim's descriptor, a real one, or -1. */
+    unsigned events; /* raftsim has reported these last. */
+    uint64_t edges;  /* So often has something new happened. */
+    uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
 
 extern const struct call descriptors_calls[];
-extern const struct call counters_calls[]; /* eventfd and timerfd */
+extern const struct call counters_calls[];
 extern const struct call polling_calls[];
 
 /* Returns a description of `size` bytes, with one reference. */

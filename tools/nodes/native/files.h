@@ -14,8 +14,8 @@
 
 struct file {
     struct description base;
-    char *path; /* absolute, as it was opened */
-    long inode; /* 0 until it is asked for */
+    char *path; /* It was opened by this absolute path. */
+    long inode; /* It is 0 until it is asked for. */
     bool was_opened_to_append;
 
     /* A folder that has been read keeps its entries here, in the form of

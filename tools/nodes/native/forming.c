@@ -40,11 +40,10 @@ static uint64_t turn_ms(void)
                          : TURN_TIMEOUTS * settings.timeouts_ms[1];
 }
 
-static void write_real(const char *path, const struct sim_text *bytes)
+static void write_real(const char *path, const struct sim_text *text)
 {
     FILE *file = fopen(path, "wb");
-    if (file == NULL ||
-        fwrite(bytes->bytes, 1, bytes->size, file) < bytes->size ||
+    if (file == NULL || fwrite(text->bytes, 1, text->size, file) < text->size ||
         fclose(file) != 0) {
         kit_fail("%s: %s", path, strerror(errno));
     }
@@ -227,7 +226,7 @@ static _Noreturn void become_raftsim(const char *folder, const char *output)
 {
     char *scenario = sim_format("%s/forming.json", folder);
     int file = open(output, O_WRONLY | O_CREAT | O_TRUNC, 0666);
-    prctl(PR_SET_PDEATHSIG, SIGKILL); /* the lock ends with the kit */
+    prctl(PR_SET_PDEATHSIG, SIGKILL); /* The lock ends with the kit. */
     write_scenario(scenario);
     dup2(file, STDOUT_FILENO);
     dup2(file, STDERR_FILENO);

@@ -23,16 +23,16 @@
 
 static struct {
     struct description *socket;
-    struct thread *reader; /* that blocks in a read of it, or NULL */
+    struct thread *reader; /* This thread, if any, blocks in a read of it. */
     struct sim_text to_glue, from_glue;
-    bool is_asked; /* and has not answered */
-    uint64_t from; /* of the latest question */
+    bool is_asked; /* The glue still owes an answer. */
+    uint64_t from; /* The latest question began at this index. */
     bool takes_long_lines;
 
     /* The digits of the latest commands that it was given in a first life. */
     char *given[KEPT_COMMANDS];
     size_t n_given;
-    uint64_t cut_index; /* of an entry with only a beginning of one; or 0 */
+    uint64_t cut_index; /* This entry has only a part of a command. */
     size_t cut_digits;
 } glue;
 

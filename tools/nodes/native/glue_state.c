@@ -172,7 +172,7 @@ bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log)
             read_snapshot(line, log);
         } else if (!read_entry(line, log)) {
             if (threads_are_unfinished()) {
-                return false; /* half of a compaction */
+                return false; /* A compaction may be half made. */
             }
             refuse("snapshots", line,
                    sim_format("The next entry is %llu. Show all entries from "

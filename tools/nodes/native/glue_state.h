@@ -7,18 +7,18 @@
 #include <stdint.h>
 
 struct glue_state {
-    const char *role; /* as the protocol names it */
+    const char *role; /* It is the protocol's word for the role. */
     uint64_t term, vote, commit;
 };
 
 struct entry {
     uint64_t term;
-    char *command; /* hexadecimal digits, or NULL */
+    char *command; /* It has hexadecimal digits, or is NULL. */
 };
 
 struct log {
     uint64_t snapshot, snapshot_term;
-    uint64_t first; /* the index of entries[0] */
+    uint64_t first; /* The first of `entries` has this index. */
     struct entry *entries;
     size_t count, capacity;
 };

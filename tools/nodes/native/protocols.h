@@ -12,7 +12,7 @@ struct protocol {
     /* What holds unless the settings say otherwise; NULL where they have to. */
     const char *write, *read;
     const char *write_ok, *read_ok;
-    const char *missing[4]; /* any of them; the list ends with NULL */
+    const char *missing[4]; /* Any of these counts, and NULL ends the list. */
 
     /* `line` is the member "request" of `request`, with its words filled in. */
     void (*put_request)(struct sim_text *bytes, const char *line,

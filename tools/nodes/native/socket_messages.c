@@ -24,8 +24,8 @@ struct transfer {
     size_t size, done;
     int flags;
     bool drops;    /* What is read is not stored. */
-    size_t n_lost; /* of a datagram that did not fit */
-    uint32_t node; /* the sender or receiver of a datagram */
+    size_t n_lost; /* So many bytes of a datagram did not fit. */
+    uint32_t node; /* This node sends or receives a datagram. */
     uint16_t port;
 };
 
@@ -149,7 +149,7 @@ static long carry_out(struct socket *socket, unsigned event,
     long (*attempt)(struct description *, void *) =
         event == POLLIN ? try_receive : try_send;
     if (event == POLLIN && (transfer->flags & MSG_ERRQUEUE) != 0) {
-        return -EAGAIN; /* that queue is always empty */
+        return -EAGAIN; /* That queue is always empty. */
     }
     if ((transfer->flags & ~KNOWN_MESSAGE_FLAGS) != 0) {
         kit_refuse("the flags %#x of a message", (unsigned)transfer->flags);

@@ -8,12 +8,12 @@
 
 /* What the program has done on the network. */
 struct traffic {
-    bool is_begun;          /* it listens, or has tried to reach another node */
-    bool has_reached_peer;  /* in this life */
-    struct sim_set sent_to; /* in this step; the step clears it */
-    bool has_dialed;        /* another node, likewise */
-    struct sim_text ports;  /* on which it listens, for people */
-    struct sim_text astray; /* an address that led to no other node, or empty */
+    bool is_begun;         /* It listens, or has tried to reach another node. */
+    bool has_reached_peer; /* It has addressed or heard a peer in this life. */
+    struct sim_set sent_to; /* It has sent to these nodes in this step. */
+    bool has_dialed;        /* It has dialed another node in this step. */
+    struct sim_text ports;  /* This text lists the ports that it has bound. */
+    struct sim_text astray; /* This address, if any, led to no other node. */
 };
 
 extern struct traffic traffic;

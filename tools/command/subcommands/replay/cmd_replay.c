@@ -28,8 +28,8 @@ struct replaying {
     struct runner_options runner;
     bool is_strict, debugs;
     struct program_stop stop;
-    bool is_brief;    /* print only what became of each failure */
-    uint64_t *counts; /* by enum replay_state; shared with child processes */
+    bool is_brief;    /* Only the state of each failure is printed. */
+    uint64_t *counts; /* Child processes share these counts by state. */
 };
 
 static const struct option_row options[] = {

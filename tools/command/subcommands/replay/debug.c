@@ -13,7 +13,7 @@
 /* --- the guilty step ------------------------------------------------------ */
 
 struct found {
-    uint64_t step; /* 0: there is none */
+    uint64_t step; /* It is 0 if no step is to blame. */
     bool has_passed;
 };
 
@@ -22,7 +22,7 @@ struct finding {
     struct program_stop *stop;
     struct artifact *artifact;
     struct runner_options options;
-    struct found *found; /* shared with a child process */
+    struct found *found; /* A child process shares it. */
 };
 
 /* Takes the statement that led to the failure. Returns its step, or 0 if there

@@ -18,12 +18,11 @@
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
-/* A failure of the corpus. */
 struct sweep_old_failure {
     char *name, *path;
-    uint64_t content; /* a hash of the file's bytes */
+    uint64_t content; /* It is a hash of the file's bytes. */
     struct failure failure;
-    char *was; /* the same, for people */
+    char *was; /* It describes the failure for people. */
     uint64_t seed;
 };
 
