@@ -8,9 +8,10 @@
 
 static const char *label_of(const struct sim_inode *inode)
 {
-    return inode == NULL          ? "all files"
-           : inode->label != NULL ? inode->label
-                                  : ".";
+    if (inode == NULL) {
+        return "all files";
+    }
+    return inode->label != NULL ? inode->label : ".";
 }
 
 /* --- between two calls ---------------------------------------------------- */
@@ -27,10 +28,10 @@ static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
         sim_text_add(text, "%s %s",
                      change->target != NULL ? "created" : "removed", name);
     } else {
-        sim_text_add(text, "%s %s",
-                     change->kind == FS_WRITE  ? "wrote to"
-                     : change->kind == FS_SYNC ? "synced"
-                                               : "truncated",
+        static const char *const verbs[] = {[FS_WRITE] = "wrote to",
+                                            [FS_RESIZE] = "truncated",
+                                            [FS_SYNC] = "synced"};
+        sim_text_add(text, "%s %s", verbs[change->kind],
                      label_of(change->inode));
     }
 }

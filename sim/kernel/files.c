@@ -164,7 +164,8 @@ static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
     }
     int64_t left =
         file->inode == NULL ? 0 : (int64_t)file->inode->live.size - offset;
-    size = left <= 0 ? 0 : size < left ? size : left;
+    left = left > 0 ? left : 0;
+    size = size < left ? size : left;
     kernel__give_bytes(kernel,
                        size > 0 ? file->inode->live.bytes + offset : NULL,
                        (size_t)size);

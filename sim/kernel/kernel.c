@@ -60,9 +60,8 @@ uint64_t sim_kernel_day_us(const struct sim_kernel *kernel)
 void sim_kernel_move_day(struct sim_kernel *kernel, int64_t moved_us)
 {
     int64_t most_us = (int64_t)EPOCH_US / 2;
-    kernel->moved_us = moved_us < -most_us  ? -most_us
-                       : moved_us > most_us ? most_us
-                                            : moved_us;
+    moved_us = moved_us > -most_us ? moved_us : -most_us;
+    kernel->moved_us = moved_us < most_us ? moved_us : most_us;
 }
 
 bool sim_kernel_has_failed(const struct sim_kernel *kernel)

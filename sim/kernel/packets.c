@@ -353,9 +353,9 @@ static void take_reset(struct stream_end *end,
         take_bytes(end, header);
         end->peer->has_ended = end->peer->has_ended || header->is_last;
     }
-    fail(end, end->state == END_CONNECTING ? LINUX_ECONNREFUSED
-              : end->peer->has_ended       ? LINUX_EPIPE
-                                           : LINUX_ECONNRESET);
+    enum linux_error error =
+        end->peer->has_ended ? LINUX_EPIPE : LINUX_ECONNRESET;
+    fail(end, end->state == END_CONNECTING ? LINUX_ECONNREFUSED : error);
 }
 
 static void take_segment(struct sim_kernel *kernel,

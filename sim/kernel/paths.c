@@ -180,10 +180,12 @@ static int64_t open_inode(struct sim_kernel *kernel, struct path path,
     if (error != 0) {
         return error;
     }
+    if (place->inode == NULL && !creates) {
+        return -LINUX_ENOENT;
+    }
     if (place->inode == NULL) {
-        return !creates               ? -LINUX_ENOENT
-               : place->ends_in_slash ? -LINUX_EISDIR
-                                      : create(kernel, place, path, false);
+        return place->ends_in_slash ? -LINUX_EISDIR
+                                    : create(kernel, place, path, false);
     }
     if (creates && (flags & LINUX_O_EXCL) != 0) {
         return -LINUX_EEXIST;
@@ -269,10 +271,10 @@ static int compare_listed(const void *a, const void *b)
 {
     const struct listed *one = a;
     const struct listed *other = b;
-    return one->position == other->position
-               ? strcmp(one->name->text, other->name->text)
-           : one->position < other->position ? -1
-                                             : 1;
+    if (one->position == other->position) {
+        return strcmp(one->name->text, other->name->text);
+    }
+    return one->position < other->position ? -1 : 1;
 }
 
 int64_t files__list(struct sim_kernel *kernel,
@@ -310,9 +312,11 @@ int64_t files__mkdir(struct sim_kernel *kernel,
     const struct path path = path_at(arguments);
     struct place place;
     int64_t error = find(kernel, path, true, &place);
-    return error != 0            ? error
-           : place.inode != NULL ? -LINUX_EEXIST
-                                 : create(kernel, &place, path, true);
+    if (error != 0) {
+        return error;
+    }
+    return place.inode != NULL ? -LINUX_EEXIST
+                               : create(kernel, &place, path, true);
 }
 
 static int64_t set_name(struct sim_kernel *kernel, const struct place *place,
@@ -329,9 +333,11 @@ int64_t files__unlink(struct sim_kernel *kernel,
     const struct path path = path_at(arguments);
     struct place place;
     int64_t error = find_existing(kernel, path, &place);
-    return error != 0               ? error
-           : place.inode->is_folder ? -LINUX_EISDIR
-                                    : set_name(kernel, &place, NULL);
+    if (error != 0) {
+        return error;
+    }
+    return place.inode->is_folder ? -LINUX_EISDIR
+                                  : set_name(kernel, &place, NULL);
 }
 
 int64_t files__rmdir(struct sim_kernel *kernel,
@@ -340,11 +346,17 @@ int64_t files__rmdir(struct sim_kernel *kernel,
     const struct path path = path_at(arguments);
     struct place place;
     int64_t error = find_existing(kernel, path, &place);
-    return error != 0                      ? error
-           : !place.inode->is_folder       ? -LINUX_ENOTDIR
-           : place.name[0] == '\0'         ? -LINUX_EINVAL
-           : place.inode->live.n_names > 0 ? -LINUX_ENOTEMPTY
-                                           : set_name(kernel, &place, NULL);
+    if (error != 0) {
+        return error;
+    }
+    if (!place.inode->is_folder) {
+        return -LINUX_ENOTDIR;
+    }
+    if (place.name[0] == '\0') {
+        return -LINUX_EINVAL;
+    }
+    return place.inode->live.n_names > 0 ? -LINUX_ENOTEMPTY
+                                         : set_name(kernel, &place, NULL);
 }
 
 /* Follows the paths of something that exists, and of its new name. */
@@ -365,10 +377,14 @@ int64_t files__link(struct sim_kernel *kernel,
     struct place from;
     struct place to;
     int64_t error = find_both(kernel, old_path, new_path, &from, &to);
-    return error != 0              ? error
-           : to.inode != NULL      ? -LINUX_EEXIST
-           : from.inode->is_folder ? -LINUX_EPERM
-                                   : set_name(kernel, &to, from.inode);
+    if (error != 0) {
+        return error;
+    }
+    if (to.inode != NULL) {
+        return -LINUX_EEXIST;
+    }
+    return from.inode->is_folder ? -LINUX_EPERM
+                                 : set_name(kernel, &to, from.inode);
 }
 
 /* Returns whether `inner` is the folder `outer`, or lies in it. The depth is

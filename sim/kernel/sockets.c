@@ -109,13 +109,16 @@ int64_t sockets__getsockopt(struct sim_kernel *kernel,
     int64_t level = arguments[1].number;
     int64_t option = arguments[2].number;
     int64_t name = name_of_option(level, option);
-    int64_t type =
-        file->kind == OPEN_STREAM ? LINUX_SOCK_STREAM : LINUX_SOCK_DGRAM;
-    kernel__give_number(
-        kernel, name == LINUX_SO_ERROR        ? sockets__take_error(file)
-                : name == LINUX_SO_TYPE       ? type
-                : name == LINUX_SO_ACCEPTCONN ? file->listens
-                                              : sockets__option(file, name));
+    int64_t value = sockets__option(file, name);
+    if (name == LINUX_SO_ERROR) {
+        value = sockets__take_error(file);
+    } else if (name == LINUX_SO_TYPE) {
+        value =
+            file->kind == OPEN_STREAM ? LINUX_SOCK_STREAM : LINUX_SOCK_DGRAM;
+    } else if (name == LINUX_SO_ACCEPTCONN) {
+        value = file->listens;
+    }
+    kernel__give_number(kernel, value);
     return 0;
 }
 
@@ -339,10 +342,11 @@ int64_t sockets__accept(struct sim_kernel *kernel,
                         const struct sim_call_value *arguments)
 {
     struct open_file *listener = kernel__file_of(kernel, arguments);
+    if (listener->kind != OPEN_STREAM) {
+        return -LINUX_EOPNOTSUPP;
+    }
     if (listener->n_waiting == 0) {
-        return listener->kind != OPEN_STREAM ? -LINUX_EOPNOTSUPP
-               : listener->listens           ? -LINUX_EAGAIN
-                                             : -LINUX_EINVAL;
+        return listener->listens ? -LINUX_EAGAIN : -LINUX_EINVAL;
     }
     struct open_file *file = listener->waiting[0];
     assert(file->n_descriptors == 0);

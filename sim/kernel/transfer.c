@@ -220,10 +220,11 @@ int64_t sockets__read(struct open_file *file, int64_t size, bool peeks)
         return -LINUX_EBADF;
     }
     size = size < INT32_MAX ? size : INT32_MAX;
-    return file->kind == OPEN_DATAGRAMS
-               ? read_datagram(file, (size_t)size, peeks)
-           : file->end == NULL ? -LINUX_ENOTCONN
-                               : read_stream(file, (size_t)size, peeks);
+    if (file->kind == OPEN_DATAGRAMS) {
+        return read_datagram(file, (size_t)size, peeks);
+    }
+    return file->end == NULL ? -LINUX_ENOTCONN
+                             : read_stream(file, (size_t)size, peeks);
 }
 
 int64_t sockets__recv(struct sim_kernel *kernel,
@@ -240,14 +241,16 @@ int64_t sockets__unread(struct sim_kernel *kernel,
 {
     const struct open_file *file = kernel__file_of(kernel, arguments);
     if (file->inode != NULL) {
-        return (int64_t)file->inode->live.size - (int64_t)file->offset > 0
-                   ? (int64_t)(file->inode->live.size - file->offset)
-                   : 0;
+        size_t size = file->inode->live.size;
+        return size > file->offset ? (int64_t)(size - file->offset) : 0;
     }
-    return file->listens             ? -LINUX_EINVAL
-           : file->end != NULL       ? (int64_t)sockets__unread_of(file->end)
-           : file->datagrams != NULL ? (int64_t)file->datagrams->size
-                                     : 0;
+    if (file->listens) {
+        return -LINUX_EINVAL;
+    }
+    if (file->end != NULL) {
+        return (int64_t)sockets__unread_of(file->end);
+    }
+    return file->datagrams != NULL ? (int64_t)file->datagrams->size : 0;
 }
 
 static int64_t write_datagram(struct open_file *file,

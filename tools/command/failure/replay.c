@@ -202,11 +202,12 @@ enum exit_code replay_exit_code(const struct replay *replay,
     bool is_doubted =
         replay->end == REPLAY_OUTDATED ||
         (replay->is_strict && replay_is_undecided(replay_state(replay)));
-    enum exit_code least = replay->end == REPLAY_INTERRUPTED ? EXIT_INTERRUPTED
-                           : replay->search.found
-                               ? failure_exit_code(replay->search.type)
-                           : is_doubted ? EXIT_UNEXPECTED
-                                        : EXIT_AS_EXPECTED;
+    enum exit_code least = is_doubted ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
+    if (replay->end == REPLAY_INTERRUPTED) {
+        least = EXIT_INTERRUPTED;
+    } else if (replay->search.found) {
+        least = failure_exit_code(replay->search.type);
+    }
     return code > least ? code : least;
 }
 

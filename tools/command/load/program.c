@@ -66,10 +66,10 @@ static uint64_t speed_of(const struct program *program,
     uint64_t speed =
         program->limits.timeouts_us * PROGRAM_SPEED /
         (usual->election_timeout_min_us + usual->election_timeout_max_us);
-    return program->limits.timeouts_us == 0 ? PROGRAM_SPEED
-           : speed == 0                     ? 1
-           : speed < MAX_SPEED              ? speed
-                                            : MAX_SPEED;
+    if (speed == 0) {
+        return program->limits.timeouts_us == 0 ? PROGRAM_SPEED : 1;
+    }
+    return speed < MAX_SPEED ? speed : MAX_SPEED;
 }
 
 /* Starts a program that has data of its own, because the simulator has to know
@@ -207,9 +207,10 @@ static enum sim_node_status step(struct sim_node *base,
 static void inspect(const struct sim_node *base, struct sim_view *view)
 {
     const struct program_node *node = (const struct program_node *)base;
-    view->role = node->has_started      ? SIM_FOLLOWER
-                 : waits_for_vote(node) ? SIM_CANDIDATE
-                                        : node->role;
+    view->role = waits_for_vote(node) ? SIM_CANDIDATE : node->role;
+    if (node->has_started) {
+        view->role = SIM_FOLLOWER;
+    }
     view->commit_index = node->shown_commit;
 }
 

@@ -187,7 +187,8 @@ static void take_snapshot(const struct program_answer *answer)
     struct program_node *node = answer->node;
     struct program_log *log = &node->log;
     const struct sim_position position = log->change.snapshot;
-    const uint64_t keep_from = log->change.keep_from;
+    const uint64_t keep_from =
+        log->change.keep_from > 0 ? log->change.keep_from : 1;
     bool is_in_log = has_position(log, position);
     if (sim_position_compare(position, log->snapshot) == 0) {
         return;
@@ -211,9 +212,8 @@ static void take_snapshot(const struct program_answer *answer)
     log->data = log->change.data;
     log->change.data = NULL;
     log->snapshot = position;
-    log->keep_from = keep_from > position.index ? position.index + 1
-                     : keep_from > 0            ? keep_from
-                                                : 1;
+    log->keep_from =
+        keep_from > position.index ? position.index + 1 : keep_from;
     log->is_installed = !is_in_log || answer->input->kind == SIM_INPUT_START;
     log->is_unwritten = is_in_log;
     if (!is_in_log) {

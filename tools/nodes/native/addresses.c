@@ -110,7 +110,10 @@ uint32_t addresses_node_at(struct address address)
         owner <= life.nodes) {
         return owner;
     }
-    return is_own ? life.node : n_at_host == 1 ? last : 0;
+    if (is_own) {
+        return life.node;
+    }
+    return n_at_host == 1 ? last : 0;
 }
 
 static const struct route *route_of(uint32_t node)

@@ -338,9 +338,10 @@ long files_truncate(struct description *file, long size)
 HANDLER(call_ftruncate, int descriptor, long size)
 {
     struct description *file = descriptors_get(descriptor);
-    return file == NULL               ? -EBADF
-           : file->type != &file_type ? -EINVAL
-                                      : files_truncate(file, size);
+    if (file == NULL) {
+        return -EBADF;
+    }
+    return file->type != &file_type ? -EINVAL : files_truncate(file, size);
 }
 
 HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
@@ -561,10 +562,10 @@ HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
 {
     struct description *base = descriptors_get(descriptor);
     struct file *folder = (struct file *)base;
-    long error = base == NULL               ? -EBADF
-                 : base->type != &file_type ? -ENOTDIR
-                 : folder->entries.size > 0 ? 0
-                                            : list(folder);
+    if (base == NULL || base->type != &file_type) {
+        return base == NULL ? -EBADF : -ENOTDIR;
+    }
+    long error = folder->entries.size > 0 ? 0 : list(folder);
     if (error != 0) {
         return error;
     }

@@ -293,13 +293,11 @@ char *forming_disks(const char *fingerprint)
     sim_hash_bytes(&hash, (const uint8_t *)fingerprint, strlen(fingerprint));
     hash_age(&hash, getenv("RAFTSIM"));
     hash_age(&hash, "/proc/self/exe");
+    home = home != NULL ? home : "";
     bool has_cache = cache != NULL && cache[0] == '/';
-    char *folder = sim_format("%s%s/raftsim/formed/%016" PRIx64 "-%" PRIu32,
-                              has_cache      ? cache
-                              : home != NULL ? home
-                                             : "",
-                              has_cache ? "" : "/.cache", sim_hash_value(&hash),
-                              life.nodes);
+    char *folder = sim_format(
+        "%s%s/raftsim/formed/%016" PRIx64 "-%" PRIu32, has_cache ? cache : home,
+        has_cache ? "" : "/.cache", sim_hash_value(&hash), life.nodes);
     char *mark = sim_format("%s/done", folder);
     make_folders(mark);
     int lock = open(folder, O_RDONLY | O_CLOEXEC);

@@ -64,9 +64,8 @@ long socket_write_address(const struct socket *socket, struct address address,
                                .sin_addr = {htonl(address.host)}};
     struct sockaddr_in6 six = {.sin6_family = AF_INET6,
                                .sin6_port = four.sin_port};
-    size_t needed = socket->family == AF_INET    ? sizeof four
-                    : socket->family == AF_INET6 ? sizeof six
-                                                 : sizeof(sa_family_t);
+    size_t needed = socket->family == AF_INET6 ? sizeof six : sizeof four;
+    needed = socket->family == AF_UNIX ? sizeof(sa_family_t) : needed;
     if (address.host != 0) {
         memset(six.sin6_addr.s6_addr + 10, 0xff, 2);
         memcpy(six.sin6_addr.s6_addr + 12, &four.sin_addr,

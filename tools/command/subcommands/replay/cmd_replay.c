@@ -271,9 +271,10 @@ static enum exit_code replay_file(const struct command_line *line,
                                 &replaying->runner.simulation.node_type);
         replaying->runner.node = request.node;
     }
-    if (code == EXIT_AS_EXPECTED) {
-        code = replaying->debugs ? debug_artifact(replaying, &artifact, path)
-               : died_needs_child(&artifact, &replaying->runner)
+    if (code == EXIT_AS_EXPECTED && replaying->debugs) {
+        code = debug_artifact(replaying, &artifact, path);
+    } else if (code == EXIT_AS_EXPECTED) {
+        code = died_needs_child(&artifact, &replaying->runner)
                    ? replay_death(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
     }

@@ -48,9 +48,10 @@ static uint64_t step_to_blame(const struct runner_outcome *outcome)
     if (blame->led_there) {
         return blame->n_changes > 0 ? blame->change_step : blame->step;
     }
-    return result->violated                          ? result->violation.step
-           : result->verdict == SIM_VERDICT_CONTRACT ? result->steps
-                                                     : 0;
+    if (result->violated) {
+        return result->violation.step;
+    }
+    return result->verdict == SIM_VERDICT_CONTRACT ? result->steps : 0;
 }
 
 static enum exit_code find(struct died_work *self)
