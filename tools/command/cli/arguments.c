@@ -19,6 +19,14 @@ void arguments_add(struct arguments *arguments, const char *format, ...)
     arguments->argv[arguments->count] = NULL;
 }
 
+void arguments_add_all(struct arguments *arguments,
+                       const struct arguments *other)
+{
+    for (size_t i = 0; i < other->count; i++) {
+        arguments_add(arguments, "%s", other->argv[i]);
+    }
+}
+
 bool arguments_have(const struct arguments *arguments, const char *word)
 {
     size_t i = 0;

@@ -15,6 +15,10 @@ struct arguments {
 void arguments_add(struct arguments *arguments, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* Appends copies of the words of another list. */
+void arguments_add_all(struct arguments *arguments,
+                       const struct arguments *other);
+
 bool arguments_have(const struct arguments *arguments, const char *word);
 
 /* Returns whether two lists have the same words in the same order. */

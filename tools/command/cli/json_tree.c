@@ -10,6 +10,11 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 
+cJSON *json_parse(const char *text, size_t size)
+{
+    return strlen(text) == size ? cJSON_ParseWithOpts(text, NULL, 1) : NULL;
+}
+
 cJSON *json_member(const cJSON *object, const char *name)
 {
     return cJSON_GetObjectItemCaseSensitive(object, name);

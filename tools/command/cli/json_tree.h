@@ -8,6 +8,10 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* Parses `size` bytes, which a zero byte follows. Returns NULL unless they are
+ * exactly one value. */
+cJSON *json_parse(const char *text, size_t size);
+
 /* Returns the member, or NULL if it or the object is missing. */
 cJSON *json_member(const cJSON *object, const char *name);
 

@@ -66,9 +66,7 @@ static bool read_list(const struct option_row *row, const char *text,
 static void write_list(const void *field, struct arguments *values)
 {
     const struct arguments *list = field;
-    for (size_t i = 0; i < list->count; i++) {
-        arguments_add(values, "%s", list->argv[i]);
-    }
+    arguments_add_all(values, list);
 }
 
 static void release_list(void *field)

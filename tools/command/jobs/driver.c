@@ -184,10 +184,7 @@ static bool can_do(const struct driver *driver, uint32_t number,
     }
     struct run_request request = shared_request(job);
     struct arguments words = words_of(job, &request);
-    bool same = words.count == worker->words.count;
-    for (size_t i = 0; same && i < words.count; i++) {
-        same = strcmp(words.argv[i], worker->words.argv[i]) == 0;
-    }
+    bool same = arguments_equal(&words, &worker->words);
     arguments_free(&words);
     return same;
 }

@@ -220,8 +220,7 @@ enum outcome_line outcome_read(const char *text, size_t size,
                                char draws[DRAWS_SIZE])
 {
     *outcome = (struct outcome){.failure = NULL};
-    cJSON *line =
-        strlen(text) == size ? cJSON_ParseWithOpts(text, NULL, 1) : NULL;
+    cJSON *line = json_parse(text, size);
     enum outcome_line kind = read_line(line, outcome, remarks, draws);
     cJSON_Delete(line);
     return kind;

@@ -49,14 +49,6 @@ void implementation_end_line(const char *node,
     free(words);
 }
 
-void implementation_copy_substituted(struct arguments *to,
-                                     const struct arguments *from)
-{
-    for (size_t i = 0; i < count_of(from); i++) {
-        arguments_add(to, "%s", from->argv[i]);
-    }
-}
-
 void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct arguments *substituted)
 {

@@ -30,10 +30,6 @@ char *implementation_words(const char *node,
 void implementation_end_line(const char *node,
                              const struct arguments *substituted, FILE *out);
 
-/* Appends copies of the texts of `from` to `to`. */
-void implementation_copy_substituted(struct arguments *to,
-                                     const struct arguments *from);
-
 /* Writes the member "substituted", unless the list is empty. */
 void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct arguments *substituted);

@@ -281,11 +281,6 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     }
 }
 
-static bool is_text(const cJSON *value, const char *text)
-{
-    return cJSON_IsString(value) && strcmp(value->valuestring, text) == 0;
-}
-
 struct scope scope_read(const cJSON *object)
 {
     const cJSON *declarable = json_member(object, "declarable");
@@ -293,18 +288,17 @@ struct scope scope_read(const cJSON *object)
                                             ? features_read(declarable)
                                             : UINT32_MAX};
     scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
-    const cJSON *item;
-    cJSON_ArrayForEach(item, json_member(object, "not_tested"))
-    {
-        for (size_t i = 0; i < N_PARTS; i++) {
-            scope.untested |= is_text(item, parts[i].name) ? parts[i].bit : 0u;
-        }
+    const cJSON *untested = json_member(object, "not_tested");
+    for (size_t i = 0; i < N_PARTS; i++) {
+        scope.untested |=
+            json_lists(untested, parts[i].name) ? parts[i].bit : 0u;
     }
+    const cJSON *item;
     cJSON_ArrayForEach(item, json_member(object, "rules_off"))
     {
         const struct sim_off_reason *reason;
         for (size_t i = 0; (reason = sim_off_reason(i)) != NULL; i++) {
-            if (is_text(json_member(item, "reason"), reason->name)) {
+            if (strcmp(json_text_or_empty(item, "reason"), reason->name) == 0) {
                 scope.rules_off |= reason->bit;
             }
         }

@@ -19,12 +19,9 @@
 /* Applies the settings. Those that are varied come last, so that they win. */
 static void set_up(const struct measurement *measurement, struct row *row)
 {
-    const struct arguments *common = &measurement->request.set;
     struct run_request *request = &row->request;
     request->set = (struct arguments){0};
-    for (size_t i = 0; i < common->count; i++) {
-        arguments_add(&request->set, "%s", common->argv[i]);
-    }
+    arguments_add_all(&request->set, &measurement->request.set);
     for (size_t i = 0; i < measurement->axes.count; i++) {
         arguments_add(&request->set, "%s",
                       axes_setting(&measurement->axes, row->place, i));

@@ -47,9 +47,7 @@ void gdb_start(const struct arguments *command)
         arguments_add(&argv, "--quiet");
         arguments_add(&argv, "--command=/dev/fd/%d", fileno(file));
         arguments_add(&argv, "--args");
-        for (size_t i = 0; i < command->count; i++) {
-            arguments_add(&argv, "%s", command->argv[i]);
-        }
+        arguments_add_all(&argv, command);
         fflush(NULL);
         execvp("gdb", (char *const *)argv.argv);
     }

@@ -451,20 +451,6 @@ static const char *refuse(struct sweep_report *report, const cJSON *object)
     return read_report(report, object) ? NULL : "a damaged report";
 }
 
-/* Returns the tree, or NULL if anything follows, such as a second report. */
-static cJSON *parse(const char *text, size_t size)
-{
-    const char *end = NULL;
-    cJSON *object = cJSON_ParseWithLengthOpts(text, size, &end, 0);
-    while (object != NULL && end < text + size) {
-        if (*end == '\0' || strchr(" \t\r\n", *end++) == NULL) {
-            cJSON_Delete(object);
-            object = NULL;
-        }
-    }
-    return object;
-}
-
 /* Returns whether the text ends within a string, a list or an object. */
 static bool is_cut(const char *text, size_t size)
 {
@@ -491,7 +477,7 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
 {
     *report = (struct sweep_report){0};
     enum file_kind kind = file_kind_of(text, size);
-    cJSON *object = parse(text, size);
+    cJSON *object = json_parse(text, size);
     json_make_plain(object);
     const char *problem = object == NULL && is_cut(text, size)
                               ? "this file is cut off: its end is missing"

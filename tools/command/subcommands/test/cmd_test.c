@@ -175,11 +175,9 @@ static void begin(struct test *test)
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
-    implementation_copy_substituted(&verdict->substituted,
-                                    implementation_substituted(test->type));
-    for (size_t i = 0; i < test->request.set.count; i++) {
-        arguments_add(&verdict->set, "%s", test->request.set.argv[i]);
-    }
+    arguments_add_all(&verdict->substituted,
+                      implementation_substituted(test->type));
+    arguments_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of(test->type);
     bool has_files = sim_traits_of(test->type).has_files;
     uint32_t features =
