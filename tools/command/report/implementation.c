@@ -31,11 +31,11 @@ char *implementation_words(const char *node,
         quoting_add(&words, node);
     }
     for (size_t i = 0; i < count_of(substituted); i++) {
-        sim_text_put(&words, i > 0 ? "; "
-                             : substituted->count == 1
-                                 ? ", with a substituted library: "
-                                 : ", with substituted libraries: ");
-        sim_text_put(&words, substituted->argv[i]);
+        const char *first = substituted->count == 1
+                                ? ", with a substituted library: "
+                                : ", with substituted libraries: ";
+        sim_text_add(&words, "%s%s", i > 0 ? "; " : first,
+                     substituted->argv[i]);
     }
     terminal_make_plain(words.bytes, TERMINAL_ONE_LINE);
     return words.bytes;

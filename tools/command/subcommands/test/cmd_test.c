@@ -253,9 +253,10 @@ static enum exit_code go(struct test *test)
     advise_on_time(test);
     test_print(verdict, program, report_files_out(&test->files));
     good = test_publish(verdict, &test->files, program) && good;
-    return runner_is_interrupted() ? EXIT_INTERRUPTED
-           : good                  ? test_verdict_code(verdict)
-                                   : EXIT_BAD_INPUT;
+    if (runner_is_interrupted()) {
+        return EXIT_INTERRUPTED;
+    }
+    return good ? test_verdict_code(verdict) : EXIT_BAD_INPUT;
 }
 
 /* Returns whether a kit builds the node, which can outlast the test. */

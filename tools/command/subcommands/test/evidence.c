@@ -28,15 +28,6 @@
 /* With less, shrinking is not begun. */
 #define MIN_SHRINK_US UINT64_C(100000)
 
-static uint64_t left_with_grace_us(const struct test *test)
-{
-    uint64_t gone_us = wall_clock_us() - test->bar.started_us;
-    return test->time_us == 0 ? UINT64_MAX
-           : gone_us < test->time_us + GRACE_US
-               ? test->time_us + GRACE_US - gone_us
-               : 0;
-}
-
 static void show_progress(struct test *test, const char *doing)
 {
     if (!test->request.quiet && progress_bar_due(&test->bar)) {
@@ -68,7 +59,7 @@ static void watch_saver(struct plan *self, struct driver *driver)
 {
     struct test *test = ((struct saver *)self)->test;
     show_progress(test, "saving failures");
-    if (left_with_grace_us(test) == 0) {
+    if (test_left_with_grace_us(test, GRACE_US) == 0) {
         driver_stop(driver);
     }
 }
@@ -256,9 +247,9 @@ static void draw(struct test *test, struct test_example *example)
     const char *words[] = {"view", "--output", path, NULL};
     const char *file =
         example->shrunk != NULL ? example->shrunk : example->run.saved;
-    example->page =
-        if_written(path, ask(test, words, file, EXIT_AS_EXPECTED,
-                             left_with_grace_us(test), "drawing failures"));
+    example->page = if_written(
+        path, ask(test, words, file, EXIT_AS_EXPECTED,
+                  test_left_with_grace_us(test, GRACE_US), "drawing failures"));
 }
 
 /* --- all findings --------------------------------------------------------- */

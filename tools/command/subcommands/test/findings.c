@@ -24,10 +24,13 @@ static int compare_numbers(uint64_t a, uint64_t b)
 static int compare_examples(const struct test_example *a,
                             const struct test_example *b)
 {
-    return a->place != b->place ? compare_numbers(a->place, b->place)
-           : a->run.steps != b->run.steps
-               ? compare_numbers(a->run.steps, b->run.steps)
-               : compare_numbers(a->run.seed, b->run.seed);
+    if (a->place != b->place) {
+        return compare_numbers(a->place, b->place);
+    }
+    if (a->run.steps != b->run.steps) {
+        return compare_numbers(a->run.steps, b->run.steps);
+    }
+    return compare_numbers(a->run.seed, b->run.seed);
 }
 
 /* Two defects can do the same harm, so each first rule gets an explanation. */
@@ -81,11 +84,13 @@ static int compare_findings(const void *first, const void *second)
 {
     const struct test_finding *a = first;
     const struct test_finding *b = second;
-    return a->is_allowed != b->is_allowed
-               ? compare_numbers(a->is_allowed, b->is_allowed)
-           : a->result != b->result
-               ? compare_numbers(b->result, a->result)
-               : compare_examples(&a->example, &b->example);
+    if (a->is_allowed != b->is_allowed) {
+        return compare_numbers(a->is_allowed, b->is_allowed);
+    }
+    if (a->result != b->result) {
+        return compare_numbers(b->result, a->result);
+    }
+    return compare_examples(&a->example, &b->example);
 }
 
 void test_verdict_sort(struct test_verdict *verdict)

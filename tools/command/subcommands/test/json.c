@@ -140,10 +140,9 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_text(json, "format", FORMAT);
     sim_json_put_number(json, "version", FORMAT_VERSION);
     sim_json_put_text(json, "raftsim", RAFTSIM_VERSION);
+    const char *word = test_verdict_failures(verdict) > 0 ? "failed" : "passed";
     sim_json_put_text(json, "verdict",
-                      test_verdict_failures(verdict) > 0   ? "failed"
-                      : test_verdict_is_undecided(verdict) ? "undecided"
-                                                           : "passed");
+                      test_verdict_is_undecided(verdict) ? "undecided" : word);
     sim_json_put_number(json, "exit_code", test_verdict_code(verdict));
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
     sim_json_open_object(json, "floor");
