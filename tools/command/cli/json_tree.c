@@ -91,7 +91,7 @@ static void spell_numbers(cJSON *item)
 {
     for (; item != NULL; item = item->next) {
         if (cJSON_IsNumber(item)) {
-            item->type += cJSON_Raw - cJSON_Number; /* its flags stay */
+            item->type += cJSON_Raw - cJSON_Number; /* Its flags stay. */
             item->valuestring = digits_of(item->valuedouble);
         }
         spell_numbers(item->child);

@@ -14,14 +14,16 @@
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/runner.h"
 
-/* A process. Callbacks may submit more and so move the array, so refer to a
- * worker by its number across them. */
+/* A worker is a process. Callbacks may submit more and so move the array, so
+ * refer to a worker by its number across them. */
 struct driver_worker {
-    struct job *job;          /* NULL: it has none any more */
-    struct failed_run *death; /* the death whose last steps it finds; or NULL */
-    bool was_good;            /* that run was as expected when run alone */
-    struct arguments words; /* the command line of a shared worker, which reads
-                               its jobs from its input; else empty */
+    struct job *job; /* It is NULL once the worker has no job. */
+    /* If it is set, the worker finds the last steps of this death. */
+    struct failed_run *death;
+    bool was_good; /* That run was as expected when it ran alone. */
+    /* Only a shared worker, which reads its jobs from its input, keeps its
+     * command line here. */
+    struct arguments words;
     struct pool_limits limits;
 };
 
@@ -142,7 +144,7 @@ static struct run_request shared_request(const struct job *job)
 {
     struct run_request request = job->request;
     request.seeds.from_input = true;
-    request.double_check = 0; /* it comes with each job */
+    request.double_check = 0; /* Each job brings its own. */
     return request;
 }
 
@@ -166,7 +168,8 @@ void driver_add(struct driver *driver, struct job *job)
     }
     struct run_request request = shared_request(job);
     struct driver_worker worker = {.job = job, .limits = job->limits};
-    worker.limits.cpu_us *= 2; /* it goes on while it has enough for a job */
+    /* A worker takes jobs while it has enough time left for one. */
+    worker.limits.cpu_us *= 2;
     say_job(driver, submit(driver, worker, &request));
 }
 
@@ -452,7 +455,7 @@ enum driver_end driver_run(struct driver *driver)
     progress_bar_clear(&driver->bar);
     bool interrupted = runner_is_interrupted() && driver->end != DRIVER_STOPPED;
     for (uint32_t i = 0; i < driver->n_submitted; i++) {
-        release(driver, i); /* it was still waiting */
+        release(driver, i); /* The worker was still waiting. */
         arguments_free(&driver->workers[i].words);
     }
     pool_free(driver->pool);

@@ -10,42 +10,44 @@
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/run_counts.h"
 
-/* See struct sim_result; all zero after a death. */
+/* struct sim_result explains these figures. After a death, all are zero. */
 struct outcome_figures {
     uint64_t elections, commits, messages, bytes;
-    uint64_t observed_us, leaderless_us; /* see sim/run/service.h */
+    uint64_t observed_us, leaderless_us;
     uint64_t recoveries, recovery_us, longest_recovery_us;
     uint64_t unrecovered, unrecovered_us;
-    bool violated; /* a property, expected or not: the run ended there */
+    bool violated; /* The run ended at a violation, expected or not. */
 };
 
 /* These rows read the figures of a run, and add up those of several. */
 extern const struct field outcome_figure_fields[];
 
-/* It is kept small, because a long sweep may hold many back. */
+/* An outcome is kept small, because a long sweep may hold many back. */
 struct outcome {
     uint64_t seed;
-    uint32_t file;              /* its position in the job */
-    struct failed_run *failure; /* owned; NULL: as expected */
+    uint32_t file;              /* The scenario has this position in the job. */
+    struct failed_run *failure; /* It is owned, or NULL for a good run. */
     uint64_t steps;
-    char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
-    uint64_t cpu_us;          /* the worker's processor time until then */
-    /* SIM_FEATURE_... that the node does not have, and that the scenario asks
-     * for, or would make use of. */
+    /* It covers all steps, and is empty after a death. */
+    char hash[RUN_HASH_SIZE];
+    uint64_t cpu_us; /* The worker had used this much processor time by then. */
+    /* The node does not have these SIM_FEATURE_... The scenario asks for the
+     * first, and would make use of the second. */
     uint32_t lacks, is_without;
-    uint32_t rules_off; /* SIM_OFF_...; perhaps only those that its type does
-                           not tell */
+    /* These SIM_OFF_... may leave out what the node's type already tells. */
+    uint32_t rules_off;
     uint64_t counts[RUN_COUNTS];
     struct outcome_figures figures;
-    struct replay_facts replay;  /* It is interrupted if the line has none. */
-    struct sim_samples *samples; /* owned; NULL: the line has none */
+    struct replay_facts replay; /* It is interrupted if the line has none. */
+    /* They are owned, or NULL if the line has none. */
+    struct sim_samples *samples;
 };
 
-/* What a line of a worker is. */
+/* A line of a worker is of one of these kinds. */
 enum outcome_line {
     OUTCOME_GARBAGE,
-    OUTCOME_UNDECIDED, /* the run was interrupted */
-    OUTCOME_DRAWS,     /* a run begins with these (runner/guide.h) */
+    OUTCOME_UNDECIDED, /* The run was interrupted. */
+    OUTCOME_DRAWS,     /* A run begins with these draws (runner/guide.h). */
     OUTCOME_RESULT,
 };
 

@@ -9,14 +9,14 @@
  * hundred million seeds. */
 #define REPORT_MAX_BYTES ((size_t)1 << 30)
 
-/* Paths, or NULL; "-" is standard output. */
+/* A path is NULL if the file is not wanted, and "-" for standard output. */
 struct report_files {
     const char *json, *junit;
-    bool strict; /* JUnit's test cases also fail if they tested nothing */
-    bool merged; /* one more fails if a shard or a seed is missing */
+    bool strict; /* JUnit's test cases also fail if they tested nothing. */
+    bool merged; /* One more case fails if a shard or a seed is missing. */
 };
 
-/* The options for the two paths. */
+/* These options set the two paths. */
 extern const struct option_row report_files_rows[];
 
 /* Returns whether the files can be written without replacing anything but

@@ -121,7 +121,8 @@ static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
                              const struct row *row)
 {
     cJSON *own = axes_settings(axes, row->place);
-    const cJSON *found[2] = {NULL, NULL}; /* for any node, and for the same */
+    /* The first is a row of another node, and the second one of the same. */
+    const cJSON *found[2] = {NULL, NULL};
     size_t counts[2] = {0, 0};
     for (const cJSON *other = rows->child; other != NULL; other = other->next) {
         bool is_same_node =

@@ -98,7 +98,8 @@ static char *folder_of(const struct measurement *measurement,
     if (n_nodes < 2) {
         return sim_strdup(measurement->failures);
     }
-    mkdir(measurement->failures, 0777); /* saving says what is wrong */
+    /* If this fails, saving the failure prints the error. */
+    mkdir(measurement->failures, 0777);
     return sim_format("%s/node-%zu", measurement->failures,
                       (size_t)(row - measurement->rows) % n_nodes + 1);
 }
@@ -204,7 +205,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         if (outcome->failure != NULL) {
             take_failure(measurement, row, outcome);
         }
-        if (outcome->samples != NULL) { /* a run that died has none */
+        /* A run that died has no samples. */
+        if (outcome->samples != NULL) {
             take_samples(row, origin, outcome);
         }
     }

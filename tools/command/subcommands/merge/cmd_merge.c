@@ -60,14 +60,15 @@ static enum exit_code print_report(const struct sweep_report *all,
     return code;
 }
 
-/* The reports one after the other, each read once: one may be a pipe. */
+/* The reports are read in turn, and each only once, because it may be a pipe.
+ */
 struct reports {
     const struct command_line *line;
     int next;
     const char *path;
-    char *text; /* NULL: it could not be read, as stderr says */
+    char *text; /* It is NULL after an error has been printed. */
     size_t size;
-    bool is_test; /* the first one is a report of 'raftsim test' */
+    bool is_test; /* The first report is one of 'raftsim test'. */
 };
 
 /* Refuses the report that was read, if it is not of the first one's kind. */

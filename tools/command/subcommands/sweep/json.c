@@ -153,7 +153,7 @@ static void put_remarks(struct sim_json_writer *writer,
     sim_json_close_list(writer);
 }
 
-/* Its batches have `size` seeds. */
+/* The scenario's batches have `size` seeds. */
 static void put_scenario(struct sim_json_writer *writer,
                          const struct sweep_scenario *scenario, uint32_t size)
 {

@@ -273,7 +273,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     char *path = self_path(line->program);
     test->program = line->program;
     test->plan.executable = path;
-    progress_bar_start(&test->bar); /* loading a program takes time too */
+    progress_bar_start(&test->bar); /* Loading a program takes time too. */
     test->folder = shipped_folder();
     enum exit_code code =
         check(test, line)

@@ -22,10 +22,10 @@
 /* Saved files and pages get this much more time, even if the time is up. */
 #define GRACE_US UINT64_C(2000000)
 
-/* The most time for shrinking one cause. */
+/* Shrinking one cause takes at most this long. */
 #define MAX_SHRINK_US UINT64_C(30000000)
 
-/* With less, shrinking is not begun. */
+/* Shrinking is not begun with less time than this. */
 #define MIN_SHRINK_US UINT64_C(100000)
 
 static void show_progress(struct test *test, const char *doing)
@@ -41,7 +41,7 @@ static void show_progress(struct test *test, const char *doing)
 struct saver {
     struct plan plan;
     struct test *test;
-    struct failed_run *run; /* gets the last steps of a death */
+    struct failed_run *run; /* This run gets the last steps of a death. */
 };
 
 static void take_again(struct plan *self, const struct plan_batch *batch,
@@ -233,7 +233,7 @@ static void shrink(struct test *test, struct test_example *example,
         } else if (result != NULL) {
             unlink(path);
         }
-        rmdir(folder); /* if it is empty */
+        rmdir(folder); /* This removes only an empty folder. */
         cJSON_Delete(result);
         free(output);
         free(path);

@@ -116,7 +116,8 @@ char *test_verdict_junit(const struct test_verdict *verdict,
             counts.skipped++;
         }
     }
-    if (test_verdict_is_undecided(verdict)) { /* it must not look green */
+    /* An undecided test must not look green in CI. */
+    if (test_verdict_is_undecided(verdict)) {
         junit_begin_case(&cases, "test", "verdict");
         struct sim_text doubt = {0};
         test_add_doubt(&doubt, verdict);

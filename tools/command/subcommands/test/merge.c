@@ -8,7 +8,8 @@ static const char *misfit(const struct test_verdict *verdict,
 {
     const char *problem =
         field_rows_misfit(test_verdict_fields, verdict, other);
-    /* Another node explains another floor. */
+    /* A different floor is reported first, unless a different node explains it.
+     */
     if (problem != test_other_node &&
         memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
         return "its test had another floor than those of the other reports; "

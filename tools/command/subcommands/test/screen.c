@@ -69,7 +69,7 @@ static void print_end(const struct test_verdict *verdict, FILE *out)
     size_t deviations = 0;
     size_t allowed = 0;
     size_t unreached = 0;
-    uint64_t cut_runs = 0; /* runs that a waived check ended */
+    uint64_t cut_runs = 0; /* A waived check ended so many runs. */
     struct sim_text text = {0};
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];

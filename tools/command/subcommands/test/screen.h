@@ -11,7 +11,7 @@
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
-/* The word and the color that show each result. */
+/* Each result is shown as this word, in this style. */
 extern const struct test_look {
     const char *word;
     enum terminal_style style;

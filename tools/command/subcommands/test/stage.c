@@ -27,10 +27,12 @@ struct plan_item test_item(const struct test *test,
     struct plan_item item = {test->request, test->type, .path = NULL};
     item.request.brief = true;
     item.request.double_check = test_topics[topic].twice ? 1 : 0;
-    item.request.allow = (struct arguments){0}; /* they are findings too */
+    /* A failure that --allow waives is a finding too. */
+    item.request.allow = (struct arguments){0};
     item.request.failures = NULL;
     item.request.rules = true;
-    if (source->file != NULL) { /* it was made from an adapted scenario */
+    /* An attack made this file from a scenario that was adapted already. */
+    if (source->file != NULL) {
         item.path = sim_strdup(source->file);
         item.request.set = (struct arguments){0};
         return item;
@@ -125,7 +127,8 @@ void test_take_run(struct test *test, const struct test_source *source,
                sizeof finding.first_rule);
     }
     finding.runs[topic] = 1;
-    finding.follow_up.is_over = true; /* unless it broke a new rule */
+    /* test_note_breaches() takes this back if the run broke a new rule. */
+    finding.follow_up.is_over = true;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     size_t n_known = verdict->n_findings;
     test_verdict_add(verdict, finding);
@@ -226,7 +229,8 @@ static void take_turn(struct plan *self, struct driver *driver)
     }
     if (driver->end == DRIVER_DONE && is_out_of_time(stage)) {
         stage->is_late = true;
-        driver_give_up(driver, NULL, NULL); /* the runs so far are taken */
+        /* The outcomes of the runs so far are still taken. */
+        driver_give_up(driver, NULL, NULL);
     }
 }
 

@@ -6,28 +6,31 @@
 
 #include "tools/command/subcommands/test/test.h"
 
-/* Where the runs of an item come from. */
+/* A source says where the runs of an item come from. */
 struct test_source {
-    uint64_t place;   /* see topics.h */
-    const char *name; /* the scenario's */
-    const char *file; /* that an attack has written; NULL: a shipped scenario */
+    uint64_t place;   /* topics.h explains places. */
+    const char *name; /* The scenario has this name. */
+    /* An attack wrote this file. It is NULL for a shipped scenario. */
+    const char *file;
 };
 
-/* Derive from it to add context. */
+/* A caller that needs more context makes this the first member of its struct.
+ */
 struct test_stage {
     struct plan plan;
     struct test *test;
     /* No pass is given without it. While nothing has failed, it gets all of
      * --time, and without a budget as much as it needs. */
     bool is_required;
-    bool is_late; /* the time has ended it */
-    /* Gets each outcome; test_take_run() unless another is set. Returns false
-     * to end the stage. */
+    bool is_late; /* The time limit has ended the stage. */
+    /* This callback gets each outcome, and returns false to end the stage. If
+     * it is NULL, test_take_run() gets them. */
     bool (*take)(struct test_stage *self, const struct test_source *source,
                  const struct outcome *outcome);
 
     struct plan_item *items;
-    struct test_source *sources; /* for each item; the texts are the caller's */
+    /* Each item has a source, whose texts belong to the caller. */
+    struct test_source *sources;
     size_t items_capacity, sources_capacity;
 };
 

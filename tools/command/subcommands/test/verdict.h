@@ -22,82 +22,89 @@
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/topics.h"
 
-/* From harmless to worst. */
+/* The results are ordered from harmless to worst. */
 enum test_result {
     TEST_NOT_TESTED,
     TEST_PASSED,
-    TEST_ALLOWED,  /* all findings of a topic are waived */
-    TEST_DEVIATES, /* a rule was broken, and no harm followed */
-    TEST_BROKEN,   /* a death, a hang, a broken contract, or no repetition */
-    TEST_DISOBEYS, /* a setting was not obeyed */
+    TEST_ALLOWED,  /* All findings of the topic are waived. */
+    TEST_DEVIATES, /* A rule was broken, and no harm followed. */
+    /* The node died, hung or broke the contract, or a run did not repeat. */
+    TEST_BROKEN,
+    TEST_DISOBEYS, /* A setting was not obeyed. */
     TEST_STALLS,
     TEST_UNSAFE,
     TEST_RESULTS,
 };
 
-/* What came of shrinking. All zero: it was not begun, or it failed. */
+/* All fields are zero if shrinking was not begun, or if it failed. */
 struct test_shrinking {
     uint64_t steps_before, steps;
     bool is_out_of_time;
 };
 
-/* The run that stands for a finding: the shortest one of the easiest scenario.
- * Texts are owned; those that are not known are NULL. */
+/* An example is the run that stands for a finding: the shortest one of the
+ * easiest scenario. It owns its texts, which are NULL if they are unknown. */
 struct test_example {
     struct failed_run run;
-    uint64_t place;      /* the scenario's, in the plan */
-    char *scenario;      /* its name */
-    char *text;          /* one sentence */
-    char *rule;          /* whose breach led there */
-    char *shrunk, *page; /* paths */
+    uint64_t place; /* The scenario has this position in the plan. */
+    char *scenario;
+    char *text;          /* This sentence says what failed. */
+    char *rule;          /* A breach of this rule led to the failure. */
+    char *shrunk, *page; /* These are paths. */
     struct diagnosis diagnosis;
     struct test_shrinking shrinking;
-    /* The scenario, if an attack made it. It is not owned, and in no report. */
+    /* If an attack made the scenario, this is its path. It is not owned, and is
+     * in no report. */
     const char *file;
 };
 
-/* The attacks on a deviation (attacks.h). */
+/* A follow-up is the series of attacks on a deviation (attacks.h). */
 struct test_follow_up {
     uint64_t runs;
-    bool is_over; /* all were made, or one did harm */
-    char *harm;   /* the check that this one failed; owned, or NULL */
+    bool is_over; /* All attacks were made, or one did harm. */
+    char *harm;   /* That attack failed this check. It is owned, or NULL. */
 };
 
 struct test_finding {
     struct failure id;
-    /* The first rule about safety that the runs of a violation broke; or empty.
-     */
+    /* The runs of a violation broke this safety rule first. It may be empty. */
     char first_rule[FAILURE_WHAT_SIZE];
     enum test_result result;
     bool is_allowed;
     uint64_t runs[TEST_MAX_TOPICS];
     struct test_example example;
     struct test_follow_up follow_up;
-    size_t cause; /* the index of the first finding with its cause (causes.h) */
+    size_t cause; /* The first finding with the same cause has this index. */
 };
 
-/* All zero is an empty one. */
+/* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;
-    struct arguments substituted; /* libraries: see implementation.h */
-    struct arguments set;         /* the words of --set */
-    struct arguments left_out;    /* the scenarios that these do not fit */
+    struct arguments substituted; /* implementation.h explains this list. */
+    struct arguments set;         /* These are the values of --set. */
+    struct arguments left_out;    /* --set does not fit these scenarios. */
     struct scope scope;
-    uint32_t lacks;     /* SIM_FEATURE_... that topics need */
-    uint32_t unchecked; /* a bit for each property that the node hides */
-    uint64_t election_timeout_us; /* that times were scaled to; 0: none */
-    bool rules;                   /* a deviation fails */
-    uint64_t settings; /* a hash of the options that shards have to share */
+    /* Topics need these SIM_FEATURE_..., which the node lacks. */
+    uint32_t lacks;
+    uint32_t unchecked; /* Each property that the node hides has a bit. */
+    /* All times were scaled to this timeout, unless it is 0. */
+    uint64_t election_timeout_us;
+    bool rules; /* A deviation fails the test. */
+    /* This is a hash of the options that shards must share. */
+    uint64_t settings;
     struct shards shards;
-    bool is_missing_shards; /* they were to be there; in no file */
-    bool is_cut_short;      /* an interrupt or an error ended it */
+    /* `merge` did not get all shards. No report has this. */
+    bool is_missing_shards;
+    bool is_cut_short; /* An interrupt or an error ended the test. */
     uint64_t runs[TEST_MAX_TOPICS];
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
-    /* The runs of the floor, in all shards. Older reports have none. */
+    /* The floor has these runs in all shards together. Older reports have none.
+     */
     uint64_t floor[TEST_MAX_TOPICS];
-    uint64_t floor_made;           /* in the shards that are present */
-    uint64_t digest;               /* the sum of a hash of each run */
-    struct test_finding *findings; /* worst first, after test_verdict_sort() */
+    uint64_t floor_made; /* The present shards made so many of them. */
+    uint64_t digest;     /* This is the sum of a hash of each run. */
+    /* test_verdict_sort() puts the worst first. */
+    struct test_finding *findings;
     size_t n_findings, capacity;
 };
 
@@ -163,12 +170,12 @@ bool test_awaits_follow_up(const struct test_finding *finding);
 /* Returns how many causes there are for which the test fails. */
 size_t test_verdict_failures(const struct test_verdict *verdict);
 
-/* Why a test in which nothing failed is not a pass. */
+/* A doubt is the reason why a test in which nothing failed is not a pass. */
 enum test_doubt {
-    TEST_NO_DOUBT, /* it has passed, or failed */
+    TEST_NO_DOUBT, /* The test has passed or failed. */
     TEST_CUT_SHORT,
     TEST_SHARDS_MISSING,
-    TEST_WITHOUT_FLOOR, /* the report is from before there was one */
+    TEST_WITHOUT_FLOOR, /* The report is older than the floor. */
     TEST_FLOOR_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
     TEST_SERVED_TOO_LATE, /* by a black box, for most runs to count */
