@@ -55,7 +55,7 @@ uint64_t test_find_timeout_us(struct test *test)
     struct program_limits limits = program_limits(test->type);
     if (limits.timeouts_us > 0 || scope_is_black_box(&test->verdict.scope) ||
         (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
-        return 0; /* its clock fits already, or it cannot run the probe */
+        return 0; /* Its clock fits already, or it cannot run the probe. */
     }
     struct probe probe = {.stage = test_stage_new(test, true)};
     for (uint32_t i = 0; i < 2; i++) {
@@ -64,7 +64,8 @@ uint64_t test_find_timeout_us(struct test *test)
                            1, PROBE_SEEDS);
         item->request.portable = false;
         item->request.rules = false;
-        item->request.set = (struct arguments){0}; /* they would distort it */
+        /* Changes by --set would distort the probe. */
+        item->request.set = (struct arguments){0};
         item->request.max_steps =
             (struct option_number){.given = program_is_type(test->type),
                                    .value = PROBE_STEPS_OF_PROGRAM};

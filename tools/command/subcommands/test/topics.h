@@ -8,7 +8,7 @@
 
 #define TEST_MAX_TOPICS 32u
 #define TEST_MAX_OWNED 4u
-#define TEST_MAX_SCENARIOS 3u /* in one topic */
+#define TEST_MAX_SCENARIOS 3u /* One topic has at most so many. */
 
 /* A scenario that is not dense runs the seeds from 1 to this, if the budget
  * allows. */
@@ -17,9 +17,9 @@
 /* Which scenarios come first in a round of the floor. */
 enum test_rank {
     TEST_USUAL,
-    TEST_EARLY, /* it is short, and reaches what no dense one does */
-    TEST_DENSE, /* it finds the most for its steps, and so gets the most seeds
-                 */
+    TEST_EARLY, /* It is short, and reaches what no dense one does. */
+    /* It finds the most for its steps, and so gets the most seeds. */
+    TEST_DENSE,
     TEST_RANKS
 };
 
@@ -38,9 +38,9 @@ enum test_sight {
  * So a new scenario takes the place of another one's seed. */
 struct test_scenario {
     const char *name;
-    uint32_t needs;     /* SIM_FEATURE_..., beyond those of its topic */
-    uint32_t min_nodes; /* that it can do with; 0: any number */
-    uint32_t max_nodes; /* likewise; equal to min_nodes for a fixed size */
+    uint32_t needs;     /* It needs these SIM_FEATURE_... beyond its topic's. */
+    uint32_t min_nodes; /* It needs so many nodes; 0 means any number. */
+    uint32_t max_nodes; /* It allows so many; 0 means any number. */
     bool is_once;       /* The floor has only seed 1, which draws 3 nodes. */
     enum test_rank rank;
     enum test_sight sight;
@@ -54,8 +54,8 @@ struct test_topic {
     /* Checks and properties that are about its feature alone. Other topics use
      * that too, in their audit or by default, and are not blamed for these. */
     const char *owns[TEST_MAX_OWNED];
-    bool twice;       /* each run is double-checked */
-    const char *note; /* for a failure that it finds; or NULL */
+    bool twice;       /* Each run is double-checked. */
+    const char *note; /* A failure of the topic gets this note, if any. */
 };
 
 /* The last two topics have no scenarios of their own: the attacks that follow

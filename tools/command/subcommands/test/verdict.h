@@ -178,7 +178,7 @@ enum test_doubt {
     TEST_WITHOUT_FLOOR, /* The report is older than the floor. */
     TEST_FLOOR_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
-    TEST_SERVED_TOO_LATE, /* by a black box, for most runs to count */
+    TEST_SERVED_TOO_LATE, /* Most runs served no write in time to count. */
     TEST_EMPTY_SHARD,
 };
 
