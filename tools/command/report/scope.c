@@ -62,17 +62,12 @@ uint32_t scope_missing(const struct scope *scope, uint32_t lacks)
                                  : lacks;
 }
 
-bool scope_is_black_box(const struct scope *scope)
-{
-    return (scope->untested & SCOPE_STATE) != 0;
-}
-
 struct scope scope_of_run(const struct sim_node_type *type,
                           const struct sim_result *result)
 {
     struct scope scope = scope_of(type);
     scope.untested |= result->reads == 0 ? SCOPE_READS : 0u;
-    if (scope_is_black_box(&scope)) {
+    if (!scope_tests_state(&scope)) {
         return scope;
     }
     /* A service shows its state machine, and the order, only in its reads. */
@@ -140,7 +135,7 @@ uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
 void scope_add_untested(struct sim_text *text, const struct scope *scope)
 {
     uint32_t left = scope->untested;
-    if (scope_is_black_box(scope)) {
+    if (!scope_tests_state(scope)) {
         sim_text_add(
             text,
             "This is a black box, so only its answers were checked%s. It hides "

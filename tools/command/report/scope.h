@@ -31,7 +31,11 @@ struct scope {
 /* Returns what holds for every run of the type. */
 struct scope scope_of(const struct sim_node_type *type);
 
-bool scope_is_black_box(const struct scope *scope);
+/* Returns whether runs check the nodes' state, and not only their answers. */
+static inline bool scope_tests_state(const struct scope *scope)
+{
+    return (scope->untested & SCOPE_STATE) == 0;
+}
 
 /* Returns the same with what one run adds, such as that no client read. */
 struct scope scope_of_run(const struct sim_node_type *type,

@@ -149,7 +149,7 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
     const char *words =
         "No single step above breaks a rule of the paper or the "
         "dissertation; the steps violate the property together.";
-    if ((scope.untested & SCOPE_STATE) != 0) {
+    if (!scope_tests_state(&scope)) {
         words = "No rule could be checked, because a " SIM_OPAQUE_NOUN
                 " hides its state.";
     } else if (n_off > 0) {

@@ -21,7 +21,7 @@ static bool suits_node(const struct test *test,
     struct program_limits limits = program_limits(test->type);
     return scenario->name != NULL &&
            test_scenario_suits(scenario,
-                               scope_is_black_box(&test->verdict.scope)) &&
+                               scope_tests_state(&test->verdict.scope)) &&
            (scenario->needs & test->verdict.lacks) == 0 &&
            ((scenario->needs & SIM_FEATURE_SERVICE) == 0 ||
             sim_traits_of(test->type).serves_writes) &&

@@ -120,8 +120,8 @@ static void add_scenario(struct sim_text *text, uint64_t place)
                      (unsigned)scenario.min_nodes);
     }
     if (scenario.sight != TEST_ANY_NODE) {
-        sim_text_put(text, scenario.sight == TEST_BLACK_BOX ? " (black box)"
-                                                            : " (with state)");
+        sim_text_put(text, scenario.sight == TEST_BY_ANSWERS ? " (black box)"
+                                                             : " (with state)");
     }
     if (more != 0) {
         sim_text_put(text, " (with ");

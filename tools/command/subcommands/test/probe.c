@@ -1,4 +1,5 @@
 /* The probe: does the node keep an election timeout of its own? */
+#include "sim/node/traits.h"
 #include "tools/command/load/program.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/subcommands/test/stage.h"
@@ -53,7 +54,7 @@ static uint64_t round_us(uint64_t us)
 uint64_t test_find_timeout_us(struct test *test)
 {
     struct program_limits limits = program_limits(test->type);
-    if (limits.timeouts_us > 0 || scope_is_black_box(&test->verdict.scope) ||
+    if (limits.timeouts_us > 0 || sim_traits_of(test->type).hides_role ||
         (limits.max_nodes > 0 && limits.max_nodes < PROBE_NODES)) {
         return 0; /* Its clock fits already, or it cannot run the probe. */
     }

@@ -40,7 +40,7 @@ static void add_changes(struct sim_text *text,
 void test_print_scope(const struct test_verdict *verdict, FILE *out)
 {
     struct sim_text text = {0};
-    if (!scope_is_black_box(&verdict->scope)) {
+    if (scope_tests_state(&verdict->scope)) {
         scope_add_missing(&text, &verdict->scope,
                           verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
     }

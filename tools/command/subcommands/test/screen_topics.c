@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/faults/asks.h"
+#include "sim/node/traits.h"
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 
@@ -21,7 +22,7 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
             test_scenario_at(test_first_place(topic) + i);
         if (scenario.name != NULL &&
             test_scenario_suits(&scenario,
-                                scope_is_black_box(&verdict->scope)) &&
+                                scope_tests_state(&verdict->scope)) &&
             (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
             !arguments_have(&verdict->left_out, scenario.name)) {
             runs += test_floor_seeds(&scenario);
@@ -47,20 +48,20 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
     uint32_t lacks = test_topics[topic].needs & verdict->lacks;
-    bool is_black_box = scope_is_black_box(&verdict->scope);
+    bool is_by_answers = !scope_tests_state(&verdict->scope);
     if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
-    } else if (is_black_box && topic < TEST_FOLLOW_UP &&
+    } else if (is_by_answers && topic < TEST_FOLLOW_UP &&
                (lacks & SIM_FEATURE_FILES) == 0 &&
                whole_floor(verdict, topic) == 0) {
-        sim_text_put(text, "it needs state that a black box hides");
+        sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
     } else if (lacks != scope_missing(&verdict->scope, lacks)) {
         sim_text_put(text, "a scenario cannot control the node's own leases");
     } else if (lacks != 0) {
         sim_text_put(text, "the node does not declare ");
         features_add(text, lacks);
     } else if (verdict->runs[topic] > 0) {
-        sim_text_put(text, is_black_box
+        sim_text_put(text, is_by_answers
                                ? "no fault could stay, or no write was "
                                  "served in time, in any of its "
                                : "no fault could stay in any of its ");
@@ -95,7 +96,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
     }
     for (size_t i = 0; i < RUN_COUNTS; i++) {
         bool needs_early_write =
-            i == RUN_COUNT_EXCUSED && scope_is_black_box(&verdict->scope);
+            i == RUN_COUNT_EXCUSED && !scope_tests_state(&verdict->scope);
         if (verdict->counts[i][topic] > 0) {
             sim_text_add(text, " (%" PRIu64 " %s%s)", verdict->counts[i][topic],
                          run_counts[i].words,

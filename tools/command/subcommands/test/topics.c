@@ -9,7 +9,7 @@
 #define EARLY .rank = TEST_EARLY
 #define ONCE .is_once = true
 #define WITH_STATE .sight = TEST_WITH_STATE
-#define BLACK_BOX .sight = TEST_BLACK_BOX
+#define BY_ANSWERS .sight = TEST_BY_ANSWERS
 #define ON(nodes) .min_nodes = (nodes), .max_nodes = (nodes)
 
 const struct test_topic test_topics[] = {
@@ -54,7 +54,7 @@ const struct test_topic test_topics[] = {
                     .needs = SIM_FEATURE_FILES,
                     ON(3),
                     WITH_STATE},
-                   {.name = "acknowledged", EARLY, BLACK_BOX}}},
+                   {.name = "acknowledged", EARLY, BY_ANSWERS}}},
     {.name = "disks",
      .scenarios = {{.name = "disks"},
                    {.name = "files", .needs = SIM_FEATURE_FILES, EARLY}}},
@@ -106,7 +106,7 @@ const struct test_topic test_topics[] = {
     {.name = "unsynced",
      .needs = SIM_FEATURE_FILES,
      .scenarios = {{.name = "unsynced", EARLY},
-                   {.name = "acknowledged-unsynced", EARLY, BLACK_BOX}},
+                   {.name = "acknowledged-unsynced", EARLY, BY_ANSWERS}},
      .note = "In this run, the power failed, which loses what was written "
              "without fsync, and closes no connection."},
     {.name = "follow-up"},
@@ -142,10 +142,9 @@ struct test_scenario test_scenario_at(uint64_t place)
     return scenario;
 }
 
-bool test_scenario_suits(const struct test_scenario *scenario,
-                         bool is_black_box)
+bool test_scenario_suits(const struct test_scenario *scenario, bool tests_state)
 {
-    return scenario->sight != (is_black_box ? TEST_WITH_STATE : TEST_BLACK_BOX);
+    return scenario->sight != (tests_state ? TEST_BY_ANSWERS : TEST_WITH_STATE);
 }
 
 uint32_t test_floor_seeds(const struct test_scenario *scenario)

@@ -27,9 +27,9 @@ enum test_rank {
 enum test_sight {
     TEST_ANY_NODE,
     /* The scenario needs exact elections, harms only the state, or begins with
-     * a fault, before a black box can be seen to work. */
+     * a fault, before answers can show that the cluster works. */
     TEST_WITH_STATE,
-    TEST_BLACK_BOX,
+    TEST_BY_ANSWERS, /* It is for nodes whose state is not tested. */
 };
 
 /* The shipped scenario test/NAME.json. The floor has its seeds 1 to 3, which
@@ -78,7 +78,7 @@ uint32_t test_topic_at(uint64_t place);
 struct test_scenario test_scenario_at(uint64_t place);
 
 bool test_scenario_suits(const struct test_scenario *scenario,
-                         bool is_black_box);
+                         bool tests_state);
 
 /* Returns how many of its seeds belong to the floor. */
 uint32_t test_floor_seeds(const struct test_scenario *scenario);

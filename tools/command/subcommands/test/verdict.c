@@ -171,7 +171,7 @@ enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
             return TEST_FOLLOW_UP_UNFINISHED;
         }
     }
-    if (scope_is_black_box(&verdict->scope) && verdict->shards.count == 1 &&
+    if (!scope_tests_state(&verdict->scope) && verdict->shards.count == 1 &&
         2 * test_sum(verdict->counts[RUN_COUNT_EXCUSED]) >
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
