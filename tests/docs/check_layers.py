@@ -35,6 +35,19 @@ PUBLIC = {
 # Only these may read the field `program` of a node's type; the last one sets it.
 KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/load/program.c")
 
+# Only these may know the term "black box": they own its released words. Other code
+# asks for the trait that it needs. The list must not grow beyond eight files.
+KNOW_BLACK_BOXES = (
+    "sim/node/traits.h",
+    "tools/command/load/program_answer.c",
+    "tools/command/load/program_declare.c",
+    "tools/command/report/scope.c",
+    "tools/command/subcommands/run/help.c",
+    "tools/command/subcommands/test/help.c",
+    "tools/command/view/help.c",
+    "tools/command/view/records.js",
+)
+
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
@@ -96,6 +109,20 @@ def questions_for_programs(top: Path) -> list[str]:
     ]
 
 
+def mentions_of_black_boxes(top: Path) -> list[str]:
+    """Returns a fault for each file, other than a page, that may not have the term."""
+    term = re.compile(rb"black.?box", re.IGNORECASE)
+    return [
+        f'{name}: do not name a "black box"; read a field of sim/node/traits.h, and take '
+        "words for people from there"
+        for folder in ("sim", "tools")
+        for path in sorted((top / folder).rglob("*"))
+        if path.is_file() and path.suffix not in (".md", ".pyc")
+        if (name := path.relative_to(top).as_posix()) not in KNOW_BLACK_BOXES
+        if term.search(name.encode() + path.read_bytes())
+    ]
+
+
 def writes_to_cluster(top: Path) -> list[str]:
     """Returns a fault for each change of the cluster's fields outside sim/world."""
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
@@ -148,6 +175,7 @@ def main() -> int:
     ]
     faults += calls_of_observers(top) + unlisted_tests(top)
     faults += questions_for_programs(top) + writes_to_cluster(top)
+    faults += mentions_of_black_boxes(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0
