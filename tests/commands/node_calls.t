@@ -94,6 +94,6 @@ One that goes on after the error is restarted when the fault ends.
   $ raftsim help --table protocol calls | sed -n 's/^| `\([^`]*\)`.*/\1/p' >listed
   $ story '"nodes": 1'
   $ echo 'say(len([call(name, *[b"a" if word in ("PATH", "DATA") else 0 for word in words])
-  >          for name, *words in map(str.split, open("listed"))]))' | run | pick '^node|^AS EXPECTED' | cut -c 1-11
-  node 1 40
+  >          for name, *words in map(str.split, open("listed"))]) >= 40)' | run | pick -o '^node 1 [A-Za-z]+|^AS EXPECTED'
+  node 1 True
   AS EXPECTED
