@@ -53,8 +53,8 @@ void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
 
 /* Names the kind of stall behind a violation of Progress, and sets that kind's
  * headline. `node` is the subject of the headline, or SIM_NONE. */
-void sim_checker_name_stall(struct sim_checker *checker,
-                            enum sim_stall_kind kind, uint32_t node);
+void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
+                          uint32_t node);
 
 /* Both return the check that failed first. Call them only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);

@@ -117,7 +117,7 @@ static void blame_straggler(struct sim_audit *audit,
     sim_show_index(evidence, "its log ends at", last);
     sim_show_index(evidence, "the leader has committed", applied);
     sim_progress_fail(audit->progress, check->violation, question, text);
-    sim_checker_name_stall(cluster->checker, SIM_STALL_NEVER_CAUGHT_UP, node);
+    sim_checker_stall_is(cluster->checker, SIM_STALL_NEVER_CAUGHT_UP, node);
 }
 
 static void fail(struct sim_audit *audit, const struct liveness_check *check)

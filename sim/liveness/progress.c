@@ -333,7 +333,7 @@ static void name_stall(const struct sim_progress *progress)
     } else if (progress->missed.topic == SIM_TOPIC_STRAGGLER) {
         kind = SIM_STALL_FOLLOWER_BEHIND;
     }
-    sim_checker_name_stall(progress->cluster->checker, kind, SIM_NONE);
+    sim_checker_stall_is(progress->cluster->checker, kind, SIM_NONE);
 }
 
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,

@@ -130,7 +130,7 @@ static void look_at_clients(struct sim_served *served)
                    "no client gets a", requests[unserved.request]);
     sim_progress_fail(served->progress, SIM_CHECK_CLIENTS_NOT_SERVED, question,
                       &text);
-    sim_checker_name_stall(cluster->checker, kind, SIM_NONE);
+    sim_checker_stall_is(cluster->checker, kind, SIM_NONE);
 }
 
 void sim_served_look(struct sim_served *served, bool undone)
