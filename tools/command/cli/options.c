@@ -46,8 +46,10 @@ static void add_row(struct option_table *table, const struct option_row *row,
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command)
 {
-    static const struct option_row help = {
-        .name = "help", .letter = 'h', .help = "Print this page."};
+    static const struct option_row help = {.name = "help",
+                                           .abbreviations = {"h"},
+                                           .letter = 'h',
+                                           .help = "Print this page."};
     table->count = 0;
     for (; rows != NULL && (rows->name != NULL || rows->group != NULL);
          rows++) {

@@ -145,6 +145,7 @@ static const struct option_row run_request_rows[] = {
              "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
              "counts as failed: exit status 1."},
     {.name = "without",
+     .abbreviations = {"w"},
      .value = "LIST",
      .type = &request_without,
      .offset = offsetof(struct run_request, without),
@@ -160,6 +161,7 @@ static const struct option_row run_request_rows[] = {
      .help = "Check no property and record no coverage, to measure what both "
              "cost. The run and its hash stay the same."},
     {.name = "double-check",
+     .abbreviations = {"d"},
      .value = "N",
      .type = &option_count,
      .offset = offsetof(struct run_request, double_check),
