@@ -73,8 +73,8 @@ moved = {
   'README': ['tools/OPTIONS'],
   'results': ['tests/mutants/DRAWN', 'tests/mutants/FOUND',
     'tests/mutants/FOUND-BY-RULES', 'tests/mutants/FOUND-BY-TEST',
-    'tests/mutants/SURVIVORS', 'tools/benchmark/RESULTS', 'tools/nodes/COMPARED',
-    'tools/nodes/etcd/COMPARED'],
+    'tests/mutants/SHRUNK', 'tests/mutants/SURVIVORS', 'tools/benchmark/RESULTS',
+    'tools/nodes/COMPARED', 'tools/nodes/etcd/COMPARED'],
   'traces': ['tests/TRACE'],
 }
 links = {}
