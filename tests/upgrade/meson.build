@@ -12,7 +12,8 @@ elif run_command(git, '-C', meson.project_source_root(), 'cat-file', '-e',
 endif
 
 if upgrade_missing == ''
-  foreach release : releases
+  # The first release and the last two are built, so that the cost does not grow.
+  foreach release : [releases[0], releases[-2], releases[-1]]
     name = release == releases[0] ? 'released' : release.substring(0, 7)
     libraries += custom_target(name,
       input: 'released.sh',
@@ -60,7 +61,7 @@ if upgrade_missing == ''
 endif
 
 # The quick test compares today's library with the last release, and the whole one with
-# all. Without the releases, today's library is held to its share alone.
+# all three. Without the releases, today's library is held to its share alone.
 foreach name, whole : sanitizes ? {} : {'pace': false, 'pace_whole': true}
   nodes = ['builtin']
   if libraries != []
