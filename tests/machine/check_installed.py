@@ -85,8 +85,10 @@ def check_links(at: Installed) -> None:
     """No link of the guides is dead, and no page of a release is gone."""
     folder = at.find("share/doc/raftsim/guide").resolve()
     at.run(sys.executable, str(HERE.parent / "docs/check_links.py"), str(folder))
-    for page in (HERE.parent / "released/pages.txt").read_text("utf-8").split():
-        at.expect(f"{page}, which a release installed", True, (folder / page).is_file())
+    for record in HERE.parent.glob("released/*/pages.txt"):
+        for place, *names in map(str.split, record.read_text("utf-8").splitlines()):
+            for page in (folder / place / name for name in names):
+                at.expect(f"{page}, which a release installed", True, page.is_file())
 
 
 def check_tutorial(at: Installed) -> None:

@@ -45,9 +45,11 @@ raftsim --version | grep -q "$version" || fail "raftsim --version: $(raftsim --v
 "$source/tests/machine/use.sh"
 [ -s "$scratch/root/usr/share/raftsim/playground.html" ] || fail "no playground"
 "$source/tests/docs/check_links.py" "$scratch/root/usr/share/raftsim"
-while read -r page; do
+pages=$(awk '{ for (i = 2; i <= NF; i++) print $1 "/" $i }' \
+    "$source"/tests/released/*/pages.txt)
+for page in $pages; do
     [ -f "$scratch/root/usr/share/doc/raftsim/guide/$page" ] || fail "$page is gone"
-done <"$source/tests/released/pages.txt"
+done
 cc -shared -fPIC "-I$scratch/root/usr/include/raftsim" "$source"/tests/nodes/tick_*.c \
     -o "$scratch/mine.so"
 raftsim run leader-crash --quiet --node "$scratch/mine.so"

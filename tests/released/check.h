@@ -25,8 +25,25 @@
      RELEASED_SAME(type, struct sim_result) ||                                 \
      RELEASED_SAME(type, struct sim_scenario))
 
+/* Two releases of libraftsim.so.0 disagree: a6dace16 put a field before the
+ * last three of 30b4cc7's struct sim_scenario. The later places hold. */
+#define RELEASED_MOVED(type, from, to)                                         \
+    (RELEASED_SAME(type, struct sim_scenario) &&                               \
+     (((from) == 2372 && (to) == 2376) || ((from) == 2376 && (to) == 2384) ||  \
+      ((from) == 2384 && (to) == 2392)))
+
+/* Two releases may have a function in headers that do not include each other,
+ * so its pointer has a number in place of its name. */
+#define RELEASED_JOIN(a, b) a##b
+#define RELEASED_NAME(number) RELEASED_JOIN(released_, number)
 #define FUNCTION(name, type)                                                   \
-    __attribute__((used)) static __typeof__(type) *const released_##name = name;
+    __attribute__((used)) static __typeof__(type) *const RELEASED_NAME(        \
+        __COUNTER__) = name;
+
+/* A macro with parameters is there if the preprocessor replaces its call. */
+#define RELEASED_TEXT(...) #__VA_ARGS__
+#define MACRO(call)                                                            \
+    static_assert(sizeof RELEASED_TEXT(call) != sizeof #call, "macro " #call);
 
 #define SAME_TYPE(name, type)                                                  \
     static_assert(RELEASED_SAME(name, type), "type " #name);
@@ -41,8 +58,10 @@
                       (RELEASED_GROWS(type) && sizeof(type) > (size)),         \
                   "size of " #type);
 #define FIELD(type, name, offset, kind)                                        \
-    static_assert(__builtin_offsetof(type, name) == (offset),                  \
-                  "place of " #name " in " #type);
+    static_assert(                                                             \
+        __builtin_offsetof(type, name) == (offset) ||                          \
+            RELEASED_MOVED(type, offset, __builtin_offsetof(type, name)),      \
+        "place of " #name " in " #type);
 #else
 #define VALUE(name, value) static_assert(sizeof(name) > 0, #name);
 #define SIZE(type, size) static_assert(sizeof(type) > 0, #type);

@@ -1,14 +1,14 @@
 #!/bin/sh
 # Programs written for a released version still compile, link and run: each
 # released header is included alone and must declare what it declared then
-# (tests/released/*.def), and one program uses all of them, in C and in C++.
+# (the *.def of each release), and one program uses all of them, in C and in C++.
 #
-# usage: PKG_CONFIG_PATH=... LD_LIBRARY_PATH=... released.sh CC [OPTION...]
-# There raftsim.pc and the library are, in the build folder or installed.
+# usage: PKG_CONFIG_PATH=... LD_LIBRARY_PATH=... headers.sh CC [OPTION...]
+# The paths lead to the libraries and their .pc files, in the build folder or installed.
 set -eu
-includes=$(pkg-config --cflags raftsim)
-libraries=$(pkg-config --libs raftsim)
-soversion=0 # of the release that was recorded
+includes=$(pkg-config --cflags raftsim raftsim-raft)
+libraries=$(pkg-config --libs raftsim raftsim-raft)
+soversion=0 # Both libraries have had this one in all releases.
 source=$(cd "$(dirname "$0")/.." && pwd)
 
 fail() {
@@ -26,13 +26,20 @@ with() {
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
-# One file a header, whose path a record begins with, and one of them all.
+# Each header gets a file with its records of all releases, and each library a file with
+# all its headers. Only a build with the native kit has raftsim/native.h, and
+# tests/machine/install.sh sees that it does.
 mkdir "$scratch/each" "$scratch/all"
-for record in "$source"/released/*.def; do
-    name=$(basename "$record" .def)
-    header=$(sed -n '1s|/\* \(.*\) \*/|\1|p' "$record")
-    printf '#include "%s"\n#include "check.h"\n#include "%s.def"\n' \
-        "$header" "$name" | tee "$scratch/each/$name.c" >>"$scratch/all/all.c"
+echo '#include <raftsim/native.h>' >"$scratch/native.c"
+has_native=yes
+with "$includes" "$@" -E "$scratch/native.c" >/dev/null 2>&1 || has_native=
+for record in $(cd "$source/released" && find . -name '*.def' | sort); do
+    path=${record#./*/}
+    header=${path%.def}.h
+    [ "$header" != raftsim/native.h ] || [ -n "$has_native" ] || continue
+    printf '#include "%s"\n#include "check.h"\n#include "%s"\n' "$header" "$record" |
+        tee -a "$scratch/each/$(echo "${path%.def}" | tr / -).c" \
+            >>"$scratch/all/${path%%/*}.c"
 done
 cat >"$scratch/some.json" <<'END'
 {"description": "The leader dies.", "duration": "3s",
@@ -49,7 +56,7 @@ build() {
     cd "$scratch/program"
     with "$includes" "$@" -Wall -Wextra -Wpedantic -Werror -I "$source/released" \
         -c "$scratch/$files"/*.c "$source/released/user.c" || fail "$* -c"
-    with "$libraries" "$@" -x none ./*.o "$scratch/node/"*.o -o user || fail "$*"
+    with "$libraries" "$@" -x none ./*.o "$scratch/node/"*.o -pthread -o user || fail "$*"
     ./user "$scratch/some.json" 5 || fail "$*: the program fails"
     readelf -d user >"$scratch/needs"
     cd "$scratch"
@@ -66,13 +73,15 @@ hash=$(build each "$@")
 # What was compiled then still works if everything is where it was: always for
 # adapters, and for programs unless the library has got another name since.
 with "$includes" "$@" -DLAYOUT=1 -I "$source/released" \
-    -fsyntax-only "$scratch/each/node.c" ||
+    -fsyntax-only "$scratch/each/sim-node.c" ||
     fail "adapters compiled for the release would break: see sim/node.h"
-if grep -q "libraftsim\.so\.$soversion\]" "$scratch/needs"; then
+for library in sim:raftsim raft:raftsim_raft; do
+    folder=${library%:*}
+    grep -q "lib${library#*:}\.so\.$soversion\]" "$scratch/needs" || continue
     with "$includes" "$@" -DLAYOUT=1 -I "$source/released" \
-        -fsyntax-only "$scratch/all/all.c" ||
-        fail "compiled programs would break: see sim_soversion in sim/meson.build"
-fi
+        -fsyntax-only "$scratch/all/$folder.c" ||
+        fail "compiled programs would break: see ${folder}_soversion in $folder/meson.build"
+done
 
 for cxx in c++ clang++; do
     command -v $cxx >/dev/null || continue

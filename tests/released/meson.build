@@ -1,10 +1,12 @@
-# Programs for released headers, against the build folder.
+# What is released keeps working: see README.md.
 if not sanitizes
   test('released', find_program('headers.sh'), args: cc.cmd_array(),
-    depends: sim_installed,
+    depends: [sim_installed, raft_installed],
     env: {
+      'CPATH': nodes_folder / 'nodes/native', # It has raftsim/native.h.
       'PKG_CONFIG_PATH': meson.project_build_root() / 'meson-uninstalled',
-      'LD_LIBRARY_PATH': meson.project_build_root() / 'sim',
+      'LD_LIBRARY_PATH': ':'.join([meson.project_build_root() / 'sim',
+        meson.project_build_root() / 'raft']),
     },
     suite: 'released',
     timeout: 120,
@@ -19,6 +21,27 @@ test('released_failures', find_program('failures.sh'),
   timeout: 300,
 )
 
-test('released_options', find_program('options.py'), args: raftsim,
+test('released_facts', find_program('check.py'), args: meson.project_build_root(),
+  depends: raftsim,
   suite: 'released',
+  timeout: 120,
+)
+
+# This is today's Raft for the native kit, with glue that has the header of its release.
+released_server = []
+if has_native and has_cpp
+  released_server = executable('server', '../nodes/native/glue.cc',
+    objects: native_server.extract_objects('connection.cc', 'raft.cc', 'server.cc',
+      'storage.cc'),
+    include_directories: [top, include_directories('0acb5896/native')],
+    dependencies: dependency('threads'),
+    override_options: native_options,
+  )
+endif
+
+test('released_files', cram, args: [transcripts, files('stored.t')],
+  depends: [raftsim, native_programs, released_server],
+  env: transcript_environment,
+  suite: 'released',
+  timeout: 300,
 )

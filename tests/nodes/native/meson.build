@@ -8,7 +8,7 @@ run_command('ln', '-sfn', source / 'tools/nodes/native',
   meson.current_build_dir() / 'raftsim', check: true)
 
 native_options = ['cpp_std=c++17', 'b_coverage=false', 'optimization=1', 'debug=false']
-native_programs += executable('server',
+native_server = executable('server',
   'connection.cc',
   'glue.cc',
   'raft.cc',
@@ -18,6 +18,7 @@ native_programs += executable('server',
   dependencies: dependency('threads'),
   override_options: native_options,
 )
+native_programs += native_server
 
 native_programs += executable('tricks', 'tricks.cc',
   dependencies: dependency('threads'),

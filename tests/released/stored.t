@@ -1,0 +1,92 @@
+Today's command takes the files that releases wrote, and those that users wrote for them.
+
+  $ released=../tests/released
+  $ verdict() { raftsim run "$@" 2>&1 | unnamed | pick '^(FAILED|AS EXPECTED|raftsim:)'; }
+  $ workload() { scenario '"workload": {"clients": 1, "rate": "20/s", "sessions": false'"${1:+, $1}"'}'; }
+  $ workload >writes.json
+
+`native` sets up the native kit's files of 0acb5896. The server's glue was compiled with that release's
+native.h. `plant` writes mine.json, which the saved failures name.
+
+  $ native() {
+  >   [ -z "$(left_out platform)$(left_out native)" ] && [ -e ../build/tests/released/server ] || exit 80
+  >   export XDG_CACHE_HOME=$PWD/.cache
+  >   cp $released/0acb5896/native/*.json .
+  >   ln -s ../build/tests/released/server .
+  > }
+  $ plant() { sed '1a"environment": {"DEFECT": "'"$1"'"},' with_state.json >mine.json; }
+  $ replay() { raftsim replay "$@" --node mine.json | pick -o '^(STILL FAILING|FAILS DIFFERENTLY|FIXED|UNDECIDED.*changed)'; }
+  $ explain() { raftsim explain "$1" --node mine.json 2>&1 | pick -o '^[A-Za-z ]+ \(paper.*\) was violated|^Nothing to explain|a pass does not show a fix'; }
+
+## A trace of 7f2cc16 is read with its values
+
+  $ raftsim check-history $released/7f2cc16f/trace.jsonl | pick -o 'linearizable .*'
+  linearizable (5 operations on 1 key*) (glob)
+  $ sed -E '/"record":"call"/s/"value":"[0-9a-f]+"/"value":"00"/' $released/7f2cc16f/trace.jsonl |
+  >   raftsim check-history - --json | members linearizable
+  "linearizable":false
+  [1]
+
+## A file of a6dace16 for the Python kit runs its Raft, and shows a defect
+
+  $ cp $released/a6dace16/python/*.py .
+  $ verdict writes.json --portable --node 'python3 threaded.py'
+  AS EXPECTED
+  $ DEFECT=even_majority raftsim replay $released/python-failure.json --node 'python3 threaded.py' | pick -o '^STILL FAILING'
+  STILL FAILING
+  [1]
+
+## The native kit's files and glue of 0acb5896 run a server
+
+  $ native
+  $ verdict writes.json --node with_state.json
+  AS EXPECTED
+  $ verdict writes.json --node black_box.json
+  AS EXPECTED
+
+That glue cuts a long command. The server is not blamed for it, and the advice helps.
+
+  $ workload '"value_bytes": 1000' >long.json
+  $ refused raftsim run long.json --node with_state.json | pick -o 'built with an earlier <raftsim/native.h>|"max_command_length": 503'
+  built with an earlier <raftsim/native.h>
+  "max_command_length": 503
+  $ sed '1a"max_command_length": 503,' with_state.json >mine.json
+  $ verdict long.json --node mine.json
+  AS EXPECTED
+
+## A native failure of 0acb5896 in an election is still found
+
+  $ native
+  $ plant even_majority
+  $ replay split-1.json
+  STILL FAILING
+  [1]
+  $ explain split-1.json
+  Election Safety (paper, Figure 3) was violated
+  a pass does not show a fix
+
+The simulated machine has changed since, so a run that passes proves nothing.
+
+  $ plant none
+  $ replay split-1.json --search 2
+  UNDECIDED: raftsim has changed
+  [1]
+  $ explain split-1.json
+  Nothing to explain
+  a pass does not show a fix
+  [1]
+
+## A native failure of 0acb5896 after a power failure is still found
+
+  $ native
+  $ plant no_fsync
+  $ replay power-1.json
+  STILL FAILING
+  [1]
+  $ explain power-1.json
+  Durable before Acknowledged (paper, Figure 2) was violated
+  a pass does not show a fix
+  $ plant none
+  $ replay power-1.json --search 2
+  UNDECIDED: raftsim has changed
+  [1]
