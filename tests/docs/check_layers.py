@@ -51,15 +51,26 @@ KNOW_BLACK_BOXES = (
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
+def read_rows(top: Path, page: str) -> list[list[str]]:
+    """Returns the modules of each row of a page's table, from the links of its first
+    column. A link to the table of another page stands for the rows of that."""
+    section = (top / page).read_text(encoding="utf-8").split("\n## Modules\n")[1]
+    rows = []
+    for cell in re.findall(r"^\|([^|]*)\|", section.split("\n## ")[0], re.MULTILINE):
+        links = [
+            os.path.normpath(os.path.join(os.path.dirname(page), link))
+            for link in re.findall(r"\]\(([^)]+)\)", cell)
+        ]
+        if links and links[0].endswith("#modules"):
+            rows += read_rows(top, links[0].removesuffix("#modules"))
+        else:
+            rows.append(links)
+    return rows
+
+
 def read_layers(top: Path) -> dict[str, int]:
-    """Returns the row of each module, from the links of the table's first column."""
-    section = (top / MAP).read_text(encoding="utf-8").split("\n## Modules\n")[1]
-    cells = re.findall(r"^\|([^|]*)\|", section.split("\n## ")[0], re.MULTILINE)
-    return {
-        os.path.normpath(os.path.join(os.path.dirname(MAP), link)): row
-        for row, cell in enumerate(cells)
-        for link in re.findall(r"\]\(([^)]+)\)", cell)
-    }
+    """Returns the row of each module."""
+    return {name: row for row, names in enumerate(read_rows(top, MAP)) for name in names}
 
 
 def module_of(path: str) -> str:
