@@ -41,7 +41,8 @@ static const char *escape(char character, bool attribute)
     }
 }
 
-void junit_add_escaped(struct sim_text *text, const char *plain, bool attribute)
+static void add_escaped(struct sim_text *text, const char *plain,
+                        bool attribute)
 {
     while (*plain != '\0') {
         size_t size = sim_utf8_character(plain, SIM_UTF8_MAX_SIZE);
@@ -57,47 +58,101 @@ void junit_add_escaped(struct sim_text *text, const char *plain, bool attribute)
     }
 }
 
-void junit_add_implementation(struct sim_text *cases, const char *node,
-                              const struct arguments *substituted)
+static void add_attribute(struct sim_text *xml, const char *name,
+                          const char *value)
 {
-    char *words = implementation_words(node, substituted);
-    sim_text_put(cases, "    <properties>\n"
-                        "      <property name=\"implementation\" value=\"");
-    junit_add_escaped(cases, words, true);
-    sim_text_put(cases, "\"/>\n    </properties>\n");
-    free(words);
+    sim_text_add(xml, " %s=\"", name);
+    add_escaped(xml, value, true);
+    sim_text_put(xml, "\"");
 }
 
-void junit_begin_case(struct sim_text *text, const char *class,
-                      const char *name)
+/* Ends an opening tag, and adds the content, if any, with its closing tag. */
+static void end_element(struct sim_text *xml, const char *tag,
+                        const char *content)
 {
-    sim_text_add(text, "    <testcase classname=\"raftsim.%s\" name=\"", class);
-    junit_add_escaped(text, name, true);
-    sim_text_put(text, "\" time=\"0\"");
+    if (content == NULL) {
+        sim_text_put(xml, "/>\n");
+        return;
+    }
+    sim_text_put(xml, ">");
+    add_escaped(xml, content, false);
+    sim_text_add(xml, "</%s>\n", tag);
 }
 
-void junit_add_suite(struct sim_text *text, const char *name,
-                     struct sim_text *cases, struct junit_counts counts)
+static void add_result(struct junit_suite *suite, const struct junit_case *one)
 {
-    sim_text_add(text,
+    struct sim_text *xml = &suite->xml;
+    if (one->failure != NULL) {
+        sim_text_put(xml, "      <failure");
+        add_attribute(xml, "type", one->failure);
+        add_attribute(xml, "message", one->message.bytes);
+        end_element(xml, "failure", one->text.bytes);
+        suite->failed++;
+    } else if (one->message.bytes != NULL) {
+        sim_text_put(xml, "      <skipped");
+        add_attribute(xml, "message", one->message.bytes);
+        end_element(xml, "skipped", NULL);
+        suite->skipped++;
+    } else if (one->text.size > 0) {
+        sim_text_put(xml, "      <system-out");
+        end_element(xml, "system-out", one->text.bytes);
+    }
+}
+
+void junit_add(struct junit_suite *suite, struct junit_case one)
+{
+    struct sim_text *xml = &suite->xml;
+    sim_text_add(xml, "    <testcase classname=\"raftsim.%s\"", suite->name);
+    add_attribute(xml, "name", one.name);
+    add_attribute(xml, "time", "0");
+    if (one.file != NULL) {
+        add_attribute(xml, "file", one.file);
+        sim_text_add(xml, " line=\"%" PRIu64 "\"", one.line);
+    }
+    if (one.message.bytes == NULL && one.text.bytes == NULL) {
+        end_element(xml, "testcase", NULL);
+    } else {
+        sim_text_put(xml, ">\n");
+        add_result(suite, &one);
+        sim_text_put(xml, "    </testcase>\n");
+    }
+    suite->cases++;
+    free(one.message.bytes);
+    free(one.text.bytes);
+}
+
+static void add_suite(struct sim_text *xml, const struct junit_suite *suite,
+                      const char *implementation)
+{
+    sim_text_add(xml,
                  "  <testsuite name=\"%s\" tests=\"%" PRIu64
                  "\" failures=\"%" PRIu64 "\" errors=\"0\" skipped=\"%" PRIu64
                  "\" time=\"0\">\n",
-                 name, counts.cases, counts.failed, counts.skipped);
-    sim_text_put(text, cases->bytes);
-    sim_text_put(text, "  </testsuite>\n");
-    free(cases->bytes);
+                 suite->name, suite->cases, suite->failed, suite->skipped);
+    sim_text_put(xml,
+                 "    <properties>\n      <property name=\"implementation\"");
+    add_attribute(xml, "value", implementation);
+    sim_text_add(xml, "/>\n    </properties>\n%s  </testsuite>\n",
+                 suite->cases > 0 ? suite->xml.bytes : "");
 }
 
-char *junit_file(const char *command, struct sim_text *suites,
-                 struct junit_counts counts)
+char *junit_file(struct junit_suite *suites, size_t count, const char *node,
+                 const struct arguments *substituted)
 {
-    struct sim_text all = {0};
-    sim_text_add(&all,
-                 "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites "
-                 "name=\"raftsim %s\" tests=\"%" PRIu64 "\" failures=\"%" PRIu64
-                 "\" errors=\"0\" time=\"0\">\n%s</testsuites>\n",
-                 command, counts.cases, counts.failed, suites->bytes);
-    free(suites->bytes);
-    return all.bytes;
+    char *implementation = implementation_words(node, substituted);
+    struct junit_suite all = {.name = suites[count - 1].name};
+    for (size_t i = 0; i < count; i++) {
+        add_suite(&all.xml, &suites[i], implementation);
+        all.cases += suites[i].cases;
+        all.failed += suites[i].failed;
+        free(suites[i].xml.bytes);
+    }
+    char *file = sim_format(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites "
+        "name=\"raftsim %s\" tests=\"%" PRIu64 "\" failures=\"%" PRIu64
+        "\" errors=\"0\" time=\"0\">\n%s</testsuites>\n",
+        all.name, all.cases, all.failed, all.xml.bytes);
+    free(all.xml.bytes);
+    free(implementation);
+    return file;
 }

@@ -1,4 +1,4 @@
-/* The parts of JUnit's XML.
+/* Writes JUnit's XML.
  *
  * Services compare a report with that of another commit, and find a test case
  * by its class and its name. So neither holds seeds, which may be others each
@@ -11,29 +11,31 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/arguments.h"
 
-struct junit_counts {
+/* A test case fails if it has a `failure`. Otherwise it is skipped if it has a
+ * message, and passes if it has none. */
+struct junit_case {
+    const char *name;
+    const char *file; /* Services link to this source, unless it is NULL. */
+    uint64_t line;
+    const char *failure; /* This is the type of the failure, or NULL. */
+    struct sim_text message;
+    /* This is the body of the failure, or the output of a case that passes. */
+    struct sim_text text;
+};
+
+/* A suite that is zero except for its name has no cases. */
+struct junit_suite {
+    const char *name; /* It names the class of its cases too. */
+    struct sim_text xml;
     uint64_t cases, failed, skipped;
 };
 
-/* Appends any text, as the value of an attribute or as content. */
-void junit_add_escaped(struct sim_text *text, const char *plain,
-                       bool attribute);
+/* Adds a case to the suite, and frees its two texts. */
+void junit_add(struct junit_suite *suite, struct junit_case one);
 
-/* Appends the properties of a suite, which stand before its first case. They
- * name the implementation (implementation.h). */
-void junit_add_implementation(struct sim_text *cases, const char *node,
-                              const struct arguments *substituted);
-
-/* Appends the tag of a test case up to the end of its attributes. */
-void junit_begin_case(struct sim_text *text, const char *class,
-                      const char *name);
-
-/* Appends a suite, and frees `cases`. */
-void junit_add_suite(struct sim_text *text, const char *name,
-                     struct sim_text *cases, struct junit_counts counts);
-
-/* Returns the file of a command ("sweep"), to be freed. Frees `suites`. */
-char *junit_file(const char *command, struct sim_text *suites,
-                 struct junit_counts counts);
+/* Returns the file, to be freed, and frees the suites. It is named after the
+ * last one, and each names the implementation (implementation.h). */
+char *junit_file(struct junit_suite *suites, size_t count, const char *node,
+                 const struct arguments *substituted);
 
 #endif

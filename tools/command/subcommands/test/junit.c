@@ -1,5 +1,4 @@
 /* A verdict as JUnit's XML: a test case for each topic. */
-#include <inttypes.h>
 #include <stdlib.h>
 
 #include "tools/command/report/junit.h"
@@ -18,7 +17,7 @@ static void add_causes(struct sim_text *text,
                              lines.file);
         }
     }
-    junit_add_escaped(text, output_capture_end(&lines), false);
+    sim_text_put(text, output_capture_end(&lines));
     free(lines.text);
 }
 
@@ -36,98 +35,65 @@ static const struct test_finding *failure_in(const struct test_verdict *verdict,
     return NULL;
 }
 
-/* Appends the attributes from which CI services link to the source. */
-static void add_place(struct sim_text *text, const struct test_finding *failure)
+/* Lets the case link to the source of a finding, if that is known. */
+static void set_place(struct junit_case *one,
+                      const struct test_finding *finding)
 {
     const struct diagnosis_place *place =
-        diagnosis_first_place(&failure->example.diagnosis);
+        diagnosis_first_place(&finding->example.diagnosis);
     if (place != NULL) {
-        sim_text_put(text, " file=\"");
-        junit_add_escaped(text, place->frames->file, true);
-        sim_text_add(text, "\" line=\"%" PRIu64 "\"", place->frames->line);
+        one->file = place->frames->file;
+        one->line = place->frames->line;
     }
 }
 
-static void add_topic(struct sim_text *text, const struct test_verdict *verdict,
-                      uint32_t topic, const char *program,
-                      struct junit_counts *counts)
+static struct junit_case case_of_topic(const struct test_verdict *verdict,
+                                       uint32_t topic, const char *program)
 {
     const struct test_finding *failure = failure_in(verdict, topic);
-    enum test_result result = test_topic_result(verdict, topic);
-    junit_begin_case(text, "test", test_topics[topic].name);
+    struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
-        add_place(text, failure);
+        set_place(&one, failure);
+        one.failure = test_result_name(failure->result);
+        sim_text_put(&one.message, failure->example.text);
+    } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
+        test_add_reason(&one.message, verdict, topic);
     }
-    sim_text_put(text, ">\n");
-    if (failure != NULL) {
-        sim_text_add(text, "      <failure type=\"%s\" message=\"",
-                     test_result_name(failure->result));
-        junit_add_escaped(text, failure->example.text, true);
-        sim_text_put(text, "\">");
-        add_causes(text, verdict, topic, program);
-        sim_text_put(text, "</failure>\n");
-        counts->failed++;
-    } else if (result == TEST_NOT_TESTED) {
-        sim_text_put(text, "      <skipped message=\"");
-        struct sim_text reason = {0};
-        test_add_reason(&reason, verdict, topic);
-        junit_add_escaped(text, reason.bytes, true);
-        free(reason.bytes);
-        sim_text_put(text, "\"/>\n");
-        counts->skipped++;
-    } else if (result != TEST_PASSED) {
-        sim_text_put(text, "      <system-out>");
-        add_causes(text, verdict, topic, program);
-        sim_text_put(text, "</system-out>\n");
-    }
-    sim_text_put(text, "    </testcase>\n");
+    add_causes(&one.text, verdict, topic, program);
+    return one;
 }
 
-/* Appends a case for a broken rule that does not fail the test. It is marked as
+/* Adds a case for a broken rule that does not fail the test. It is marked as
  * skipped, because CI services show nothing of a case that passes. */
-static void add_warning(struct sim_text *text,
+static void add_warning(struct junit_suite *suite,
                         const struct test_finding *finding)
 {
-    char *name = sim_format("safety rule %s", finding->id.rule);
+    struct sim_words name = sim_words("safety rule %s", finding->id.rule);
+    struct junit_case one = {.name = name.text};
     char *warning = test_warning(finding);
-    junit_begin_case(text, "test", name);
-    add_place(text, finding);
-    sim_text_put(text, ">\n      <skipped message=\"");
-    junit_add_escaped(text, warning, true);
-    sim_text_put(text, "\"/>\n    </testcase>\n");
+    set_place(&one, finding);
+    sim_text_put(&one.message, warning);
+    junit_add(suite, one);
     free(warning);
-    free(name);
 }
 
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program)
 {
-    struct junit_counts counts = {.cases = test_n_topics};
-    struct sim_text cases = {0};
-    struct sim_text suites = {0};
-    junit_add_implementation(&cases, verdict->node, &verdict->substituted);
+    struct junit_suite suite = {.name = "test"};
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        add_topic(&cases, verdict, topic, program, &counts);
+        junit_add(&suite, case_of_topic(verdict, topic, program));
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
         if (test_is_warning(verdict, &verdict->findings[i])) {
-            add_warning(&cases, &verdict->findings[i]);
-            counts.cases++;
-            counts.skipped++;
+            add_warning(&suite, &verdict->findings[i]);
         }
     }
     /* An undecided test must not look green in CI. */
     if (test_verdict_is_undecided(verdict)) {
-        junit_begin_case(&cases, "test", "verdict");
-        struct sim_text doubt = {0};
-        test_add_doubt(&doubt, verdict);
-        sim_text_put(&cases, ">\n      <failure type=\"undecided\" message=\"");
-        junit_add_escaped(&cases, doubt.bytes, true);
-        sim_text_put(&cases, "\"/>\n    </testcase>\n");
-        free(doubt.bytes);
-        counts.cases++;
-        counts.failed++;
+        struct junit_case one = {.name = "verdict", .failure = "undecided"};
+        test_add_doubt(&one.message, verdict);
+        junit_add(&suite, one);
     }
-    junit_add_suite(&suites, "test", &cases, counts);
-    return junit_file("test", &suites, counts);
+    return junit_file(&suite, 1, verdict->node, &verdict->substituted);
 }
