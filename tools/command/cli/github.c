@@ -2,11 +2,13 @@
 
 #include "tools/command/cli/github.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
-bool github_is_reading(void)
+static bool is_reading(void)
 {
     const char *actions = getenv("GITHUB_ACTIONS");
     return actions != NULL && strcmp(actions, "true") == 0;
@@ -16,6 +18,30 @@ const char *github_summary_path(void)
 {
     const char *path = getenv("GITHUB_STEP_SUMMARY");
     return path != NULL && path[0] != '\0' ? path : NULL;
+}
+
+static void complain(void)
+{
+    fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n",
+            github_summary_path(), strerror(errno));
+}
+
+FILE *github_open_summary(void)
+{
+    const char *path = github_summary_path();
+    FILE *file = path != NULL ? fopen(path, "a") : NULL;
+    if (path != NULL && file == NULL) {
+        complain();
+    }
+    return file;
+}
+
+void github_close_summary(FILE *file)
+{
+    bool has_error = ferror(file) != 0;
+    if (fclose(file) != 0 || has_error) {
+        complain();
+    }
 }
 
 /* Prints the text with the runner's escapes. In the properties of an
@@ -38,10 +64,15 @@ static void print_path(FILE *out, const char *path)
     free(absolute);
 }
 
-static void annotate(const char *level, const char *path, uint64_t line,
+void github_annotate(const char *level, const char *path, uint64_t line,
                      const char *title, const char *problem,
                      const char *command, FILE *out)
 {
+    static uint32_t n_printed;
+    if (!is_reading() || n_printed == GITHUB_MAX_ANNOTATIONS) {
+        return;
+    }
+    n_printed++;
     fprintf(out, "::%s ", level);
     if (path != NULL) {
         fputs("file=", out);
@@ -58,16 +89,4 @@ static void annotate(const char *level, const char *path, uint64_t line,
     fputs("%0A", out);
     print_escaped(out, command, false);
     fputc('\n', out);
-}
-
-void github_annotate(const char *path, uint64_t line, const char *title,
-                     const char *problem, const char *command, FILE *out)
-{
-    annotate("error", path, line, title, problem, command, out);
-}
-
-void github_warn(const char *path, uint64_t line, const char *title,
-                 const char *problem, const char *command, FILE *out)
-{
-    annotate("warning", path, line, title, problem, command, out);
 }

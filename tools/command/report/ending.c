@@ -46,14 +46,12 @@ void ending_print(const struct ending *ending, FILE *out)
 
 void ending_annotate(const struct ending *ending, FILE *out)
 {
-    for (size_t i = 0;
-         i < ending->count && i < GITHUB_MAX_ANNOTATIONS && github_is_reading();
-         i++) {
+    for (size_t i = 0; i < ending->count; i++) {
         const struct ending_entry *failure = &ending->failures[i];
         char *title =
             sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
                        failure->title);
-        github_annotate(failure->path, 0, title, failure->problem,
+        github_annotate("error", failure->path, 0, title, failure->problem,
                         failure->command, out);
         free(title);
     }

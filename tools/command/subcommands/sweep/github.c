@@ -1,9 +1,7 @@
 /* Reports a sweep to GitHub's runner: annotations, which are lines that it
  * looks for, and a summary of the step, which is a file. */
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/command/cli/github.h"
@@ -20,7 +18,7 @@ static void annotate(const struct sweep_scenario *scenario,
                      const struct failed_run *failure, FILE *out)
 {
     struct sim_words title = sim_words("raftsim: seed %" PRIu64, failure->seed);
-    github_annotate(scenario->path, 0, title.text, failure->problem,
+    github_annotate("error", scenario->path, 0, title.text, failure->problem,
                     failure->repeat, out);
 }
 
@@ -28,20 +26,22 @@ static void annotate_kept(const struct sweep_kept *kept, FILE *out)
 {
     char *text = sweep_kept_text(kept);
     char *title = sim_format("raftsim: corpus, %s", kept->file);
-    github_annotate(NULL, 0, title, text, kept->run.repeat, out);
+    github_annotate("error", NULL, 0, title, text, kept->run.repeat, out);
     free(title);
     free(text);
 }
 
-/* Prints a cell with escapes, because a bar would end it. */
+/* Prints a cell with the bar before it. A bar in its text needs an escape. */
 static void print_cell(FILE *out, const char *text)
 {
+    fputs("| ", out);
     for (; *text != '\0'; text++) {
         if (*text == '|' || *text == '<' || *text == '`') {
             fputc('\\', out);
         }
         fputc(*text == '\n' ? ' ' : *text, out);
     }
+    fputc(' ', out);
 }
 
 static void print_rows(const struct sweep_report *report, FILE *out)
@@ -57,13 +57,11 @@ static void print_rows(const struct sweep_report *report, FILE *out)
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures && rows < MAX_ROWS; k++) {
-            fputs("| ", out);
             print_cell(out, scenario->path);
-            fprintf(out, " | %" PRIu64 " | ", scenario->failures[k].seed);
+            fprintf(out, "| %" PRIu64 " ", scenario->failures[k].seed);
             print_cell(out, scenario->failures[k].problem);
-            fputs(" | ", out);
             print_cell(out, scenario->failures[k].repeat);
-            fputs(" |\n", out);
+            fputs("|\n", out);
             rows++;
         }
     }
@@ -87,13 +85,10 @@ static void print_corpus(const struct sweep_report *report, FILE *out)
                   out);
         }
         char *text = sweep_kept_text(kept);
-        fputs("| ", out);
         print_cell(out, kept->file);
-        fputs(" | ", out);
         print_cell(out, text);
-        fputs(" | ", out);
         print_cell(out, kept->run.repeat);
-        fputs(" |\n", out);
+        fputs("|\n", out);
         free(text);
         rows++;
     }
@@ -142,52 +137,37 @@ static bool add_part(const struct sweep_report *report, bool tables, long room,
     return fits;
 }
 
-/* Appends to a file that earlier commands may have begun. An error here does
- * not fail the sweep. */
-static void add_summary(const struct sweep_report *report, const char *path)
+/* Appends to a file that earlier commands may have begun. */
+static void add_summary(const struct sweep_report *report)
 {
-    FILE *file = fopen(path, "a");
-    bool good = file != NULL;
-    if (good) {
-        long used = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : 0;
-        long room = MAX_SUMMARY_BYTES - used;
-        if (!add_part(report, true, room, file) &&
-            !add_part(report, false, room, file)) {
-            fprintf(stderr,
-                    "raftsim: %s: the summary of this step is full; for the "
-                    "results of this sweep, see its output\n",
-                    path);
-        }
-        good = ferror(file) == 0;
+    FILE *file = github_open_summary();
+    if (file == NULL) {
+        return;
     }
-    good = (file == NULL || fclose(file) == 0) && good;
-    if (!good) {
-        fprintf(stderr, "raftsim: cannot add to the summary %s: %s\n", path,
-                strerror(errno));
+    long used = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : 0;
+    long room = MAX_SUMMARY_BYTES - used;
+    if (!add_part(report, true, room, file) &&
+        !add_part(report, false, room, file)) {
+        fprintf(stderr,
+                "raftsim: %s: the summary of this step is full; for the "
+                "results of this sweep, see its output\n",
+                github_summary_path());
     }
+    github_close_summary(file);
 }
 
 void sweep_tell_github(const struct sweep_report *report, FILE *out)
 {
-    bool wanted = github_is_reading();
-    uint32_t annotations = 0;
-    for (size_t i = 0; i < report->corpus.count && wanted; i++) {
-        const struct sweep_kept *kept = &report->corpus.items[i];
-        if (sweep_kept_fails(kept) && annotations < GITHUB_MAX_ANNOTATIONS) {
-            annotate_kept(kept, out);
-            annotations++;
+    for (size_t i = 0; i < report->corpus.count; i++) {
+        if (sweep_kept_fails(&report->corpus.items[i])) {
+            annotate_kept(&report->corpus.items[i], out);
         }
     }
-    for (uint32_t i = 0; i < report->n_scenarios && wanted; i++) {
+    for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
-        for (size_t k = 0;
-             k < scenario->n_failures && annotations < GITHUB_MAX_ANNOTATIONS;
-             k++) {
+        for (size_t k = 0; k < scenario->n_failures; k++) {
             annotate(scenario, &scenario->failures[k], out);
-            annotations++;
         }
     }
-    if (github_summary_path() != NULL) {
-        add_summary(report, github_summary_path());
-    }
+    add_summary(report);
 }
