@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/base/intern.h"
 #include "sim/base/memory.h"
 
 /* The quantile of the normal distribution for 5% on both sides together. */
@@ -10,8 +11,6 @@
 
 /* The rounding error that sums of weights may have, in samples. */
 #define SLACK 1e-6
-
-#define FIRST_SLOTS 64u
 
 /* The samples with one value, censored or not. */
 struct sample_point {
@@ -30,45 +29,23 @@ struct sample_entry {
 
 /* --- gathering ------------------------------------------------------------ */
 
-static uint32_t *slot_of(const struct sample_set *samples, uint64_t key)
-{
-    size_t mask = samples->n_slots - 1;
-    size_t at = (size_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & mask;
-    while (samples->slots[at] != 0 &&
-           samples->points[samples->slots[at] - 1].key != key) {
-        at = (at + 1) & mask;
-    }
-    return &samples->slots[at];
-}
-
-static void add_slots(struct sample_set *samples)
-{
-    free(samples->slots);
-    samples->n_slots =
-        samples->n_slots > 0 ? 2 * samples->n_slots : FIRST_SLOTS;
-    samples->slots = sim_calloc(samples->n_slots, sizeof *samples->slots);
-    for (size_t i = 0; i < samples->n_points; i++) {
-        *slot_of(samples, samples->points[i].key) = (uint32_t)i + 1;
-    }
-}
-
 void sample_set_add(struct sample_set *samples, struct origin origin,
                     uint64_t value, uint64_t count, bool is_censored)
 {
     uint64_t key = 2 * value + (is_censored ? 1 : 0);
-    if (2 * samples->n_points >= samples->n_slots) {
-        add_slots(samples);
+    if (samples->keys == NULL) {
+        samples->keys = sim_intern_new();
     }
-    uint32_t *slot = slot_of(samples, key);
-    if (*slot == 0) {
+    uint64_t number =
+        sim_intern_add(samples->keys, (const uint8_t *)&key, sizeof key);
+    if (number > samples->n_points) {
         samples->points =
             sim_grow(samples->points, &samples->points_capacity,
                      samples->n_points + 1, sizeof *samples->points);
         samples->points[samples->n_points++] =
             (struct sample_point){.key = key, .seed = origin.seed};
-        *slot = (uint32_t)samples->n_points;
     }
-    struct sample_point *point = &samples->points[*slot - 1];
+    struct sample_point *point = &samples->points[number - 1];
     if (point->latest == 0 ||
         samples->entries[point->latest - 1].group != origin.group) {
         samples->entries =
@@ -259,7 +236,7 @@ struct summary sample_set_summarize(struct sample_set *samples)
         figures[STATISTIC_MEDIAN_HIGH] = high;
     }
     free(samples->points);
-    free(samples->slots);
+    sim_intern_free(samples->keys);
     free(samples->entries);
     *samples = (struct sample_set){.lower_is_worse = samples->lower_is_worse};
     return summary;

@@ -65,8 +65,7 @@ struct sample_set {
     bool lower_is_worse; /* then none may be censored */
     struct sample_point *points;
     size_t n_points, points_capacity;
-    uint32_t *slots; /* a hash table of the points */
-    size_t n_slots;
+    struct sim_intern *keys; /* It numbers the points, from 1. */
     struct sample_entry *entries;
     size_t n_entries, entries_capacity;
     uint32_t n_groups;
