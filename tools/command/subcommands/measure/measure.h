@@ -101,8 +101,12 @@ char *measure_view_command(const struct measurement *measurement,
 char *measure_run_command(const struct measurement *measurement,
                           const struct row *row, uint64_t seed);
 
-/* Returns what tells the row from the others, to be freed: "300ms, 5, etcd". If
- * `row` is NULL, it returns the keys of these values. */
+/* Returns the values that tell the row from the others, or `all` that vary, to
+ * be freed. If `row` is NULL, it returns their keys. */
+struct arguments measure_keys(const struct measurement *measurement,
+                              const struct row *row, bool all);
+
+/* Returns the former as one text, to be freed: "300ms, 5, etcd". */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 

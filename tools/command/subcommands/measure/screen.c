@@ -30,51 +30,21 @@ static void print_plain(char *line, FILE *out)
 
 /* --- the tables ----------------------------------------------------------- */
 
-static bool shows_node(const struct measurement *measurement)
-{
-    return measurement->nodes.count > 1 || measurement->axes.count == 0;
-}
-
-static struct arguments key_heads(const struct measurement *measurement,
-                                  bool all)
-{
-    struct arguments heads = {0};
-    for (size_t i = 0; i < measurement->axes.count; i++) {
-        if (all || measurement->axes.columns[i].is_distinguishing) {
-            arguments_add(&heads, "%s", measurement->axes.columns[i].key);
-        }
-    }
-    if (shows_node(measurement)) {
-        arguments_add(&heads, "node");
-    }
-    return heads;
-}
-
-static void add_plain(struct grid *grid, const char *text)
-{
-    char *copy = sim_format("%s", text);
-    terminal_make_plain(copy, TERMINAL_ONE_LINE);
-    grid_add(grid, "%s", copy);
-    free(copy);
-}
-
 static void add_keys(struct grid *grid, const struct measurement *measurement,
                      const struct row *row, bool all)
 {
-    for (size_t i = 0; i < measurement->axes.count; i++) {
-        if (all || measurement->axes.columns[i].is_distinguishing) {
-            add_plain(grid, axes_value(&measurement->axes, row->place, i));
-        }
+    struct arguments keys = measure_keys(measurement, row, all);
+    for (size_t i = 0; i < keys.count; i++) {
+        terminal_make_plain((char *)keys.argv[i], TERMINAL_ONE_LINE);
+        grid_add(grid, "%s", keys.argv[i]);
     }
-    if (shows_node(measurement)) {
-        add_plain(grid, row->request.node);
-    }
+    arguments_free(&keys);
 }
 
 static struct grid *new_table(const struct measurement *measurement,
                               size_t quantity)
 {
-    struct arguments heads = key_heads(measurement, false);
+    struct arguments heads = measure_keys(measurement, NULL, false);
     for (size_t i = 0; i < N_COLUMNS; i++) {
         arguments_add(&heads, ">%s", columns[i].head);
         if (columns[i].statistic == STATISTIC_MEDIAN) {
@@ -133,7 +103,7 @@ static void print_quantity(const struct measurement *measurement,
 
 static void print_runs(const struct measurement *measurement, FILE *out)
 {
-    struct arguments heads = key_heads(measurement, true);
+    struct arguments heads = measure_keys(measurement, NULL, true);
     arguments_add(&heads, ">runs");
     arguments_add(&heads, ">not recovered");
     arguments_add(&heads, ">failed");

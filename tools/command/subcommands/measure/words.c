@@ -123,22 +123,33 @@ char *measure_run_command(const struct measurement *measurement,
     return command_for(measurement, row, seed, "run");
 }
 
+struct arguments measure_keys(const struct measurement *measurement,
+                              const struct row *row, bool all)
+{
+    const struct axes *axes = &measurement->axes;
+    struct arguments keys = {0};
+    for (size_t i = 0; i < axes->count; i++) {
+        if (all || axes->columns[i].is_distinguishing) {
+            arguments_add(&keys, "%s",
+                          row != NULL ? axes_value(axes, row->place, i)
+                                      : axes->columns[i].key);
+        }
+    }
+    if (measurement->nodes.count > 1 || axes->count == 0) {
+        arguments_add(&keys, "%s", row != NULL ? row->request.node : "node");
+    }
+    return keys;
+}
+
 char *measure_label(const struct measurement *measurement,
                     const struct row *row)
 {
-    const struct axes *axes = &measurement->axes;
+    struct arguments keys = measure_keys(measurement, row, false);
     struct sim_text label = {0};
-    for (size_t i = 0; i < axes->count; i++) {
-        if (axes->columns[i].is_distinguishing) {
-            sim_text_add(&label, "%s%s", label.size > 0 ? ", " : "",
-                         row != NULL ? axes_value(axes, row->place, i)
-                                     : axes->columns[i].key);
-        }
+    for (size_t i = 0; i < keys.count; i++) {
+        sim_text_add(&label, "%s%s", i > 0 ? ", " : "", keys.argv[i]);
     }
-    if (measurement->nodes.count > 1 || label.size == 0) {
-        sim_text_add(&label, "%s%s", label.size > 0 ? ", " : "",
-                     row != NULL ? row->request.node : "node");
-    }
+    arguments_free(&keys);
     terminal_make_plain(label.bytes, TERMINAL_ONE_LINE);
     return label.bytes;
 }
