@@ -34,10 +34,10 @@ const char help_failing_scenario_end[] =
     "    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
     "\"1s\"}]}' > lost.json";
 
-void help_option_term(const struct option_row *option,
-                      char term[static HELP_TERM_SIZE])
+struct sim_words help_option_term(const struct option_row *option)
 {
-    struct sim_text text = sim_text_in(term, HELP_TERM_SIZE);
+    struct sim_words term;
+    struct sim_text text = sim_text_in(term.text, sizeof term.text);
     if (option->letter != 0) {
         sim_text_add(&text, "-%c, ", option->letter);
     }
@@ -45,6 +45,7 @@ void help_option_term(const struct option_row *option,
     if (option->value != NULL) {
         sim_text_add(&text, " %s", option->value);
     }
+    return term;
 }
 
 void help_add_preset(struct sim_text *text, const struct option_row *option)
@@ -95,11 +96,9 @@ static void print_options(const struct help_page *page,
     for (size_t i = 0; i < table.count; i++) {
         const struct option_row *option = &table.rows[i];
         struct sim_text text = {0};
-        char term[HELP_TERM_SIZE];
-        help_option_term(option, term);
         sim_text_put(&text, option->help);
         help_add_preset(&text, option);
-        format->item(term, text.bytes, out);
+        format->item(help_option_term(option).text, text.bytes, out);
         free(text.bytes);
     }
 }

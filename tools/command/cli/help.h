@@ -86,11 +86,8 @@ extern const char help_failing_scenario_end[];
 void help_print(const struct help_page *page, const struct help_format *format,
                 FILE *out);
 
-#define HELP_TERM_SIZE 96u
-
-/* Writes the option's term, such as "-s, --seed N". */
-void help_option_term(const struct option_row *option,
-                      char term[static HELP_TERM_SIZE]);
+/* Returns the option's term, such as "-s, --seed N". */
+struct sim_words help_option_term(const struct option_row *option);
 
 /* Puts the option's default, if it has one, before the full stop of `text`. */
 void help_add_preset(struct sim_text *text, const struct option_row *option);

@@ -14,7 +14,7 @@ struct completion {
     const struct help_page *const *pages;
     const char *begins; /* Each offered word has to begin with this. */
     /* A shell takes this for a part of the word: "--trace-format=". */
-    char before[HELP_TERM_SIZE];
+    char before[96];
 };
 
 static void offer(const struct completion *at, const char *word,

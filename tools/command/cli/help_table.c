@@ -45,15 +45,13 @@ static struct entry *entry_of(struct entries *entries,
 static void add_entry(struct grid *grid, const struct entry *entry)
 {
     struct sim_text meaning = {0};
-    char term[HELP_TERM_SIZE];
     const char *help = entry->option.help;
     const char *end = strstr(help, ". ");
-    help_option_term(&entry->option, term);
     sim_text_add(&meaning, "%.*s",
                  (int)(end != NULL ? (size_t)(end - help) + 1 : strlen(help)),
                  help);
     help_add_preset(&meaning, &entry->option);
-    grid_add(grid, "`%s`", term);
+    grid_add(grid, "`%s`", help_option_term(&entry->option).text);
     grid_add(grid, "%s", entry->commands.bytes);
     grid_add(grid, "%s", meaning.bytes);
     free(meaning.bytes);

@@ -70,7 +70,6 @@ static void print_property(FILE *out, const struct report *report,
         scope_limit(property, report->options->simulation.node_type, result);
     bool violated = result->violated && result->violation.property == property;
     uint64_t evaluated = sim_result_evaluated(result, property);
-    char text[REPORT_NUMBER_SIZE];
     fputs("    ", out);
     if (violated) {
         terminal_print(out, TERMINAL_BAD, "violated");
@@ -88,7 +87,7 @@ static void print_property(FILE *out, const struct report *report,
     } else if (evaluated == 0) {
         terminal_print(out, TERMINAL_CAUTION, " never evaluated");
     } else {
-        fprintf(out, "%16s", report_grouped(text, evaluated));
+        fprintf(out, "%16s", report_grouped(evaluated).text);
         if (limit != NULL && !violated) {
             fprintf(out, "\n%16s%s", "", limit);
         }

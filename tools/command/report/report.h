@@ -2,6 +2,7 @@
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
+#include "sim/base/text.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/runner/runner.h"
 
@@ -129,11 +130,8 @@ void report_print_waits(const struct sim_result *result, FILE *out);
 /* Returns whether clients waited for an operation of this kind. */
 bool report_was_asked_for(const struct sim_result *result, uint32_t kind);
 
-#define REPORT_NUMBER_SIZE 32u
-
-/* Writes 1234567 as "1,234,567" into `text`, which has REPORT_NUMBER_SIZE
- * bytes, and returns it. */
-const char *report_grouped(char *text, uint64_t number);
+/* Returns 1234567 as "1,234,567". */
+struct sim_figure report_grouped(uint64_t number);
 
 /* Prints how the two runs of a double check differ, for people. */
 void report_print_difference(const struct sim_difference *difference,

@@ -13,19 +13,19 @@
 /* The width of the left column. */
 #define LABEL_WIDTH 15
 
-const char *report_grouped(char *text, uint64_t number)
+struct sim_figure report_grouped(uint64_t number)
 {
-    char digits[REPORT_NUMBER_SIZE];
+    struct sim_figure grouped = {""};
+    char digits[sizeof grouped.text];
     int size = snprintf(digits, sizeof digits, "%" PRIu64, number);
     size_t end = 0;
     for (int i = 0; i < size; i++) {
         if (i > 0 && (size - i) % 3 == 0) {
-            text[end++] = ',';
+            grouped.text[end++] = ',';
         }
-        text[end++] = digits[i];
+        grouped.text[end++] = digits[i];
     }
-    text[end] = '\0';
-    return text;
+    return grouped;
 }
 
 static void print_label(FILE *out, const char *label)
@@ -38,13 +38,12 @@ static void print_label(FILE *out, const char *label)
 static void print_counts(FILE *out, const char *label, size_t count,
                          const char *const *words, const uint64_t *numbers)
 {
-    char text[REPORT_NUMBER_SIZE];
     print_label(out, label);
     for (size_t i = 0; i < count; i++) {
         int stem = (int)strcspn(words[i], "|");
         const char *end = words[i] + stem;
         fprintf(out, "%s%s %.*s", i > 0 ? ", " : "",
-                report_grouped(text, numbers[i]), stem, words[i]);
+                report_grouped(numbers[i]).text, stem, words[i]);
         if (*end == '|' && numbers[i] != 1) {
             fputs(end + 1, out);
         }
@@ -54,11 +53,10 @@ static void print_counts(FILE *out, const char *label, size_t count,
 
 static void print_speed(FILE *out, const struct runner_outcome *outcome)
 {
-    char text[REPORT_NUMBER_SIZE];
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
     fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
-            report_grouped(text, outcome->result.steps * 1000000u / wall_us));
+            report_grouped(outcome->result.steps * 1000000u / wall_us).text);
 }
 
 /* Nodes for which these are not as said before. */
@@ -164,7 +162,6 @@ static void print_disks(FILE *out, const struct sim_result *r)
 
 static void print_availability(FILE *out, const struct sim_result *r)
 {
-    char text[REPORT_NUMBER_SIZE];
     print_label(out, "availability");
     fprintf(out, "%s without a leader", sim_seconds(r->leaderless_us).text);
     if (r->unrecovered > 0) {
@@ -175,7 +172,7 @@ static void print_availability(FILE *out, const struct sim_result *r)
         fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
               out);
         fprintf(out, "%s recover%s, longest %s",
-                report_grouped(text, r->recoveries),
+                report_grouped(r->recoveries).text,
                 r->recoveries == 1 ? "y" : "ies",
                 sim_seconds(r->longest_recovery_us).text);
     }
@@ -191,10 +188,9 @@ static void print_availability(FILE *out, const struct sim_result *r)
 
 static void print_state(FILE *out, const struct sim_result *r)
 {
-    char text[REPORT_NUMBER_SIZE];
     print_label(out, "leaders");
-    fprintf(out, "%s elected, ", report_grouped(text, r->elections));
-    fprintf(out, "highest term %s\n", report_grouped(text, r->highest_term));
+    fprintf(out, "%s elected, ", report_grouped(r->elections).text);
+    fprintf(out, "highest term %s\n", report_grouped(r->highest_term).text);
     print_availability(out, r);
     print_counts(out, "commits", 1, (const char *const[]){"entries"},
                  (const uint64_t[]){r->commits});
@@ -274,7 +270,6 @@ void report_print_figures(const struct report *report, FILE *out)
     const struct sim_scenario *scenario = report->scenario;
     const struct runner_outcome *outcome = report->outcome;
     const struct sim_result *r = &outcome->result;
-    char text[REPORT_NUMBER_SIZE];
     bool shows_state =
         !sim_traits_of(report->options->simulation.node_type).hides_commits;
     print_cluster(out, scenario, shows_state);
@@ -282,7 +277,7 @@ void report_print_figures(const struct report *report, FILE *out)
     print_lacks(out, report);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
-            report_grouped(text, r->steps));
+            report_grouped(r->steps).text);
     if (shows_state) {
         print_state(out, r);
     }

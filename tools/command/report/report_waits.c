@@ -45,14 +45,13 @@ void report_print_waits(const struct sim_result *result, FILE *out)
                       terminal_width(out));
     }
     if (result->overloaded_waits > 0) {
-        char number[REPORT_NUMBER_SIZE];
         char text[256];
         snprintf(
             text, sizeof text,
             "%s entries were still not committed at the end. So it is not "
             "known whether the cluster still makes progress: the command that "
             "would show it waits behind them",
-            report_grouped(number, result->backlog));
+            report_grouped(result->backlog).text);
         fprintf(out, "  %-*s", (int)INDENT - 2, "backlog");
         terminal_hang(out, TERMINAL_PLAIN, text, INDENT, terminal_width(out));
     }

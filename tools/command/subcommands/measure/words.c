@@ -69,7 +69,6 @@ struct sim_words measure_exact(uint64_t value)
 struct sim_words measure_rounded(struct figure figure)
 {
     const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
-    char digits[REPORT_NUMBER_SIZE];
     uint64_t step = 1;
     if (figure.kind == FIGURE_NONE) {
         return sim_words("-");
@@ -80,7 +79,7 @@ struct sim_words measure_rounded(struct figure figure)
     uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
     uint64_t value = (figure.value + up) / step * step;
     if (value >= 100000) {
-        return sim_words("%s%s", sign, report_grouped(digits, value / 1000));
+        return sim_words("%s%s", sign, report_grouped(value / 1000).text);
     }
     if (value == figure.value) { /* zeros at its end would claim nothing */
         return sim_words("%s%s", sign, measure_exact(value).text);

@@ -22,8 +22,7 @@ const struct test_look test_looks[TEST_RESULTS] = {
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
-    char number[REPORT_NUMBER_SIZE];
-    sim_text_add(text, "%s %s%s", report_grouped(number, count), noun,
+    sim_text_add(text, "%s %s%s", report_grouped(count).text, noun,
                  count == 1 ? "" : "s");
 }
 
