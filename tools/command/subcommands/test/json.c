@@ -80,7 +80,7 @@ static void put_topic(struct sim_json_writer *json,
     }
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "name", test_topics[topic].name);
-    sim_json_put_text(json, "result", test_result_name(result));
+    sim_json_put_text(json, "result", test_looks[result].name);
     sim_json_put_number(json, "runs", verdict->runs[topic]);
     sim_json_put_number(json, "floor", verdict->floor[topic]);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -100,7 +100,7 @@ static void put_finding(struct sim_json_writer *json,
 {
     const struct test_example *example = &finding->example;
     sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "result", test_result_name(finding->result));
+    sim_json_put_text(json, "result", test_looks[finding->result].name);
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_exactly(&finding->id));

@@ -54,7 +54,7 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
         set_place(&one, failure);
-        one.failure = test_result_name(failure->result);
+        one.failure = test_looks[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
         test_add_reason(&one.message, verdict, topic);

@@ -9,17 +9,6 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/request.h"
 
-const struct test_look test_looks[TEST_RESULTS] = {
-    [TEST_NOT_TESTED] = {"not tested", TERMINAL_PLAIN},
-    [TEST_PASSED] = {"passed", TERMINAL_GOOD},
-    [TEST_ALLOWED] = {"allowed", TERMINAL_CAUTION},
-    [TEST_DEVIATES] = {"deviates", TERMINAL_CAUTION},
-    [TEST_BROKEN] = {"BROKEN", TERMINAL_BAD},
-    [TEST_DISOBEYS] = {"DISOBEYS", TERMINAL_BAD},
-    [TEST_STALLS] = {"STALLS", TERMINAL_BAD},
-    [TEST_UNSAFE] = {"UNSAFE", TERMINAL_BAD},
-};
-
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
     sim_text_add(text, "%s %s%s", report_grouped(count).text, noun,

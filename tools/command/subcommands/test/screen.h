@@ -2,7 +2,6 @@
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
-#include "tools/command/cli/terminal.h"
 #include "tools/command/subcommands/test/verdict.h"
 
 /* --- screen.c ------------------------------------------------------------- */
@@ -10,12 +9,6 @@
 /* Prints the causes, topics and verdict. `program` is for the commands. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
-
-/* Each result is shown as this word, in this style. */
-extern const struct test_look {
-    const char *word;
-    enum terminal_style style;
-} test_looks[TEST_RESULTS];
 
 /* Appends a count such as "1,200 runs". */
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun);

@@ -3,16 +3,16 @@
 
 #include <string.h>
 
-const char *test_result_name(enum test_result result)
-{
-    static const char *const names[TEST_RESULTS] = {
-        [TEST_NOT_TESTED] = "not_tested", [TEST_PASSED] = "passed",
-        [TEST_ALLOWED] = "allowed",       [TEST_DEVIATES] = "deviates",
-        [TEST_BROKEN] = "broken",         [TEST_DISOBEYS] = "disobeys",
-        [TEST_STALLS] = "stalls",         [TEST_UNSAFE] = "unsafe",
-    };
-    return names[result];
-}
+const struct test_look test_looks[TEST_RESULTS] = {
+    [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
+    [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
+    [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
+    [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
+    [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
+    [TEST_DISOBEYS] = {"disobeys", "DISOBEYS", TERMINAL_BAD},
+    [TEST_STALLS] = {"stalls", "STALLS", TERMINAL_BAD},
+    [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
+};
 
 enum test_result test_result_of(const struct failure *failure)
 {

@@ -13,6 +13,7 @@
 
 #include <stdio.h>
 
+#include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
@@ -108,8 +109,11 @@ struct test_verdict {
     size_t n_findings, capacity;
 };
 
-/* Returns a name such as "unsafe" or "not_tested". */
-const char *test_result_name(enum test_result result);
+/* Each result has a name in reports, and a word and a style on the screen. */
+extern const struct test_look {
+    const char *name, *word;
+    enum terminal_style style;
+} test_looks[TEST_RESULTS];
 
 /* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
