@@ -84,11 +84,6 @@ static bool both_known(const char *a, const char *b)
     return a[0] != '\0' && b[0] != '\0';
 }
 
-bool failure_is_crash(const struct failure *failure)
-{
-    return failure->is_crash;
-}
-
 static bool may_be_same_crash(const struct failure *a, const struct failure *b)
 {
     return a->may_be_any_crash && (b->is_crash || b->may_be_any_crash);

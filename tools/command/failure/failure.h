@@ -107,9 +107,6 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 /* Returns whether the process was killed for taking too long. */
 bool failure_is_hang(const struct failure *failure);
 
-/* Returns whether a node that is a program crashed. */
-bool failure_is_crash(const struct failure *failure);
-
 /* Returns the one of its unmet expectations that stands for it: a broken rule,
  * or else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);

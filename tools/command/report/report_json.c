@@ -372,13 +372,6 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
 }
 
-static void print_line(struct sim_json_writer *json, const char *repeat,
-                       FILE *out)
-{
-    sim_json_put_text(json, "repeat", repeat);
-    json_print_line(json, out);
-}
-
 void report_put_implementation(struct sim_json_writer *json,
                                const struct runner_options *options)
 {
@@ -430,7 +423,8 @@ void report_print_json(const struct report *report, FILE *out)
         samples_json_put(json, "samples", report->samples);
     }
     put_end(json, report);
-    print_line(json, report->repeat, out);
+    sim_json_put_text(json, "repeat", report->repeat);
+    json_print_line(json, out);
 }
 
 void report_print_death_json(const struct death_report *report, FILE *out)
@@ -466,5 +460,6 @@ void report_print_death_json(const struct death_report *report, FILE *out)
         }
         sim_json_close_object(json);
     }
-    print_line(json, report->repeat, out);
+    sim_json_put_text(json, "repeat", report->repeat);
+    json_print_line(json, out);
 }

@@ -41,12 +41,6 @@ static void add_text(struct sim_text *csv, const char *text)
     sim_text_put(csv, is_quoted ? "\"," : ",");
 }
 
-static void add_taken(struct sim_text *csv, char *text)
-{
-    add_text(csv, text);
-    free(text);
-}
-
 static void add_figure(struct sim_text *csv, struct figure figure)
 {
     sim_text_add(csv, "%s%s,", figure.kind == FIGURE_ABOVE ? ">" : "",
@@ -115,8 +109,10 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
         add_quantity(csv, measurement, row, q);
     }
     if (lead < QUANTITY_COUNT) {
-        add_taken(csv, measure_view_command(measurement, row,
-                                            row->summaries[lead].worst_seed));
+        char *command = measure_view_command(measurement, row,
+                                             row->summaries[lead].worst_seed);
+        add_text(csv, command);
+        free(command);
     } else {
         add_text(csv, "");
     }

@@ -97,17 +97,13 @@ static const struct option_row options[] = {
     {0},
 };
 
-static bool complain(const char *problem)
-{
-    return options_complain("sweep", problem);
-}
-
 /* Chooses the seeds, from --start-from if given. Returns false on an error. */
 static bool place_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
     if (!command->seeds.given && sweep->plan.time_us == 0) {
-        return complain("a sweep needs --seeds A..B or --time TIME");
+        return options_complain("sweep",
+                                "a sweep needs --seeds A..B or --time TIME");
     }
     sweep->by_time = !command->seeds.given;
     sweep->seeds = command->seeds.range;
@@ -120,8 +116,9 @@ static bool place_seeds(struct command *command)
         if ((command->start.value == 0 && sweep->seeds.first == 0) ||
             (command->start.value > 0 &&
              sweep->seeds.last > UINT64_MAX - more)) {
-            return complain("--start-from moves --seeds out of the range of "
-                            "seeds, 0 to 18446744073709551615");
+            return options_complain(
+                "sweep", "--start-from moves --seeds out of the range of "
+                         "seeds, 0 to 18446744073709551615");
         }
         sweep->seeds.first += more;
         sweep->seeds.last += more;
@@ -165,8 +162,9 @@ static bool prepare(struct command *command, const struct command_line *line)
                               "a step test nothing");
     }
     if (command->corpus != NULL && request->failures != NULL) {
-        return complain("--corpus and --failures both say where failures are "
-                        "saved; give one of them");
+        return options_complain(
+            "sweep", "--corpus and --failures both say where failures are "
+                     "saved; give one of them");
     }
     command->sweep.corpus = command->corpus != NULL;
     if (request->failures == NULL) {

@@ -198,17 +198,6 @@ static bool is_to_explain(const struct test *test,
            (finding->result == TEST_DEVIATES && program_watches(test->type));
 }
 
-/* Returns `path` if the command that writes it has output. Frees the rest. */
-static char *if_written(char *path, char *output)
-{
-    if (output == NULL) {
-        free(path);
-        return NULL;
-    }
-    free(output);
-    return path;
-}
-
 /* Shrinks into a subfolder, so that the saved failures can be a corpus. A
  * result that is not smaller is not kept. */
 static void shrink(struct test *test, struct test_example *example,
@@ -247,9 +236,12 @@ static void draw(struct test *test, struct test_example *example)
     const char *words[] = {"view", "--output", path, NULL};
     const char *file =
         example->shrunk != NULL ? example->shrunk : example->run.saved;
-    example->page = if_written(
-        path, ask(test, words, file, EXIT_AS_EXPECTED,
-                  test_left_with_grace_us(test, GRACE_US), "drawing failures"));
+    char *output =
+        ask(test, words, file, EXIT_AS_EXPECTED,
+            test_left_with_grace_us(test, GRACE_US), "drawing failures");
+    example->page = output != NULL ? sim_strdup(path) : NULL;
+    free(output);
+    free(path);
 }
 
 /* --- all findings --------------------------------------------------------- */

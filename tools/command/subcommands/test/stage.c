@@ -64,7 +64,7 @@ static char *sentence_of(const struct outcome *outcome)
     if (type == FAILURE_DIED) {
         return sim_format("The node died: %s.", failure->problem);
     }
-    if (failure_is_crash(&failure->id)) {
+    if (failure->id.is_crash) {
         return sim_format("On %s.", failure->problem);
     }
     return sim_format("The %s %s.",
