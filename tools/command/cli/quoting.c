@@ -29,8 +29,8 @@ void quoting_add(struct sim_text *line, const char *word)
     add_quoted(line, word);
 }
 
-char *quoting_command(const char *program, const char *command,
-                      const char *path)
+char *quoting_with_node(const char *program, const char *command,
+                        const char *path, const char *node)
 {
     struct sim_text line = {0};
     add_quoted(&line, program);
@@ -40,7 +40,17 @@ char *quoting_command(const char *program, const char *command,
         sim_text_put(&line, path[0] == '-' && path[1] != '\0' ? " ./" : " ");
         add_quoted(&line, path);
     }
+    if (node != NULL) {
+        sim_text_put(&line, " --node");
+        quoting_add(&line, node);
+    }
     return line.bytes;
+}
+
+char *quoting_command(const char *program, const char *command,
+                      const char *path)
+{
+    return quoting_with_node(program, command, path, NULL);
 }
 
 /* Skips a word as add_quoted() writes it. Returns false if there is none. */
@@ -66,18 +76,4 @@ bool quoting_is_repeat(const char *command)
         good = skip_word(&at);
     }
     return good && *at == '\0';
-}
-
-char *quoting_with_node(const char *program, const char *command,
-                        const char *path, const char *node)
-{
-    struct sim_text line = {0};
-    char *start = quoting_command(program, command, path);
-    sim_text_put(&line, start);
-    free(start);
-    if (node != NULL) {
-        sim_text_put(&line, " --node");
-        quoting_add(&line, node);
-    }
-    return line.bytes;
 }

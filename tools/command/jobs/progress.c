@@ -19,14 +19,12 @@ static uint64_t gone_us(const struct progress_bar *bar)
 static void print_line(const struct progress *progress,
                        const struct progress_bar *bar)
 {
-    fprintf(stderr, "raftsim: %" PRIu64, progress->n_done);
+    struct sim_words runs = sim_count(progress->n_done, "run");
     if (progress->n_runs > 0) {
-        fprintf(stderr, " of %" PRIu64, progress->n_runs);
+        runs = sim_words("%" PRIu64 " of %s", progress->n_done,
+                         sim_count(progress->n_runs, "run").text);
     }
-    fprintf(stderr, " run%s, %s, %" PRIu64 " failed\n",
-            (progress->n_runs > 0 ? progress->n_runs : progress->n_done) == 1
-                ? ""
-                : "s",
+    fprintf(stderr, "raftsim: %s, %s, %" PRIu64 " failed\n", runs.text,
             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);
 }
 

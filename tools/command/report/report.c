@@ -151,11 +151,10 @@ void report_print_obstacle(const struct runner_outcome *outcome,
                            uint32_t number, FILE *out)
 {
     const char *obstacle = outcome->obstacles[number];
-    struct sim_text text = {0};
     if (obstacle[0] != '\0') {
-        sim_text_add(&text, "In the way: %s.", obstacle);
-        terminal_wrap(out, text.bytes, 6, terminal_width(out));
-        free(text.bytes);
+        char *text = sim_format("In the way: %s.", obstacle);
+        terminal_wrap(out, text, 6, terminal_width(out));
+        free(text);
     }
 }
 

@@ -260,9 +260,7 @@ static void put_search(struct sim_json_writer *json,
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
-    if (search->saved != NULL) {
-        sim_json_put_text(json, "saved", search->saved);
-    }
+    json_put_if_any(json, "saved", search->saved);
     sim_json_close_object(json);
 }
 
@@ -364,9 +362,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     if (result->n_breaches > 0) {
         put_breaches(json, result);
     }
-    if (report->kept != NULL) {
-        sim_json_put_text(json, "kept", report->kept);
-    }
+    json_put_if_any(json, "kept", report->kept);
     if (report->replay != NULL) {
         put_replay(json, report->replay);
     }

@@ -95,9 +95,8 @@ static void put_head(struct page *page)
     put(page, "</style>\n<header>\n");
     put_text(page, "<h1>", measurement->operand, "</h1>\n");
     put_text(page, "<p>", measurement->description, "</p>\n");
-    char *implementations = measure_implementations(measurement);
-    put_text(page, "<p>Measured with ", implementations, ".</p>\n");
-    free(implementations);
+    put_taken(page, "<p>Measured with ", measure_implementations(measurement),
+              ".</p>\n");
     put_text(page, "<code>", measurement->command, "</code>\n");
     if (measurement->end != DRIVER_DONE) {
         put(page, "<p class=\"alarm\">The measurement was cut short. These are "

@@ -233,9 +233,8 @@ static void print_end(const struct sweep *sweep, FILE *out)
         fprintf(out, "%s: these are the runs so far\n",
                 sweep->end == DRIVER_INTERRUPTED ? "INTERRUPTED" : "GIVEN UP");
     } else if (sweep->end == DRIVER_STOPPED) {
-        fprintf(out, "STOPPED after %" PRIu64 " failure%s (--stop-after)\n",
-                sweep_report_failed(report),
-                sweep_report_failed(report) == 1 ? "" : "s");
+        fprintf(out, "STOPPED after %s (--stop-after)\n",
+                sim_count(sweep_report_failed(report), "failure").text);
     }
     sweep_print_summary(report, &summary, out);
     if (sweep->options.plan.shards > 1) {

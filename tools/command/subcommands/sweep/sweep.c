@@ -19,24 +19,11 @@ struct sweeper {
     struct plan plan;
     struct sweep *sweep;
     struct alike alike;
-    struct arguments before; /* names of the files that were there, in order */
+    struct arguments before; /* These files were in the folder at first. */
     bool cannot_save;
 };
 
 /* --- the files of failures ------------------------------------------------ */
-
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-static bool was_there(const struct sweeper *sweeper, const char *path)
-{
-    const char *name = strrchr(path, '/') + 1;
-    return sweeper->before.count > 0 &&
-           bsearch(&name, sweeper->before.argv, sweeper->before.count,
-                   sizeof *sweeper->before.argv, compare_names) != NULL;
-}
 
 static void save(struct sweeper *sweeper, size_t item,
                  const struct outcome *outcome)
@@ -75,7 +62,8 @@ static char *settle_file(struct sweeper *sweeper, size_t item,
                                sweeper->plan.items[item].path, &text,
                                outcome->seed, failure->id.what);
     free((char *)text.bytes);
-    if (is_surplus && !was_there(sweeper, path)) {
+    bool was_there = arguments_have(&sweeper->before, strrchr(path, '/') + 1);
+    if (is_surplus && !was_there) {
         unlink(path); /* there may be none */
     } else if (!is_surplus &&
                (failure->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
