@@ -6,56 +6,59 @@
 #include "sim/base/text.h"
 #include "sim/clients/waits.h"
 
+/* Reports have the name, and sentences have the words. */
+struct wording {
+    const char *name, *words;
+};
+
+static const struct wording requests[] = {
+    [SIM_OPERATION_SET] = {"set", "to set"},
+    [SIM_OPERATION_COMPARE_AND_SET] = {"compare_and_set", "to compare and set"},
+    [SIM_OPERATION_READ] = {"read", "to read"},
+    [SIM_OPERATION_READ_LEASE] = {"read_lease", "to read by lease"},
+    [SIM_OPERATION_READ_LOG] = {"read_log", "to read through the log"},
+    [SIM_WAITS_FOR_SESSION] = {"session", "for a session"},
+};
+
+static const struct wording reasons[] = {
+    [SIM_WAIT_NO_ANSWER] = {"no_answer", "servers without a fault were slow"},
+    [SIM_WAIT_NO_LEADER] = {"no_leader", "there was no leader"},
+    [SIM_WAIT_DOWN] = {"node_down", "servers were down"},
+    [SIM_WAIT_PAUSED] = {"node_paused", "servers were paused"},
+    [SIM_WAIT_CLIENTS_CUT] = {"clients_cut_off",
+                              "servers were cut off from clients"},
+    [SIM_WAIT_LEADER_CUT_OFF] = {"leader_cut_off",
+                                 "a leader was cut off from a majority"},
+    [SIM_WAIT_CUT_OFF] = {"node_cut_off",
+                          "servers were cut off from the leader"},
+    [SIM_WAIT_DISK] = {"disk", "disks were slow or failed"},
+    [SIM_WAIT_LINKS] = {"links", "links were slow or lossy"},
+    [SIM_WAIT_BACKLOG] = {"backlog", "other entries came first"},
+    [SIM_WAIT_NOT_MEMBER] = {"not_member", "servers were not members"},
+    [SIM_WAIT_NO_MAJORITY] = {"no_majority", "no majority worked"},
+    [SIM_WAIT_OUT_OF_REACH] = {"majority_out_of_reach",
+                               "clients reached no majority"},
+    [SIM_WAIT_SESSION_CLOSED] = {"session_closed", "sessions had been closed"},
+};
+
 const char *sim_waits_for_name(uint32_t asks_for)
 {
-    static const char *const names[] = {
-        [SIM_OPERATION_SET] = "set",
-        [SIM_OPERATION_COMPARE_AND_SET] = "compare_and_set",
-        [SIM_OPERATION_READ] = "read",
-        [SIM_OPERATION_READ_LEASE] = "read_lease",
-        [SIM_OPERATION_READ_LOG] = "read_log",
-        [SIM_WAITS_FOR_SESSION] = "session",
-    };
     assert(asks_for < SIM_WAITS_FOR_COUNT);
-    return names[asks_for];
+    return requests[asks_for].name;
 }
 
 const char *sim_wait_reason_name(enum sim_wait_reason reason)
 {
-    static const char *const names[] = {
-        [SIM_WAIT_NO_ANSWER] = "no_answer",
-        [SIM_WAIT_NO_LEADER] = "no_leader",
-        [SIM_WAIT_DOWN] = "node_down",
-        [SIM_WAIT_PAUSED] = "node_paused",
-        [SIM_WAIT_CLIENTS_CUT] = "clients_cut_off",
-        [SIM_WAIT_LEADER_CUT_OFF] = "leader_cut_off",
-        [SIM_WAIT_CUT_OFF] = "node_cut_off",
-        [SIM_WAIT_DISK] = "disk",
-        [SIM_WAIT_LINKS] = "links",
-        [SIM_WAIT_BACKLOG] = "backlog",
-        [SIM_WAIT_NOT_MEMBER] = "not_member",
-        [SIM_WAIT_NO_MAJORITY] = "no_majority",
-        [SIM_WAIT_OUT_OF_REACH] = "majority_out_of_reach",
-        [SIM_WAIT_SESSION_CLOSED] = "session_closed",
-    };
     assert(reason < SIM_WAIT_REASON_COUNT);
-    return names[reason];
+    return reasons[reason].name;
 }
 
 /* --- what a client waited for, and why ------------------------------------ */
 
 static void add_request(struct sim_text *out, const struct sim_wait *wait)
 {
-    static const char *const words[] = {
-        [SIM_OPERATION_SET] = "to set",
-        [SIM_OPERATION_COMPARE_AND_SET] = "to compare and set",
-        [SIM_OPERATION_READ] = "to read",
-        [SIM_OPERATION_READ_LEASE] = "to read by lease",
-        [SIM_OPERATION_READ_LOG] = "to read through the log",
-        [SIM_WAITS_FOR_SESSION] = "for a session",
-    };
     assert(wait->asks_for < SIM_WAITS_FOR_COUNT);
-    sim_text_add(out, " %s%s%s", words[wait->asks_for],
+    sim_text_add(out, " %s%s%s", requests[wait->asks_for].words,
                  wait->key[0] != '\0' ? " " : "", wait->key);
 }
 
@@ -251,22 +254,6 @@ const char *sim_wait_describe(const struct sim_wait *wait,
 const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
                                    char text[SIM_WAIT_TEXT_SIZE])
 {
-    static const char *const words[] = {
-        [SIM_WAIT_NO_ANSWER] = "servers without a fault were slow",
-        [SIM_WAIT_NO_LEADER] = "there was no leader",
-        [SIM_WAIT_DOWN] = "servers were down",
-        [SIM_WAIT_PAUSED] = "servers were paused",
-        [SIM_WAIT_CLIENTS_CUT] = "servers were cut off from clients",
-        [SIM_WAIT_LEADER_CUT_OFF] = "a leader was cut off from a majority",
-        [SIM_WAIT_CUT_OFF] = "servers were cut off from the leader",
-        [SIM_WAIT_DISK] = "disks were slow or failed",
-        [SIM_WAIT_LINKS] = "links were slow or lossy",
-        [SIM_WAIT_BACKLOG] = "other entries came first",
-        [SIM_WAIT_NOT_MEMBER] = "servers were not members",
-        [SIM_WAIT_NO_MAJORITY] = "no majority worked",
-        [SIM_WAIT_OUT_OF_REACH] = "clients reached no majority",
-        [SIM_WAIT_SESSION_CLOSED] = "sessions had been closed",
-    };
     struct sim_text out = sim_text_in(text, SIM_WAIT_TEXT_SIZE);
     bool is_named[SIM_WAIT_REASON_COUNT] = {false};
     for (int round = 0; round < SIM_WAIT_REASON_COUNT; round++) {
@@ -282,7 +269,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
             break;
         }
         sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
-                     counts->late_by[most], words[most]);
+                     counts->late_by[most], reasons[most].words);
         is_named[most] = true;
     }
     return text;
