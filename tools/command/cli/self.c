@@ -2,7 +2,6 @@
 
 #include "tools/command/cli/self.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -51,38 +50,26 @@ char *self_beside(const char *name)
     return sim_format("%.*s%s", size > 0 ? (int)size : 0, self, name);
 }
 
-/* Finds the prefix of this program: its folder without the ending `folder`
- * ("/bin"). Returns false if the folder does not end so. */
-static bool find_prefix(const char *folder, char *prefix, size_t room)
-{
-    ssize_t size = readlink("/proc/self/exe", prefix, room - 1);
-    size_t length = strlen(folder);
-    if (size <= 0) {
-        return false;
-    }
-    prefix[size] = '\0';
-    *strrchr(prefix, '/') = '\0';
-    size_t end = strlen(prefix);
-    if (end < length || strcmp(prefix + end - length, folder) != 0) {
-        return false;
-    }
-    prefix[end - length] = '\0';
-    return true;
-}
-
 char *self_installed(const char *path)
 {
     static const char configured[] = RAFTSIM_PREFIX;
     static const char programs[] = RAFTSIM_BIN_DIRECTORY;
     size_t size = sizeof configured - 1;
-    char prefix[4096];
     if (strncmp(path, configured, size) != 0 ||
-        strncmp(programs, configured, size) != 0 ||
-        !find_prefix(programs + size, prefix, sizeof prefix)) {
+        strncmp(programs, configured, size) != 0) {
         return sim_strdup(path);
     }
-    char *moved = sim_format("%s%s", prefix, path + size);
-    if (access(moved, F_OK) == 0) {
+    /* The present prefix is this program's folder without an ending like
+     * "/bin/". */
+    char *folder = self_beside("");
+    char *ending = sim_format("%s/", programs + size);
+    int prefix = (int)strlen(folder) - (int)strlen(ending);
+    char *moved = prefix >= 0 && strcmp(folder + prefix, ending) == 0
+                      ? sim_format("%.*s%s", prefix, folder, path + size)
+                      : NULL;
+    free(ending);
+    free(folder);
+    if (moved != NULL && access(moved, F_OK) == 0) {
         return moved;
     }
     free(moved);
