@@ -3,9 +3,7 @@
  * saw. */
 #undef NDEBUG
 #include <assert.h>
-#include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/history/internal.h"
 
 /* With more values than this, there is no short explanation. */

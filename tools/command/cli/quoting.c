@@ -1,6 +1,5 @@
 #include "tools/command/cli/quoting.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* Nothing in these means anything to a shell. */

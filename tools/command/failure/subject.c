@@ -1,7 +1,6 @@
 #include "tools/command/failure/subject.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "tools/command/cli/input.h"

@@ -17,7 +17,7 @@ bool sweep_scenario_is_idle(const struct sweep_report *report,
                                 ranges_size(&scenario->done)) > 0;
 }
 
-bool sweep_report_is_idle(const struct sweep_report *report)
+static bool is_idle(const struct sweep_report *report)
 {
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         if (sweep_scenario_is_idle(report, &report->scenarios[i])) {
@@ -44,7 +44,7 @@ void sweep_print_idle(const struct sweep_report *report, FILE *out)
 enum exit_code sweep_judge_idle(const struct sweep_report *report,
                                 enum exit_code code, FILE *out)
 {
-    if (!sweep_report_is_idle(report)) {
+    if (!is_idle(report)) {
         return code;
     }
     fputs(

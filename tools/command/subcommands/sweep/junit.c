@@ -2,7 +2,6 @@
  * case for each failure that was kept, and one for the scenarios, with a test
  * case for each. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "sim/base/text.h"

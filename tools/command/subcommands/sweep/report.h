@@ -160,11 +160,10 @@ void sweep_print_summary(const struct sweep_report *report,
  */
 void sweep_print_first(const struct sweep_report *report, FILE *out);
 
-/* Whether a part of the scenario, or of any, tested nothing, or no seed of it
- * was run: what --strict fails for (idle.c). */
+/* Returns whether a part of the scenario tested nothing, or no seed of it was
+ * run, for which --strict fails (idle.c). */
 bool sweep_scenario_is_idle(const struct sweep_report *report,
                             const struct sweep_scenario *scenario);
-bool sweep_report_is_idle(const struct sweep_report *report);
 
 /* A line for each of these parts (idle.c). */
 void sweep_print_idle(const struct sweep_report *report, FILE *out);

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/memory.h"
 #include "sim/rules/rules.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/test/screen.h"
