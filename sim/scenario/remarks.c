@@ -1,10 +1,8 @@
 /* What the text of a scenario shows to test nothing, before any run. */
-#include <stdio.h>
 
+#include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
 #include "sim/scenario/scenario.h"
-
-#define POINTER_SIZE 32u
 
 /* --- partitions ----------------------------------------------------------- */
 
@@ -29,11 +27,10 @@ static void remark_partition(const struct sim_scenario *scenario,
                              const struct sim_action *action,
                              struct sim_remarks *remarks)
 {
-    char pointer[POINTER_SIZE];
     if (is_each_alone(scenario, action)) {
-        snprintf(pointer, sizeof pointer, "%s/%u", action->list,
-                 (unsigned)action->place);
-        sim_remarks_add(remarks, SIM_REMARK_EACH_ALONE, pointer,
+        struct sim_words pointer =
+            sim_words("%s/%u", action->list, (unsigned)action->place);
+        sim_remarks_add(remarks, SIM_REMARK_EACH_ALONE, pointer.text,
                         "this partition puts each of these %u nodes into a "
                         "group of its own; to keep them together, write "
                         "[[..., ...], \"rest\"]; if it is meant, write each as "
@@ -116,7 +113,6 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
 {
     const struct sim_nemesis *nemesis = &scenario->nemeses[i];
     const char *why = NULL;
-    char pointer[POINTER_SIZE];
     if (has_no_turn(scenario, nemesis)) {
         why = "its first turn comes after its end; shorten \"every\"";
     } else if (has_no_node_to_draw(&nemesis->action)) {
@@ -127,8 +123,8 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
         why = "there are no snapshots without \"snapshots\" or \"compact\"";
     }
     if (why != NULL) {
-        snprintf(pointer, sizeof pointer, "/nemeses/%u", (unsigned)i);
-        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer,
+        struct sim_words pointer = sim_words("/nemeses/%u", (unsigned)i);
+        sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "this nemesis never strikes: %s", why);
     }
 }
@@ -146,7 +142,6 @@ static bool is_usual_clock(const struct sim_scenario *scenario, uint32_t i)
 static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
                          struct sim_remarks *remarks)
 {
-    char pointer[POINTER_SIZE];
     bool changes = !is_usual_clock(scenario, i);
     for (uint32_t j = 0; j < i; j++) {
         for (uint32_t node = 1; node <= scenario->nodes; node++) {
@@ -159,9 +154,9 @@ static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
     if (changes) {
         return;
     }
-    snprintf(pointer, sizeof pointer, "/clocks/%u", (unsigned)i);
+    struct sim_words pointer = sim_words("/clocks/%u", (unsigned)i);
     sim_remarks_add(
-        remarks, SIM_REMARK_NO_EFFECT, pointer,
+        remarks, SIM_REMARK_NO_EFFECT, pointer.text,
         "this changes no clock: a \"rate\" of 0%% is the usual one, "
         "and there is no \"offset\"");
 }
