@@ -182,16 +182,11 @@ static void summarize(struct row *row)
     }
 }
 
-struct measurer {
-    struct plan plan;
-    struct measurement *measurement;
-};
-
 /* Takes a batch. The runs of a row come in the order of their seeds. */
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
-    struct measurement *measurement = ((struct measurer *)self)->measurement;
+    struct measurement *measurement = (struct measurement *)self;
     struct row *row = &measurement->rows[batch->item];
     const struct seeds *seeds = &measurement->seeds.range;
     uint64_t n_seeds = seeds->last - seeds->first + 1;
@@ -235,21 +230,20 @@ static void look_for_changes(struct measurement *measurement)
 
 void measure_run(struct measurement *measurement)
 {
-    struct measurer measurer = {measurement->plan, measurement};
+    struct plan *plan = &measurement->plan;
     struct plan_item *items = sim_calloc(measurement->n_rows, sizeof *items);
-    measurer.plan.items = items;
-    measurer.plan.n_items = measurement->n_rows;
-    measurer.plan.take = take_batch;
-    measurer.plan.progress =
-        measurement->request.quiet ? PLAN_QUIET : PLAN_LINES;
-    measurer.plan.is_item_by_item = true;
+    plan->items = items;
+    plan->n_items = measurement->n_rows;
+    plan->take = take_batch;
+    plan->progress = measurement->request.quiet ? PLAN_QUIET : PLAN_LINES;
+    plan->is_item_by_item = true;
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct run_request *request = &measurement->rows[i].request;
         items[i] = (struct plan_item){.request = *request,
                                       .type = request->type,
                                       .path = measurement->path};
     }
-    measurement->end = plan_run(&measurer.plan);
+    measurement->end = plan_run(plan);
     look_for_changes(measurement);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         summarize(&measurement->rows[i]);

@@ -51,9 +51,10 @@ struct row {
 };
 
 struct measurement {
-    /* As the command line says. */
-    struct run_request request;
+    /* The plan comes first, so that its callback can find the measurement. */
     struct plan plan;
+    /* The command line sets these fields. */
+    struct run_request request;
     struct axes axes;
     struct arguments nodes; /* empty: the built-in one */
     struct option_seeds seeds;
