@@ -54,25 +54,24 @@ struct artifact {
 };
 
 /* Leaves a file for a run that failed with `outcome`: runs it again, to record
- * it. `directory` is made if there is none. True with the file's path in
- * `*path` (to be freed); false, after saying so on stderr, if it could not be
- * written. Either nothing is there or the whole file. */
-bool artifact_keep(const char *directory, const char *file,
-                   const struct input_text *text,
-                   const struct runner_options *options,
-                   const struct runner_outcome *outcome, bool differs,
-                   char **path);
+ * it. `directory` is made if there is none. Returns the file's path, to be
+ * freed, or NULL after saying on stderr that it could not be written. Either
+ * nothing is there or the whole file. */
+char *artifact_keep(const char *directory, const char *file,
+                    const struct input_text *text,
+                    const struct runner_options *options,
+                    const struct runner_outcome *outcome, bool differs);
 
 /* The same for a run that could not be repeated here, such as one that took its
  * process with it: what is known of it, and the last of what it told, lines
  * ended by newlines. Of `limits` only those of a run count, and whose
  * Raft it was. It has no decisions.
  */
-bool artifact_keep_told(const char *directory, const char *file,
-                        const struct input_text *text, uint64_t seed,
-                        const struct runner_options *limits,
-                        const struct failure *failure, const char *words,
-                        const char *last_steps);
+char *artifact_keep_told(const char *directory, const char *file,
+                         const struct input_text *text, uint64_t seed,
+                         const struct runner_options *limits,
+                         const struct failure *failure, const char *words,
+                         const char *last_steps);
 
 /* Whether files can be left there, as far as one can know; false after saying
  * so on stderr. Makes nothing. */

@@ -198,21 +198,21 @@ bool artifact_probe(const char *directory)
     return false;
 }
 
-static bool finish(const char *directory, struct sim_json_writer *writer,
-                   char *file_path, char **path)
+/* Writes the file. Returns `path`, or frees it and returns NULL. */
+static char *finish(const char *directory, struct sim_json_writer *writer,
+                    char *path)
 {
     sim_json_close_object(writer);
     char *pretty = sim_json_pretty(writer->text, writer->size);
     bool good = make_directory(directory) &&
-                atomic_file_write(file_path, pretty, strlen(pretty));
+                atomic_file_write(path, pretty, strlen(pretty));
     free(pretty);
     sim_json_writer_clear(writer);
     if (!good) {
-        free(file_path);
-        return false;
+        free(path);
+        return NULL;
     }
-    *path = file_path;
-    return true;
+    return path;
 }
 
 /* Who ran what, and what went wrong. */
@@ -300,11 +300,10 @@ static void put_decisions(struct sim_json_writer *writer,
     sim_json_writer_clear(&decisions);
 }
 
-bool artifact_keep(const char *directory, const char *file,
-                   const struct input_text *text,
-                   const struct runner_options *options,
-                   const struct runner_outcome *outcome, bool differs,
-                   char **path)
+char *artifact_keep(const char *directory, const char *file,
+                    const struct input_text *text,
+                    const struct runner_options *options,
+                    const struct runner_outcome *outcome, bool differs)
 {
     uint64_t seed = options->simulation.seed;
     struct sim_scenario_problems problems;
@@ -339,27 +338,22 @@ bool artifact_keep(const char *directory, const char *file,
     sim_recording_free(recording);
     sim_scenario_free(scenario);
     return finish(directory, &writer,
-                  artifact_path(directory, file, text, seed, failure.what),
-                  path);
+                  artifact_path(directory, file, text, seed, failure.what));
 }
 
-bool artifact_keep_told(const char *directory, const char *file,
-                        const struct input_text *text, uint64_t seed,
-                        const struct runner_options *limits,
-                        const struct failure *failure, const char *words,
-                        const char *last_steps)
+char *artifact_keep_told(const char *directory, const char *file,
+                         const struct input_text *text, uint64_t seed,
+                         const struct runner_options *limits,
+                         const struct failure *failure, const char *words,
+                         const char *last_steps)
 {
     struct witness witness = {.base.line = witness_record};
     struct sim_json_writer writer = {.text = NULL};
-    char *path = NULL;
     witness_record(&witness.base, last_steps, strlen(last_steps));
     begin(&writer, file, seed, limits, failure, words);
     put_last_steps(&witness, &writer);
     put_scenario(&writer, text, seed);
     witness_clear(&witness);
-    bool good = finish(
-        directory, &writer,
-        artifact_path(directory, file, text, seed, failure->what), &path);
-    free(path);
-    return good;
+    return finish(directory, &writer,
+                  artifact_path(directory, file, text, seed, failure->what));
 }

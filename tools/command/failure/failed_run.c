@@ -65,9 +65,9 @@ void failed_run_join(struct failed_run *run, const struct failed_run *other)
     }
 }
 
-bool failed_run_save(const struct failed_run *run,
-                     const struct run_request *request, const char *path,
-                     const struct input_text *text)
+char *failed_run_save(const struct failed_run *run,
+                      const struct run_request *request, const char *path,
+                      const struct input_text *text)
 {
     struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};

@@ -56,11 +56,11 @@ bool failed_run_same_end(const struct failed_run *a,
 void failed_run_join(struct failed_run *run, const struct failed_run *other);
 
 /* Saves what is known of the run in the request's folder of failures, for when
- * no worker has saved it. `text` is the scenario at `path`. Returns false,
- * after printing the reason, if that fails. */
-bool failed_run_save(const struct failed_run *run,
-                     const struct run_request *request, const char *path,
-                     const struct input_text *text);
+ * no worker has saved it. `text` is the scenario at `path`. Returns the
+ * file's path, to be freed, or NULL after printing the reason. */
+char *failed_run_save(const struct failed_run *run,
+                      const struct run_request *request, const char *path,
+                      const struct input_text *text);
 
 /* Returns FOLDER/NAME + `ending`, with the name of its saved file. The caller
  * frees it. */

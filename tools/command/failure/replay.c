@@ -119,17 +119,11 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
         search->others++;
         return false;
     }
-    char *path = artifact_path(directory, artifact->file, &artifact->expanded,
-                               search->seed, death.failure.what);
     search->found = true;
     search->type = FAILURE_DIED;
-    if (artifact_keep_told(directory, artifact->file, &artifact->expanded,
-                           search->seed, &attempt->options, &death.failure,
-                           died_words(&death, words), "")) {
-        search->saved = path;
-    } else {
-        free(path);
-    }
+    search->saved = artifact_keep_told(
+        directory, artifact->file, &artifact->expanded, search->seed,
+        &attempt->options, &death.failure, died_words(&death, words), "");
     return false;
 }
 
@@ -156,9 +150,9 @@ static void try_seed(const struct artifact *artifact,
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;
             search->type = attempt.replay.failure.type;
-            artifact_keep(directory, artifact->file, &artifact->expanded,
-                          &attempt.options, &attempt.outcome,
-                          attempt.replay.differs, &search->saved);
+            search->saved = artifact_keep(
+                directory, artifact->file, &artifact->expanded,
+                &attempt.options, &attempt.outcome, attempt.replay.differs);
         }
     }
     replay_clear(&attempt.replay);

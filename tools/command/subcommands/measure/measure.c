@@ -110,13 +110,8 @@ static void save(const struct measurement *measurement, const struct row *row,
     const struct input_text text = {row->text, strlen(row->text)};
     struct run_request request = row->request;
     char *folder = folder_of(measurement, row);
-    char *path = artifact_path(folder, measurement->path, &text, run->seed,
-                               run->id.what);
     request.failures = folder;
-    if (failed_run_save(run, &request, measurement->path, &text)) {
-        run->saved = sim_strdup(path);
-    }
-    free(path);
+    run->saved = failed_run_save(run, &request, measurement->path, &text);
     free(folder);
 }
 

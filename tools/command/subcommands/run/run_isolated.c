@@ -29,10 +29,11 @@ static void print_death(struct run *run, const struct death *death,
     if (run->request.failures != NULL && !is_allowed) {
         struct input_text made =
             draws_make(run->state->text, seed, run->request.draws);
-        run->state->failed =
-            !artifact_keep_told(run->request.failures, path, &made, seed,
-                                &run->runner, &death->failure, words, "") ||
-            run->state->failed;
+        char *kept =
+            artifact_keep_told(run->request.failures, path, &made, seed,
+                               &run->runner, &death->failure, words, "");
+        run->state->failed = run->state->failed || kept == NULL;
+        free(kept);
         free((char *)made.bytes);
     }
     struct run_request single = run_request_single(

@@ -143,7 +143,6 @@ static char *save_failure(struct run *run, const char *path,
                           const struct input_text *text,
                           const struct report *report)
 {
-    char *kept = NULL;
     enum exit_code code = report_exit_code(report);
     if (run->request.failures == NULL || report_is_too_idle(report) ||
         (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
@@ -151,10 +150,9 @@ static char *save_failure(struct run *run, const char *path,
     }
     struct input_text made =
         draws_make(text, run->runner.simulation.seed, run->request.draws);
-    if (!artifact_keep(run->request.failures, path, &made, &run->runner,
-                       report->outcome, report->differs, &kept)) {
-        run->state->failed = true;
-    }
+    char *kept = artifact_keep(run->request.failures, path, &made, &run->runner,
+                               report->outcome, report->differs);
+    run->state->failed = run->state->failed || kept == NULL;
     free((char *)made.bytes);
     return kept;
 }

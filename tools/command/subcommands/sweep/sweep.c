@@ -32,10 +32,12 @@ static void save(struct sweeper *sweeper, size_t item,
     const struct failed_run *failure = outcome->failure;
     struct input_text text =
         draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
-    sweeper->cannot_save =
-        sweeper->cannot_save ||
-        !failed_run_save(failure, request, sweeper->plan.items[item].path,
-                         &text);
+    if (!sweeper->cannot_save) {
+        char *saved = failed_run_save(failure, request,
+                                      sweeper->plan.items[item].path, &text);
+        sweeper->cannot_save = saved == NULL;
+        free(saved);
+    }
     free((char *)text.bytes);
 }
 

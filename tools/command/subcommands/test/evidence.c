@@ -87,22 +87,21 @@ static bool save(struct test *test, struct test_finding *finding)
     saver.plan.wants_last_steps = true;
     saver.plan.progress = PLAN_QUIET;
     text.bytes = run_request_read(&item.request, item.path, &text.size);
-    bool good = text.bytes != NULL;
-    if (good && !failure_is_hang(&finding->id)) {
-        plan_run(&saver.plan);
+    if (text.bytes != NULL) {
+        if (!failure_is_hang(&finding->id)) {
+            plan_run(&saver.plan);
+        }
+        run->saved = artifact_path(directory, item.path, &text, run->seed,
+                                   finding->id.what);
+        if (finding->id.type == FAILURE_DIED || access(run->saved, F_OK) != 0) {
+            failed_run_set(&run->problem, sim_strdup(example->text));
+            free(run->saved);
+            run->saved = failed_run_save(run, &item.request, item.path, &text);
+        }
     }
-    char *path = good ? artifact_path(directory, item.path, &text, run->seed,
-                                      finding->id.what)
-                      : NULL;
-    if (good && (finding->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
-        failed_run_set(&run->problem, sim_strdup(example->text));
-        good = failed_run_save(run, &item.request, item.path, &text);
-    }
-    run->saved = good ? sim_strdup(path) : NULL;
-    free(path);
     free((char *)text.bytes);
     free((char *)item.path);
-    return good;
+    return run->saved != NULL;
 }
 
 /* --- other commands ------------------------------------------------------- */
