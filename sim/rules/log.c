@@ -39,17 +39,13 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
     sim_tip before = sim_rec_tip_before(rec, sent->arrived);
     sim_tip after = sim_rec_get(rec, sent->arrived)->tip;
     uint64_t end = message->place.index + message->n_entries;
-    uint64_t kept = message->place.index;
     if (before == after ||
         sim_log_tree_position(rec->tree, after).index != end ||
         sim_log_tree_contains(rec->tree, source, after)) {
         return false;
     }
-    while (kept < end &&
-           sim_log_tree_ancestor(rec->tree, after, kept + 1) ==
-               sim_log_tree_ancestor(rec->tree, before, kept + 1)) {
-        kept++;
-    }
+    uint64_t kept = sim_log_tree_common(rec->tree, before, after);
+    kept = kept > message->place.index ? kept : message->place.index;
     for (; kept < end && source != SIM_ROOT;
          source = sim_log_tree_parent(rec->tree, source)) {
         if (are_alike(rec, source, after, end - kept)) {
@@ -162,19 +158,6 @@ static bool skips_consistency_check(const struct rule_step *s)
     return true;
 }
 
-/* Returns the first index at which the new log differs from the request. */
-static uint64_t first_difference(const struct rule_step *s)
-{
-    const struct sim_log_tree *tree = s->rec->tree;
-    uint64_t index = s->request.end;
-    while (index > 1 &&
-           sim_log_tree_ancestor(tree, s->r->tip, index - 1) !=
-               sim_log_tree_ancestor(tree, s->request.expected, index - 1)) {
-        index--;
-    }
-    return index;
-}
-
 static bool keeps_conflict(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
@@ -184,7 +167,7 @@ static bool keeps_conflict(const struct rule_step *s)
         !takes_request(s)) {
         return false;
     }
-    uint64_t index = first_difference(s);
+    uint64_t index = sim_log_tree_common(rec->tree, s->r->tip, expected) + 1;
     sim_show_entry_at(s->evidence, "its log has", rec->tree, s->r->tip, index);
     sim_show_entry_at(s->evidence, "the leader has", rec->tree, expected,
                       index);
