@@ -218,9 +218,9 @@ static void add_leaders(struct why_account *account)
             continue;
         }
         struct sim_view was = sim_rec_view_before(rec, at);
-        bool elected = r->view.role == SIM_LEADER &&
-                       (was.role != SIM_LEADER ||
-                        was.hard_state.term != r->view.hard_state.term);
+        bool elected =
+            r->view.role == SIM_LEADER &&
+            !sim_rec_has_role(&was, SIM_LEADER, r->view.hard_state.term);
         if (r->time_us < account->began_us) {
             before.record = elected ? at : before.record;
         } else if (elected) {

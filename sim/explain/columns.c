@@ -83,11 +83,8 @@ static void hold(struct part *part, uint32_t record)
 static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
                            uint64_t to_us)
 {
-    struct part part = {.rec = rec};
-    while (part.first < rec->n_records &&
-           rec->records[part.first].time_us < from_us) {
-        part.first++;
-    }
+    struct part part = {.rec = rec,
+                        .first = sim_rec_count_before(rec, from_us)};
     part.end = part.first;
     while (part.end < rec->n_records &&
            rec->records[part.end].time_us <= to_us) {

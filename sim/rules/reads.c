@@ -454,8 +454,7 @@ static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
     struct sim_set doubtful;
     struct sim_set heard = sim_rec_heard_from(rec, asked, record, &doubtful);
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
-    return last->view.role == SIM_LEADER &&
-           last->view.hard_state.term == r->view.hard_state.term &&
+    return sim_rec_has_role(&last->view, SIM_LEADER, r->view.hard_state.term) &&
            last->view.last_applied >= last->view.last.index &&
            members != NULL && sim_configuration_is_quorum(members, &heard);
 }

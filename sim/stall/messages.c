@@ -3,12 +3,7 @@
 
 bool stall__knows_kinds(const struct stall *stall)
 {
-    for (size_t i = 0; i < stall->rec->n_messages; i++) {
-        if (stall->rec->messages[i].message.kind != SIM_MESSAGE_OTHER) {
-            return true;
-        }
-    }
-    return stall->rec->n_messages == 0;
+    return stall->rec->has_readable_messages || stall->rec->n_messages == 0;
 }
 
 static bool matches(const struct sim_message_rule *rule,

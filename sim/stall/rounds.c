@@ -56,8 +56,9 @@ static void find_end(const struct sim_recorder *rec, struct sim_round *round)
         if (r->node != round->node || r->kind == REC_DURABLE) {
             continue;
         }
-        bool goes_on = r->kind == REC_STEP && r->view.role == began->role &&
-                       r->view.hard_state.term == began->hard_state.term;
+        bool goes_on =
+            r->kind == REC_STEP &&
+            sim_rec_has_role(&r->view, began->role, began->hard_state.term);
         if (!goes_on || begins_round(rec, at)) {
             round->end = at;
             round->end_us = r->time_us;
