@@ -144,8 +144,7 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
  * SIM_NONE. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         if (rec->messages[i].message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
             return rec->messages[i].to;
         }

@@ -156,8 +156,7 @@ static void add_grant(const struct sim_recorder *rec, uint32_t record,
                       struct sim_blame *blame)
 {
     uint32_t vote = sim_rec_get(rec, record)->view.hard_state.vote;
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->to == vote) {

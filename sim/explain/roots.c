@@ -98,8 +98,7 @@ static void explain_one_vote(struct why_walk *walk, uint32_t record,
                    ? REC_NONE
                    : sim_rec_voted(rec, node, term, SIM_NONE, before);
     }
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         if (sim_rec_view_before(rec, at).hard_state.term != term) {
             break;
         }
@@ -145,8 +144,7 @@ static uint32_t commit_without(const struct sim_recorder *rec, uint32_t node,
                                uint32_t record, sim_tip tip)
 {
     uint32_t found = REC_NONE;
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP &&
             r->view.commit_index > sim_rec_view_before(rec, at).commit_index &&
@@ -174,8 +172,7 @@ static void explain_completeness(struct why_walk *walk, uint32_t record,
         return;
     }
     sim_tip committed = sim_rec_commit_tip(rec, record);
-    for (uint32_t at = sim_rec_at(rec, other, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, other, record)) {
         const struct rec_record *led = sim_rec_get(rec, at);
         if (led->view.role == SIM_LEADER &&
             sim_rec_led(rec, other, led->view.hard_state.term, at) == at &&

@@ -87,8 +87,7 @@ bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
 static uint32_t became(const struct sim_recorder *rec, uint32_t node,
                        enum sim_role role, uint64_t term, uint32_t record)
 {
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         struct sim_view before = sim_rec_view_before(rec, at);
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_STEP && sim_rec_has_role(&r->view, role, term) &&
@@ -185,8 +184,7 @@ uint32_t sim_rec_campaigned(const struct sim_recorder *rec, uint32_t node,
 uint32_t sim_rec_voted(const struct sim_recorder *rec, uint32_t node,
                        uint64_t term, uint32_t candidate, uint32_t record)
 {
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         struct sim_hard_state before = sim_rec_view_before(rec, at).hard_state;
         struct sim_hard_state after = sim_rec_get(rec, at)->view.hard_state;
         bool same = before.term == after.term && before.vote == after.vote;
@@ -229,8 +227,7 @@ uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
 static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
                        sim_tip entry, uint32_t record, bool has)
 {
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         bool after =
             sim_log_tree_contains(rec->tree, sim_rec_get(rec, at)->tip, entry);
         bool before = sim_rec_get(rec, at)->before != REC_NONE &&
@@ -273,8 +270,7 @@ uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
                            uint64_t index, uint32_t record)
 {
     uint32_t found = REC_NONE;
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_CRASH && found != REC_NONE) {
             return found;
@@ -291,8 +287,7 @@ uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
 uint64_t sim_rec_applied(const struct sim_recorder *rec, uint32_t node,
                          uint32_t record)
 {
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind == REC_START) {
             return 0;
@@ -380,8 +375,7 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
     if (r->view.hard_state.vote == r->node) {
         sim_set_add(&votes, r->node);
     }
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sim_rec_view_before(rec, at).hard_state.term != term) {
             break;
@@ -432,8 +426,7 @@ static bool had_in_term(const struct sim_recorder *rec, uint32_t record,
                         uint64_t term, sim_tip entry, struct searched *searched)
 {
     const struct searched known = *searched;
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_record *step = sim_rec_get(rec, at);
         if (at >= known.first && at < known.end) {
             searched->first = known.first;
@@ -484,8 +477,7 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
         sim_log_tree_contains(rec->tree, disk->tip, entry)) {
         sim_set_add(&set, r->node);
     }
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_record *step = sim_rec_get(rec, at);
         struct sim_view before = sim_rec_view_before(rec, at);
         bool leads = sim_rec_has_role(&step->view, SIM_LEADER, term) ||
@@ -533,8 +525,7 @@ uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t tag = rec->tags[r->ready + nth];
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_record *step = sim_rec_get(rec, at);
         if (step->kind == REC_STEP && step->input == SIM_INPUT_READ &&
             step->tag == tag) {

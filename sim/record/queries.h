@@ -33,6 +33,19 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
     return &rec->records[record];
 }
 
+/* This is the head of a loop over `record` and the earlier starts, crashes and
+ * steps of its node, the latest first. `record` may be REC_NONE. */
+#define SIM_REC_FOR_EACH_BACK(at, rec, record)                                 \
+    for (uint32_t at = (record); (at) != REC_NONE;                             \
+         (at) = sim_rec_get(rec, at)->before)
+
+/* This is the head of a loop over the numbers of the messages that the record
+ * made. */
+#define SIM_REC_FOR_EACH_MADE(i, rec, record)                                  \
+    for (uint32_t i = sim_rec_sent_from(rec, record);                          \
+         (i) < (rec)->n_messages && (rec)->messages[i].made == (record);       \
+         (i)++)
+
 /* Returns whether a follower says that it has entries or a snapshot. */
 static inline bool sim_rec_is_acknowledgement(const struct sim_message *message)
 {

@@ -44,8 +44,7 @@ static bool is_bound(const struct rule_step *s)
  * with an empty disk has promised nothing, because no answer had left. */
 static uint64_t since_leader_us(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = sim_rec_get(rec, record)->before; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_get(rec, record)->before) {
         const struct rec_record *step = sim_rec_get(rec, at);
         if (step->kind == REC_START && step->disk.term == 0) {
             break;

@@ -61,8 +61,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
 static int count_answers(const struct sim_recorder *rec, uint32_t record)
 {
     int count = 0;
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         count += rec->messages[i].message.kind == SIM_MESSAGE_APPEND_RESPONSE;
     }
     return count;

@@ -253,9 +253,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     if (request->arrived == REC_NONE || request->arrived > record) {
         return NULL;
     }
-    for (uint32_t i = sim_rec_sent_from(rec, request->arrived);
-         i < rec->n_messages && rec->messages[i].made == request->arrived;
-         i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, request->arrived) {
         const struct rec_message *answer = &rec->messages[i];
         if (answer->to == request->from && answer->arrived <= record &&
             answer->message.term == request->message.term &&
@@ -339,8 +337,7 @@ static bool withholds_entries(const struct rule_step *s)
         s->r->options == NULL) {
         return false;
     }
-    for (uint32_t i = sim_rec_sent_from(rec, s->record);
-         i < rec->n_messages && rec->messages[i].made == s->record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, s->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
             sent->message.n_entries == 0 &&

@@ -63,8 +63,7 @@ static void find_answers(const struct sim_recorder *rec, uint32_t record,
     for (uint32_t node = 0; node <= SIM_MAX_NODES; node++) {
         asked[node] = REC_NONE;
     }
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_message *answer = sim_rec_input(rec, at);
         if (sim_rec_get(rec, at)->view.hard_state.term !=
             r->view.hard_state.term) {
@@ -148,8 +147,7 @@ static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)
  * leases rely. */
 static bool was_elected_early(const struct sim_recorder *rec, uint32_t elected)
 {
-    for (uint32_t at = elected; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, elected) {
         const struct rec_message *vote = sim_rec_input(rec, at);
         if (sim_rec_get(rec, at)->view.hard_state.term !=
             sim_rec_get(rec, elected)->view.hard_state.term) {
@@ -319,8 +317,7 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 static uint32_t asked_by(const struct sim_recorder *rec,
                          const struct rec_message *answer)
 {
-    for (uint32_t at = answer->made; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, answer->made) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->from == answer->to &&
             sent->message.kind == SIM_MESSAGE_READ_REQUEST) {

@@ -32,8 +32,7 @@ const struct rec_message *rules__makes(const struct sim_recorder *rec,
                                        uint32_t record,
                                        enum sim_message_kind kind)
 {
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         if (rec->messages[i].message.kind == kind) {
             return &rec->messages[i];
         }
@@ -44,8 +43,7 @@ const struct rec_message *rules__makes(const struct sim_recorder *rec,
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 {
     const struct sim_recorder *rec = s->rec;
-    for (uint32_t i = sim_rec_sent_from(rec, s->record);
-         i < rec->n_messages && rec->messages[i].made == s->record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, s->record) {
         if (rec->messages[i].message.kind == kind &&
             rec->messages[i].message.granted) {
             return true;

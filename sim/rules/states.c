@@ -33,8 +33,7 @@ static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
                              uint32_t record)
 {
     uint64_t highest = 0;
-    for (uint32_t at = sim_rec_at(rec, node, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         uint64_t term = sim_rec_get(rec, at)->view.hard_state.term;
         highest = term > highest ? term : highest;
     }
@@ -82,8 +81,7 @@ static bool may_have_voted(const struct sim_recorder *rec, uint32_t voter,
 {
     bool has_left = false;
     bool has_other = false;
-    for (uint32_t at = sim_rec_at(rec, voter, record); at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, voter, record)) {
         struct sim_hard_state had = sim_rec_get(rec, at)->view.hard_state;
         if (had.term == vote.term && had.vote == vote.vote) {
             return true;
@@ -101,8 +99,7 @@ static bool may_hide_vote(const struct sim_recorder *rec, uint32_t voter,
                           uint64_t term, uint32_t record)
 {
     struct sim_position offered = sim_rec_view_before(rec, record).last;
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent == NULL || sent->from != voter) {
             continue;
@@ -159,8 +156,7 @@ static struct sim_position extreme_end(const struct sim_recorder *rec,
                                        bool most)
 {
     struct sim_position found = sim_rec_get(rec, record)->view.last;
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct sim_view *view = &sim_rec_get(rec, at)->view;
         if ((sim_position_compare(view->last, found) > 0) == most) {
             found = view->last;

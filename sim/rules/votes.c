@@ -88,8 +88,7 @@ static bool answers_newer_leader(const struct rule_step *s)
         const struct rec_message *got = sim_rec_input(rec, at);
         surplus -= got != NULL && got->from == leader &&
                    got->message.term <= s->after->hard_state.term;
-        for (uint32_t i = sim_rec_sent_from(rec, at);
-             i < rec->n_messages && rec->messages[i].made == at; i++) {
+        SIM_REC_FOR_EACH_MADE (i, rec, at) {
             const struct rec_message *sent = &rec->messages[i];
             if (sent->to != leader ||
                 sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE) {
@@ -140,8 +139,7 @@ static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
                         struct sim_hard_state vote)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->message.term == vote.term &&

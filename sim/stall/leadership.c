@@ -11,8 +11,7 @@ static struct sim_interval moment(uint64_t time_us)
 static const struct rec_message *
 last_from_leader(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = sim_rec_get(rec, record)->before; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_get(rec, record)->before) {
         const struct rec_message *got = sim_rec_input(rec, at);
         if (got != NULL && (got->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
                             got->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
@@ -26,8 +25,7 @@ last_from_leader(const struct sim_recorder *rec, uint32_t record)
  * REC_NONE. */
 static uint32_t find_step_down(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t at = record; at != REC_NONE;
-         at = sim_rec_get(rec, at)->before) {
+    SIM_REC_FOR_EACH_BACK (at, rec, record) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if ((r->kind == REC_CRASH || r->view.role != SIM_LEADER) &&
             r->kind != REC_START &&

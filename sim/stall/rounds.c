@@ -9,8 +9,7 @@ static bool asks_for_votes(const struct rec_message *sent)
 /* Returns whether the step sends requests for votes. */
 static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
-    for (uint32_t i = sim_rec_sent_from(rec, record);
-         i < rec->n_messages && rec->messages[i].made == record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
         if (asks_for_votes(&rec->messages[i])) {
             return true;
         }
@@ -246,8 +245,7 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
     if (members != NULL) {
         round->voters = sim_set_union(&members->voters, &members->old_voters);
     }
-    for (uint32_t i = sim_rec_sent_from(rec, round->record);
-         i < rec->n_messages && rec->messages[i].made == round->record; i++) {
+    SIM_REC_FOR_EACH_MADE (i, rec, round->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (asks_for_votes(sent)) {
             sim_set_add(&round->voters, sent->to);
