@@ -144,12 +144,9 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
  * SIM_NONE. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
-        if (rec->messages[i].message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
-            return rec->messages[i].to;
-        }
-    }
-    return SIM_NONE;
+    const struct rec_message *order =
+        sim_rec_made(rec, record, SIM_MESSAGE_TIMEOUT_NOW);
+    return order != NULL ? order->to : SIM_NONE;
 }
 
 static void add_handover(struct sim_text *text, const struct sim_recorder *rec,

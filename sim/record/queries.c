@@ -60,6 +60,18 @@ uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record)
     return low;
 }
 
+const struct rec_message *sim_rec_made(const struct sim_recorder *rec,
+                                       uint32_t record,
+                                       enum sim_message_kind kind)
+{
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+        if (rec->messages[i].message.kind == kind) {
+            return &rec->messages[i];
+        }
+    }
+    return NULL;
+}
+
 const struct rec_message *sim_rec_input(const struct sim_recorder *rec,
                                         uint32_t record)
 {

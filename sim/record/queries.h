@@ -159,6 +159,11 @@ bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
  * number of messages. They are in the order in which they were made. */
 uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record);
 
+/* Returns the first message of this kind that the record made, or NULL. */
+const struct rec_message *sim_rec_made(const struct sim_recorder *rec,
+                                       uint32_t record,
+                                       enum sim_message_kind kind);
+
 /* Returns the term of the vote that `sent` grants; 0 if it grants none, or is
  * NULL. An unreadable message may carry the vote that its sender had given. */
 uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,

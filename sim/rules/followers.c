@@ -149,7 +149,7 @@ static bool ignores_snapshot(const struct rule_step *s)
     }
     const struct sim_message *request = &s->input->message;
     const struct rec_message *answer =
-        rules__makes(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
+        sim_rec_made(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
     if (request->chunk_size == 0 || request->offset > 0 ||
         request->place.index <= s->before->commit_index || answer == NULL ||
         answer->message.granted || answer->arrived == REC_NONE) {

@@ -52,11 +52,6 @@ static inline bool rules__receives(const struct rule_step *s,
     return s->input != NULL && s->input->message.kind == kind;
 }
 
-/* Returns the first message of this kind that the record made, or NULL. */
-const struct rec_message *rules__makes(const struct sim_recorder *rec,
-                                       uint32_t record,
-                                       enum sim_message_kind kind);
-
 /* Returns whether the step makes an answer of this kind that says yes. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 

@@ -28,7 +28,7 @@ static bool leads(const struct sim_recorder *rec, uint32_t record,
 /* Returns whether the step tells another server to campaign. */
 static bool hands_over(const struct sim_recorder *rec, uint32_t record)
 {
-    return rules__makes(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
+    return sim_rec_made(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
 }
 
 /* --- commands ------------------------------------------------------------ */

@@ -170,7 +170,7 @@ static void show_transfer(const struct rule_step *s)
          s->evidence != NULL && at != REC_NONE && sim_rec_leads(s->rec, at);
          at = sim_rec_get(s->rec, at)->before) {
         const struct rec_message *order =
-            rules__makes(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
+            sim_rec_made(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
         if (order != NULL) {
             sim_show_node(s->evidence, "it had ordered to campaign", order->to);
             sim_show_duration(s->evidence, "since that order",

@@ -28,18 +28,6 @@ bool rules__say(struct sim_text *how, const char *format, ...)
     return true;
 }
 
-const struct rec_message *rules__makes(const struct sim_recorder *rec,
-                                       uint32_t record,
-                                       enum sim_message_kind kind)
-{
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
-        if (rec->messages[i].message.kind == kind) {
-            return &rec->messages[i];
-        }
-    }
-    return NULL;
-}
-
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 {
     const struct sim_recorder *rec = s->rec;

@@ -45,7 +45,7 @@ static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
 static bool refuses_candidate(const struct rule_step *s)
 {
     const struct rec_message *answer =
-        rules__makes(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
+        sim_rec_made(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) && answer != NULL &&
            !answer->message.granted && answer->to == s->input->from &&
            answer->message.term == s->after->hard_state.term &&

@@ -80,7 +80,7 @@ static bool answers_newer_leader(const struct rule_step *s)
     uint32_t leader = s->input->from;
     int64_t surplus = 0;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
-        rules__makes(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) == NULL) {
+        sim_rec_made(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) == NULL) {
         return false;
     }
     for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
@@ -242,7 +242,7 @@ static bool claims_transfer(const struct rule_step *s)
         return false;
     }
     const struct rec_message *request =
-        rules__makes(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
+        sim_rec_made(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
     return request != NULL && request->message.granted &&
            rules__say(s->how,
                       "; it tells the voters that its leader told it to "
@@ -402,7 +402,7 @@ static bool stays_pre_candidate(const struct rule_step *s)
     sim_set_add(&votes, s->r->node);
     for (uint32_t at = s->record;
          at != REC_NONE &&
-         rules__makes(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
+         sim_rec_made(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
          at = sim_rec_get(rec, at)->before) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->message.granted &&

@@ -9,12 +9,8 @@ static bool asks_for_votes(const struct rec_message *sent)
 /* Returns whether the step sends requests for votes. */
 static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
-        if (asks_for_votes(&rec->messages[i])) {
-            return true;
-        }
-    }
-    return false;
+    return sim_rec_made(rec, record, SIM_MESSAGE_VOTE_REQUEST) != NULL ||
+           sim_rec_made(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) != NULL;
 }
 
 bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record)
