@@ -46,11 +46,24 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
          (i) < (rec)->n_messages && (rec)->messages[i].made == (record);       \
          (i)++)
 
+/* Returns whether it is a leader's: entries, a heartbeat or a snapshot. */
+static inline bool sim_rec_is_replication(const struct sim_message *message)
+{
+    return message->kind == SIM_MESSAGE_APPEND_REQUEST ||
+           message->kind == SIM_MESSAGE_INSTALL_REQUEST;
+}
+
+/* Returns whether it is a follower's answer to such a message. */
+static inline bool sim_rec_answers_leader(const struct sim_message *message)
+{
+    return message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
+           message->kind == SIM_MESSAGE_INSTALL_RESPONSE;
+}
+
 /* Returns whether a follower says that it has entries or a snapshot. */
 static inline bool sim_rec_is_acknowledgement(const struct sim_message *message)
 {
-    return message->granted && (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
-                                message->kind == SIM_MESSAGE_INSTALL_RESPONSE);
+    return message->granted && sim_rec_answers_leader(message);
 }
 
 static inline bool sim_rec_has_role(const struct sim_view *view,

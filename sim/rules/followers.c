@@ -14,8 +14,7 @@ static bool is_asked_for_vote(const struct rule_step *s)
 static bool is_request(const struct rec_message *sent, uint64_t term)
 {
     return sent != NULL && sent->message.term == term &&
-           (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
-            sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST);
+           sim_rec_is_replication(&sent->message);
 }
 
 static bool was_told(const struct sim_recorder *rec, uint32_t node,

@@ -53,8 +53,7 @@ bool rules__lacks_vote(const struct rule_message *m)
 static bool promises_term(const struct sim_message *message)
 {
     return sim_rec_is_acknowledgement(message) ||
-           message->kind == SIM_MESSAGE_APPEND_REQUEST ||
-           message->kind == SIM_MESSAGE_INSTALL_REQUEST ||
+           sim_rec_is_replication(message) ||
            message->kind == SIM_MESSAGE_READ_REQUEST ||
            message->kind == SIM_MESSAGE_READ_RESPONSE;
 }
@@ -146,8 +145,7 @@ static bool sends_without_leading(const struct rule_message *m)
     const struct rec_message *sent = m->sent;
     const struct sim_node_type *type = rec->machines[sent->from].type;
     uint64_t term = sent->message.term;
-    if ((sent->message.kind != SIM_MESSAGE_APPEND_REQUEST &&
-         sent->message.kind != SIM_MESSAGE_INSTALL_REQUEST) ||
+    if (!sim_rec_is_replication(&sent->message) ||
         sim_rec_has_role(&m->made->view, SIM_LEADER, term) || term == 0 ||
         (type != NULL && (type->shows & SIM_SHOWS_ROLE) == 0) ||
         sim_rec_led(rec, sent->from, term, sent->made) != REC_NONE ||

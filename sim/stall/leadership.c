@@ -13,8 +13,7 @@ last_from_leader(const struct sim_recorder *rec, uint32_t record)
 {
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_get(rec, record)->before) {
         const struct rec_message *got = sim_rec_input(rec, at);
-        if (got != NULL && (got->message.kind == SIM_MESSAGE_APPEND_REQUEST ||
-                            got->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
+        if (got != NULL && sim_rec_is_replication(&got->message)) {
             return got;
         }
     }
