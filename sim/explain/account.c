@@ -134,10 +134,8 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
-    sim_tip change = sim_log_tree_configuration(rec->tree, r->tip);
     return members != NULL && !sim_configuration_is_voter(members, r->node) &&
-           sim_log_tree_position(rec->tree, change).index <=
-               r->view.commit_index;
+           sim_rec_change_in(rec, r->tip).index <= r->view.commit_index;
 }
 
 /* Returns the node that the leader told to campaign in the step, or

@@ -67,10 +67,7 @@ static void add_unknown_change(const struct sim_recorder *rec,
                                const struct rec_record *r,
                                struct sim_text *text)
 {
-    uint64_t latest =
-        sim_log_tree_position(rec->tree,
-                              sim_log_tree_configuration(rec->tree, r->tip))
-            .index;
+    uint64_t latest = sim_rec_change_in(rec, r->tip).index;
     if (sim_rec_assumes(rec, r->node, SIM_ASSUMES_MEMBERS_AT_COMMIT) &&
         r->view.configuration.index < latest) {
         sim_text_add(text,

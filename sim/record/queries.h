@@ -208,6 +208,14 @@ sim_tip sim_rec_commit_tip(const struct sim_recorder *rec, uint32_t record);
 struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
                                            uint32_t record);
 
+/* Returns the place of the last change of the members in the log `tip`. */
+static inline struct sim_position
+sim_rec_change_in(const struct sim_recorder *rec, sim_tip tip)
+{
+    return sim_log_tree_position(rec->tree,
+                                 sim_log_tree_configuration(rec->tree, tip));
+}
+
 /* Returns the members in the log `tip`, or NULL if they are unreadable. */
 const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
                                                 sim_tip tip);

@@ -119,15 +119,14 @@ static bool repeats_commit(const struct rule_step *s)
 static bool is_quorum(const struct sim_recorder *rec, uint32_t record,
                       const struct sim_set *set)
 {
-    sim_tip former =
-        sim_log_tree_configuration(rec->tree, sim_rec_tip_before(rec, record));
     const struct sim_configuration *before =
         sim_rec_members_before(rec, record);
     const struct sim_configuration *after = sim_rec_members_of(rec, record);
     if (before != NULL && sim_configuration_is_quorum(before, set)) {
         return true;
     }
-    uint64_t index = sim_log_tree_position(rec->tree, former).index;
+    uint64_t index =
+        sim_rec_change_in(rec, sim_rec_tip_before(rec, record)).index;
     struct sim_set had = sim_rec_acknowledged(rec, record, index);
     bool is_over = sim_rec_view_before(rec, record).commit_index >= index ||
                    before == NULL || sim_configuration_is_quorum(before, &had);

@@ -237,8 +237,7 @@ static bool leads_removed(const struct rule_step *s)
     }
     const struct sim_configuration *members =
         sim_rec_members_of(rec, s->record);
-    sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
-    uint64_t index = sim_log_tree_position(rec->tree, latest).index;
+    uint64_t index = sim_rec_change_in(rec, r->tip).index;
     if (members == NULL || sim_configuration_is_voter(members, r->node) ||
         index > r->view.commit_index) {
         return false;

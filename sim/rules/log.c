@@ -343,8 +343,7 @@ static bool changes_before_own_entry(const struct rule_step *s)
 static bool uses_other_members(const struct rule_step *s)
 {
     struct sim_position shown = s->after->configuration;
-    struct sim_position latest = sim_log_tree_position(
-        s->rec->tree, sim_log_tree_configuration(s->rec->tree, s->r->tip));
+    struct sim_position latest = sim_rec_change_in(s->rec, s->r->tip);
     if (sim_position_compare(shown, latest) == 0) {
         return false;
     }

@@ -374,12 +374,9 @@ static bool leads_as_non_voter(const struct rule_step *s)
     if (s->after->role != SIM_LEADER || s->before->role == SIM_LEADER) {
         return false;
     }
-    const struct sim_log_tree *tree = s->rec->tree;
     const struct sim_configuration *members =
         sim_rec_members_before(s->rec, s->record);
-    uint64_t index = sim_log_tree_position(
-                         tree, sim_log_tree_configuration(tree, s->tip_before))
-                         .index;
+    uint64_t index = sim_rec_change_in(s->rec, s->tip_before).index;
     return members != NULL &&
            !sim_configuration_is_voter(members, s->r->node) &&
            index <= s->before->commit_index &&

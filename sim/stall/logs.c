@@ -78,9 +78,7 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
         STALL_ADD(stall, SIM_CAUSE_NO_CHANGE, .time = time);
     } else {
         const struct rec_record *r = sim_rec_get(stall->rec, at);
-        const struct sim_log_tree *tree = stall->rec->tree;
-        struct sim_position entry = sim_log_tree_position(
-            tree, sim_log_tree_configuration(tree, r->tip));
+        struct sim_position entry = sim_rec_change_in(stall->rec, r->tip);
         STALL_ADD(stall, SIM_CAUSE_LAST_CHANGE,
                   .time = {r->time_us, time.until_us}, .node = r->node,
                   .entry = entry);
