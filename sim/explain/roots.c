@@ -71,8 +71,7 @@ static void explain_promise(struct why_walk *walk, uint32_t record,
         why__rest_on_step(walk, 0, record);
         return;
     }
-    why__rest_on_number(walk, 0, REC_OF_MESSAGE, rec->messages[sent].left,
-                        sent);
+    why__rest_on_message(walk, 0, sent);
     why__rest_on_step(walk, 1, rec->messages[sent].made);
 }
 
@@ -87,10 +86,7 @@ static void explain_one_vote(struct why_walk *walk, uint32_t record,
     uint32_t vote = sim_rec_voted(rec, node, term, SIM_NONE, record);
     uint32_t sent = message_of(rec, violation);
     why__rest_on_step(walk, 0, record);
-    if (sent != REC_NONE) {
-        why__rest_on_number(walk, 0, REC_OF_MESSAGE, rec->messages[sent].left,
-                            sent);
-    }
+    why__rest_on_message(walk, 0, sent);
     for (int i = 0; i < 4 && vote != REC_NONE; i++) {
         why__rest_on_vote(walk, 0, vote);
         uint32_t before = sim_rec_get(rec, vote)->before;
@@ -183,16 +179,6 @@ static void explain_completeness(struct why_walk *walk, uint32_t record,
     }
 }
 
-/* Returns the step in which the node committed up to `index`, or REC_NONE. */
-static uint32_t own_commit(const struct sim_recorder *rec, uint32_t record,
-                           uint64_t index)
-{
-    uint32_t at =
-        sim_rec_committed(rec, sim_rec_get(rec, record)->node, index, record);
-    return at != REC_NONE && sim_rec_get(rec, at)->kind == REC_STEP ? at
-                                                                    : REC_NONE;
-}
-
 /* Adds the first commit of any node that conflicts with this node's log. */
 static void explain_state_machines(struct why_walk *walk, uint32_t record)
 {
@@ -211,8 +197,7 @@ static void explain_state_machines(struct why_walk *walk, uint32_t record)
         if (!sim_log_tree_contains(rec->tree, held, committed) &&
             !sim_log_tree_contains(rec->tree, committed, held)) {
             why__rest_on(walk, 0, REC_OF_COMMIT, at);
-            why__rest_on(walk, 0, REC_OF_COMMIT,
-                         own_commit(rec, record, r->view.commit_index));
+            why__rest_on_commit(walk, 0, r->view.commit_index, record);
             why__rest_on_entry(walk, 1, r->node, held, record);
             return;
         }
