@@ -67,25 +67,6 @@ static void find_end(const struct sim_recorder *rec, struct sim_round *round)
 
 /* --- the votes ------------------------------------------------------------ */
 
-static enum sim_ballot ballot_of_loss(const struct rec_message *sent)
-{
-    switch (sent->fate) {
-    case REC_LOST_BY_CUT:
-        return SIM_BALLOT_CUT;
-    case REC_LOST_BY_CHANCE:
-        return SIM_BALLOT_LOST;
-    case REC_FOUND_DOWN:
-        return SIM_BALLOT_DOWN;
-    case REC_NEVER_LEFT:
-        return SIM_BALLOT_DISK;
-    case REC_ABSORBED:
-    case REC_ARRIVED:
-    case REC_UNDER_WAY:
-        break;
-    }
-    return SIM_BALLOT_LATE;
-}
-
 /* Returns whether the node asks for votes again, once the round is over. */
 static bool asks_again(const struct sim_recorder *rec,
                        const struct sim_round *round)
@@ -118,6 +99,30 @@ static enum sim_ballot ballot_of_delay(const struct sim_recorder *rec,
     return sent->arrived == REC_NONE && !asks_again(rec, round)
                ? SIM_BALLOT_OPEN
                : SIM_BALLOT_LATE;
+}
+
+/* Returns why a request for a vote, or its answer, never came. */
+static enum sim_ballot ballot_of_loss(const struct sim_recorder *rec,
+                                      const struct sim_round *round,
+                                      const struct rec_message *sent)
+{
+    bool is_request = asks_for_votes(sent);
+    switch (sent->fate) {
+    case REC_UNDER_WAY:
+        return ballot_of_delay(rec, round, sent);
+    case REC_LOST_BY_CUT:
+        return is_request ? SIM_BALLOT_CUT : SIM_BALLOT_ANSWER_CUT;
+    case REC_LOST_BY_CHANCE:
+        return is_request ? SIM_BALLOT_LOST : SIM_BALLOT_ANSWER_LOST;
+    case REC_FOUND_DOWN:
+        return is_request ? SIM_BALLOT_DOWN : SIM_BALLOT_LATE;
+    case REC_NEVER_LEFT: /* Its sender went down before. */
+        return is_request ? SIM_BALLOT_DISK : SIM_BALLOT_DOWN;
+    case REC_ABSORBED:
+    case REC_ARRIVED:
+        break;
+    }
+    return SIM_BALLOT_LATE;
 }
 
 static enum sim_ballot ballot_of_refusal(const struct sim_recorder *rec,
@@ -164,25 +169,6 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     return NULL;
 }
 
-/* Returns why an answer never came. */
-static enum sim_ballot ballot_of_lost_answer(const struct rec_message *answer)
-{
-    switch (answer->fate) {
-    case REC_LOST_BY_CUT:
-        return SIM_BALLOT_ANSWER_CUT;
-    case REC_LOST_BY_CHANCE:
-        return SIM_BALLOT_ANSWER_LOST;
-    case REC_NEVER_LEFT: /* its sender went down before */
-        return SIM_BALLOT_DOWN;
-    case REC_FOUND_DOWN:
-    case REC_ABSORBED:
-    case REC_ARRIVED:
-    case REC_UNDER_WAY:
-        break;
-    }
-    return SIM_BALLOT_LATE;
-}
-
 static bool is_paused(const struct sim_recorder *rec,
                       const struct sim_round *round, uint32_t voter)
 {
@@ -205,9 +191,7 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
                                  const struct rec_message *request)
 {
     if (request->arrived == REC_NONE) {
-        return request->fate == REC_UNDER_WAY
-                   ? ballot_of_delay(rec, round, request)
-                   : ballot_of_loss(request);
+        return ballot_of_loss(rec, round, request);
     }
     if (request->arrived > round->end && is_paused(rec, round, request->to)) {
         return SIM_BALLOT_PAUSED;
@@ -224,14 +208,15 @@ static enum sim_ballot ballot_of(const struct sim_recorder *rec,
     if (!answer->message.granted) {
         return ballot_of_refusal(rec, round, request);
     }
-    if (answer->arrived != REC_NONE) {
-        return answer->arrived <= round->end ? SIM_BALLOT_GIVEN
-               : is_ended_by_message(rec, round)
-                   ? SIM_BALLOT_OVER
-                   : ballot_of_delay(rec, round, answer);
+    if (answer->arrived == REC_NONE) {
+        return ballot_of_loss(rec, round, answer);
     }
-    return answer->fate == REC_UNDER_WAY ? ballot_of_delay(rec, round, answer)
-                                         : ballot_of_lost_answer(answer);
+    if (answer->arrived <= round->end) {
+        return SIM_BALLOT_GIVEN;
+    }
+    return is_ended_by_message(rec, round)
+               ? SIM_BALLOT_OVER
+               : ballot_of_delay(rec, round, answer);
 }
 
 static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
