@@ -274,7 +274,7 @@ struct kind_of_round {
 static bool is_alike(const struct sim_round *a, const struct sim_round *b)
 {
     return a->node == b->node && a->pre == b->pre &&
-           memcmp(a->ballots, b->ballots, sizeof a->ballots) == 0;
+           memcmp(a->withheld, b->withheld, sizeof a->withheld) == 0;
 }
 
 static bool is_like(const struct sim_round *a, const struct sim_round *b)

@@ -93,18 +93,12 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
     sim_text_add(text, ")");
     for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
          ballot++) {
-        struct sim_set set = {{0}};
-        SIM_SET_FOR_EACH (node, &round->voters) {
-            if ((int)round->ballots[node] == ballot) {
-                sim_set_add(&set, node);
-            }
-        }
-        if (!sim_set_is_empty(&set)) {
+        const struct sim_set *set = &round->withheld[ballot];
+        if (!sim_set_is_empty(set)) {
             sim_text_add(text, "%s", separator);
-            sim_rec_add_set(text, &set);
+            sim_rec_add_set(text, set);
             sim_text_add(text, " (%s%s)", why__ballots[ballot].of_voter,
-                         ballot == SIM_BALLOT_LOG &&
-                                 are_witnesses(members, &set)
+                         ballot == SIM_BALLOT_LOG && are_witnesses(members, set)
                              ? "; a witness never leads itself"
                              : "");
             separator = ", from ";

@@ -376,13 +376,8 @@ static void show_round(const struct sim_recorder *rec, uint32_t record,
     sim_show_node(evidence, "the candidate", round.node);
     for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
          ballot++) {
-        struct sim_set voters = {{0}};
-        SIM_SET_FOR_EACH (node, &round.voters) {
-            if ((int)round.ballots[node] == ballot) {
-                sim_set_add(&voters, node);
-            }
-        }
-        sim_show_nodes(evidence, why__ballots[ballot].of_voter, &voters);
+        sim_show_nodes(evidence, why__ballots[ballot].of_voter,
+                       &round.withheld[ballot]);
     }
 }
 

@@ -19,9 +19,10 @@ static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
         }
         tally.rounds++;
         tally.lost += !round.won;
-        for (uint32_t voter = 1; voter <= rec->n && !round.won; voter++) {
-            tally.ballots[round.ballots[voter]]++;
-            tally.last[round.ballots[voter]] = round.record;
+        for (size_t i = 0; i < SIM_BALLOT_COUNT && !round.won; i++) {
+            uint32_t voters = sim_set_count(&round.withheld[i]);
+            tally.ballots[i] += voters;
+            tally.last[i] = voters > 0 ? round.record : tally.last[i];
         }
     }
     return tally;

@@ -223,27 +223,30 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
 {
     const struct sim_configuration *members =
         sim_rec_members_of(rec, round->record);
-    if (members != NULL) {
-        round->voters = sim_set_union(&members->voters, &members->old_voters);
-    }
+    enum sim_ballot ballots[SIM_MAX_NODES + 1];
+    struct sim_set asked = {{0}};
     SIM_REC_FOR_EACH_MADE (i, rec, round->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (asks_for_votes(sent)) {
-            sim_set_add(&round->voters, sent->to);
-            round->ballots[sent->to] = ballot_of(rec, round, sent);
-            if (round->ballots[sent->to] == SIM_BALLOT_GIVEN) {
+            sim_set_add(&asked, sent->to);
+            ballots[sent->to] = ballot_of(rec, round, sent);
+            if (ballots[sent->to] == SIM_BALLOT_GIVEN) {
                 sim_set_add(&round->given, sent->to);
             }
         }
     }
-    if (sim_set_has(&round->voters, round->node)) {
+    if (sim_set_has(&asked, round->node) ||
+        (members != NULL && sim_configuration_is_voter(members, round->node))) {
         sim_set_add(&round->given, round->node);
     }
-    for (uint32_t node = 1; node <= rec->n; node++) {
-        if ((round->ballots[node] == SIM_BALLOT_LATE ||
-             round->ballots[node] == SIM_BALLOT_OPEN) &&
-            is_paused(rec, round, node)) {
-            round->ballots[node] = SIM_BALLOT_PAUSED;
+    SIM_SET_FOR_EACH (node, &asked) {
+        bool is_late = ballots[node] == SIM_BALLOT_LATE ||
+                       ballots[node] == SIM_BALLOT_OPEN;
+        if (is_late && is_paused(rec, round, node)) {
+            ballots[node] = SIM_BALLOT_PAUSED;
+        }
+        if (ballots[node] != SIM_BALLOT_GIVEN) {
+            sim_set_add(&round->withheld[ballots[node]], node);
         }
     }
 }

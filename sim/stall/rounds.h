@@ -39,9 +39,9 @@ struct sim_round {
     uint32_t end; /* the record that ends it; the number of them: none did */
     uint64_t end_us;
     bool won;
-    struct sim_set voters; /* the voters in its log, old ones included */
-    struct sim_set given;
-    enum sim_ballot ballots[SIM_MAX_NODES + 1]; /* indexed by voter */
+    struct sim_set given; /* These nodes have voted for it. */
+    /* The other voters are in the set of the reason why they did not. */
+    struct sim_set withheld[SIM_BALLOT_COUNT];
 };
 
 /* Returns whether the node becomes a candidate in the step, or wins at once. */
