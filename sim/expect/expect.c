@@ -74,9 +74,8 @@ static void open_window(struct sim_expect_tracker *tracker,
     state->phase = OPEN;
     state->start = *sample;
     state->had_leader = sample->leader != SIM_NONE;
-    state->leader_after_us = 0;
-    tracker->leaderless += !state->had_leader;
     state->awaits_election = sim_expect_new_leader_us(state->window) > 0;
+    tracker->n_awaiting += !state->had_leader;
     tracker->n_awaiting += state->awaits_election;
 }
 
@@ -88,7 +87,7 @@ static void close_window(struct sim_expect_tracker *tracker,
     expect__check(tracker, state, until_us < now_us ? until_us : now_us,
                   sample);
     state->phase = CLOSED;
-    tracker->leaderless -= !state->had_leader;
+    tracker->n_awaiting -= !state->had_leader;
     tracker->n_awaiting -= state->awaits_election;
 }
 
@@ -115,25 +114,18 @@ static void pass_edges(struct sim_expect_tracker *tracker, uint64_t now_us,
     cursor->n_begun = kept;
 }
 
-static void note_first_leader(struct sim_expect_tracker *tracker,
-                              uint64_t now_us, uint32_t leader)
+/* Notes the sample's leader in the windows that wait for one. */
+static void note_leader(struct sim_expect_tracker *tracker, uint64_t now_us,
+                        const struct sim_expect_sample *sample)
 {
-    tracker->leaderless = 0;
     for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
         struct window_state *state = begun(tracker, i);
         if (state->phase == OPEN && !state->had_leader) {
             state->had_leader = true;
             state->leader_after_us = now_us - state->window->from_us;
-            state->first_leader = leader;
+            state->first_leader = sample->leader;
+            tracker->n_awaiting--;
         }
-    }
-}
-
-static void note_election(struct sim_expect_tracker *tracker, uint64_t now_us,
-                          const struct sim_expect_sample *sample)
-{
-    for (size_t i = 0; i < tracker->cursor.n_begun; i++) {
-        struct window_state *state = begun(tracker, i);
         if (state->phase == OPEN && state->awaits_election &&
             sample->elections > state->start.elections) {
             state->awaits_election = false;
@@ -183,11 +175,8 @@ void sim_expect_advance(struct sim_expect_tracker *tracker, uint64_t now_us,
         pass_edges(tracker, now_us, sample);
         tracker->next_us = next_edge(tracker);
     }
-    if (sample->leader != SIM_NONE && tracker->leaderless > 0) {
-        note_first_leader(tracker, now_us, sample->leader);
-    }
     if (sample->leader != SIM_NONE && tracker->n_awaiting > 0) {
-        note_election(tracker, now_us, sample);
+        note_leader(tracker, now_us, sample);
     }
     if (sample->leader != tracker->leader) {
         note_lost_leader(tracker, now_us);

@@ -78,8 +78,8 @@ struct sim_expect_tracker {
     struct sim_timetable_cursor cursor; /* lists those that are open */
     uint64_t opens_us;                  /* when the next one opens */
     uint64_t next_us;
-    uint32_t leaderless; /* open windows that have seen no leader yet */
-    uint32_t n_awaiting; /* open windows that await an election */
+    /* Open windows wait for so many first leaders and elections together. */
+    uint32_t n_awaiting;
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
     uint32_t n_awaited; /* the misses that may still come true */
