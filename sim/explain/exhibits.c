@@ -2,6 +2,7 @@
 
 #include "sim/explain/internal.h"
 #include "sim/explain/obstacles.h"
+#include "sim/trace/operations.h"
 
 /* A picture cannot show more messages of one step than this. */
 #define MAX_MESSAGES 16u
@@ -26,10 +27,6 @@ static void put_operation(const struct why_case *failure,
                           const struct sim_history_operation *operation,
                           struct sim_json_writer *json)
 {
-    static const char *const kinds[] = {[SIM_HISTORY_READ] = "read",
-                                        [SIM_HISTORY_WRITE] = "write",
-                                        [SIM_HISTORY_COMPARE_AND_SET] =
-                                            "compare_and_set"};
     static const char *const ways[] = {[SIM_WAY_LOG] = "log",
                                        [SIM_WAY_READ_INDEX] = "read_index",
                                        [SIM_WAY_LEASE] = "lease",
@@ -40,7 +37,8 @@ static void put_operation(const struct why_case *failure,
     sim_json_open_object(json, "operation");
     sim_json_put_number(json, "client", operation->client);
     sim_json_put_text(json, "kind",
-                      request->appends ? "append" : kinds[request->kind]);
+                      request->appends ? "append"
+                                       : sim_history_kind_name(request->kind));
     sim_json_put_text(
         json, "key",
         words.base.key(&words.base, request->key, key, sizeof key));

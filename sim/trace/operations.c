@@ -4,17 +4,14 @@
 
 #include "sim/trace/json.h"
 
-static const char *kind_name(enum sim_history_kind kind)
+const char *sim_history_kind_name(enum sim_history_kind kind)
 {
-    switch (kind) {
-    case SIM_HISTORY_READ:
-        return "read";
-    case SIM_HISTORY_WRITE:
-        return "write";
-    case SIM_HISTORY_COMPARE_AND_SET:
-        return "compare_and_set";
-    }
-    return "unknown";
+    static const char *const names[] = {
+        [SIM_HISTORY_READ] = "read",
+        [SIM_HISTORY_WRITE] = "write",
+        [SIM_HISTORY_COMPARE_AND_SET] = "compare_and_set",
+    };
+    return names[kind];
 }
 
 /* Writes a value, or null if the key has none. */
@@ -60,7 +57,7 @@ static void record_call(struct sim_trace *trace, struct sim_trace_moment at,
     trace_json__begin_at(trace, "call", at);
     sim_json_put_number(json, "operation", number);
     sim_json_put_number(json, "client", operation->client);
-    sim_json_put_text(json, "kind", kind_name(request->kind));
+    sim_json_put_text(json, "kind", sim_history_kind_name(request->kind));
     sim_json_put_bytes(json, "key", key, key_size);
     if (request->kind != SIM_HISTORY_READ) {
         put_value(json, "value", clients, request->value);
