@@ -56,9 +56,8 @@ void sim_checker_unserved(struct sim_checker *checker, enum sim_check check,
 void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
                           uint32_t node);
 
-/* Both return the check that failed first. Call them only after a violation. */
+/* Returns the check that failed first. Call it only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
-enum sim_check sim_checker_failed(const struct sim_checker *checker);
 
 /* Gives the node this excuse, until it crashes. */
 void sim_checker_excuse(struct sim_checker *checker, uint32_t node,

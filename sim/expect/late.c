@@ -97,9 +97,6 @@ static struct sim_words what_came(const struct late *late)
 void expect__add_lateness(const struct late *late, char *text, size_t size)
 {
     size_t used = strlen(text);
-    if (used >= size) {
-        return;
-    }
     if (!late->came && late->led_until_us > 0 && late->node != SIM_NONE) {
         snprintf(text + used, size - used, "; node %" PRIu32 " led until %s",
                  late->node, expect__seconds(late->led_until_us).text);

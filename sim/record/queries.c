@@ -261,9 +261,7 @@ uint32_t sim_rec_got(const struct sim_recorder *rec, uint32_t node,
 uint32_t sim_rec_lost(const struct sim_recorder *rec, uint32_t node,
                       sim_tip entry, uint32_t record)
 {
-    uint32_t at = turned(rec, node, entry, record, false);
-    return at != REC_NONE && sim_rec_get(rec, at)->before == REC_NONE ? REC_NONE
-                                                                      : at;
+    return turned(rec, node, entry, record, false);
 }
 
 uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry)
@@ -284,9 +282,6 @@ uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
     uint32_t found = REC_NONE;
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->kind == REC_CRASH && found != REC_NONE) {
-            return found;
-        }
         if (r->view.commit_index >= index && r->kind != REC_CRASH) {
             found = at;
         } else if (found != REC_NONE) {

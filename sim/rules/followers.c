@@ -168,11 +168,6 @@ static bool ignores_snapshot(const struct rule_step *s)
                           s->before->commit_index);
 }
 
-static bool is_at_stake(const struct rule_step *s)
-{
-    return is_asked_for_vote(s);
-}
-
 static const struct sim_rule rules[] = {
     {"heeds_leader", SIM_SAFETY, REC_OF_BREACH,
      "A server that has heard from its leader within the shortest election "
@@ -200,5 +195,6 @@ static const struct sim_rule rules[] = {
      .step = ignores_snapshot, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
-const struct sim_rule_topic rules__followers = {
-    "What followers owe", rules, sizeof rules / sizeof *rules, is_at_stake};
+const struct sim_rule_topic rules__followers = {"What followers owe", rules,
+                                                sizeof rules / sizeof *rules,
+                                                is_asked_for_vote};
