@@ -213,10 +213,9 @@ static void add_reply(const struct sim_recorder *rec, uint32_t record,
             ? sim_rec_campaigned(rec, r->node, r->view.hard_state.term, record)
             : sim_rec_got(rec, r->node, sim_rec_commit_tip(rec, record),
                           record);
-    struct sim_set stale;
     const struct sim_set supporters =
         aspect == REC_OF_ROLE
-            ? sim_rec_votes(rec, record, &stale)
+            ? sim_rec_votes(rec, record, NULL)
             : sim_rec_acknowledged(rec, record, r->view.commit_index);
     const struct rec_message *sent = NULL;
     for (uint32_t at = record;

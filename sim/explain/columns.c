@@ -309,8 +309,7 @@ static void put_elections(const struct part *part, struct sim_json_writer *json)
             sim_rec_members_before(rec, i) == NULL) {
             continue;
         }
-        struct sim_set stale;
-        struct sim_set votes = sim_rec_votes(rec, i, &stale);
+        struct sim_set votes = sim_rec_votes(rec, i, NULL);
         sim_json_open_object(json, NULL);
         sim_json_put_number(json, "step", r->step);
         why__put_shares(json, &votes, sim_rec_members_before(rec, i));

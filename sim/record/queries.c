@@ -378,7 +378,7 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     struct sim_set votes = {{0}};
-    *stale = votes;
+    struct sim_set older = {{0}};
     if (r->view.hard_state.vote == r->node) {
         sim_set_add(&votes, r->node);
     }
@@ -391,10 +391,12 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                                 ? term
                                 : sim_rec_term_of_vote(rec, sent);
         if (voted_in > 0) {
-            sim_set_add(voted_in == term ? &votes : stale, sent->from);
+            sim_set_add(voted_in == term ? &votes : &older, sent->from);
         }
     }
-    *stale = sim_set_without(stale, &votes);
+    if (stale != NULL) {
+        *stale = sim_set_without(&older, &votes);
+    }
     return votes;
 }
 

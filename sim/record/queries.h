@@ -183,7 +183,7 @@ uint64_t sim_rec_term_of_vote(const struct sim_recorder *rec,
                               const struct rec_message *sent);
 
 /* Returns the nodes whose votes the node of `record` has received in its term,
- * itself included. `stale` gets those whose votes were of an older term. */
+ * itself included. `stale` may be NULL, or gets the voters of older terms. */
 struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                              struct sim_set *stale);
 

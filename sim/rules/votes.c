@@ -282,8 +282,7 @@ static bool stays_candidate(const struct rule_step *s)
     if (!(gets_vote || gets_report) || (may_wait && s->r->is_unreported)) {
         return false;
     }
-    struct sim_set stale;
-    struct sim_set votes = sim_rec_votes(s->rec, s->record, &stale);
+    struct sim_set votes = sim_rec_votes(s->rec, s->record, NULL);
     return (gets_vote || sim_set_count(&votes) > 1) &&
            suffice(
                s, &votes,
