@@ -73,6 +73,7 @@ The lines of causes, without the numbers that depend on the swarms.
   stale-entries.json nodes:3
   transfer-interrupted.json nodes:3
   transfer-to-absent.json nodes:3
+  trial.json nodes:3
   $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
   * runs as expected (*) (glob)
 
