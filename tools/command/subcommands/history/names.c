@@ -324,26 +324,48 @@ uint64_t names_add(struct names *names, const struct data_value *value)
                : 0;
 }
 
+struct bytes names_bytes(const struct names *names, uint64_t name)
+{
+    struct bytes bytes = {0};
+    if (name != 0) {
+        bytes.at = sim_intern_bytes(names->table, name, &bytes.size);
+    }
+    return bytes;
+}
+
+bool names_is_list(struct bytes value)
+{
+    return value.size > 0 && value.at[0] == NAMES_ITEM;
+}
+
+struct bytes names_take_item(struct bytes *list)
+{
+    const uint8_t *begin = list->at + 1;
+    const uint8_t *next = memchr(begin, NAMES_ITEM, list->size - 1);
+    uint32_t size = next != NULL ? (uint32_t)(next - begin) : list->size - 1;
+    *list = (struct bytes){begin + size, list->size - 1 - size};
+    return (struct bytes){begin, size};
+}
+
 /* Puts the items of a list in EDN. */
-static void put_list(struct names *names, const uint8_t *bytes, uint32_t size)
+static void put_list(struct names *names, struct bytes list)
 {
     put_byte(names, NAMES_OTHER);
-    for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
-        const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
-        end = next != NULL ? (uint32_t)(next - bytes) : size;
-        put_byte(names, begin == 1 ? '[' : ' ');
+    for (unsigned before = '['; list.size > 0; before = ' ') {
+        struct bytes item = names_take_item(&list);
+        put_byte(names, before);
         size_t start = names->size;
-        if (begin < end && bytes[begin] == NAMES_OTHER) {
-            put(names, bytes + begin + 1, end - begin - 1);
+        if (item.size > 0 && item.at[0] == NAMES_OTHER) {
+            put(names, item.at + 1, item.size - 1);
             continue;
         }
-        put(names, bytes + begin, end - begin);
-        struct data_value word = {.begin = (const char *)bytes + begin,
-                                  .end = (const char *)bytes + end,
+        put(names, item.at, item.size);
+        struct data_value word = {.begin = (const char *)item.at,
+                                  .end = (const char *)item.at + item.size,
                                   .kind = DATA_WORD};
         if (!names->is_loose ||
             number_spell(&word, true,
-                         room(names, end - begin + NUMBER_MORE_BYTES)) == 0) {
+                         room(names, item.size + NUMBER_MORE_BYTES)) == 0) {
             quote(names, start);
         }
     }
@@ -352,31 +374,27 @@ static void put_list(struct names *names, const uint8_t *bytes, uint32_t size)
 
 uint64_t names_as_item(struct names *names, uint64_t name)
 {
-    uint32_t size = 0;
-    const uint8_t *bytes =
-        name != 0 ? sim_intern_bytes(names->table, name, &size) : NULL;
+    struct bytes value = names_bytes(names, name);
     names->size = 0;
     put_byte(names, NAMES_ITEM);
-    if (bytes == NULL) {
+    if (name == 0) {
         put_byte(names, NAMES_OTHER);
         put(names, "nil", 3);
-    } else if (size > 0 && bytes[0] == NAMES_ITEM) {
-        put_list(names, bytes, size);
+    } else if (names_is_list(value)) {
+        put_list(names, value);
     } else {
-        put(names, bytes, size);
+        put(names, value.at, value.size);
     }
     return names_add_bytes(names, names->bytes, names->size);
 }
 
 uint64_t names_as_text(struct names *names, uint64_t name)
 {
-    uint32_t size = 0;
-    const uint8_t *bytes =
-        name != 0 ? sim_intern_bytes(names->table, name, &size) : NULL;
-    if (size == 0 || bytes[0] != NAMES_OTHER) {
+    struct bytes value = names_bytes(names, name);
+    if (value.size == 0 || value.at[0] != NAMES_OTHER) {
         return name;
     }
     names->size = 0;
-    put(names, bytes + 1, size - 1);
+    put(names, value.at + 1, value.size - 1);
     return names_add_bytes(names, names->bytes, names->size);
 }

@@ -35,6 +35,12 @@ struct names {
     const char *problem_at;
 };
 
+/* These are the bytes of a value, or a part of them. */
+struct bytes {
+    const uint8_t *at;
+    uint32_t size;
+};
+
 struct names names_new(void);
 void names_free(struct names *names);
 
@@ -43,6 +49,15 @@ uint64_t names_add(struct names *names, const struct data_value *value);
 
 /* Returns the number of some bytes, which are not the table's own. */
 uint64_t names_add_bytes(struct names *names, const void *bytes, size_t size);
+
+/* Returns the bytes that a number stands for. For 0, `at` is NULL. */
+struct bytes names_bytes(const struct names *names, uint64_t name);
+
+/* Returns whether these are the bytes of a list that has items. */
+bool names_is_list(struct bytes value);
+
+/* Takes the first item off such a list, and returns it. */
+struct bytes names_take_item(struct bytes *list);
 
 /* Returns the number of a list of one value, or of a text with a value's
  * letters. */

@@ -46,22 +46,6 @@ static bool shows_value(const struct operation *operation, uint64_t *value)
 
 /* --- values that grow ----------------------------------------------------- */
 
-/* The bytes of a value. The absent value has none. */
-struct bytes {
-    const uint8_t *at;
-    uint32_t size;
-};
-
-static struct bytes bytes_of(const struct verdict *verdict, uint64_t value)
-{
-    struct bytes bytes = {0};
-    if (value != 0) {
-        bytes.at = sim_intern_bytes(verdict->operations.names.table, value,
-                                    &bytes.size);
-    }
-    return bytes;
-}
-
 /* Returns whether the value contains the part; in a list, as whole items. */
 static bool contains(struct bytes value, struct bytes part)
 {
@@ -94,12 +78,13 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
 static bool add_missing(struct sim_text *text, const struct verdict *verdict,
                         const struct operation *last)
 {
-    struct bytes seen = bytes_of(verdict, last->result.value);
+    struct bytes seen =
+        names_bytes(&verdict->operations.names, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
         uint64_t part = other->request.value;
         if (other->request.appends && part != 0 && other->ended < last->began &&
-            !contains(seen, bytes_of(verdict, part))) {
+            !contains(seen, names_bytes(&verdict->operations.names, part))) {
             sim_text_put(text, ": the last read lacks ");
             value_add_part(text, &verdict->operations, part);
             sim_text_put(text, ", which had been appended before");
@@ -116,7 +101,7 @@ static uint32_t common_size(struct bytes a, struct bytes b)
     while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
         size++;
     }
-    bool is_list = a.size > 0 && a.at[0] == NAMES_ITEM;
+    bool is_list = names_is_list(a);
     bool is_between = (size == a.size || a.at[size] == NAMES_ITEM) &&
                       (size == b.size || b.at[size] == NAMES_ITEM);
     while (is_list && !is_between && size > 0 && a.at[size - 1] != NAMES_ITEM) {
@@ -131,14 +116,9 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
                      struct bytes value, uint32_t from)
 {
     assert(from < value.size);
-    const uint8_t *at = value.at + from;
-    uint32_t size = value.size - from;
-    if (*at == NAMES_ITEM) {
-        const uint8_t *next = memchr(at + 1, NAMES_ITEM, size - 1);
-        size = (next != NULL ? (uint32_t)(next - at) : size) - 1;
-        at++;
-    }
-    value_add_bytes(text, &verdict->operations, at, size);
+    struct bytes rest = {value.at + from, value.size - from};
+    value_add_bytes(text, &verdict->operations,
+                    names_is_list(rest) ? names_take_item(&rest) : rest);
 }
 
 /* Describes two reads that cannot both be right, because a value that only
@@ -146,13 +126,15 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
 static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {
-    struct bytes seen = bytes_of(verdict, last->result.value);
+    struct bytes seen =
+        names_bytes(&verdict->operations.names, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ || other == last) {
             continue;
         }
-        struct bytes before = bytes_of(verdict, other->result.value);
+        struct bytes before =
+            names_bytes(&verdict->operations.names, other->result.value);
         uint32_t common = common_size(before, seen);
         if (common == before.size) {
             continue;

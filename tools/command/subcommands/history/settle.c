@@ -100,15 +100,12 @@ enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
 
 static uint8_t shape_of(const struct operations *operations, uint64_t value)
 {
-    uint32_t size = 0;
-    const uint8_t *bytes =
-        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
-                   : NULL;
-    if (size == 0 || bytes[0] != NAMES_ITEM) {
+    struct bytes bytes = names_bytes(&operations->names, value);
+    if (!names_is_list(bytes)) {
         return 0;
     }
-    for (uint32_t i = 1; i + 1 < size; i++) {
-        if (bytes[i] == NAMES_OTHER && bytes[i + 1] == '[') {
+    for (uint32_t i = 1; i + 1 < bytes.size; i++) {
+        if (bytes.at[i] == NAMES_OTHER && bytes.at[i + 1] == '[') {
             return HAS_LISTS | HAS_LISTS_OF_LISTS;
         }
     }
@@ -119,12 +116,9 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
 static bool opens_with(const struct operations *operations, uint64_t value,
                        const char *characters)
 {
-    uint32_t size = 0;
-    const uint8_t *bytes =
-        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
-                   : NULL;
-    return size > 2 && bytes[0] == NAMES_OTHER &&
-           memcmp(bytes + 1, characters, 2) == 0;
+    struct bytes bytes = names_bytes(&operations->names, value);
+    return bytes.size > 2 && bytes.at[0] == NAMES_OTHER &&
+           memcmp(bytes.at + 1, characters, 2) == 0;
 }
 
 /* Returns the value as it is appended. A list adds its items, unless the key

@@ -51,41 +51,38 @@ void value_add_quoted(struct sim_text *text, const void *bytes, size_t size)
 
 /* Appends any value except a list with items. */
 static void add_item(struct sim_text *text, const struct operations *operations,
-                     const uint8_t *bytes, uint32_t size)
+                     struct bytes item)
 {
-    if (size > 0 && bytes[0] == NAMES_OTHER) {
-        add_escaped(text, bytes + 1, size - 1, false);
-    } else if (size > 0 && !format_is_jepsen(operations->format) &&
-               is_plain(bytes, size)) {
-        add_escaped(text, bytes, size, false);
+    if (item.size > 0 && item.at[0] == NAMES_OTHER) {
+        add_escaped(text, item.at + 1, item.size - 1, false);
+    } else if (item.size > 0 && !format_is_jepsen(operations->format) &&
+               is_plain(item.at, item.size)) {
+        add_escaped(text, item.at, item.size, false);
     } else {
-        value_add_quoted(text, bytes, size);
+        value_add_quoted(text, item.at, item.size);
     }
 }
 
 static void add_whole(struct sim_text *text,
-                      const struct operations *operations, const uint8_t *bytes,
-                      uint32_t size)
+                      const struct operations *operations, struct bytes value)
 {
-    if (size == 0 || bytes[0] != NAMES_ITEM) {
-        add_item(text, operations, bytes, size);
+    if (!names_is_list(value)) {
+        add_item(text, operations, value);
         return;
     }
-    for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
-        const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
-        end = next != NULL ? (uint32_t)(next - bytes) : size;
-        sim_text_put(text, begin > 1 ? " " : "[");
-        add_item(text, operations, bytes + begin, end - begin);
+    for (const char *before = "["; value.size > 0; before = " ") {
+        sim_text_put(text, before);
+        add_item(text, operations, names_take_item(&value));
     }
     sim_text_put(text, "]");
 }
 
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
-                     const uint8_t *bytes, uint32_t size)
+                     struct bytes value)
 {
     struct sim_text whole = {0};
     sim_text_put(&whole, "");
-    add_whole(&whole, operations, bytes, size);
+    add_whole(&whole, operations, value);
     if (whole.size <= SHOWN_BYTES) {
         sim_text_put(text, whole.bytes);
     } else {
@@ -106,26 +103,20 @@ void value_add_bytes(struct sim_text *text, const struct operations *operations,
 void value_add(struct sim_text *text, const struct operations *operations,
                uint64_t value)
 {
-    uint32_t size;
     if (value == 0) {
         sim_text_put(text, "nothing");
         return;
     }
-    const uint8_t *bytes =
-        sim_intern_bytes(operations->names.table, value, &size);
-    value_add_bytes(text, operations, bytes, size);
+    value_add_bytes(text, operations, names_bytes(&operations->names, value));
 }
 
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value)
 {
-    uint32_t size = 0;
-    const uint8_t *bytes =
-        value != 0 ? sim_intern_bytes(operations->names.table, value, &size)
-                   : NULL;
-    if (size > 1 && bytes[0] == NAMES_ITEM &&
-        memchr(bytes + 1, NAMES_ITEM, size - 1) == NULL) {
-        value_add_bytes(text, operations, bytes + 1, size - 1);
+    struct bytes rest = names_bytes(&operations->names, value);
+    struct bytes first = names_is_list(rest) ? names_take_item(&rest) : rest;
+    if (first.size > 0 && rest.size == 0) {
+        value_add_bytes(text, operations, first);
     } else {
         value_add(text, operations, value);
     }

@@ -17,37 +17,31 @@ static void put_string(struct sim_json_writer *json, const char *name,
 /* Writes an item as a string: other values by their text, a keyword without its
  * colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
-                     const uint8_t *bytes, uint32_t size)
+                     struct bytes item)
 {
     uint32_t skipped = 0;
-    if (size > 1 && bytes[0] == NAMES_OTHER) {
-        skipped = bytes[1] == ':' ? 2 : 1;
+    if (item.size > 1 && item.at[0] == NAMES_OTHER) {
+        skipped = item.at[1] == ':' ? 2 : 1;
     }
-    put_string(json, name, bytes + skipped, size - skipped);
+    put_string(json, name, item.at + skipped, item.size - skipped);
 }
 
 /* Writes a string, a list of strings, or null. */
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct operations *operations, uint64_t value)
 {
-    uint32_t size;
+    struct bytes bytes = names_bytes(&operations->names, value);
     if (value == 0) {
         sim_json_put_null(json, name);
-        return;
+    } else if (!names_is_list(bytes)) {
+        put_item(json, name, bytes);
+    } else {
+        sim_json_open_list(json, name);
+        while (bytes.size > 0) {
+            put_item(json, NULL, names_take_item(&bytes));
+        }
+        sim_json_close_list(json);
     }
-    const uint8_t *bytes =
-        sim_intern_bytes(operations->names.table, value, &size);
-    if (size == 0 || bytes[0] != NAMES_ITEM) {
-        put_item(json, name, bytes, size);
-        return;
-    }
-    sim_json_open_list(json, name);
-    for (uint32_t begin = 1, end; begin <= size; begin = end + 1) {
-        const uint8_t *next = memchr(bytes + begin, NAMES_ITEM, size - begin);
-        end = next != NULL ? (uint32_t)(next - bytes) : size;
-        put_item(json, NULL, bytes + begin, end - begin);
-    }
-    sim_json_close_list(json);
 }
 
 static const char *kind_name(const struct sim_history_request *request)
