@@ -57,11 +57,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     struct verdict verdict;
     struct sim_text text = {0};
-    struct sim_text json = {0};
     verdict_check(&verdict, file, size, &options);
     check_verdict(&verdict);
     verdict_add_text(&text, &verdict, "file");
-    verdict_add_json(&json, &verdict, "file");
+    struct sim_text json = {.bytes = verdict_json(&verdict, "file")};
+    json.size = strlen(json.bytes);
     check_is_text(&text);
     check_is_text(&json);
     verdict_free(&verdict);

@@ -14,14 +14,14 @@
 /* Positions in a longer text do not fit into 32 bits. */
 #define MAX_BYTES ((size_t)UINT32_MAX)
 
-/* Prints the text at once, and frees it. */
-static void print(struct sim_text *text)
+/* Prints the text at once, and frees it. It may be NULL. */
+static void print(char *text)
 {
-    if (text->bytes != NULL) {
-        fputs(text->bytes, stdout);
+    if (text != NULL) {
+        fputs(text, stdout);
         fflush(stdout);
     }
-    free(text->bytes);
+    free(text);
 }
 
 struct announcer {
@@ -33,7 +33,7 @@ static void announce(struct sim_linearizability_listener *base)
 {
     struct sim_text text = {0};
     verdict_add_failure(&text, ((struct announcer *)base)->name);
-    print(&text);
+    print(text.bytes);
 }
 
 static enum exit_code code_of(const struct verdict *verdict)
@@ -48,14 +48,12 @@ static enum exit_code code_of(const struct verdict *verdict)
 static enum exit_code check(const char *path, struct verdict_options options,
                             bool as_json)
 {
-    struct sim_text out = {0};
     size_t size = 0;
     char *text = input_read_any(path, MAX_BYTES, "history", &size);
     if (text == NULL) {
         if (as_json) {
-            verdict_add_json_unopened(&out, path, strerror(errno));
+            print(verdict_json_unopened(path, strerror(errno)));
         }
-        print(&out);
         return EXIT_BAD_INPUT;
     }
     struct announcer announcer = {{announce}, sim_strdup(input_name(path))};
@@ -64,11 +62,12 @@ static enum exit_code check(const char *path, struct verdict_options options,
     options.listener = as_json ? NULL : &announcer.base;
     verdict_check(&verdict, text, size, &options);
     if (as_json) {
-        verdict_add_json(&out, &verdict, path);
+        print(verdict_json(&verdict, path));
     } else {
+        struct sim_text out = {0};
         verdict_add_text(&out, &verdict, announcer.name);
+        print(out.bytes);
     }
-    print(&out);
     enum exit_code code = code_of(&verdict);
     verdict_free(&verdict);
     free(announcer.name);

@@ -1,10 +1,11 @@
-# From the text of a history to its verdict; the fuzzer uses them too.
-history_sources = files(
+command_sources += files(
+  'check.c',
+  'cmd_check_history.c',
   'data.c',
   'events.c',
   'fields.c',
   'formats.c',
-  'check.c',
+  'help.c',
   'log.c',
   'names.c',
   'notes.c',
@@ -19,5 +20,3 @@ history_sources = files(
   'verdict.c',
   'verdict_json.c',
 )
-
-command_sources += history_sources + files('cmd_check_history.c', 'help.c')

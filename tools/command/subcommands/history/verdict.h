@@ -57,9 +57,8 @@ void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
 
 /* --- verdict_json.c: one line for programs -------------------------------- */
 
-void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
-                      const char *path);
-void verdict_add_json_unopened(struct sim_text *text, const char *path,
-                               const char *why);
+/* Both return the line, to be freed. */
+char *verdict_json(const struct verdict *verdict, const char *path);
+char *verdict_json_unopened(const char *path, const char *why);
 
 #endif

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/history/value.h"
 #include "tools/command/subcommands/history/verdict.h"
 
@@ -160,17 +161,7 @@ static void put_notes(struct sim_json_writer *json,
     sim_json_close_list(json);
 }
 
-static void end_line(struct sim_text *text, struct sim_json_writer *json)
-{
-    sim_json_close_object(json);
-    sim_json_end_line(json);
-    sim_json_put_end(json);
-    sim_text_put(text, json->text);
-    sim_json_writer_clear(json);
-}
-
-void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
-                      const char *path)
+char *verdict_json(const struct verdict *verdict, const char *path)
 {
     const struct operations *operations = &verdict->operations;
     const struct sim_linearizability *found = &verdict->found;
@@ -199,16 +190,15 @@ void verdict_add_json(struct sim_text *text, const struct verdict *verdict,
     if (verdict->is_read) {
         put_notes(&json, operations);
     }
-    end_line(text, &json);
+    return json_finish(&json);
 }
 
-void verdict_add_json_unopened(struct sim_text *text, const char *path,
-                               const char *why)
+char *verdict_json_unopened(const char *path, const char *why)
 {
     struct sim_json_writer json = {0};
     sim_json_open_object(&json, NULL);
     sim_json_put_text(&json, "history", path);
     sim_json_put_null(&json, "linearizable");
     put_problem(&json, 0, why);
-    end_line(text, &json);
+    return json_finish(&json);
 }
