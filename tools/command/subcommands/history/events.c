@@ -38,17 +38,10 @@ bool events_is_fault(const struct event *event)
             (data_is(&event->type, "info") && event->function.begin != NULL));
 }
 
-/* Returns the note on a client's name, which holds the number of the operation
- * that it waits for. */
-static uint32_t *open_of(struct operations *operations, uint64_t client)
-{
-    return sim_intern_note(operations->names.table, client);
-}
-
 static bool begin(struct operations *operations, const struct event *event,
                   uint64_t client)
 {
-    uint32_t open = *open_of(operations, client);
+    uint32_t open = *operations_note(operations, client);
     if (open != SIM_INTERN_NO_NOTE) {
         return operations_refuse(
             operations, event->at,
@@ -68,7 +61,7 @@ static bool begin(struct operations *operations, const struct event *event,
         return false;
     }
     uint32_t number = operations_add(operations, &added);
-    *open_of(operations, client) = number;
+    *operations_note(operations, client) = number;
     operations->values =
         sim_grow(operations->values, &operations->values_capacity,
                  operations->count, sizeof *operations->values);
@@ -96,7 +89,7 @@ static bool is_about(struct operations *operations, const struct event *event,
 static bool end(struct operations *operations, const struct event *event,
                 enum event_type type, uint64_t client)
 {
-    uint32_t open = *open_of(operations, client);
+    uint32_t open = *operations_note(operations, client);
     if (open == SIM_INTERN_NO_NOTE && type == EVENT_INFO) {
         notes_skip(&operations->notes, SKIP_INFO, event->at);
         return true;
@@ -115,7 +108,7 @@ static bool end(struct operations *operations, const struct event *event,
             DATA_SHOWN(event->client),
             operations_line(operations, operation->began_at));
     }
-    *open_of(operations, client) = SIM_INTERN_NO_NOTE;
+    *operations_note(operations, client) = SIM_INTERN_NO_NOTE;
     if (type == EVENT_FAIL) {
         operation->outcome = SIM_HISTORY_FAILED;
     } else if (type == EVENT_OK) {

@@ -90,6 +90,11 @@ uint64_t operations_name(struct operations *operations,
     return name;
 }
 
+uint32_t *operations_note(struct operations *operations, uint64_t name)
+{
+    return sim_intern_note(operations->names.table, name);
+}
+
 bool operations_knows(const struct data_value *word,
                       struct sim_history_request *request)
 {

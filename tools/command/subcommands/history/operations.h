@@ -84,6 +84,10 @@ bool operations_refuse(struct operations *operations, const char *at,
 uint64_t operations_name(struct operations *operations,
                          const struct data_value *value);
 
+/* Returns the note on a name. That of a client, or of an operation's number in
+ * a trace, holds the operation that is open under it. */
+uint32_t *operations_note(struct operations *operations, uint64_t name);
+
 /* Sets what a word such as "read" or "cas" asks for. Returns false if the word
  * is unknown. */
 bool operations_knows(const struct data_value *word,

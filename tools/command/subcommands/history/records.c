@@ -1,12 +1,6 @@
 /* Reads the calls and answers in a trace (tools/manual/traces.md). */
 #include "tools/command/subcommands/history/formats.h"
 
-/* Returns the note on an operation's number, which is set while it is open. */
-static uint32_t *open_of(struct operations *operations, uint64_t number)
-{
-    return sim_intern_note(operations->names.table, number);
-}
-
 static bool take_call(struct operations *operations,
                       const struct fields *fields, uint64_t number)
 {
@@ -17,7 +11,7 @@ static bool take_call(struct operations *operations,
         .began_at = (size_t)(fields->map.begin - operations->text),
     };
     struct sim_history_request *request = &added.request;
-    if (*open_of(operations, number) != SIM_INTERN_NO_NOTE) {
+    if (*operations_note(operations, number) != SIM_INTERN_NO_NOTE) {
         return operations_refuse(operations, fields->map.begin,
                                  "operation %.*s has begun already",
                                  DATA_SHOWN(fields->of[FIELD_OPERATION]));
@@ -35,14 +29,14 @@ static bool take_call(struct operations *operations,
     request->value = operations_name(operations, &fields->of[FIELD_VALUE]);
     request->expected =
         operations_name(operations, &fields->of[FIELD_EXPECTED]);
-    *open_of(operations, number) = operations_add(operations, &added);
+    *operations_note(operations, number) = operations_add(operations, &added);
     return operations->problem == NULL;
 }
 
 static bool take_answer(struct operations *operations,
                         const struct fields *fields, uint64_t number)
 {
-    uint32_t open = *open_of(operations, number);
+    uint32_t open = *operations_note(operations, number);
     if (open == SIM_INTERN_NO_NOTE) {
         return operations_refuse(operations, fields->map.begin,
                                  "operation %.*s has an answer, but is not "
@@ -51,7 +45,7 @@ static bool take_answer(struct operations *operations,
     }
     struct operation *operation = &operations->items[open];
     enum sim_history_kind kind = operation->request.kind;
-    *open_of(operations, number) = SIM_INTERN_NO_NOTE;
+    *operations_note(operations, number) = SIM_INTERN_NO_NOTE;
     operation->outcome = SIM_HISTORY_RETURNED;
     operation->ended = operations->n_moments++;
     operation->ended_at = (size_t)(fields->map.begin - operations->text);

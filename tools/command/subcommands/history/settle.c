@@ -12,11 +12,6 @@
 /* The note of a name loses one of these bits when the file has it so. */
 enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
 
-static uint32_t *note_of(struct operations *operations, uint64_t name)
-{
-    return sim_intern_note(operations->names.table, name);
-}
-
 uint64_t settle_name(struct operations *operations,
                      const struct data_value *value)
 {
@@ -26,14 +21,14 @@ uint64_t settle_name(struct operations *operations,
         return name;
     }
     if (value->kind == DATA_STRING) {
-        *note_of(operations, name) &= ~(uint32_t)NOT_A_STRING;
+        *operations_note(operations, name) &= ~(uint32_t)NOT_A_STRING;
     } else if (value->kind == DATA_WORD) {
         size_t size = (size_t)(value->end - value->begin);
         if (size != names->size ||
             memcmp(names->bytes, value->begin, size) != 0) {
             name = names_add_bytes(names, value->begin, size);
         }
-        *note_of(operations, name) &= ~(uint32_t)NOT_A_NUMBER;
+        *operations_note(operations, name) &= ~(uint32_t)NOT_A_NUMBER;
     }
     return name;
 }
@@ -70,11 +65,12 @@ static uint64_t *find_meanings(struct operations *operations, bool has_appends)
     uint64_t *meanings = sim_calloc(n, sizeof *meanings);
     uint64_t both = 0;
     for (size_t name = 1; name < n; name++) {
-        uint32_t note = *note_of(operations, name);
+        uint32_t note = *operations_note(operations, name);
         bool is_number = is_lines && (note & NOT_A_NUMBER) == 0;
         meanings[name] = is_number ? as_number(operations, name) : name;
         if (is_number && both == 0 &&
-            (note & *note_of(operations, meanings[name]) & NOT_A_STRING) == 0) {
+            (note & *operations_note(operations, meanings[name]) &
+             NOT_A_STRING) == 0) {
             both = name;
         }
     }
