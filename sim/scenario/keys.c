@@ -139,6 +139,11 @@ static const struct sim_key *find_below(const struct sim_key *key,
     return NULL;
 }
 
+const struct sim_key *sim_key_below(const struct sim_key *key, const char *name)
+{
+    return find_below(key, name, strlen(name));
+}
+
 const struct sim_key *sim_key_find(const char *path)
 {
     const struct sim_key *key = &sim_key_top;

@@ -166,6 +166,10 @@ void sim_keys_changes(const struct sim_key *table, struct sim_keys *keys);
 /* Lists the keys in the value of `key`, or in its items. */
 void sim_keys_below(const struct sim_key *key, struct sim_keys *keys);
 
+/* Returns the one of these keys that has this name, or NULL. */
+const struct sim_key *sim_key_below(const struct sim_key *key,
+                                    const char *name);
+
 /* Lists the variants of a type that take `key` beside them. */
 void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
                      struct sim_keys *keys);

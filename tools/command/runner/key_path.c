@@ -18,19 +18,6 @@ const struct sim_key *key_path_end(const struct key_path *path)
     return path->count > 0 ? &path->parts[path->count - 1].key : &sim_key_top;
 }
 
-static const struct sim_key *find_below(const struct sim_key *key,
-                                        const char *name)
-{
-    struct sim_keys keys;
-    sim_keys_below(key, &keys);
-    for (size_t i = 0; i < keys.count; i++) {
-        if (strcmp(keys.names[i], name) == 0) {
-            return keys.rows[i];
-        }
-    }
-    return NULL;
-}
-
 static const char *nearest_below(const struct sim_key *key, const char *name)
 {
     struct sim_keys keys;
@@ -183,8 +170,9 @@ static struct key_part *add_part(struct key_path *path, const char *name,
 static bool goes_within(const struct sim_key *list, const struct sim_key *row,
                         const char *next)
 {
-    return next == NULL || is_place(next) || find_below(row, next) != NULL ||
-           (find_below(list, next) == NULL && nearest_below(row, next) != NULL);
+    return next == NULL || is_place(next) || sim_key_below(row, next) != NULL ||
+           (sim_key_below(list, next) == NULL &&
+            nearest_below(row, next) != NULL);
 }
 
 /* Adds a percentile such as 99.9, which has a dot of its own. */
@@ -203,7 +191,7 @@ static bool read_names(struct key_path *path, const struct arguments *names,
     for (size_t i = 0; i < names->count; i++) {
         const char *name = names->argv[i];
         const struct sim_key key = *key_path_end(path);
-        const struct sim_key *row = find_below(&key, name);
+        const struct sim_key *row = sim_key_below(&key, name);
         if (path->count + 2 > KEY_PATH_MAX_PARTS) {
             return refuse(&key, names, i, problem);
         }

@@ -22,12 +22,9 @@ static const struct sim_key_type any_type = {.form = SIM_FORM_WORD};
 
 static struct sim_key key_of_member(const struct sim_key *key, const char *name)
 {
-    struct sim_keys keys;
-    sim_keys_below(key, &keys);
-    for (size_t i = 0; i < keys.count; i++) {
-        if (strcmp(keys.names[i], name) == 0) {
-            return *keys.rows[i];
-        }
+    const struct sim_key *row = sim_key_below(key, name);
+    if (row != NULL) {
+        return *row;
     }
     return strcmp(name, "one_of") == 0 ? *key
                                        : (struct sim_key){.type = &any_type};

@@ -22,17 +22,11 @@ struct edits {
 
 struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child)
 {
-    struct sim_keys keys;
     if (child->string == NULL) {
         return sim_key_item(key);
     }
-    sim_keys_below(key, &keys);
-    for (size_t i = 0; i < keys.count; i++) {
-        if (strcmp(keys.names[i], child->string) == 0) {
-            return *keys.rows[i];
-        }
-    }
-    return (struct sim_key){0};
+    const struct sim_key *row = sim_key_below(key, child->string);
+    return row != NULL ? *row : (struct sim_key){0};
 }
 
 /* NOLINTBEGIN(misc-no-recursion): JSON is nested. */
