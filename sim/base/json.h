@@ -147,7 +147,7 @@ char *sim_json_pointer(const struct sim_json *json,
 const char *sim_json_nearest(const char *word, const char *const *words,
                              size_t n_words);
 
-/* Frees everything and hands over the problems, in the order of the text. */
+/* Frees everything. `problems`, unless NULL, gets them in the text's order. */
 void sim_json_close(struct sim_json *json,
                     struct sim_scenario_problems *problems);
 

@@ -470,6 +470,6 @@ bool program__take_answer(struct program_node *node,
                        is_json ? has_known_key(&json)
                                : strncmp(line, "{\"", 2) == 0);
     }
-    program__close_json(&json);
+    sim_json_close(&json, NULL);
     return node->child.problem[0] == '\0';
 }

@@ -271,9 +271,6 @@ bool program__is_true(struct sim_json *json,
 /* Returns a member of the whole line that is a string, or NULL. */
 const char *program__text(const struct sim_json *json, const char *name);
 
-/* Closes the JSON, and drops its problems. */
-void program__close_json(struct sim_json *json);
-
 /* Returns which of `n` words the value is. */
 size_t program__word(struct sim_json *json, const struct sim_json_value *value,
                      const char *const *words, size_t n);

@@ -342,13 +342,6 @@ void program__message(struct sim_json *json, const struct sim_json_value *value,
     }
 }
 
-void program__close_json(struct sim_json *json)
-{
-    struct sim_scenario_problems problems;
-    sim_json_close(json, &problems);
-    sim_scenario_problems_free(&problems);
-}
-
 void program__classify_nothing(const uint8_t *bytes, size_t size,
                                struct sim_message *message)
 {
@@ -365,7 +358,7 @@ void program__classify(const uint8_t *bytes, size_t size,
     if (sim_json_open_foreign(&json, (const char *)bytes, size)) {
         program__message(&json, sim_json_top(&json), message);
     }
-    program__close_json(&json);
+    sim_json_close(&json, NULL);
 }
 
 static void describe_keys(struct sim_message message, size_t size, char *text)
@@ -438,5 +431,5 @@ void program__describe(const uint8_t *bytes, size_t size, char *text)
                  has_keys && own != NULL ? ", " : "", own != NULL ? own : "");
     sim_utf8_clean(text);
     terminal_make_plain(text, TERMINAL_ONE_LINE);
-    program__close_json(&json);
+    sim_json_close(&json, NULL);
 }

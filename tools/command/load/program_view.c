@@ -108,7 +108,7 @@ bool program__serve_role(struct program_node *node, const char *line)
     }
     sim_json_close_list(&node->line);
     sim_json_end_line(&node->line);
-    program__close_json(&json);
+    sim_json_close(&json, NULL);
     return true;
 }
 

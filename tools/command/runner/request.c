@@ -263,7 +263,6 @@ static void set(struct sim_text *text, const char *bytes,
 static char *expect_rules(char *bytes, size_t *size)
 {
     struct sim_json json = {0};
-    struct sim_scenario_problems problems = {0};
     struct sim_text text = {0};
     if (sim_json_open(&json, bytes, *size) &&
         sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
@@ -278,8 +277,7 @@ static char *expect_rules(char *bytes, size_t *size)
                 "\"keeps_rules\": true");
         }
     }
-    sim_json_close(&json, &problems);
-    sim_scenario_problems_free(&problems);
+    sim_json_close(&json, NULL);
     if (text.bytes == NULL) {
         return bytes;
     }
@@ -290,10 +288,8 @@ static char *expect_rules(char *bytes, size_t *size)
 
 static char *adapt(const struct run_request *request, char *bytes, size_t *size)
 {
-    struct sim_scenario_problems problems = {0};
-    struct sim_scenario *valid = input_try(bytes, *size, NULL, &problems);
+    struct sim_scenario *valid = sim_scenario_parse(bytes, *size, NULL, NULL);
     cJSON *tree = valid != NULL ? cJSON_ParseWithLength(bytes, *size) : NULL;
-    sim_scenario_problems_free(&problems);
     sim_scenario_free(valid);
     if (tree == NULL) {
         return bytes;

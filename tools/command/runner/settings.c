@@ -323,20 +323,17 @@ static void refuse(struct attempt attempt, const char *file,
 static cJSON *parse(const char *bytes, size_t size)
 {
     struct sim_json json = {0};
-    struct sim_scenario_problems problems = {0};
     bool is_object = sim_json_open(&json, bytes, size) &&
                      sim_json_top(&json)->kind == SIM_JSON_OBJECT;
-    sim_json_close(&json, &problems);
-    sim_scenario_problems_free(&problems);
+    sim_json_close(&json, NULL);
     return is_object ? cJSON_ParseWithLength(bytes, size) : NULL;
 }
 
 static bool is_valid(const char *bytes, size_t size)
 {
-    struct sim_scenario_problems problems = {0};
-    sim_scenario_free(sim_scenario_parse(bytes, size, NULL, &problems));
-    bool good = problems.count == 0;
-    sim_scenario_problems_free(&problems);
+    struct sim_scenario *scenario = sim_scenario_parse(bytes, size, NULL, NULL);
+    bool good = scenario != NULL;
+    sim_scenario_free(scenario);
     return good;
 }
 

@@ -10,9 +10,7 @@
 static void remark_with(const char *text, size_t size, uint64_t seed,
                         struct sim_remarks *remarks)
 {
-    struct sim_scenario_problems problems = {0};
-    struct sim_scenario *scenario =
-        sim_scenario_parse(text, size, &seed, &problems);
+    struct sim_scenario *scenario = sim_scenario_parse(text, size, &seed, NULL);
     if (scenario != NULL) {
         for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
             scenario->nemeses[i].enabled = true; /* whatever its "chance" */
@@ -20,7 +18,6 @@ static void remark_with(const char *text, size_t size, uint64_t seed,
         sim_scenario_remark(scenario, remarks);
     }
     sim_scenario_free(scenario);
-    sim_scenario_problems_free(&problems);
 }
 
 static void place(const struct sim_remarks *remarks, struct sim_json *json)

@@ -23,17 +23,15 @@ struct waits {
 
 static struct waits waits_of(const struct shrunk *shrunk)
 {
-    struct sim_scenario_problems problems;
     if (!shrunk->run.stalls) {
         return (struct waits){0, 0};
     }
     char *text = json_print(shrunk->scenario);
     struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &shrunk->run.seed, &problems);
+        sim_scenario_parse(text, strlen(text), &shrunk->run.seed, NULL);
     struct waits waits = {SHORT_WAIT * scenario->raft.election_timeout_max_us,
                           scenario->expect.progress_within_us};
     sim_scenario_free(scenario);
-    sim_scenario_problems_free(&problems);
     free(text);
     return waits.short_us < waits.whole_us && waits.whole_us != SIM_UNLIMITED
                ? waits

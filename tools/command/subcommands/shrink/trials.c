@@ -74,12 +74,10 @@ void trials_run_child(const struct trials *trials, struct child *child,
 static struct sim_scenario *parse(struct trials *trials,
                                   const struct trial *trial)
 {
-    struct sim_scenario_problems problems;
     char *text = json_print(trial->scenario);
     struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &trial->seed, &problems);
+        sim_scenario_parse(text, strlen(text), &trial->seed, NULL);
     trials->spent += strlen(text) / BYTES_READ_IN_A_STEP;
-    sim_scenario_problems_free(&problems);
     free(text);
     if (scenario != NULL && trial->wait_us > 0 &&
         scenario->expect.progress_within_us > trial->wait_us &&
