@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/stall/internal.h"
 
 static void count(struct stall_counts *counts, const struct rec_message *sent)
@@ -147,13 +148,6 @@ static void measure_steps(const struct sim_recorder *rec,
     }
 }
 
-static int compare_times(const void *left, const void *right)
-{
-    uint64_t a = *(const uint64_t *)left;
-    uint64_t b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
-
 static void measure_operations(const struct sim_recorder *rec,
                                struct sim_interval time,
                                struct stall_activity *activity)
@@ -180,7 +174,7 @@ static void measure_operations(const struct sim_recorder *rec,
         }
     }
     answers[n++] = time.until_us;
-    qsort(answers, n, sizeof *answers, compare_times);
+    qsort(answers, n, sizeof *answers, sim_compare_numbers);
     for (size_t i = 0; i < n; i++) {
         stall__close_gap(&activity->unanswered, &time.from_us, answers[i]);
     }

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/tree.h"
@@ -27,11 +28,6 @@ struct census {
     uint64_t cpu_ticks;
     uint32_t n_busy;
 };
-
-static uint64_t lesser(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
 {
@@ -62,20 +58,21 @@ static struct stopwatch_sample sample_of(pid_t process, uint64_t now_us)
     return (struct stopwatch_sample){
         .wall_us = now_us,
         .cpu_us = census.cpu_ticks * 1000000u / (uint64_t)sysconf(_SC_CLK_TCK),
-        .n_busy = (uint32_t)lesser(census.n_busy,
-                                   (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
+        .n_busy = (uint32_t)sim_lesser(
+            census.n_busy, (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
 }
 
 void stopwatch_add(struct stopwatch *watch, struct stopwatch_sample sample)
 {
-    uint64_t gap_us = lesser(sample.wall_us - watch->wall_us, LONGEST_GAP_US);
+    uint64_t gap_us =
+        sim_lesser(sample.wall_us - watch->wall_us, LONGEST_GAP_US);
     /* The sum falls if a descendant ends and no other one reaps it. */
-    uint64_t used_us = sample.cpu_us - lesser(sample.cpu_us, watch->cpu_us);
+    uint64_t used_us = sample.cpu_us - sim_lesser(sample.cpu_us, watch->cpu_us);
     if (watch->has_sample && sample.n_busy > 0) {
-        watch->taken_us += lesser(used_us / sample.n_busy, LONGEST_GAP_US);
+        watch->taken_us += sim_lesser(used_us / sample.n_busy, LONGEST_GAP_US);
     } else if (watch->has_sample) {
         watch->taken_us += gap_us;
-        watch->asleep_us += gap_us - lesser(gap_us, used_us);
+        watch->asleep_us += gap_us - sim_lesser(gap_us, used_us);
     }
     watch->has_sample = true;
     watch->wall_us = sample.wall_us;
@@ -87,7 +84,7 @@ bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
 {
     uint64_t now_us = wall_clock_us();
     if (now_us - watch->wall_us >=
-        lesser(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
+        sim_lesser(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
         stopwatch_add(watch, sample_of(process, now_us));
     }
     return watch->taken_us >= limit_us;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 
 bool hunt__is_found(const struct hunt_start *start)
@@ -69,16 +70,9 @@ static uint64_t figure_of(const struct hunt_start *start,
     return NEVER;
 }
 
-static int compare_numbers(const void *a, const void *b)
-{
-    uint64_t left = *(const uint64_t *)a;
-    uint64_t right = *(const uint64_t *)b;
-    return left < right ? -1 : left > right ? 1 : 0;
-}
-
 uint64_t hunt__median_of(uint64_t *numbers, size_t count)
 {
-    qsort(numbers, count, sizeof *numbers, compare_numbers);
+    qsort(numbers, count, sizeof *numbers, sim_compare_numbers);
     return numbers[count / 2];
 }
 

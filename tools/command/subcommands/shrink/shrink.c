@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/subcommands/shrink/script.h"
@@ -32,16 +33,6 @@
 #define SEEDS_TO_BE_SURE 200u
 #define FEWEST_SEEDS 3u
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
-static uint64_t most(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
-
 /* --- sizes ---------------------------------------------------------------- */
 
 bool shrunk_is_script(const struct shrunk *shrunk)
@@ -54,7 +45,7 @@ uint64_t shrunk_actions(const struct shrunk *shrunk)
 {
     uint64_t written = script_size(shrunk->scenario);
     return shrunk_is_script(shrunk) ? written
-                                    : most(written, shrunk->run.actions);
+                                    : sim_greater(written, shrunk->run.actions);
 }
 
 uint64_t shrunk_weight(const struct shrunk *shrunk)
@@ -93,8 +84,8 @@ void shrunk_assign(struct shrunk *to, const struct shrunk *from)
 static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
                        uint64_t fewest)
 {
-    uint64_t cost = most(shrink->best.run.cost, SHORT_RUN);
-    return (uint32_t)most(n_short * SHORT_RUN / cost, fewest);
+    uint64_t cost = sim_greater(shrink->best.run.cost, SHORT_RUN);
+    return (uint32_t)sim_greater(n_short * SHORT_RUN / cost, fewest);
 }
 
 /* Does the same for runs that all have to fail. Each death takes a process. */
@@ -107,8 +98,8 @@ static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
 
 uint64_t shrink_effort(const struct shrink *shrink)
 {
-    return most((uint64_t)shrink->seeds_per_change * SHORT_RUN,
-                shrink->best.run.cost);
+    return sim_greater((uint64_t)shrink->seeds_per_change * SHORT_RUN,
+                       shrink->best.run.cost);
 }
 
 void shrink_begin_stage(struct shrink *shrink, const char *stage)
@@ -181,8 +172,8 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
     const struct trial_result *run = &shrink->best.run;
     bool certain = form == SHRINK_CERTAIN;
     bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
-    uint64_t steps = least(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
-                           shrink->first.steps);
+    uint64_t steps = sim_lesser(
+        run->steps + (may_grow ? run->steps / 2 + 64 : 0), shrink->first.steps);
     /* Nothing tells how far a stall has come before it is over. */
     uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
     uint32_t n_seeds = shrink->seeds_per_change *
@@ -197,7 +188,7 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
         .run_cost = run->cost,
         .budget = certain ? SIM_UNLIMITED : shrink_effort(shrink),
         .most_steps = steps,
-        .max_steps = least(steps + more, shrink->most_all_steps + 1),
+        .max_steps = sim_lesser(steps + more, shrink->most_all_steps + 1),
         .wait_us = shrink->wait_us};
 }
 
@@ -287,7 +278,7 @@ bool shrink_try_variants(struct shrink *shrink,
 {
     enum shrink_form form = shrink->best.form;
     uint64_t budget =
-        RUNS_OF_A_VARIANT * most(shrink->best.run.cost, SHORT_RUN);
+        RUNS_OF_A_VARIANT * sim_greater(shrink->best.run.cost, SHORT_RUN);
     struct trial each[SHRINK_VARIANTS];
     struct trial_result run;
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
@@ -365,7 +356,7 @@ bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
     bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
     for (size_t chunk = changes->count; chunk > 0;) {
         size_t n_open = try_chunks(shrink, changes, chosen, chunk, gain);
-        chunk = chunk == 1 ? 0 : (least(chunk, n_open) + 1) / 2;
+        chunk = chunk == 1 ? 0 : (sim_lesser(chunk, n_open) + 1) / 2;
     }
     free(chosen);
     return shrink->n_taken > n_taken;

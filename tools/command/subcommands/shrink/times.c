@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/subcommands/shrink/script.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
@@ -100,13 +101,6 @@ struct gaps {
     size_t n_moments;
 };
 
-static int compare_times(const void *left, const void *right)
-{
-    uint64_t a = *(const uint64_t *)left;
-    uint64_t b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
-
 static void find_moments(struct gaps *gaps)
 {
     const cJSON *steps = get(gaps->script, "faults");
@@ -120,7 +114,7 @@ static void find_moments(struct gaps *gaps)
         all[n++] = time_of(step, "at");
         all[n++] = time_of(step, "at") + time_of(step, "for");
     }
-    qsort(all, n, sizeof *all, compare_times);
+    qsort(all, n, sizeof *all, sim_compare_numbers);
     gaps->moments = all;
     gaps->n_moments = 1;
     for (size_t i = 1; i < n; i++) {
@@ -133,8 +127,8 @@ static void find_moments(struct gaps *gaps)
 static uint64_t moved(const struct gaps *gaps, const uint64_t *times,
                       uint64_t us)
 {
-    const uint64_t *moment =
-        bsearch(&us, gaps->moments, gaps->n_moments, sizeof us, compare_times);
+    const uint64_t *moment = bsearch(&us, gaps->moments, gaps->n_moments,
+                                     sizeof us, sim_compare_numbers);
     return times[moment - gaps->moments];
 }
 
