@@ -12,9 +12,7 @@ struct edit {
 
 struct edits {
     struct shrink_changes base;
-    const struct shrink *shrink;
     edit_rule *rule;
-    uint64_t parameter;
     cJSON *scenario;    /* as it was before any of them; owned */
     struct edit *items; /* in the order of the text */
     size_t capacity;
@@ -35,6 +33,8 @@ static void collect(struct edits *edits, const struct place *above)
     for (const cJSON *item = above->item->child; item != NULL;
          item = item->next) {
         const struct place place = {
+            .shrink = above->shrink,
+            .parameter = above->parameter,
             .item = item,
             .key = edits_key_below(&above->key, item),
             .section = above->depth == 0 ? item->string : above->section,
@@ -45,7 +45,7 @@ static void collect(struct edits *edits, const struct place *above)
         if (place.key.type == NULL || is_mute(item)) {
             continue;
         }
-        cJSON *value = edits->rule(edits->shrink, &place, edits->parameter);
+        cJSON *value = edits->rule(&place);
         if (value != NULL) {
             edits->items =
                 sim_grow(edits->items, &edits->capacity, edits->base.count + 1,
@@ -95,12 +95,10 @@ static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
 static struct edits edits_new(const struct shrink *shrink, cJSON *scenario,
                               edit_rule *rule, uint64_t parameter)
 {
-    struct edits edits = {.base.apply = apply,
-                          .shrink = shrink,
-                          .rule = rule,
-                          .parameter = parameter,
-                          .scenario = scenario};
-    collect(&edits, &(struct place){.item = scenario, .key = sim_key_top});
+    struct edits edits = {
+        .base.apply = apply, .rule = rule, .scenario = scenario};
+    collect(&edits,
+            &(struct place){shrink, parameter, scenario, .key = sim_key_top});
     return edits;
 }
 

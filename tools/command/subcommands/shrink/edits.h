@@ -9,8 +9,10 @@
 #include "tools/command/subcommands/shrink/shrink.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
-/* A value in the best scenario. */
+/* A rule gets this about a value in the best scenario. */
 struct place {
+    const struct shrink *shrink;
+    uint64_t parameter; /* Its meaning depends on the rule. */
     const cJSON *item;
     struct sim_key key;  /* its row */
     const char *section; /* the top-level key that it is, or is within */
@@ -20,8 +22,7 @@ struct place {
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is
  * nothing to try. The values within one that is changed are not visited. */
-typedef cJSON *edit_rule(const struct shrink *shrink, const struct place *place,
-                         uint64_t parameter);
+typedef cJSON *edit_rule(const struct place *place);
 
 /* Makes as many of the rule's changes as possible. Lists and sections that
  * become empty go as well. Returns true if any. */

@@ -90,11 +90,10 @@ static bool try_without(struct shrink *shrink, unsigned first, unsigned last)
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
 
-bool nodes_cut(struct shrink *shrink, uint64_t unused)
+bool nodes_cut(struct shrink *shrink)
 {
     unsigned n = shrink_nodes_of(shrink->best.scenario);
     bool any = false;
-    (void)unused;
     /* Few at first, which cost little, and then by ever larger strides. */
     for (unsigned left = 1; left < n && !any; left += 1 + left / 6) {
         any = try_without(shrink, left + 1, n);
@@ -111,11 +110,10 @@ bool nodes_cut(struct shrink *shrink, uint64_t unused)
     return any;
 }
 
-bool nodes_stop(struct shrink *shrink, uint64_t unused)
+bool nodes_stop(struct shrink *shrink)
 {
     unsigned n = shrink_nodes_of(shrink->best.scenario);
     bool any = false;
-    (void)unused;
     for (unsigned node = 1; node <= n && !shrink_is_over(shrink); node++) {
         cJSON *changed = shrink_copy(shrink);
         cJSON *step = cJSON_Parse(

@@ -17,9 +17,9 @@ void nodes_keep(const struct shrink *shrink, struct cJSON *scenario,
                 unsigned left);
 
 /* Keeps only the first nodes, as few as possible, or else all but any one. */
-bool nodes_cut(struct shrink *shrink, uint64_t unused);
+bool nodes_cut(struct shrink *shrink);
 
 /* Stops, from the start, the nodes of a script that only have to be members. */
-bool nodes_stop(struct shrink *shrink, uint64_t unused);
+bool nodes_stop(struct shrink *shrink);
 
 #endif

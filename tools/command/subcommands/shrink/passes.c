@@ -5,9 +5,10 @@
 #include "tools/command/subcommands/shrink/values.h"
 #include "tools/command/subcommands/shrink/variants.h"
 
-/* A function, or else a rule for single values. */
+/* A pass has one of the two functions, or else a rule for single values. */
 struct pass {
-    bool (*run)(struct shrink *shrink, uint64_t parameter);
+    bool (*run)(struct shrink *shrink);
+    bool (*run_with)(struct shrink *shrink, uint64_t parameter);
     edit_rule *rule;
     uint64_t parameter;
     enum shrink_gain gain; /* for the rule */
@@ -15,20 +16,18 @@ struct pass {
     bool repeats;          /* for as long as it changes something */
 };
 
-static bool try_seeds(struct shrink *shrink, uint64_t unused)
+static bool try_seeds(struct shrink *shrink)
 {
-    (void)unused;
     return shrink->best.form != SHRINK_CERTAIN &&
            shrink_try_seeds(shrink, SHRINK_LIGHTER);
 }
 
 /* Leaves out the nemeses that never strike, which changes the others' draws. */
-static bool drop_mutes(struct shrink *shrink, uint64_t unused)
+static bool drop_mutes(struct shrink *shrink)
 {
     cJSON *changed = shrink_copy(shrink);
     cJSON *nemeses = get(changed, "nemeses");
     int n = cJSON_GetArraySize(nemeses);
-    (void)unused;
     for (int i = n - 1; i >= 0; i--) {
         if (is_mute(cJSON_GetArrayItem(nemeses, i))) {
             cJSON_DeleteItemFromArray(nemeses, i);
@@ -44,12 +43,6 @@ static bool drop_mutes(struct shrink *shrink, uint64_t unused)
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
 
-static bool write_elections(struct shrink *shrink, uint64_t unused)
-{
-    (void)unused;
-    return shrink_write_elections(shrink);
-}
-
 /* The largest cuts come first, because all later trials are then cheaper. */
 static const struct pass reducing[] = {
     {.run = times_cut},
@@ -58,13 +51,13 @@ static const struct pass reducing[] = {
     {.rule = values_mute},
     {.rule = values_drop_action},
     {.run = variants_try, .repeats = true},
-    {.run = settings_simplify, .parameter = 0},
-    {.run = settings_simplify, .parameter = 1},
+    {.run_with = settings_simplify, .parameter = 0},
+    {.run_with = settings_simplify, .parameter = 1},
     {.rule = values_drop, .parameter = 2},
     {.run = drop_mutes},
     {.run = try_seeds},
-    {.run = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
-    {.run = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},
+    {.run_with = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
+    {.run_with = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},
     {.rule = values_lessen, .parameter = 1},
     {.rule = values_lessen, .parameter = 2},
     {.rule = values_lessen, .repeats = true},
@@ -76,15 +69,15 @@ static const struct pass reducing[] = {
     {.rule = values_fix, .parameter = 2},
     {.rule = values_certain},
     {.rule = values_halve, .gain = SHRINK_LIGHTER, .repeats = true},
-    {.run = write_elections, .from = SHRINK_CERTAIN},
+    {.run = shrink_write_elections, .from = SHRINK_CERTAIN},
     {.run = times_move_steps, .from = SHRINK_CERTAIN},
     {.run = nodes_stop, .from = SHRINK_CERTAIN},
 };
 
 static const struct pass polishing[] = {
-    {.run = times_round_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
-    {.run = times_round_gaps, .parameter = 1000, .from = SHRINK_SCRIPT},
-    {.run = times_round_gaps, .parameter = 100, .from = SHRINK_SCRIPT},
+    {.run_with = times_round_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
+    {.run_with = times_round_gaps, .parameter = 1000, .from = SHRINK_SCRIPT},
+    {.run_with = times_round_gaps, .parameter = 100, .from = SHRINK_SCRIPT},
     {.rule = values_round, .parameter = 10000, .gain = SHRINK_ROUNDER},
     {.rule = values_round, .parameter = 1000, .gain = SHRINK_ROUNDER},
     {.rule = values_round, .parameter = 100, .gain = SHRINK_ROUNDER},
@@ -97,9 +90,13 @@ static bool run_pass(struct shrink *shrink, const struct pass *pass)
     bool any = false;
     bool again = shrink->best.form >= pass->from;
     while (again && !shrink_is_over(shrink)) {
-        again = pass->run != NULL ? pass->run(shrink, pass->parameter)
-                                  : edits_try(shrink, pass->rule,
-                                              pass->parameter, pass->gain);
+        if (pass->run != NULL) {
+            again = pass->run(shrink);
+        } else if (pass->run_with != NULL) {
+            again = pass->run_with(shrink, pass->parameter);
+        } else {
+            again = edits_try(shrink, pass->rule, pass->parameter, pass->gain);
+        }
         any = any || again;
         again = again && pass->repeats;
     }

@@ -42,10 +42,10 @@ static struct setting setting_of(const cJSON *scenario, const char *section,
     return setting;
 }
 
-bool settings_have(const struct shrink *shrink, const struct place *place)
+bool settings_have(const struct place *place)
 {
     return place->depth == 2 && place->item->string != NULL &&
-           setting_of(shrink->best.scenario, place->section, &place->key)
+           setting_of(place->shrink->best.scenario, place->section, &place->key)
                    .values[0] != NULL;
 }
 

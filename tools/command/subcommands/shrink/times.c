@@ -64,12 +64,11 @@ static bool try_duration(struct shrink *shrink, uint64_t us)
 
 /* Tries short durations first, which together cost about as much as the
  * last. */
-bool times_cut(struct shrink *shrink, uint64_t unused)
+bool times_cut(struct shrink *shrink)
 {
     static const uint64_t digits[] = {1, 2, 5};
     uint64_t failed_us = shrink->best.run.time_us;
     uint64_t us = 0;
-    (void)unused;
     for (uint64_t unit_us = BEAT_US; us <= failed_us; unit_us *= 10) {
         for (size_t i = 0; i < 3 && us <= failed_us; i++) {
             us = digits[i] * unit_us;
@@ -225,11 +224,10 @@ bool times_round_gaps(struct shrink *shrink, uint64_t grid_us)
 
 /* --- the order ------------------------------------------------------------ */
 
-bool times_move_steps(struct shrink *shrink, uint64_t unused)
+bool times_move_steps(struct shrink *shrink)
 {
     int n = cJSON_GetArraySize(get(shrink->best.scenario, "faults"));
     bool any = false;
-    (void)unused;
     for (int i = 0; i < n && n <= MOST_STEPS_TO_MOVE; i++) {
         for (int j = i + 1; j < n && !shrink_is_over(shrink); j++) {
             cJSON *changed = shrink_copy(shrink);

@@ -9,7 +9,7 @@
 void shrink_end_at(struct cJSON *scenario, uint64_t duration_us);
 
 /* Cuts the run to the shortest round duration that still fails. */
-bool times_cut(struct shrink *shrink, uint64_t unused);
+bool times_cut(struct shrink *shrink);
 
 /* Returns a round time before the best's failure, but not long before. */
 uint64_t times_draw_end_us(struct shrink *shrink);
@@ -28,6 +28,6 @@ bool times_round_gaps(struct shrink *shrink, uint64_t grid_us);
 
 /* Tries each step of a short script directly after each later one, because a
  * client that asks before there is a leader asks again and again. */
-bool times_move_steps(struct shrink *shrink, uint64_t unused);
+bool times_move_steps(struct shrink *shrink);
 
 #endif

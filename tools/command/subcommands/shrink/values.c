@@ -33,7 +33,7 @@ static bool is_of_action(const struct place *place)
 
 /* Returns whether another value, or none, would change the question: what is
  * expected, logs that have to fit each other, what the nodes are promised. */
-static bool is_given(const struct shrink *shrink, const struct place *place)
+static bool is_given(const struct place *place)
 {
     if (is_in(place, "expect")) {
         return !is_named(place, "keeps_promises") &&
@@ -42,15 +42,13 @@ static bool is_given(const struct shrink *shrink, const struct place *place)
     return (is_in(place, "initial") && place->depth > 1) ||
            is_named(place, "clock_drift") || is_named(place, "fifo") ||
            ((place->is_of_raft || is_named(place, "timeout")) &&
-            settings_may_stall(shrink));
+            settings_may_stall(place->shrink));
 }
 
 /* --- leaving out ---------------------------------------------------------- */
 
-cJSON *values_mute(const struct shrink *shrink, const struct place *place,
-                   uint64_t parameter)
+cJSON *values_mute(const struct place *place)
 {
-    (void)shrink, (void)parameter;
     return is_in(place, "nemeses") && place->depth == 2 ? new_mute() : NULL;
 }
 
@@ -67,18 +65,15 @@ static bool is_action(const struct place *place)
     return (is_in(place, "faults") && place->depth == 2) || is_rule(place);
 }
 
-cJSON *values_drop_action(const struct shrink *shrink,
-                          const struct place *place, uint64_t parameter)
+cJSON *values_drop_action(const struct place *place)
 {
-    (void)shrink, (void)parameter;
     return is_action(place) ? cJSON_CreateNull() : NULL;
 }
 
 /* Returns whether it keeps chance out of the elections. */
-static bool pins_elections(const struct shrink *shrink,
-                           const struct place *place)
+static bool pins_elections(const struct place *place)
 {
-    return shrink->best.form == SHRINK_CERTAIN && is_in(place, "raft") &&
+    return place->shrink->best.form == SHRINK_CERTAIN && is_in(place, "raft") &&
            (is_named(place, "election_timeout") ||
             is_named(place, "random_seed"));
 }
@@ -108,48 +103,43 @@ static bool narrows_rule(const struct place *place)
             is_named(place, "number"));
 }
 
-cJSON *values_drop(const struct shrink *shrink, const struct place *place,
-                   uint64_t parameter)
+cJSON *values_drop(const struct place *place)
 {
     bool has_own_pass =
         is_action(place) || (is_in(place, "nemeses") && place->depth == 2);
-    return place->depth != parameter || has_own_pass || is_needed(place) ||
-                   narrows_rule(place) || is_given(shrink, place) ||
-                   settings_have(shrink, place) || pins_elections(shrink, place)
+    return place->depth != place->parameter || has_own_pass ||
+                   is_needed(place) || narrows_rule(place) || is_given(place) ||
+                   settings_have(place) || pins_elections(place)
                ? NULL
                : cJSON_CreateNull();
 }
 
-cJSON *values_tidy(const struct shrink *shrink, const struct place *place,
-                   uint64_t parameter)
+cJSON *values_tidy(const struct place *place)
 {
-    (void)parameter;
-    if (place->depth != 2 || is_given(shrink, place)) {
+    if (place->depth != 2 || is_given(place)) {
         return NULL;
     }
     /* No timeout of the default range is over by then. */
-    bool ends_early =
-        shrink->best.run.end_us < sim_key_find("raft.election_timeout")->usual;
+    bool ends_early = place->shrink->best.run.end_us <
+                      sim_key_find("raft.election_timeout")->usual;
     bool adds_chance =
         has_form(place, SIM_FORM_DISTRIBUTION) || is_named(place, "clients");
-    return (pins_elections(shrink, place)
-                ? ends_early
-                : is_in(place, "raft") ||
-                      (settings_have(shrink, place) && !adds_chance))
+    return (pins_elections(place) ? ends_early
+                                  : is_in(place, "raft") ||
+                                        (settings_have(place) && !adds_chance))
                ? cJSON_CreateNull()
                : NULL;
 }
 
 /* --- amounts -------------------------------------------------------------- */
 
-cJSON *values_lessen(const struct shrink *shrink, const struct place *place,
-                     uint64_t parameter)
+cJSON *values_lessen(const struct place *place)
 {
     uint64_t now = 0;
     if (!(has_form(place, SIM_FORM_COUNT) || has_form(place, SIM_FORM_SIZE)) ||
         place->depth == 1 || is_named(place, "random_seed") ||
         is_named(place, "draws_as") || is_in(place, "network") ||
-        is_given(shrink, place)) {
+        is_given(place)) {
         return NULL;
     }
     if (cJSON_IsNumber(place->item)) {
@@ -157,8 +147,9 @@ cJSON *values_lessen(const struct shrink *shrink, const struct place *place,
     } else if (!sim_read_size(place->item->valuestring, UINT64_MAX, &now)) {
         return NULL;
     }
-    uint64_t less = parameter > 0 ? parameter : now / 2;
-    return less < now && less >= place->key.min && (parameter > 0 || less > 2)
+    bool halves = place->parameter == 0;
+    uint64_t less = halves ? now / 2 : place->parameter;
+    return less < now && less >= place->key.min && (!halves || less > 2)
                ? cJSON_CreateNumber((double)less)
                : NULL;
 }
@@ -209,24 +200,22 @@ static bool halve(cJSON *value)
 }
 /* NOLINTEND(misc-no-recursion) */
 
-cJSON *values_fix(const struct shrink *shrink, const struct place *place,
-                  uint64_t parameter)
+cJSON *values_fix(const struct place *place)
 {
+    uint64_t skipped = place->parameter;
     bool says_when = is_in(place, "nemeses") && place->depth == 3;
-    bool may_be_slow =
-        parameter > 0 && !is_of_action(place) && settings_may_stall(shrink);
+    bool may_be_slow = skipped > 0 && !is_of_action(place) &&
+                       settings_may_stall(place->shrink);
     if (!has_form(place, SIM_FORM_DISTRIBUTION) ||
         !cJSON_IsObject(place->item) || says_when || may_be_slow) {
         return NULL;
     }
-    return cJSON_Duplicate(find_duration(place->item, &parameter), 0);
+    return cJSON_Duplicate(find_duration(place->item, &skipped), 0);
 }
 
-cJSON *values_certain(const struct shrink *shrink, const struct place *place,
-                      uint64_t parameter)
+cJSON *values_certain(const struct place *place)
 {
     uint64_t ppm = 0;
-    (void)shrink, (void)parameter;
     return has_form(place, SIM_FORM_CHANCE) && is_of_action(place) &&
                    cJSON_IsString(place->item) &&
                    sim_read_share(place->item->valuestring, 999999, &ppm)
@@ -235,10 +224,9 @@ cJSON *values_certain(const struct shrink *shrink, const struct place *place,
 }
 
 /* Returns whether it is a fault's time. times.c has a script's moments. */
-static bool is_fault_time(const struct shrink *shrink,
-                          const struct place *place)
+static bool is_fault_time(const struct place *place)
 {
-    bool is_moment = shrink->best.form != SHRINK_RANDOM &&
+    bool is_moment = place->shrink->best.form != SHRINK_RANDOM &&
                      is_in(place, "faults") && place->depth == 3;
     return (has_form(place, SIM_FORM_DURATION) ||
             has_form(place, SIM_FORM_SHIFT) ||
@@ -248,12 +236,10 @@ static bool is_fault_time(const struct shrink *shrink,
              has_form(place, SIM_FORM_DURATION)));
 }
 
-cJSON *values_halve(const struct shrink *shrink, const struct place *place,
-                    uint64_t parameter)
+cJSON *values_halve(const struct place *place)
 {
     cJSON *value =
-        is_fault_time(shrink, place) ? cJSON_Duplicate(place->item, 1) : NULL;
-    (void)parameter;
+        is_fault_time(place) ? cJSON_Duplicate(place->item, 1) : NULL;
     if (value != NULL && !halve(value)) {
         cJSON_Delete(value);
         return NULL;
@@ -261,14 +247,14 @@ cJSON *values_halve(const struct shrink *shrink, const struct place *place,
     return value;
 }
 
-cJSON *values_round(const struct shrink *shrink, const struct place *place,
-                    uint64_t parameter)
+cJSON *values_round(const struct place *place)
 {
+    uint64_t grid_us = place->parameter;
     uint64_t us = 0;
-    if (!is_fault_time(shrink, place) || !read_length(place->item, &us) ||
-        us % parameter == 0 || us < parameter / 2) {
+    if (!is_fault_time(place) || !read_length(place->item, &us) ||
+        us % grid_us == 0 || us < grid_us / 2) {
         return NULL;
     }
-    us = (us + parameter / 2) / parameter * parameter;
+    us = (us + grid_us / 2) / grid_us * grid_us;
     return cJSON_CreateString(with_length(place->item, us).text);
 }

@@ -47,12 +47,11 @@ static cJSON *draw_variant(struct shrink *shrink)
     return variant;
 }
 
-bool variants_try(struct shrink *shrink, uint64_t unused)
+bool variants_try(struct shrink *shrink)
 {
     uint64_t until =
         shrink->trials.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
     bool found = false;
-    (void)unused;
     while (!found && shrink->best.form != SHRINK_CERTAIN &&
            !shrunk_is_small(&shrink->best) && shrink->trials.spent < until &&
            !shrink_is_over(shrink)) {

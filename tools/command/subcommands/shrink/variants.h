@@ -12,6 +12,6 @@
 
 /* Unless the best is small or without chance, tries variants until one is
  * lighter. Returns true if one was. */
-bool variants_try(struct shrink *shrink, uint64_t unused);
+bool variants_try(struct shrink *shrink);
 
 #endif
