@@ -385,7 +385,7 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     cJSON_Delete(shrinking->shrink.best.scenario);
     cJSON_Delete(shrinking->shrink.checked.scenario);
     cJSON_Delete(shrinking->shrink.result.scenario);
-    control_clear(&shrinking->shrink.control);
+    free(shrinking->shrink.control.command);
     artifact_clear(&shrinking->artifact);
     return code;
 }

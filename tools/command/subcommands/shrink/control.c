@@ -13,6 +13,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/load/launch.h"
 #include "tools/command/load/node.h"
@@ -47,12 +48,6 @@ struct control control_of(const char *word, const char *program)
 const char *control_name(const struct control *control)
 {
     return control->node != NULL ? control->node : control->command;
-}
-
-void control_clear(struct control *control)
-{
-    free(control->command);
-    *control = (struct control){NULL, NULL};
 }
 
 /* --- a run ---------------------------------------------------------------- */
@@ -94,9 +89,9 @@ static enum control_answer ask(const struct trials *trials, char *const *argv,
     return answer_of(&child.end);
 }
 
-enum control_answer control_run(const struct control *control, const char *text,
-                                uint64_t first, uint64_t last,
-                                const struct trials *trials)
+enum control_answer control_run(const struct control *control,
+                                const cJSON *scenario, uint64_t first,
+                                uint64_t last, const struct trials *trials)
 {
     struct sim_words seeds = sim_words("%" PRIu64 "..%" PRIu64, first, last);
     const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
@@ -105,6 +100,7 @@ enum control_answer control_run(const struct control *control, const char *text,
         argv[6] = control->node;
     }
     enum control_answer answer = CONTROL_UNUSABLE;
+    char *text = json_print(scenario);
     FILE *input = tmpfile(); /* without a name: nothing is left behind */
     if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
         fprintf(stderr, "raftsim: cannot write a temporary file: %s\n",
@@ -118,5 +114,6 @@ enum control_answer control_run(const struct control *control, const char *text,
     if (input != NULL) {
         fclose(input);
     }
+    free(text);
     return answer;
 }

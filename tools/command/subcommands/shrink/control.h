@@ -33,11 +33,9 @@ struct control control_of(const char *word, const char *program);
 /* Returns its name for messages: the node, or else the command. */
 const char *control_name(const struct control *control);
 
-/* Runs the scenario `text` with the seeds from `first` to `last`. */
-enum control_answer control_run(const struct control *control, const char *text,
-                                uint64_t first, uint64_t last,
-                                const struct trials *trials);
-
-void control_clear(struct control *control);
+/* Runs the scenario with the seeds from `first` to `last`. */
+enum control_answer control_run(const struct control *control,
+                                const struct cJSON *scenario, uint64_t first,
+                                uint64_t last, const struct trials *trials);
 
 #endif

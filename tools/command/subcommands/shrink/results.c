@@ -69,9 +69,7 @@ static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
     }
     if (run_again(shrink, &shorter, 0) &&
         shorter.run.steps <= stall->run.steps &&
-        (!shrink_is_controlled(shrink) ||
-         shrink_ask_control(shrink, shorter.scenario, seed,
-                            seed + n_seeds - 1) == CONTROL_PASSES)) {
+        shrink_control_passes(shrink, shorter.scenario, seed, n_seeds)) {
         shrunk_assign(stall, &shorter);
     }
     cJSON_Delete(shorter.scenario);

@@ -133,30 +133,19 @@ static void show(struct shrink *shrink)
 
 /* --- the control ---------------------------------------------------------- */
 
-enum control_answer shrink_ask_control(const struct shrink *shrink,
-                                       const struct cJSON *scenario,
-                                       uint64_t first_seed, uint64_t last_seed)
-{
-    char *text = json_print(scenario);
-    enum control_answer answer = control_run(&shrink->control, text, first_seed,
-                                             last_seed, &shrink->trials);
-    free(text);
-    return answer;
-}
-
 bool shrink_is_controlled(const struct shrink *shrink)
 {
     return shrink->control.command != NULL &&
            shrink->control_said == CONTROL_PASSES;
 }
 
-static bool control_passes(const struct shrink *shrink,
-                           const struct trial *trial, uint64_t seed)
+bool shrink_control_passes(const struct shrink *shrink,
+                           const struct cJSON *scenario, uint64_t seed,
+                           uint64_t n_seeds)
 {
-    uint64_t more = trial->goal == TRIAL_EVERY ? trial->n_seeds - 1 : 0;
     return !shrink_is_controlled(shrink) ||
-           shrink_ask_control(shrink, trial->scenario, seed, seed + more) ==
-               CONTROL_PASSES;
+           control_run(&shrink->control, scenario, seed, seed + n_seeds - 1,
+                       &shrink->trials) == CONTROL_PASSES;
 }
 
 /* --- one change ----------------------------------------------------------- */
@@ -223,8 +212,10 @@ static bool take(struct shrink *shrink, const struct trial *trial,
                  enum shrink_gain gain)
 {
     struct shrunk changed = {cJSON_Duplicate(trial->scenario, 1), form, *run};
-    bool good = is_gain(shrink, &changed, gain) &&
-                control_passes(shrink, trial, run->seed);
+    uint64_t n_seeds = trial->goal == TRIAL_EVERY ? trial->n_seeds : 1;
+    bool good =
+        is_gain(shrink, &changed, gain) &&
+        shrink_control_passes(shrink, trial->scenario, run->seed, n_seeds);
     cJSON_Delete(good ? shrink->best.scenario : changed.scenario);
     if (good) {
         shrink->best = changed;

@@ -174,13 +174,13 @@ bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
 struct cJSON *shrink_draw(struct shrink *shrink,
                           const struct shrink_changes *changes, uint32_t ppm);
 
-/* Returns what the control says of this scenario with these seeds. */
-enum control_answer shrink_ask_control(const struct shrink *shrink,
-                                       const struct cJSON *scenario,
-                                       uint64_t first_seed, uint64_t last_seed);
-
 /* Returns whether each change has to pass the control. */
 bool shrink_is_controlled(const struct shrink *shrink);
+
+/* Returns whether the scenario passes it with these seeds, or need not. */
+bool shrink_control_passes(const struct shrink *shrink,
+                           const struct cJSON *scenario, uint64_t seed,
+                           uint64_t n_seeds);
 
 /* --- results.c ------------------------------------------------------------ */
 
