@@ -1,5 +1,5 @@
 /* Figures of a hunt: how often, after how much, and medians. */
-#include "tools/command/subcommands/hunt/figures.h"
+#include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* The summary of a hunt. */
-#include "tools/command/subcommands/hunt/figures.h"
+#include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

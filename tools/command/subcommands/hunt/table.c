@@ -1,5 +1,5 @@
 /* The tables of a hunt, mutant by mutant and nemesis by nemesis. */
-#include "tools/command/subcommands/hunt/figures.h"
+#include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -22,7 +22,6 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/words.h"
 
 struct shrinking {
     struct run_request request;

@@ -244,4 +244,13 @@ bool shrink_write_elections(struct shrink *shrink);
  * need be after fixing what the nodes draw and what a crash leaves. */
 bool shrink_make_sure(struct shrink *shrink);
 
+/* --- words.c -------------------------------------------------------------- */
+
+/* Gives the result its description (what happens in it, and what goes wrong)
+ * and the seed that it needs, and puts its keys in the order in which a person
+ * would. `file` and `seed` are where the failure came from, and `node` is the
+ * word of --node that it was shrunk with. */
+void shrink_describe(struct shrink *shrink, const char *file,
+                     unsigned long long seed, const char *node);
+
 #endif

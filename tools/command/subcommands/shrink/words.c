@@ -1,4 +1,5 @@
-#include "tools/command/subcommands/shrink/words.h"
+/* A shrunk scenario says in words what happens in it. */
+#include "tools/command/subcommands/shrink/shrink.h"
 
 #include <cjson/cJSON.h>
 #include <inttypes.h>
