@@ -26,10 +26,11 @@ static const char *const programs_scenarios[] = {"test/elections",
 
 struct command {
     struct hunt_options hunt;
-    const char *mutants, *build, *only, *output, *json, *node;
-    uint64_t starts, share_ppm, draw, runs;
-    struct option_number seed;
-    struct arguments scenarios, sources; /* as typed */
+    struct mechanical_options
+        drawn; /* --mutants uses `build` and `only` too. */
+    const char *mutants, *output, *json;
+    uint64_t starts, share_ppm;
+    struct arguments scenarios; /* These are as they were typed. */
 };
 
 static const struct option_row options[] = {
@@ -44,31 +45,31 @@ static const struct option_row options[] = {
     {.name = "draw",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, draw),
+     .offset = offsetof(struct command, drawn.count),
      .help = "Instead of --mutants: draw N mechanical mutants, and build them. "
              "See MECHANICAL MUTANTS."},
     {.name = "seed",
      .value = "N",
      .type = &option_number,
-     .offset = offsetof(struct command, seed),
+     .offset = offsetof(struct command, drawn.seed),
      .help = "Seed of the draw (default: 1)."},
     {.name = "node",
      .value = "FILE.py|FOLDER",
      .type = &option_text,
-     .offset = offsetof(struct command, node),
+     .offset = offsetof(struct command, drawn.node),
      .hint = HINT_FILE,
      .help = "Draw from this Raft in Python or Go, instead of from raft/."},
     {.name = "source",
      .value = "FILE",
      .type = &option_list,
-     .offset = offsetof(struct command, sources),
+     .offset = offsetof(struct command, drawn.sources),
      .hint = HINT_FILE,
      .help = "File of that Raft to change; may be given several times. "
              "Required with --node."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct command, runs),
+     .offset = offsetof(struct command, drawn.runs),
      .preset = "600",
      .max = MECHANICAL_MAX_RUNS,
      .help = "Runs for each mechanical mutant."},
@@ -76,7 +77,7 @@ static const struct option_row options[] = {
      .letter = 'b',
      .value = "DIR",
      .type = &option_text,
-     .offset = offsetof(struct command, build),
+     .offset = offsetof(struct command, drawn.build),
      .hint = HINT_DIRECTORY,
      .help = "Directory in which they were built, each as the command "
              "raftsim-NAME; or in which to build mechanical ones. Required."},
@@ -122,7 +123,7 @@ static const struct option_row options[] = {
     {.name = "only",
      .value = "NAME,...",
      .type = &option_text,
-     .offset = offsetof(struct command, only),
+     .offset = offsetof(struct command, drawn.only),
      .help = "Hunt only these mutants. Without --mutants, they are mechanical "
              "ones."},
     {.name = "control",
@@ -164,18 +165,18 @@ static const char *problem_of_kind(const struct command *command)
 {
     const struct hunt_options *hunt = &command->hunt;
     if (command->mutants != NULL &&
-        (command->draw > 0 || command->json != NULL ||
-         is_changed(command, &command->runs))) {
+        (command->drawn.count > 0 || command->json != NULL ||
+         is_changed(command, &command->drawn.runs))) {
         return "--draw, --runs and --json are for mechanical mutants; leave "
                "out "
                "--mutants";
     }
-    if ((command->node != NULL) != (command->sources.count > 0) ||
-        (command->node != NULL && command->mutants != NULL)) {
+    if ((command->drawn.node != NULL) != (command->drawn.sources.count > 0) ||
+        (command->drawn.node != NULL && command->mutants != NULL)) {
         return "--node and --source need each other, and are for mechanical "
                "mutants";
     }
-    if (command->seed.given && command->draw == 0) {
+    if (command->drawn.seed.given && command->drawn.count == 0) {
         return "--seed is that of a draw; add --draw N";
     }
     if (command->mutants == NULL &&
@@ -204,9 +205,9 @@ static const char *problem_of(const struct command_line *line)
         return "hunt takes options only; scenarios are given with --scenario "
                "FILE";
     }
-    if (command->build == NULL ||
-        (command->mutants == NULL && command->draw == 0 &&
-         command->only == NULL)) {
+    if (command->drawn.build == NULL ||
+        (command->mutants == NULL && command->drawn.count == 0 &&
+         command->drawn.only == NULL)) {
         return "hunt needs --mutants DIR or --draw N, and --build DIR";
     }
     if (command->json != NULL && command->output != NULL &&
@@ -237,15 +238,15 @@ static struct arguments find_scenarios(const struct command *command)
     const struct arguments *given = &command->scenarios;
     struct arguments paths = {0};
     if (given->count == 0 && command->mutants == NULL &&
-        command->node == NULL) {
+        command->drawn.node == NULL) {
         add_swarms(&paths);
     }
     if (paths.count > 0) {
         return paths;
     }
-    const char *const *name = given->count > 0        ? given->argv
-                              : command->node != NULL ? programs_scenarios
-                                                      : usual_scenarios;
+    const char *const *name = given->count > 0              ? given->argv
+                              : command->drawn.node != NULL ? programs_scenarios
+                                                            : usual_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         arguments_add(&paths, "%s", path);
@@ -353,7 +354,8 @@ static enum exit_code hunt_corpus(const struct command_line *line)
     const struct command *command = line->values;
     struct corpus corpus = {0};
     enum exit_code code = EXIT_BAD_INPUT;
-    if (corpus_load(&corpus, command->mutants, command->build, command->only)) {
+    if (corpus_load(&corpus, command->mutants, command->drawn.build,
+                    command->drawn.only)) {
         struct hunt hunt;
         if (hunt_init(&hunt, &command->hunt, &corpus) &&
             output_check("--output", command->output, FILE_HUNT)) {
@@ -370,25 +372,11 @@ static enum exit_code hunt_corpus(const struct command_line *line)
 static enum exit_code hunt_mechanical(const struct command_line *line)
 {
     const struct command *command = line->values;
-    const struct mechanical_options wanted = {
-        .build = command->build,
-        .node = command->node,
-        .sources = &command->sources,
-        .count = command->draw,
-        .seed = command->seed.given ? command->seed.value : 1,
-        .only = command->only,
-        .runs = command->runs,
-        .executable = command->hunt.control,
-        .scenarios = command->hunt.scenarios,
-        .n_scenarios = command->hunt.n_scenarios,
-        .workers = command->hunt.workers,
-        .request = command->hunt.request,
-    };
     struct mechanical hunt = {0};
     enum exit_code code = EXIT_BAD_INPUT;
     if (output_check("--output", command->output, FILE_HUNT) &&
         output_check("--json", command->json, FILE_HUNT) &&
-        mechanical_init(&hunt, &wanted)) {
+        mechanical_init(&hunt, &command->drawn)) {
         mechanical_run(&hunt);
         code = finish(line, &(struct results){hunt.end, NULL, &hunt},
                       hunt.control.result == MECHANICAL_NO_EFFECT);
@@ -407,6 +395,7 @@ static enum exit_code cmd_hunt(const struct command_line *line)
     }
     struct arguments scenarios = find_scenarios(command);
     char *self = self_path(line->program);
+    command->drawn.common = hunt;
     hunt->scenarios = scenarios.argv;
     hunt->n_scenarios = (uint32_t)scenarios.count;
     hunt->only_general = command->scenarios.count > 0;

@@ -30,20 +30,21 @@ static struct arguments builder_words(const struct mechanical_options *options)
     arguments_add(&words, "python3");
     arguments_add(&words, "-B"); /* leaves nothing in the checkout */
     arguments_add(&words, "%s", script);
-    arguments_add(&words, "--jobs=%" PRIu32, options->workers);
+    arguments_add(&words, "--jobs=%" PRIu32, options->common->workers);
     if (options->count > 0) {
         arguments_add(&words, "--draw=%" PRIu64, options->count);
-        arguments_add(&words, "--seed=%" PRIu64, options->seed);
+        arguments_add(&words, "--seed=%" PRIu64,
+                      options->seed.given ? options->seed.value : 1);
     }
     if (options->only != NULL) {
         arguments_add(&words, "--only=%s", options->only);
     }
     if (options->node != NULL) {
         arguments_add(&words, "--node=%s", options->node);
-        arguments_add(&words, "--raftsim=%s", options->executable);
+        arguments_add(&words, "--raftsim=%s", options->common->control);
     }
-    for (size_t i = 0; i < options->sources->count; i++) {
-        arguments_add(&words, "--source=%s", options->sources->argv[i]);
+    for (size_t i = 0; i < options->sources.count; i++) {
+        arguments_add(&words, "--source=%s", options->sources.argv[i]);
     }
     arguments_add(&words, "--");
     arguments_add(&words, "%s", archive);
@@ -97,7 +98,7 @@ static void init_mutant(struct mechanical_mutant *mutant,
 }
 
 /* Checks the scenarios before the minutes that building takes. */
-static bool can_read_scenarios(const struct mechanical_options *options)
+static bool can_read_scenarios(const struct hunt_options *options)
 {
     bool good = true;
     for (uint32_t i = 0; good && i < options->n_scenarios; i++) {
@@ -113,7 +114,8 @@ bool mechanical_init(struct mechanical *hunt,
                      const struct mechanical_options *options)
 {
     *hunt = (struct mechanical){.options = *options};
-    if (!driver_can_afford(options->workers) || !can_read_scenarios(options)) {
+    if (!driver_can_afford(options->common->workers) ||
+        !can_read_scenarios(options->common)) {
         return false;
     }
     struct arguments words = builder_words(options);
@@ -217,10 +219,10 @@ static struct job *job_of(struct mechanical_mutant *mutant, uint64_t silence_us)
 {
     const struct mechanical_options *options = &mutant->hunt->options;
     mutant->job = (struct job){
-        .request = options->request,
-        .executable = options->executable,
-        .files = options->scenarios,
-        .n_files = options->n_scenarios,
+        .request = options->common->request,
+        .executable = options->common->control,
+        .files = options->common->scenarios,
+        .n_files = options->common->n_scenarios,
         .limits = {.silence_us = silence_us,
                    .memory_bytes = WORKERS_MEMORY_BYTES},
         /* A kit refuses a mutant that cannot start; the hunt goes on. */
@@ -235,7 +237,7 @@ static struct job *job_of(struct mechanical_mutant *mutant, uint64_t silence_us)
     mutant->job.request.until_failure = true;
     mutant->job.request.seeds = (struct option_seeds){
         .given = true,
-        .range = {1, (options->runs - 1) / options->n_scenarios + 1}};
+        .range = {1, (options->runs - 1) / options->common->n_scenarios + 1}};
     return &mutant->job;
 }
 
@@ -272,7 +274,8 @@ static void draw_bar(struct driver *self)
 
 void mechanical_run(struct mechanical *hunt)
 {
-    hunt->driver = (struct driver){
-        .n_workers = hunt->options.workers, .next = next_job, .turn = draw_bar};
+    hunt->driver = (struct driver){.n_workers = hunt->options.common->workers,
+                                   .next = next_job,
+                                   .turn = draw_bar};
     hunt->end = driver_run(&hunt->driver);
 }

@@ -9,22 +9,19 @@
 #define TOOLS_MECHANICAL_H
 
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/jobs/driver.h"
+#include "tools/command/subcommands/hunt/hunt.h"
 
 #define MECHANICAL_MAX_RUNS 10000000u
 
 struct mechanical_options {
-    const char *build;               /* the folder for the shared objects */
-    const char *node;                /* a Raft in Python or Go; NULL: raft/ */
-    const struct arguments *sources; /* its files that are changed */
-    uint64_t count;   /* how many are drawn; 0: only those of `only` */
-    uint64_t seed;    /* for the draw */
+    const struct hunt_options *common; /* Both kinds of hunts have these. */
+    const char *build;                 /* the folder for the shared objects */
+    const char *node;                  /* a Raft in Python or Go; NULL: raft/ */
+    struct arguments sources;          /* its files that are changed */
+    uint64_t count;            /* how many are drawn; 0: only those of `only` */
+    struct option_number seed; /* for the draw */
     const char *only; /* names, with commas between; NULL: all of the draw */
     uint64_t runs;    /* the most for each mutant */
-    const char *executable; /* what the workers run */
-    const char *const *scenarios;
-    uint32_t n_scenarios, workers;
-    struct run_request request;
 };
 
 enum mechanical_result {
