@@ -28,7 +28,8 @@ static void begin_ablation(const struct task *found, uint32_t nemesis)
     struct hunter *hunter = found->hunter;
     struct hunt_start *at = start_of(found);
     struct sim_text list = {0};
-    for (uint32_t i = 0; i < at->n_nemeses; i++) {
+    for (uint32_t i = 0; i < hunter->hunt->scenarios[at->scenario].n_nemeses;
+         i++) {
         if (nemesis == ALL_NEMESES ? at->drawn[i] : i == nemesis) {
             sim_text_add(&list, "%s/nemeses/%" PRIu32, list.size > 0 ? "," : "",
                          i);
@@ -59,7 +60,6 @@ static void take_ablation(struct task *task, const struct outcome *outcome)
             begin_ablation(task, ALL_NEMESES);
         }
     }
-    at->judged = at->n_open == 0;
 }
 
 /* --- the check ------------------------------------------------------------ */
@@ -91,14 +91,12 @@ void hunt__examine(const struct task *found)
                                .take = take_check};
     driver_add(&hunter->driver,
                hunt__single_job(&check, hunter->hunt->options.control));
-    at->n_nemeses = scenario->n_nemeses;
-    at->drawn = sim_calloc(at->n_nemeses, sizeof *at->drawn);
-    at->needed = sim_calloc(at->n_nemeses, sizeof *at->needed);
+    at->drawn = sim_calloc(scenario->n_nemeses, sizeof *at->drawn);
+    at->needed = sim_calloc(scenario->n_nemeses, sizeof *at->needed);
     hunt__draw(scenario, at, at->drawn);
-    for (uint32_t i = 0; i < at->n_nemeses; i++) {
+    for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
         if (at->drawn[i]) {
             begin_ablation(found, i);
         }
     }
-    at->judged = at->n_open == 0;
 }

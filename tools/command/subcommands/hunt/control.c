@@ -4,14 +4,15 @@
 #include <inttypes.h>
 
 /* Returns whether the control has run as much as the longest hunt. */
-static bool did_enough(const struct hunt *hunt,
+static bool did_enough(const struct task *task,
                        const struct hunt_control *control)
 {
+    const struct hunt *hunt = task->hunter->hunt;
     uint64_t runs = 0;
     uint64_t cpu_us = 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
-        const struct hunt_start *at = hunt_start_of(hunt, m, control->start);
-        if (hunt->ground_of[m] == control->ground) {
+        const struct hunt_start *at = hunt_start_of(hunt, m, task->start);
+        if (hunt->ground_of[m] == task->ground) {
             runs = at->runs > runs ? at->runs : runs;
             cpu_us = at->cpu_us > cpu_us ? at->cpu_us : cpu_us;
         }
@@ -35,7 +36,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
     }
     control->runs++;
     control->steps += outcome->steps;
-    control->over = outcome->failure != NULL || did_enough(hunt, control);
+    control->over = outcome->failure != NULL || did_enough(task, control);
     task->is_over = control->over;
     if (outcome->failure != NULL) {
         hunt__name(outcome, control->what);

@@ -171,10 +171,6 @@ bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
     }
     hunt->n_controls = hunt->n_grounds * options->starts;
     hunt->controls = sim_calloc(hunt->n_controls, sizeof *hunt->controls);
-    for (uint32_t i = 0; i < hunt->n_controls; i++) {
-        hunt->controls[i].ground = i / options->starts;
-        hunt->controls[i].start = i % options->starts;
-    }
     return driver_can_afford(
         options->workers); /* better now than after hours */
 }

@@ -76,19 +76,16 @@ struct hunt_start {
     uint64_t seed;
     char draws[DRAWS_SIZE]; /* of that run, as a request has them */
     bool *drawn, *needed; /* by place in the scenario's list of nemeses */
-    uint32_t n_nemeses;
     uint32_t n_open; /* ablations that are not over */
     uint32_t n_needed;
     bool checked;        /* the control has repeated the run */
     bool shared;         /* it ends in the same word there: the mutant was not
                             found, it is a false alarm */
-    bool judged;         /* all ablations are over */
     bool any_of_several; /* none needed, but not without any */
 };
 
 /* One start of the control on one ground. */
 struct hunt_control {
-    uint32_t ground, start;
     bool begun, over;
     uint64_t runs, steps, cpu_us;
     char what[FAILURE_WHAT_SIZE]; /* a false alarm; empty: none */

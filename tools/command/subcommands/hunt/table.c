@@ -36,7 +36,7 @@ static void add_needs_of(const struct hunt *hunt,
     if (start->n_needed == 0) {
         tally_add(tally, start->any_of_several ? "any of several" : "none");
     }
-    for (uint32_t i = 0; i < start->n_nemeses; i++) {
+    for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
         bool first = start->needed[i];
         for (uint32_t j = 0; j < i && first; j++) {
             first = !start->needed[j] ||
@@ -55,7 +55,7 @@ static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
     uint32_t judged = 0;
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
-        if (hunt__is_found(start) && start->judged) {
+        if (hunt__is_found(start) && start->n_open == 0) {
             judged++;
             add_needs_of(hunt, start, &tally);
         }
@@ -109,7 +109,7 @@ static void add_nemesis(const struct hunt *hunt, uint32_t scenario, uint32_t i,
         uint32_t before = needed;
         for (uint32_t k = 0; k < hunt->options.starts; k++) {
             const struct hunt_start *start = hunt_start_of(hunt, m, k);
-            if (hunt__is_found(start) && start->judged &&
+            if (hunt__is_found(start) && start->n_open == 0 &&
                 start->scenario == scenario) {
                 drawn += start->drawn[i] ? 1 : 0;
                 needed += start->needed[i] ? 1 : 0;
