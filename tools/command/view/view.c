@@ -262,8 +262,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     struct death again;
     char words[DIED_WORDS_SIZE];
     enum exit_code code;
-    if (subject->artifact.failure.type != FAILURE_DIED &&
-        !died_is_possible(&subject->runner)) {
+    if (!died_needs_child(&subject->artifact, &subject->runner)) {
         return write_page(view, path, NULL);
     }
     if (failure_is_hang(&subject->artifact.failure)) {

@@ -36,6 +36,7 @@
 enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 
 struct explanation {
+    struct died_work base;
     struct subject subject;
     bool all, when;
     struct decided decided; /* It is set only with `when`. */
@@ -435,8 +436,9 @@ static enum exit_code exit_code_of(const struct sim_result *result)
                : EXIT_UNEXPECTED;
 }
 
-static enum exit_code explain(struct explanation *explanation, FILE *out)
+static enum exit_code explain(struct died_work *self)
 {
+    struct explanation *explanation = (struct explanation *)self;
     struct progress_bar bar;
     struct sim_why_story story;
     runner_catch_interrupt();
@@ -460,15 +462,15 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
     }
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, is_explained ? &story : NULL, out);
+        explain_as_text(explanation, is_explained ? &story : NULL, stdout);
         break;
     case AS_JSON:
-        explain_as_json(explanation, is_explained ? &story : NULL, out);
+        explain_as_json(explanation, is_explained ? &story : NULL, stdout);
         break;
     case AS_MERMAID:
         explain_as_mermaid(&explanation->subject,
                            failure_words(&explanation->outcome.result),
-                           is_explained ? &story : NULL, out);
+                           is_explained ? &story : NULL, stdout);
         break;
     }
     if (is_explained) {
@@ -480,28 +482,16 @@ static enum exit_code explain(struct explanation *explanation, FILE *out)
 
 /* --- a node that ended its process ---------------------------------------- */
 
-struct explain_work {
-    struct died_work base;
-    struct explanation *explanation;
-};
-
-static enum exit_code go_isolated(struct died_work *self)
-{
-    struct explain_work *work = (struct explain_work *)self;
-    return explain(work->explanation, stdout);
-}
-
 /* Prints the last steps, which are known only if they were saved with the same
  * kind of failure. */
 static enum exit_code explain_death(struct explanation *explanation)
 {
-    struct explain_work work = {{go_isolated}, explanation};
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
     char words[DIED_WORDS_SIZE];
     struct death death;
     enum exit_code code;
-    if (died_run(&work.base, &code, &death)) {
+    if (died_run(&explanation->base, &code, &death)) {
         return code;
     }
     bool is_saved = artifact->failure.type == FAILURE_DIED;
@@ -541,13 +531,13 @@ static enum exit_code cmd_explain(const struct command_line *line)
 {
     struct explanation *explanation = line->values;
     struct subject *subject = &explanation->subject;
+    explanation->base.go = explain;
     subject->runner.tells_death = true;
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
-        code = subject->artifact.failure.type == FAILURE_DIED ||
-                       died_is_possible(&subject->runner)
+        code = died_needs_child(&subject->artifact, &subject->runner)
                    ? explain_death(explanation)
-                   : explain(explanation, stdout);
+                   : explain(&explanation->base);
         fflush(stdout);
         origin_print(origin_of_subject(subject, "explain"),
                      explanation->format == AS_TEXT ? stdout : stderr);
