@@ -18,8 +18,8 @@
 #include <sys/prctl.h>
 #endif
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/command.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/core.h"
 
@@ -395,8 +395,7 @@ void *child_share(size_t size)
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
                         MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) {
-        fputs("raftsim: out of memory\n", stderr);
-        exit(EXIT_BROKEN);
+        sim_out_of_memory();
     }
     return memory;
 }

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/worker.h"
 
@@ -35,7 +36,7 @@ enum job_state {
 
 struct job {
     enum job_state state;
-    char **argv;             /* one block each; NULL at the end */
+    struct arguments words;  /* of a program */
     struct child_work *work; /* in place of that */
     struct pool_limits limits;
     struct pool_worker worker;
@@ -117,16 +118,10 @@ uint32_t pool_submit_work(struct pool *pool, struct child_work *work,
 uint32_t pool_submit(struct pool *pool, const char *const *argv,
                      const struct pool_limits *limits)
 {
-    size_t words = 0;
     assert(argv[0] != NULL);
-    while (argv[words] != NULL) {
-        words++;
-    }
     uint32_t number = pool_submit_work(pool, NULL, limits);
-    struct job *job = pool->jobs[number];
-    job->argv = sim_calloc(words + 1, sizeof *job->argv);
-    for (size_t i = 0; i < words; i++) {
-        job->argv[i] = sim_strdup(argv[i]);
+    for (; *argv != NULL; argv++) {
+        arguments_add(&pool->jobs[number]->words, "%s", *argv);
     }
     return number;
 }
@@ -202,10 +197,7 @@ static void tell_lines(struct pool *pool, uint32_t number)
 
 static void free_job(struct job *job)
 {
-    for (size_t i = 0; job->argv != NULL && job->argv[i] != NULL; i++) {
-        free(job->argv[i]);
-    }
-    free(job->argv);
+    arguments_free(&job->words);
     free(job->worker.text.bytes);
     free(job->worker.complaint);
     free(job->said);
@@ -252,14 +244,14 @@ static void start_job(struct pool *pool, struct job *job)
 {
     struct pool_worker *worker = &job->worker;
     const struct child_options options = {
-        .argv = job->argv,
+        .argv = (char *const *)job->words.argv,
         .work = job->work,
         .variable = POOL_WORKER_VARIABLE,
         .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,
         .out = CHILD_PIPE,
         .err = CHILD_PIPE,
         .own_group = true,
-        .may_outlive = job->argv != NULL,
+        .may_outlive = job->words.count > 0,
         .no_core = true,
         .cpu_us = job->limits.cpu_us,
         .memory_bytes = job->limits.memory_bytes};
