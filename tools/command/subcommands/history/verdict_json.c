@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "sim/trace/operations.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/history/value.h"
 #include "tools/command/subcommands/history/verdict.h"
@@ -45,19 +46,6 @@ static void put_value(struct sim_json_writer *json, const char *name,
     }
 }
 
-static const char *kind_name(const struct sim_history_request *request)
-{
-    switch (request->kind) {
-    case SIM_HISTORY_READ:
-        return "read";
-    case SIM_HISTORY_WRITE:
-        return request->appends ? "append" : "write";
-    case SIM_HISTORY_COMPARE_AND_SET:
-        return "compare_and_set";
-    }
-    return "";
-}
-
 static void put_operation(struct sim_json_writer *json,
                           const struct operations *operations,
                           const struct operation *operation, bool is_source)
@@ -67,7 +55,9 @@ static void put_operation(struct sim_json_writer *json,
     bool reads = request->kind == SIM_HISTORY_READ;
     sim_json_open_object(json, NULL);
     put_value(json, "client", operations, operation->client);
-    sim_json_put_text(json, "kind", kind_name(request));
+    sim_json_put_text(json, "kind",
+                      request->appends ? "append"
+                                       : sim_history_kind_name(request->kind));
     put_value(json, "value", operations,
               reads ? operation->result.value : request->value);
     if (request->kind == SIM_HISTORY_COMPARE_AND_SET) {
