@@ -1,4 +1,4 @@
-/* These functions put numbers of 64 bits in order. */
+/* Many modules need these small functions on numbers. */
 #ifndef SIM_NUMBERS_H
 #define SIM_NUMBERS_H
 
@@ -14,12 +14,21 @@ static inline uint64_t sim_greater(uint64_t a, uint64_t b)
     return a > b ? a : b;
 }
 
-/* Compares two of them for qsort() and bsearch(). */
+/* Compares two uint64_t for qsort() and bsearch(). */
 static inline int sim_compare_numbers(const void *left, const void *right)
 {
     uint64_t a = *(const uint64_t *)left;
     uint64_t b = *(const uint64_t *)right;
     return (a > b) - (a < b);
+}
+
+/* Returns the value of a hexadecimal digit in lower case, or -1. */
+static inline int sim_hex_digit(int digit)
+{
+    if (digit >= '0' && digit <= '9') {
+        return digit - '0';
+    }
+    return digit >= 'a' && digit <= 'f' ? digit - 'a' + 10 : -1;
 }
 
 #endif

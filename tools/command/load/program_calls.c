@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/load/program_internal.h"
 
 /* Time stands still within a step, so a program that makes more calls than this
@@ -21,13 +22,6 @@ static const char *skip_spaces(const char *at)
         at++;
     }
     return at;
-}
-
-static int digit_of(char digit)
-{
-    return digit >= '0' && digit <= '9'   ? digit - '0'
-           : digit >= 'a' && digit <= 'f' ? digit - 'a' + 10
-                                          : -1;
 }
 
 /* Each of these returns the position after what it has read, or NULL. */
@@ -52,9 +46,10 @@ static const char *read_bytes(const char *at, uint8_t *bytes, size_t *size)
     if (*at++ != '"') {
         return NULL;
     }
-    for (int high; (high = digit_of(at[0])) >= 0 && digit_of(at[1]) >= 0;
+    for (int high;
+         (high = sim_hex_digit(at[0])) >= 0 && sim_hex_digit(at[1]) >= 0;
          at += 2) {
-        bytes[(*size)++] = (uint8_t)(high * 16 + digit_of(at[1]));
+        bytes[(*size)++] = (uint8_t)(high * 16 + sim_hex_digit(at[1]));
     }
     return *at == '"' ? at + 1 : NULL;
 }

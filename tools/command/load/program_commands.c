@@ -10,6 +10,7 @@
 #include "sim/base/bytes.h"
 #include "sim/base/intern.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/load/program_internal.h"
 
 /* Neither a client's command nor a text in UTF-8 begins with this byte. */
@@ -58,13 +59,6 @@ static const uint8_t *command_behind(const struct program_node *node,
                : NULL;
 }
 
-static int digit_of(char c)
-{
-    return c >= '0' && c <= '9'   ? c - '0'
-           : c >= 'a' && c <= 'f' ? c - 'a' + 10
-                                  : -1;
-}
-
 const uint8_t *program__bytes(const struct program_answer *answer,
                               const struct sim_json_value *value,
                               uint32_t *size)
@@ -76,7 +70,7 @@ const uint8_t *program__bytes(const struct program_answer *answer,
         sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));
     bool good = n_digits % 2 == 0;
     for (size_t i = 0; good && i < n_digits; i++) {
-        int digit = digit_of(text[i]);
+        int digit = sim_hex_digit(text[i]);
         good = digit >= 0;
         bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
     }

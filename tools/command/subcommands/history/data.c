@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/utf8.h"
 
 /* --- what stands between values ------------------------------------------- */
@@ -276,15 +277,6 @@ bool data_is(const struct data_value *value, const char *word)
 
 /* --- strings -------------------------------------------------------------- */
 
-static int hex_digit(char character)
-{
-    const char *digits = "0123456789abcdef";
-    const char *found = character != '\0'
-                            ? strchr(digits, tolower((unsigned char)character))
-                            : NULL;
-    return found != NULL ? (int)(found - digits) : -1;
-}
-
 /* Returns the four digits after `\u`, or UINT32_MAX if they are not there. */
 static uint32_t read_code(const char *at, const char *end)
 {
@@ -293,7 +285,7 @@ static uint32_t read_code(const char *at, const char *end)
         return UINT32_MAX;
     }
     for (int i = 0; i < 4; i++) {
-        int digit = hex_digit(at[i]);
+        int digit = sim_hex_digit(tolower((unsigned char)at[i]));
         if (digit < 0) {
             return UINT32_MAX;
         }
