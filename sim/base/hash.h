@@ -95,6 +95,14 @@ static inline uint64_t sim_hash_value(const struct sim_hash *hash)
     return value ^ (value >> 32);
 }
 
+/* Returns the hash of these bytes alone. */
+static inline uint64_t sim_hash_of(const void *bytes, size_t size)
+{
+    struct sim_hash hash = {0};
+    sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
+    return sim_hash_value(&hash);
+}
+
 #ifdef __cplusplus
 }
 #endif

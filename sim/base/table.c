@@ -11,13 +11,6 @@
 
 #define FIRST_CAPACITY 32u
 
-static uint64_t hash_key(const uint8_t *key, uint32_t key_size)
-{
-    struct sim_hash hash = {0};
-    sim_hash_bytes(&hash, key, key_size);
-    return sim_hash_value(&hash);
-}
-
 /* A string of no bytes may be NULL, which memcpy() and memcmp() do not take. */
 static void copy(uint8_t *to, const uint8_t *from, uint32_t size)
 {
@@ -70,7 +63,7 @@ const uint8_t *sim_table_put(struct sim_table *table, const uint8_t *key,
     if (table->count >= table->capacity / 2) {
         grow(table);
     }
-    uint64_t hash = hash_key(key, key_size);
+    uint64_t hash = sim_hash_of(key, key_size);
     struct sim_table_pair *pair = find(table, hash, key, key_size);
     table->count += pair->bytes == NULL;
     if (pair->bytes == NULL || pair->value_size != value_size) {
@@ -121,7 +114,7 @@ bool sim_table_remove(struct sim_table *table, const uint8_t *key,
         return false;
     }
     struct sim_table_pair *pair =
-        find(table, hash_key(key, key_size), key, key_size);
+        find(table, sim_hash_of(key, key_size), key, key_size);
     if (pair->bytes == NULL) {
         return false;
     }
@@ -140,7 +133,7 @@ bool sim_table_get(const struct sim_table *table, const uint8_t *key,
         return false;
     }
     const struct sim_table_pair *pair =
-        find(table, hash_key(key, key_size), key, key_size);
+        find(table, sim_hash_of(key, key_size), key, key_size);
     if (pair->bytes == NULL) {
         return false;
     }

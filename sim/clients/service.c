@@ -66,9 +66,7 @@ void clients__open_call(const struct sim_clients *clients,
 static void derive_value(const struct client *client, uint8_t *value,
                          uint32_t size)
 {
-    struct sim_hash hash = {0};
-    sim_hash_bytes(&hash, client->data, client->size);
-    struct sim_prng prng = {.state = sim_hash_value(&hash)};
+    struct sim_prng prng = {.state = sim_hash_of(client->data, client->size)};
     for (uint32_t i = 0; i < size; i++) {
         value[i] = (uint8_t)sim_prng_next(&prng);
     }

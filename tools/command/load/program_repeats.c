@@ -10,13 +10,6 @@
 #include "sim/base/hash.h"
 #include "tools/command/load/program_internal.h"
 
-static uint64_t hash_of(const uint8_t *bytes, size_t size)
-{
-    struct sim_hash hash = {0};
-    sim_hash_bytes(&hash, bytes, size);
-    return sim_hash_value(&hash);
-}
-
 static struct program_command *slot_of(struct program_repeats *repeats,
                                        uint64_t hash)
 {
@@ -35,7 +28,7 @@ static void catch_up(struct program_node *node)
     while (repeats->applied < log->applied &&
            repeats->applied < log->n_entries) {
         const struct sim_entry *entry = &log->entries[repeats->applied++];
-        uint64_t hash = hash_of(entry->data, entry->size);
+        uint64_t hash = sim_hash_of(entry->data, entry->size);
         if (entry->kind == SIM_ENTRY_COMMAND && repeats->n_waiting > 0) {
             repeats->n_waiting--;
         }
@@ -59,7 +52,7 @@ bool program__skips_repeat(struct program_node *node,
         return false;
     }
     catch_up(node);
-    uint64_t hash = hash_of(input->proposal.data, input->proposal.size);
+    uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
     struct program_command *command = slot_of(&node->repeats, hash);
     if (command->hash != hash || !has_backlog(node)) {
         return false;
@@ -76,7 +69,7 @@ void program__note_command(struct program_node *node,
         !node->requests[node->n_requests - 1].is_open) {
         return;
     }
-    uint64_t hash = hash_of(input->proposal.data, input->proposal.size);
+    uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
     struct program_command *command = slot_of(&node->repeats, hash);
     node->repeats.n_waiting++;
     if (command->hash != hash) {

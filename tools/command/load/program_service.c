@@ -31,9 +31,7 @@
 
 static uint64_t hash_of_key(const struct sim_command *command)
 {
-    struct sim_hash hash = {0};
-    sim_hash_bytes(&hash, command->key, command->key_size);
-    return sim_hash_value(&hash);
+    return sim_hash_of(command->key, command->key_size);
 }
 
 /* --- calls ---------------------------------------------------------------- */

@@ -67,14 +67,12 @@ static bool read_one(const struct sweep_options *options,
 {
     struct artifact artifact;
     struct input_text text;
-    struct sim_hash hash = {0};
     char *bytes = artifact_input(old->path, &text.size);
     if (bytes == NULL) {
         return false;
     }
     text.bytes = bytes;
-    sim_hash_bytes(&hash, (const uint8_t *)bytes, text.size);
-    old->content = sim_hash_value(&hash);
+    old->content = sim_hash_of(bytes, text.size);
     if (!artifact_is_one(&text)) {
         free(bytes);
         fprintf(stderr,

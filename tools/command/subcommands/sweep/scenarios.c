@@ -15,7 +15,6 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     const char *path = sweep->options.scenarios[i];
     struct input_text *text = &sweep->texts[i];
     struct sweep_scenario *scenario = &sweep->report.scenarios[i];
-    struct sim_hash hash = {0};
     scenario->path = sim_strdup(path);
     text->bytes = run_request_read(&sweep->options.request, path, &text->size);
     if (text->bytes == NULL) {
@@ -28,8 +27,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
         scenario->machine_version = parsed->machine_version;
     }
     sim_scenario_free(parsed);
-    sim_hash_bytes(&hash, (const uint8_t *)text->bytes, text->size);
-    scenario->hash = sim_hash_value(&hash);
+    scenario->hash = sim_hash_of(text->bytes, text->size);
     return parsed != NULL;
 }
 

@@ -31,10 +31,8 @@ static bool make_folder(struct sweep_streams *streams, const char *folder)
 
 static char *path_of(const char *folder, const char *bytes, size_t size)
 {
-    struct sim_hash hash = {0};
-    sim_hash_bytes(&hash, (const uint8_t *)bytes, size);
     return sim_format("%s/stdin-%08" PRIx32, folder,
-                      (uint32_t)(sim_hash_value(&hash) >> 32));
+                      (uint32_t)(sim_hash_of(bytes, size) >> 32));
 }
 
 static struct sim_scenario *parse(const struct run_request *request,
