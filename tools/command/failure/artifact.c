@@ -22,18 +22,11 @@ static bool is_one(struct sim_json *json, const struct input_text *text)
            sim_json_member(json, sim_json_top(json), "failure") != NULL;
 }
 
-static void close_quietly(struct sim_json *json)
-{
-    struct sim_scenario_problems problems;
-    sim_json_close(json, &problems);
-    sim_scenario_problems_free(&problems);
-}
-
 bool artifact_is_one(const struct input_text *text)
 {
     struct sim_json json;
     bool is = is_one(&json, text);
-    close_quietly(&json);
+    sim_json_close(&json, NULL);
     return is;
 }
 
@@ -76,7 +69,7 @@ bool artifact_is_of(const struct input_text *text, const char *file,
              "what", what) &&
         holds(&json, sim_json_member(&json, sim_json_top(&json), "scenario"),
               expanded);
-    close_quietly(&json);
+    sim_json_close(&json, NULL);
     return is;
 }
 

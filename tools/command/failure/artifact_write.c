@@ -306,15 +306,13 @@ char *artifact_keep(const char *directory, const char *file,
                     const struct runner_outcome *outcome, bool differs)
 {
     uint64_t seed = options->simulation.seed;
-    struct sim_scenario_problems problems;
     struct sim_scenario *scenario =
-        sim_scenario_parse(text->bytes, text->size, &seed, &problems);
+        sim_scenario_parse(text->bytes, text->size, &seed, NULL);
     struct sim_recording *recording = sim_recording_new();
     struct witness witness = {.base.line = witness_record};
     struct sim_json_writer writer = {.text = NULL};
     struct sim_result result;
     struct failure failure;
-    sim_scenario_problems_free(&problems);
     record(scenario, options, &outcome->result, recording, &witness, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));

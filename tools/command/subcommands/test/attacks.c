@@ -78,16 +78,6 @@ static void set_text(cJSON *object, const char *key, const char *text)
     cJSON_AddStringToObject(object, key, text);
 }
 
-/* Returns the scenario, or NULL if the text is not valid. */
-static struct sim_scenario *parse(const char *text, uint64_t seed)
-{
-    struct sim_scenario_problems problems = {0};
-    struct sim_scenario *scenario =
-        input_try(text, strlen(text), &seed, &problems);
-    sim_scenario_problems_free(&problems);
-    return scenario;
-}
-
 /* Returns false for a clock's jump with leases, which a correct Raft need not
  * survive. */
 static bool is_fair(const cJSON *step, const struct sim_scenario *base)
@@ -102,7 +92,8 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 {
     set_text(tree, "duration", sim_duration(duration_us).text);
     char *text = json_print(tree);
-    struct sim_scenario *scenario = parse(text, seed);
+    struct sim_scenario *scenario =
+        sim_scenario_parse(text, strlen(text), &seed, NULL);
     if (scenario == NULL) {
         free(text);
         return NULL;
@@ -115,7 +106,8 @@ char *test_attack_graft(const char *base, uint64_t seed,
                         const struct run_breach *breach, const char *attack,
                         uint32_t rival)
 {
-    struct sim_scenario *scenario = parse(base, seed);
+    struct sim_scenario *scenario =
+        sim_scenario_parse(base, strlen(base), &seed, NULL);
     uint32_t rival_node = rival + 1 < breach->node ? rival + 1 : rival + 2;
     if (scenario != NULL && scenario->nodes == 1 && rival == 0) {
         rival_node = 1;

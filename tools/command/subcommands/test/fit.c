@@ -45,16 +45,14 @@ static uint32_t sample(const char *text, const struct test_scenario *scenario)
 {
     uint32_t features = 0;
     for (uint64_t seed = 1; seed <= SAMPLE_SEEDS; seed++) {
-        struct sim_scenario_problems problems = {0};
         struct sim_scenario *drawn =
-            input_try(text, strlen(text), &seed, &problems);
+            sim_scenario_parse(text, strlen(text), &seed, NULL);
         if (drawn != NULL && drawn->nodes >= scenario->min_nodes &&
             (scenario->max_nodes == 0 || drawn->nodes <= scenario->max_nodes)) {
             features |=
                 RUNS | sim_scenario_asks(drawn) | sim_scenario_uses(drawn);
         }
         sim_scenario_free(drawn);
-        sim_scenario_problems_free(&problems);
     }
     return features;
 }

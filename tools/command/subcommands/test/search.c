@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/faults/asks.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
@@ -21,11 +22,6 @@
 
 /* The seeds in a batch of a topic, unless the nodes are programs. */
 #define TOPIC_BATCH 2u
-
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 /* Returns how many of the next `count` runs fall to a shard. Runs are dealt
  * like cards, so no two shards differ by more than one. */
@@ -56,7 +52,7 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
     uint32_t seeds = test_floor_seeds(&scenario);
     uint32_t share = scenario.rank == TEST_DENSE ? DENSE_SEEDS : 1;
     for (uint32_t i = round * share;
-         i < least(seeds, (round + 1) * (uint64_t)share); i++) {
+         i < sim_lesser(seeds, (round + 1) * (uint64_t)share); i++) {
         test->verdict.floor[test_topic_at(place)]++;
         if (test->runs > 0 && test->n_dealt == test->runs) {
             continue;
@@ -210,7 +206,7 @@ static void add_swarms(const struct test *test, struct parts *parts,
 /* Returns a part's seeds in so many rounds. */
 static uint64_t seeds_in(const struct part *part, uint64_t rounds)
 {
-    return least(part->most, rounds * part->batch * part->batches);
+    return sim_lesser(part->most, rounds * part->batch * part->batches);
 }
 
 /* Gives the parts the seeds of as many rounds as `runs` pays for, and the rest
