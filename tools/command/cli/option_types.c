@@ -63,19 +63,20 @@ static bool read_list(const struct option_row *row, const char *text,
     return true;
 }
 
-static void write_list(const void *field, struct arguments *values)
+void option_write_list(const void *field, struct arguments *values)
 {
     const struct arguments *list = field;
     arguments_add_all(values, list);
 }
 
-static void release_list(void *field)
+void option_release_list(void *field)
 {
     arguments_free(field);
 }
 
-const struct option_type option_list = {
-    .read = read_list, .write = write_list, .release = release_list};
+const struct option_type option_list = {.read = read_list,
+                                        .write = option_write_list,
+                                        .release = option_release_list};
 
 static bool read_choice(const struct option_row *row, const char *text,
                         void *field)
@@ -179,7 +180,7 @@ static bool read_duration(const struct option_row *row, const char *text,
 
 /* Writes whole milliseconds if it can, because a worker of an older release
  * takes neither decimals nor microseconds. */
-static void write_duration(const void *field, struct arguments *values)
+void option_write_duration(const void *field, struct arguments *values)
 {
     uint64_t us = *(const uint64_t *)field;
     if (us % 1000 == 0) {
@@ -190,7 +191,7 @@ static void write_duration(const void *field, struct arguments *values)
 }
 
 const struct option_type option_duration = {
-    .read = read_duration, .write = write_duration, .is_joined = true};
+    .read = read_duration, .write = option_write_duration, .is_joined = true};
 
 static bool read_size(const struct option_row *row, const char *text,
                       void *field)

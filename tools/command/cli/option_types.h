@@ -48,9 +48,12 @@ extern const struct option_type option_seeds;
  * 0, bytes from 1 MiB on, and parts per million up to 100%. */
 extern const struct option_type option_duration, option_size, option_share;
 
-/* These are the parts of option_text, for types that share one of them. */
+/* These are parts of the types above, for types that share one of them. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
 void option_write_text(const void *field, struct arguments *values);
+void option_write_list(const void *field, struct arguments *values);
+void option_release_list(void *field);
+void option_write_duration(const void *field, struct arguments *values);
 
 #endif

@@ -139,18 +139,9 @@ static bool read_allow(const struct option_row *row, const char *text,
     return is_known;
 }
 
-static void write_list(const void *field, struct arguments *values)
-{
-    option_list.write(field, values);
-}
-
-static void release_list(void *field)
-{
-    arguments_free(field);
-}
-
-const struct option_type request_allow = {
-    .read = read_allow, .write = write_list, .release = release_list};
+const struct option_type request_allow = {.read = read_allow,
+                                          .write = option_write_list,
+                                          .release = option_release_list};
 
 static bool read_set(const struct option_row *row, const char *text,
                      void *field)
@@ -166,8 +157,9 @@ static bool read_set(const struct option_row *row, const char *text,
     return good;
 }
 
-const struct option_type request_set = {
-    .read = read_set, .write = write_list, .release = release_list};
+const struct option_type request_set = {.read = read_set,
+                                        .write = option_write_list,
+                                        .release = option_release_list};
 
 /* Beyond these, the times of a usual scenario leave the range of the format. */
 #define MIN_TIMEOUT_US UINT64_C(1000)
@@ -183,13 +175,8 @@ static bool read_election_timeout(const struct option_row *row,
                           "expected a duration from 1ms to 1h, such as 1.5s");
 }
 
-static void write_election_timeout(const void *field, struct arguments *values)
-{
-    option_duration.write(field, values);
-}
-
 const struct option_type request_election_timeout = {
-    .read = read_election_timeout, .write = write_election_timeout};
+    .read = read_election_timeout, .write = option_write_duration};
 
 /* --- what it asks for ----------------------------------------------------- */
 
