@@ -31,6 +31,15 @@ const char *json_text_or_empty(const cJSON *object, const char *name)
     return text != NULL ? text : "";
 }
 
+void json_move_all(cJSON *to, cJSON *from)
+{
+    while (from != NULL && from->child != NULL) {
+        /* A member keeps its name. */
+        cJSON_AddItemToArray(to, cJSON_DetachItemViaPointer(from, from->child));
+    }
+    cJSON_Delete(from);
+}
+
 bool json_lists(const cJSON *list, const char *text)
 {
     const cJSON *item;

@@ -21,6 +21,10 @@ const char *json_text(const cJSON *object, const char *name);
 /* Does the same, but returns "" in place of NULL. */
 const char *json_text_or_empty(const cJSON *object, const char *name);
 
+/* Moves all members or items of `from` to the end of `to`, and deletes `from`,
+ * which may be NULL. */
+void json_move_all(cJSON *to, cJSON *from);
+
 /* Returns whether the list has this string. */
 bool json_lists(const cJSON *list, const char *text);
 

@@ -41,16 +41,6 @@ static void append(cJSON *schema, const char *name, cJSON *item)
         list != NULL ? list : cJSON_AddArrayToObject(schema, name), item);
 }
 
-/* Moves all members of `from`, and deletes it. */
-static void move_into(cJSON *object, cJSON *from)
-{
-    while (from->child != NULL) {
-        cJSON *member = cJSON_DetachItemViaPointer(from, from->child);
-        cJSON_AddItemToArray(object, member); /* it keeps its name */
-    }
-    cJSON_Delete(from);
-}
-
 static cJSON *of_kind(const char *kind)
 {
     return object_with("type", cJSON_CreateString(kind));
@@ -237,7 +227,7 @@ static cJSON *of_key(cJSON *definitions, const struct sim_key *key,
     if (key->example != NULL) {
         append(schema, "examples", example_of(key));
     }
-    move_into(schema, value);
+    json_move_all(schema, value);
     return schema;
 }
 
@@ -431,7 +421,7 @@ static void print_schema(FILE *out)
         "$schema",
         cJSON_CreateString("https://json-schema.org/draft/2020-12/schema"));
     cJSON_AddStringToObject(head, "title", "A scenario of raftsim");
-    move_into(head, schema);
+    json_move_all(head, schema);
     cJSON_AddItemToObject(head, "$defs", definitions);
     char *text = json_print(head);
     char *pretty = sim_json_pretty(text, strlen(text));

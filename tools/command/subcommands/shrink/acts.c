@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/shrink/script.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
@@ -163,13 +164,7 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
         drop(what, whens[i]);
     }
     settle(what, act);
-    while (what->child != NULL) {
-        cJSON *item = cJSON_DetachItemViaPointer(what, what->child);
-        char *key = sim_strdup(item->string);
-        cJSON_AddItemToObject(step, key, item);
-        free(key);
-    }
-    cJSON_Delete(what);
+    json_move_all(step, what);
     if (get(act, "for_us") != NULL) {
         uint64_t for_us = number_of(act, "for_us"); /* it ends as it did */
         put_time(step, "for", for_us - (follows && for_us > 1 ? 1 : 0));

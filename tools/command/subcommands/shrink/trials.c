@@ -531,13 +531,8 @@ static cJSON *read_log(FILE *log)
 static cJSON *with_last_acts(cJSON *log, const char *acts)
 {
     char *text = sim_format("[%s]", acts);
-    cJSON *last = cJSON_Parse(text);
     log = log != NULL ? log : cJSON_Parse("{\"acts\": []}");
-    while (last != NULL && last->child != NULL) {
-        cJSON_AddItemToArray(get(log, "acts"),
-                             cJSON_DetachItemFromArray(last, 0));
-    }
-    cJSON_Delete(last);
+    json_move_all(get(log, "acts"), cJSON_Parse(text));
     free(text);
     return log;
 }
