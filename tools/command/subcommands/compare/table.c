@@ -13,19 +13,18 @@
 #include "tools/command/subcommands/compare/compare.h"
 
 /* "0.12", "4.56", "1234". */
-static void add_ratio(struct grid *grid, uint64_t a, uint64_t b)
+static struct sim_words ratio(uint64_t a, uint64_t b)
 {
-    double ratio = b == 0 ? 0 : (double)a / (double)b;
     if (b == 0) {
-        grid_add(grid, "-");
-    } else {
-        grid_add(grid, "%.*f", ratio < 10 ? 2 : 0, ratio);
+        return sim_words("-");
     }
+    double value = (double)a / (double)b;
+    return sim_words("%.*f", value < 10 ? 2 : 0, value);
 }
 
-static void add_seconds(struct grid *grid, bool known, uint64_t time_us)
+static struct sim_words seconds(bool known, uint64_t time_us)
 {
-    grid_add(grid, "%s", known ? sim_seconds_cut(time_us, 3).text : "-");
+    return sim_words("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
 }
 
 /* A grid whose first column is named, and that has one more for each node. */
@@ -223,91 +222,64 @@ static uint64_t sum(const struct compare *compare, uint32_t node,
     return count;
 }
 
-enum figure {
-    FIGURE_ELECTIONS,
-    FIGURE_COMMITS,
-    FIGURE_MESSAGES,
-    FIGURE_BYTES,
-    FIGURE_LEADERLESS,
-    FIGURE_RECOVERIES,
-    FIGURE_UNRECOVERED,
-    FIGURE_RECOVERY,
-    FIGURE_LONGEST,
-    FIGURE_COUNT
+#define N_FIGURES 9u
+
+struct figures {
+    struct {
+        const char *name;
+        struct sim_words value;
+    } rows[N_FIGURES];
 };
 
-static void add_figure(struct grid *grid, enum figure figure,
-                       const struct outcome_figures *all, uint64_t runs)
+static struct sim_words longest_recovery(const struct outcome_figures *all)
+{
+    if (all->unrecovered > 0 &&
+        all->unrecovered_us >= all->longest_recovery_us) {
+        return sim_words("not recovered after %s",
+                         sim_seconds_cut(all->unrecovered_us, 3).text);
+    }
+    return seconds(all->recoveries > 0, all->longest_recovery_us);
+}
+
+static struct figures figures_of(const struct outcome_figures *all,
+                                 uint64_t runs)
 {
     uint64_t count = all->recoveries;
-    switch (figure) {
-    case FIGURE_ELECTIONS:
-        add_ratio(grid, all->elections, runs);
-        break;
-    case FIGURE_COMMITS:
-        add_ratio(grid, all->commits, runs);
-        break;
-    case FIGURE_MESSAGES:
-        add_ratio(grid, all->messages, all->commits);
-        break;
-    case FIGURE_BYTES:
-        add_ratio(grid, all->bytes, all->commits);
-        break;
-    case FIGURE_LEADERLESS:
-        add_ratio(grid, all->leaderless_us * 100, all->observed_us);
-        break;
-    case FIGURE_RECOVERIES:
-        grid_add(grid, "%" PRIu64, count);
-        break;
-    case FIGURE_UNRECOVERED:
-        grid_add(grid, "%" PRIu64, all->unrecovered);
-        break;
-    case FIGURE_RECOVERY:
-        add_seconds(grid, count > 0, count > 0 ? all->recovery_us / count : 0);
-        break;
-    case FIGURE_LONGEST:
-        if (all->unrecovered > 0 &&
-            all->unrecovered_us >= all->longest_recovery_us) {
-            grid_add(grid, "not recovered after %s",
-                     sim_seconds_cut(all->unrecovered_us, 3).text);
-        } else {
-            add_seconds(grid, count > 0, all->longest_recovery_us);
-        }
-        break;
-    case FIGURE_COUNT:
-        break;
-    }
+    return (struct figures){{
+        {"leaders elected per run", ratio(all->elections, runs)},
+        {"commits per run", ratio(all->commits, runs)},
+        {"messages per commit", ratio(all->messages, all->commits)},
+        {"bytes per commit", ratio(all->bytes, all->commits)},
+        {"percent of the time without a leader",
+         ratio(all->leaderless_us * 100, all->observed_us)},
+        {"recoveries from faults", sim_words("%" PRIu64, count)},
+        {"faults without a recovery", sim_words("%" PRIu64, all->unrecovered)},
+        {"mean time to recover, if it did",
+         seconds(count > 0, count > 0 ? all->recovery_us / count : 0)},
+        {"longest time to recover", longest_recovery(all)},
+    }};
 }
 
 static void print_figures(const struct compare *compare, bool markdown,
                           FILE *out)
 {
-    static const char *const names[FIGURE_COUNT] = {
-        "leaders elected per run",
-        "commits per run",
-        "messages per commit",
-        "bytes per commit",
-        "percent of the time without a leader",
-        "recoveries from faults",
-        "faults without a recovery",
-        "mean time to recover, if it did",
-        "longest time to recover",
-    };
     uint32_t n_nodes = compare->options.n_nodes;
-    struct outcome_figures all[COMPARE_MAX_NODES];
+    struct figures columns[COMPARE_MAX_NODES] = {0};
     uint64_t runs = 0;
     for (uint32_t n = 0; n < n_nodes; n++) {
-        runs = sum(compare, n, &all[n]);
+        struct outcome_figures all;
+        runs = sum(compare, n, &all);
+        columns[n] = figures_of(&all, runs);
     }
     struct grid *grid = grid_of_nodes(compare, "figure", true);
-    for (int f = 0; f < FIGURE_COUNT; f++) {
-        grid_add(grid, "%s", names[f]);
+    for (size_t f = 0; f < N_FIGURES; f++) {
+        grid_add(grid, "%s", columns[0].rows[f].name);
         for (uint32_t n = 0; n < n_nodes; n++) {
             /* Each figure rests on leaders or commits. */
             if (sim_traits_of(compare->options.nodes[n].type).hides_commits) {
                 grid_add(grid, "hidden");
             } else {
-                add_figure(grid, (enum figure)f, &all[n], runs);
+                grid_add(grid, "%s", columns[n].rows[f].value.text);
             }
         }
     }
