@@ -14,13 +14,11 @@
 /* Positions in a longer text do not fit into 32 bits. */
 #define MAX_BYTES ((size_t)UINT32_MAX)
 
-/* Prints the text at once, and frees it. It may be NULL. */
+/* Prints the text at once, and frees it. */
 static void print(char *text)
 {
-    if (text != NULL) {
-        fputs(text, stdout);
-        fflush(stdout);
-    }
+    fputs(text, stdout);
+    fflush(stdout);
     free(text);
 }
 
@@ -31,9 +29,8 @@ struct announcer {
 
 static void announce(struct sim_linearizability_listener *base)
 {
-    struct sim_text text = {0};
-    verdict_add_failure(&text, ((struct announcer *)base)->name);
-    print(text.bytes);
+    print(
+        sim_format("%s: not linearizable\n", ((struct announcer *)base)->name));
 }
 
 static enum exit_code code_of(const struct verdict *verdict)

@@ -221,11 +221,6 @@ static void add_notes(struct sim_text *text,
     }
 }
 
-void verdict_add_failure(struct sim_text *text, const char *name)
-{
-    sim_text_add(text, "%s: not linearizable\n", name);
-}
-
 void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name)
 {

@@ -48,10 +48,7 @@ void verdict_add_action(struct sim_text *text,
                         const struct operations *operations,
                         const struct operation *operation);
 
-/* Adds the line that says "not linearizable", for which no more is needed. */
-void verdict_add_failure(struct sim_text *text, const char *name);
-
-/* Adds all lines but that one. */
+/* Adds all lines, except for "not linearizable": a listener prints that. */
 void verdict_add_text(struct sim_text *text, const struct verdict *verdict,
                       const char *name);
 
