@@ -5,6 +5,7 @@
 #include "sim/base/columns.h"
 #include "sim/explain/internal.h"
 #include "sim/model/kv.h"
+#include "sim/node/set_json.h"
 
 /* --- words ---------------------------------------------------------------- */
 
@@ -262,23 +263,13 @@ static void put_commands(const struct sim_recorder *rec,
     sim_json_close_list(json);
 }
 
-void why__put_set(struct sim_json_writer *json, const char *name,
-                  const struct sim_set *set)
-{
-    sim_json_open_list(json, name);
-    SIM_SET_FOR_EACH (node, set) {
-        sim_json_put_number(json, NULL, node);
-    }
-    sim_json_close_list(json);
-}
-
 void why__put_members(struct sim_json_writer *json,
                       const struct sim_configuration *members)
 {
-    why__put_set(json, "voters", &members->voters);
-    why__put_set(json, "old_voters", &members->old_voters);
-    why__put_set(json, "learners", &members->learners);
-    why__put_set(json, "witnesses", &members->witnesses);
+    sim_json_put_set(json, "voters", &members->voters);
+    sim_json_put_set(json, "old_voters", &members->old_voters);
+    sim_json_put_set(json, "learners", &members->learners);
+    sim_json_put_set(json, "witnesses", &members->witnesses);
 }
 
 void why__put_shares(struct sim_json_writer *json, const struct sim_set *nodes,
@@ -289,7 +280,7 @@ void why__put_shares(struct sim_json_writer *json, const struct sim_set *nodes,
     for (int i = 0; i < (sim_configuration_is_joint(members) ? 2 : 1); i++) {
         struct sim_set counted = sim_set_intersection(groups[i], nodes);
         sim_json_open_object(json, NULL);
-        why__put_set(json, "voters", groups[i]);
+        sim_json_put_set(json, "voters", groups[i]);
         sim_json_put_number(json, "count", sim_set_count(&counted));
         sim_json_put_number(json, "needed", sim_set_count(groups[i]) / 2 + 1);
         sim_json_close_object(json);
@@ -440,7 +431,7 @@ static void put_conditions(const struct sim_recorder *rec,
         sim_json_put_number(json, "time_us", epoch->from_us);
         for (size_t k = 0; k < sizeof states / sizeof *states; k++) {
             struct sim_set nodes = sim_epoch_nodes(epoch, states[k].state);
-            why__put_set(json, states[k].name, &nodes);
+            sim_json_put_set(json, states[k].name, &nodes);
         }
         put_blocked(epoch, json);
         sim_json_close_object(json);

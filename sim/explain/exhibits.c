@@ -2,6 +2,7 @@
 
 #include "sim/explain/internal.h"
 #include "sim/explain/obstacles.h"
+#include "sim/node/set_json.h"
 #include "sim/trace/operations.h"
 
 /* A picture cannot show more messages of one step than this. */
@@ -100,7 +101,7 @@ static void put_exhibit(const struct why_case *failure,
     case SIM_EXHIBIT_NODES:
     case SIM_EXHIBIT_MEMBERS:
     case SIM_EXHIBIT_TALLY:
-        why__put_set(json, "nodes", &exhibit->nodes);
+        sim_json_put_set(json, "nodes", &exhibit->nodes);
         why__put_members(json, &exhibit->members);
         why__put_shares(json, &exhibit->nodes, &exhibit->members);
         break;

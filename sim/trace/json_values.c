@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/node/set_json.h"
 #include "sim/trace/json.h"
 
 void trace_json__position(struct sim_trace *trace, const char *name,
@@ -16,18 +17,6 @@ void trace_json__position(struct sim_trace *trace, const char *name,
 
 /* --- members -------------------------------------------------------------- */
 
-static void put_set(struct sim_json_writer *json, const char *name,
-                    const struct sim_set *set)
-{
-    sim_json_open_list(json, name);
-    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        if (sim_set_has(set, node)) {
-            sim_json_put_number(json, NULL, node);
-        }
-    }
-    sim_json_close_list(json);
-}
-
 void trace_json__configuration(struct sim_trace *trace, const char *name,
                                const struct sim_configuration *configuration)
 {
@@ -37,10 +26,10 @@ void trace_json__configuration(struct sim_trace *trace, const char *name,
         return;
     }
     sim_json_open_object(json, name);
-    put_set(json, "voters", &configuration->voters);
-    put_set(json, "old_voters", &configuration->old_voters);
-    put_set(json, "learners", &configuration->learners);
-    put_set(json, "witnesses", &configuration->witnesses);
+    sim_json_put_set(json, "voters", &configuration->voters);
+    sim_json_put_set(json, "old_voters", &configuration->old_voters);
+    sim_json_put_set(json, "learners", &configuration->learners);
+    sim_json_put_set(json, "witnesses", &configuration->witnesses);
     sim_json_open_object(json, "priorities");
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
         char id[12];

@@ -1,5 +1,6 @@
 /* This file writes the lines that a program gets. */
 #include "sim/base/memory.h"
+#include "sim/node/set_json.h"
 #include "tools/command/load/program_internal.h"
 
 /* Writes a time as the program's clock shows it, and returns that. */
@@ -34,24 +35,14 @@ static void put_now(struct program_node *node, uint64_t us)
     }
 }
 
-static void put_set(struct sim_json_writer *line, const char *name,
-                    const struct sim_set *set)
-{
-    sim_json_open_list(line, name);
-    SIM_SET_FOR_EACH (id, set) {
-        sim_json_put_number(line, NULL, id);
-    }
-    sim_json_close_list(line);
-}
-
 static void put_members(struct sim_json_writer *line,
                         const struct sim_configuration *members)
 {
     sim_json_open_object(line, "members");
-    put_set(line, "voters", &members->voters);
-    put_set(line, "learners", &members->learners);
+    sim_json_put_set(line, "voters", &members->voters);
+    sim_json_put_set(line, "learners", &members->learners);
     if (sim_configuration_is_joint(members)) {
-        put_set(line, "old_voters", &members->old_voters);
+        sim_json_put_set(line, "old_voters", &members->old_voters);
     }
     sim_json_close_object(line);
 }
