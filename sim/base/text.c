@@ -115,6 +115,12 @@ struct sim_figure sim_seconds(uint64_t us)
     return sim_seconds_cut(us, 6);
 }
 
+const char *sim_or_separator(size_t place, size_t count)
+{
+    const char *between = place + 1 == count ? " or " : ", ";
+    return place == 0 ? "" : between;
+}
+
 struct sim_figure sim_duration(uint64_t us)
 {
     const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";

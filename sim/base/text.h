@@ -44,6 +44,9 @@ struct sim_words sim_words(const char *format, ...)
 /* Returns "1 step" or "2 steps". */
 struct sim_words sim_count(uint64_t count, const char *noun);
 
+/* Returns what comes before the item at `place` in "a, b or c". */
+const char *sim_or_separator(size_t place, size_t count);
+
 /* A number with its unit, returned by value like struct sim_words. */
 struct sim_figure {
     char text[32];

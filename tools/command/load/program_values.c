@@ -133,10 +133,7 @@ size_t program__word(struct sim_json *json, const struct sim_json_value *value,
         sim_text_add(&hint, "write \"%s\"", near);
     }
     for (size_t i = 0; near == NULL && i < n; i++) {
-        sim_text_add(&hint, "%s%s",
-                     i == 0      ? "write "
-                     : i + 1 < n ? ", "
-                                 : " or ",
+        sim_text_add(&hint, "%s%s", i == 0 ? "write " : sim_or_separator(i, n),
                      words[i]);
     }
     sim_json_unfit(json, value, "known here", hint.bytes);

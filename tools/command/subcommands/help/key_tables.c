@@ -46,15 +46,11 @@ static const struct sim_key_type *object_of(const struct sim_key *key)
 
 /* --- cells ---------------------------------------------------------------- */
 
-static const char *separator(size_t place, size_t count)
-{
-    return place == 0 ? "" : place + 1 == count ? " or " : ", ";
-}
-
 static void put_names(struct sim_text *text, const struct sim_keys *keys)
 {
     for (size_t i = 0; i < keys->count; i++) {
-        sim_text_add(text, "%s`%s`", separator(i, keys->count), keys->names[i]);
+        sim_text_add(text, "%s`%s`", sim_or_separator(i, keys->count),
+                     keys->names[i]);
     }
 }
 
@@ -105,8 +101,8 @@ static void put_value(struct sim_text *text, const struct sim_key *key)
         put_range(text, key);
     }
     for (size_t i = 0; i < count; i++) {
-        sim_text_add(text, "%s`\"%s\"`", separator(first + i, first + count),
-                     words[i].name);
+        sim_text_add(text, "%s`\"%s\"`",
+                     sim_or_separator(first + i, first + count), words[i].name);
     }
 }
 

@@ -208,7 +208,7 @@ static void add_possible(struct sim_text *text, const struct verdict *verdict,
     verdict_add_action(text, &verdict->operations, last);
     sim_text_put(text, ", the value could only be ");
     for (size_t i = 0; i < n; i++) {
-        sim_text_put(text, i == 0 ? "" : i + 1 < n ? ", " : " or ");
+        sim_text_put(text, sim_or_separator(i, n));
         value_add(text, &verdict->operations, values[i]);
     }
 }
