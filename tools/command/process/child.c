@@ -329,11 +329,12 @@ static void reap(struct child *child)
     child->pid = 0;
     end->wall_us = wall_clock_us() - child->started_us;
     end->cpu_us = us_of(usage.ru_utime) + us_of(usage.ru_stime);
-    if (!child->was_killed) {
-        end->code = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
-        end->kind = WIFEXITED(status)      ? CHILD_EXITED
-                    : end->code == SIGXCPU ? CHILD_CPU_LIMIT
-                                           : CHILD_KILLED;
+    if (!child->was_killed && WIFEXITED(status)) {
+        end->code = WEXITSTATUS(status);
+        end->kind = CHILD_EXITED;
+    } else if (!child->was_killed) {
+        end->code = WTERMSIG(status);
+        end->kind = end->code == SIGXCPU ? CHILD_CPU_LIMIT : CHILD_KILLED;
     }
 }
 

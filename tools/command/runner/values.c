@@ -57,9 +57,10 @@ static cJSON *read_word(enum sim_form form, const char *word)
     if (size > 0 && size <= EXACT_DIGITS && digits[size] == '\0') {
         return cJSON_CreateNumber(strtod(word, NULL));
     }
-    return strcmp(word, "true") == 0    ? cJSON_CreateTrue()
-           : strcmp(word, "false") == 0 ? cJSON_CreateFalse()
-                                        : cJSON_CreateString(word);
+    if (strcmp(word, "true") == 0 || strcmp(word, "false") == 0) {
+        return cJSON_CreateBool(strcmp(word, "true") == 0);
+    }
+    return cJSON_CreateString(word);
 }
 
 /* Returns the value of a word or a range. It modifies the word. */
@@ -218,11 +219,10 @@ static bool is_plain(const cJSON *value)
 static const cJSON *ends_of(const struct sim_key *key, const cJSON *value)
 {
     enum sim_form form = key->type->form;
-    const cJSON *ends =
-        form == SIM_FORM_DISTRIBUTION && cJSON_GetArraySize(value) == 1
-            ? json_member(value, "uniform")
-        : form == SIM_FORM_RANGE ? value
-                                 : NULL;
+    const cJSON *ends = form == SIM_FORM_RANGE ? value : NULL;
+    if (form == SIM_FORM_DISTRIBUTION && cJSON_GetArraySize(value) == 1) {
+        ends = json_member(value, "uniform");
+    }
     return ends != NULL && cJSON_IsArray(ends) &&
                    cJSON_GetArraySize(ends) == 2 && is_plain(ends->child) &&
                    is_plain(ends->child->next)
@@ -322,9 +322,11 @@ static void guess_units(struct arguments *guesses, const char *text)
     if (size == 0 || is_unit || strpbrk(typed, DIGITS) != NULL) {
         return;
     }
-    typed = strncmp(typed, "milli", 5) == 0   ? "ms"
-            : strncmp(typed, "micro", 5) == 0 ? "us"
-                                              : typed;
+    if (strncmp(typed, "milli", 5) == 0) {
+        typed = "ms";
+    } else if (strncmp(typed, "micro", 5) == 0) {
+        typed = "us";
+    }
     for (size_t i = 0; i < n_units; i++) {
         if (is_like(typed, units[i])) {
             arguments_add(guesses, "%.*s%s", size, text, units[i]);

@@ -116,9 +116,11 @@ static void write_excerpt(struct runner_guest *base,
 /* Returns a small budget, because the user did not ask for this search. */
 static uint64_t steps_to_decide(const struct runner_options *runner)
 {
-    return program_is_type(runner->simulation.node_type) ? 0
-           : node_is_builtin(runner->node)               ? STEPS_TO_DECIDE
-                                                         : STEPS_TO_DECIDE / 10;
+    if (program_is_type(runner->simulation.node_type)) {
+        return 0;
+    }
+    return node_is_builtin(runner->node) ? STEPS_TO_DECIDE
+                                         : STEPS_TO_DECIDE / 10;
 }
 
 /* Writes the implementation. The title's line is cut off at the edge of the
@@ -291,9 +293,10 @@ enum exit_code view_make(struct view *view, const struct command_line *line)
         return code;
     }
     char *usual = usual_output(&view->subject);
-    const char *path = view->output == NULL             ? usual
-                       : strcmp(view->output, "-") == 0 ? "/dev/stdout"
-                                                        : view->output;
+    const char *path = usual;
+    if (view->output != NULL) {
+        path = strcmp(view->output, "-") == 0 ? "/dev/stdout" : view->output;
+    }
     code = output_check("--output", path, FILE_VIEW)
                ? write_page_safely(view, path)
                : EXIT_BAD_INPUT;

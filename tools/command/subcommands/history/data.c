@@ -67,7 +67,9 @@ static const char *string_end(const char *at, const char *end)
 
 static bool closes(char closing, char opening)
 {
-    return closing == (opening == '(' ? ')' : opening == '[' ? ']' : '}');
+    return (opening == '(' && closing == ')') ||
+           (opening == '[' && closing == ']') ||
+           (opening == '{' && closing == '}');
 }
 
 /* Moves past the bracket that closes the one at `reader->at`. Returns false at

@@ -244,9 +244,9 @@ static struct arguments find_scenarios(const struct command *command)
     if (paths.count > 0) {
         return paths;
     }
-    const char *const *name = given->count > 0              ? given->argv
-                              : command->drawn.node != NULL ? programs_scenarios
-                                                            : usual_scenarios;
+    const char *const *usual =
+        command->drawn.node != NULL ? programs_scenarios : usual_scenarios;
+    const char *const *name = given->count > 0 ? given->argv : usual;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         arguments_add(&paths, "%s", path);
@@ -304,10 +304,10 @@ static bool write_page(const struct command *command,
     for (; *words != NULL; words++) {
         fprintf(file, " %s", *words);
     }
-    fprintf(file, "\n\nraftsim %s%s\n\n", RAFTSIM_VERSION,
+    fprintf(file, "\n\nraftsim %s%s%s\n\n", RAFTSIM_VERSION,
             results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"
-            : results->end == DRIVER_GIVEN_UP  ? ", given up: incomplete"
-                                               : "");
+                                               : "",
+            results->end == DRIVER_GIVEN_UP ? ", given up: incomplete" : "");
     print_results(command, results, true, file);
     char *text = output_capture_end(&page);
     bool good = atomic_file_write(command->output, text, page.size);

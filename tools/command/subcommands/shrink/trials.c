@@ -8,6 +8,7 @@
 #include <sys/resource.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/random/recording.h"
 #include "sim/run/questions.h"
 #include "tools/command/cli/json_tree.h"
@@ -368,10 +369,9 @@ static uint32_t count_parts(const struct trials *trials,
         return trial->n_seeds; /* a process shows only one death */
     }
     uint64_t all = trial->n_seeds * trial->run_cost;
-    uint64_t n =
-        (all < trial->budget ? all : trial->budget) /
-        (trial->run_cost > COST_OF_A_PART ? trial->run_cost : COST_OF_A_PART);
-    return n < 1 ? 1 : n > MOST_PARTS ? MOST_PARTS : (uint32_t)n;
+    uint64_t n = sim_lesser(all, trial->budget) /
+                 sim_greater(trial->run_cost, COST_OF_A_PART);
+    return (uint32_t)sim_greater(1, sim_lesser(n, MOST_PARTS));
 }
 
 /* Returns the part that reached the goal, or NULL. `parts` are shared

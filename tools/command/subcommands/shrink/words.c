@@ -27,9 +27,9 @@ static void add_nodes(struct sim_text *words, const cJSON *nodes)
                      cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
         for (const cJSON *each = nodes->child; each != NULL;
              each = each->next) {
-            sim_text_put(words, each == nodes->child ? ""
-                                : each->next == NULL ? " and "
-                                                     : ", ");
+            if (each != nodes->child) {
+                sim_text_put(words, each->next == NULL ? " and " : ", ");
+            }
             if (cJSON_IsNumber(each)) {
                 sim_text_add(words, "%.0f", each->valuedouble);
             } else if (cJSON_IsString(each)) {
@@ -92,10 +92,13 @@ static void add_operands(struct sim_text *words, enum sim_operands operands,
 /* Returns what a disk does other than be slow, or NULL. */
 static const char *disk_trouble(const cJSON *disk)
 {
-    return cJSON_IsTrue(get(disk, "full"))     ? " is full"
-           : cJSON_IsTrue(get(disk, "hangs"))  ? " hangs"
-           : get(disk, "fsync_errors") != NULL ? " fails"
-                                               : NULL;
+    if (cJSON_IsTrue(get(disk, "full"))) {
+        return " is full";
+    }
+    if (cJSON_IsTrue(get(disk, "hangs"))) {
+        return " hangs";
+    }
+    return get(disk, "fsync_errors") != NULL ? " fails" : NULL;
 }
 
 /* Returns what happens to a time of day alone, or NULL. */
@@ -105,8 +108,10 @@ static const char *day_trouble(const cJSON *clock)
     if (jump == NULL || get(clock, "rate") != NULL) {
         return NULL;
     }
-    return *jump == '-' ? " is set to an earlier time of day"
-           : cJSON_IsTrue(get(clock, "only_time_of_day"))
+    if (*jump == '-') {
+        return " is set to an earlier time of day";
+    }
+    return cJSON_IsTrue(get(clock, "only_time_of_day"))
                ? " is set to a later time of day"
                : NULL;
 }
@@ -151,9 +156,9 @@ static void add_rule(struct sim_text *words, const cJSON *rule)
     }
     add_end(words, " from ", get(rule, "from"));
     add_end(words, " to ", get(rule, "to"));
-    sim_text_put(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost"
-                        : get(rule, "again") != NULL    ? " arrives twice"
-                                                        : " arrives late");
+    const char *arrival =
+        get(rule, "again") != NULL ? " arrives twice" : " arrives late";
+    sim_text_put(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);
 }
 
 /* A description names at most this many steps. */
