@@ -1,4 +1,4 @@
-/* Text for people: one builder, and the forms in which times are written. */
+/* Builds text for people, and has the forms in which times are written. */
 #ifndef SIM_TEXT_H
 #define SIM_TEXT_H
 
@@ -12,7 +12,7 @@
 struct sim_text {
     char *bytes;
     size_t size, capacity;
-    bool is_fixed; /* see sim_text_in() */
+    bool is_fixed; /* sim_text_in() sets it. */
 };
 
 /* Returns an empty text in the caller's buffer of at least 4 bytes. A text that
@@ -31,7 +31,7 @@ void sim_text_add_list(struct sim_text *text, const char *format, va_list list)
 /* Returns what printf() would print, of any length. The caller frees it. */
 char *sim_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* A short text that is returned by value, so that `sim_count(...).text` can be
+/* A short text is returned by value, so that `sim_count(...).text` can be
  * an argument. It lives until the end of the statement. */
 struct sim_words {
     char text[96];
@@ -47,7 +47,7 @@ struct sim_words sim_count(uint64_t count, const char *noun);
 /* Returns what comes before the item at `place` in "a, b or c". */
 const char *sim_or_separator(size_t place, size_t count);
 
-/* A number with its unit, returned by value like struct sim_words. */
+/* A number with its unit is returned by value, like struct sim_words. */
 struct sim_figure {
     char text[32];
 };

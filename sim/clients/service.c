@@ -1,4 +1,4 @@
-/* The calls of a node's own service.
+/* Calls a node's own service.
  *
  * Each attempt is an operation of its own. A server without sessions applies a
  * write as often as it gets it, and may apply one long after it has called it
@@ -20,10 +20,10 @@
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
 
-/* The note of a key that has had a write answered with OK. */
+/* A key gets this note once a write to it is answered with OK. */
 #define WRITTEN 0u
 
-/* The client that reads back, whose name no script has. */
+/* This client reads back. No script has its name. */
 #define READER UINT32_MAX
 
 void sim_clients_use_service(struct sim_clients *clients, bool reads)
@@ -171,7 +171,8 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
     if (now_us < clients->workload.stop_us) {
         clients->workload.stop_us = now_us;
     }
-    clients->workload.timeout_us = PROBE_TIMEOUT_US; /* for the new client */
+    /* The new client takes this timeout. */
+    clients->workload.timeout_us = PROBE_TIMEOUT_US;
     do {
         if (++*key > sim_intern_count(clients->keys)) {
             return false;

@@ -63,8 +63,8 @@ static void put_names(struct sim_json_writer *json)
 
 /* --- which records -------------------------------------------------------- */
 
-/* The exported part: records `first` to `end`, and the earlier ones that give
- * each node's state at that point, in memory and on disk. */
+/* The exported part has records `first` to `end`, and the earlier ones that
+ * give each node's state at that point, in memory and on disk. */
 struct part {
     const struct sim_recorder *rec;
     uint32_t first, end;

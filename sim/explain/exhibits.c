@@ -415,7 +415,7 @@ static void show_causes(const struct sim_recorder *rec,
                         struct sim_evidence *evidence)
 {
     struct sim_set stuck = {{0}};
-    uint32_t receiver = SIM_NONE; /* it gets a repeated exchange */
+    uint32_t receiver = SIM_NONE; /* It gets a repeated exchange. */
     for (size_t i = 0; i < diagnosis->count; i++) {
         const struct sim_cause *cause = &diagnosis->causes[i];
         if (cause->kind == SIM_CAUSE_LOG_STUCK ||

@@ -44,7 +44,7 @@ static void add_type(struct sim_keys *keys, const struct sim_key_type *type)
         add_table(keys, type->keys);
         return;
     }
-    const struct sim_key *last = NULL; /* neighbours often share a table */
+    const struct sim_key *last = NULL; /* Neighbours often share a table. */
     beside.count = 0;
     for (size_t i = 0; (variant = type->variant(i)) != NULL; i++) {
         append(keys, variant);

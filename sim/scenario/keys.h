@@ -1,8 +1,8 @@
-/* The scenario format as data: each key is one row, and the rows form a tree.
+/* The scenario format is data: each key is one row, and the rows form a tree.
  *
  * The reader walks the rows, so a plain key needs no code of its own. The JSON
  * Schema, `raftsim help scenario` and the tables of tools/manual/format.md are
- * made from them too. Not installed.
+ * made from them too. This header is not installed.
  */
 #ifndef SIM_SCENARIO_KEYS_H
 #define SIM_SCENARIO_KEYS_H
@@ -11,34 +11,34 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* How a value is written, and in which unit its row has numbers. */
+/* A form says how a value is written, and gives the unit of a row's numbers. */
 enum sim_form {
     SIM_FORM_FLAG,
     SIM_FORM_COUNT,
     SIM_FORM_SEED,
-    SIM_FORM_TEXT,         /* `min` to `max` bytes */
-    SIM_FORM_WORD,         /* one of the type's words, and nothing else */
-    SIM_FORM_NODE,         /* a node's number */
-    SIM_FORM_DURATION,     /* microseconds */
-    SIM_FORM_SHIFT,        /* the same, with a sign */
-    SIM_FORM_CHANCE,       /* parts per million */
-    SIM_FORM_DRIFT,        /* the same, below 100% */
-    SIM_FORM_RATE,         /* the same, of a clock against true time */
-    SIM_FORM_SIZE,         /* bytes */
-    SIM_FORM_BANDWIDTH,    /* bytes a second */
-    SIM_FORM_FREQUENCY,    /* times in 1000 seconds */
-    SIM_FORM_PERCENTILES,  /* an object of durations */
-    SIM_FORM_DISTRIBUTION, /* a duration, or an object of the type's `keys` */
-    SIM_FORM_RANGE,        /* two `item`s; as a key, two uint64_t in a row */
-    SIM_FORM_SELECTION,    /* an `item`, or a list of them */
+    SIM_FORM_TEXT,         /* It has `min` to `max` bytes. */
+    SIM_FORM_WORD,         /* Only the type's words are allowed. */
+    SIM_FORM_NODE,         /* It is a node's number. */
+    SIM_FORM_DURATION,     /* The unit is a microsecond. */
+    SIM_FORM_SHIFT,        /* It is a duration with a sign. */
+    SIM_FORM_CHANCE,       /* The unit is a part per million. */
+    SIM_FORM_DRIFT,        /* It is like a chance, but below 100%. */
+    SIM_FORM_RATE,         /* It is a clock's speed in parts per million. */
+    SIM_FORM_SIZE,         /* The unit is a byte. */
+    SIM_FORM_BANDWIDTH,    /* The unit is a byte a second. */
+    SIM_FORM_FREQUENCY,    /* The unit is once in 1000 seconds. */
+    SIM_FORM_PERCENTILES,  /* It is an object of durations. */
+    SIM_FORM_DISTRIBUTION, /* It is a duration, or an object of `keys`. */
+    SIM_FORM_RANGE,        /* Its two `item`s fill two uint64_t in a row. */
+    SIM_FORM_SELECTION,    /* It is an `item`, or a list of them. */
 
     /* "one_of" never stands in place of these. */
-    SIM_FORM_LIST,     /* it has `item`s */
-    SIM_FORM_OBJECT,   /* it has `keys`, or is an `item` if the type has one */
-    SIM_FORM_VARIANTS, /* one key of `variant()`, and the keys `with` it */
+    SIM_FORM_LIST,     /* It has `item`s. */
+    SIM_FORM_OBJECT,   /* It has `keys`, or is the type's `item`, if any. */
+    SIM_FORM_VARIANTS, /* It has one `variant()`, and the keys `with` it. */
 };
 
-/* A field of the struct that an object is read into; all zero: none. */
+/* A value is read into this field of a struct. All zero means no field. */
 struct sim_field {
     size_t offset, size;
 };
@@ -48,7 +48,7 @@ struct sim_field {
     {offsetof(type, field), sizeof(((type *)NULL)->field)}
 /* clang-format on */
 
-/* A pointer `field` and its uint32_t `n_field`. */
+/* A list is read into a pointer `field` and a uint32_t `n_field`. */
 struct sim_array {
     size_t offset, count_offset, item_size;
 };
@@ -59,7 +59,7 @@ struct sim_array {
      sizeof(((type *)NULL)->field[0])}
 /* clang-format on */
 
-/* A row. A table ends with an empty one. A row without a name includes other
+/* A table ends with an empty row. A row without a name includes other
  * keys in its object: the table `with`, or those of its `type`, whose reader
  * then gets the whole object.
  *
@@ -68,32 +68,32 @@ struct sim_array {
 struct sim_key {
     const char *name;
     const struct sim_key_type *type;
-    struct sim_field at;    /* none: the type's reader gets the whole struct */
-    struct sim_field given; /* a bool: whether the key is in the file */
-    uint64_t min, max;      /* bounds; max 0: none, but sizes need one */
-    uint64_t usual;         /* the default; */
-    uint64_t usual_high;    /* its end, for a range or a uniform distribution */
-    const char *otherwise;  /* in words, if it is not a value; "": none */
+    struct sim_field at;    /* Without it, the reader gets the whole struct. */
+    struct sim_field given; /* This bool says that the key is in the file. */
+    uint64_t min, max;      /* A `max` of 0 is no bound; sizes need one. */
+    uint64_t usual;         /* This is the default. */
+    uint64_t usual_high;    /* A default range or distribution ends here. */
+    const char *otherwise;  /* It is the default in words; "" means none. */
     bool required;
-    bool is_upper_bound; /* an expectation that a run which does less meets */
-    bool changes; /* its object needs at least one key that is so marked */
-    bool drawn;   /* "one_of" may stand here and below, */
-    bool fixed;   /* or neither here nor below; otherwise as above */
-    const struct sim_key *with; /* for a variant: the keys beside it */
-    const char *example;        /* for a variant: a value, as JSON */
+    bool is_upper_bound; /* A run that does less meets this expectation. */
+    bool changes;        /* Its object needs at least one key with this mark. */
+    bool drawn;          /* "one_of" may stand here and below. */
+    bool fixed; /* It may not. Without either flag, the key above decides. */
+    const struct sim_key *with; /* These keys stand beside a variant. */
+    const char *example;        /* It is a variant's value, as JSON. */
     const char *text;
 };
 
 struct sim_word {
     const char *name;
     uint64_t value;
-    const char *text; /* or NULL */
+    const char *text; /* It may be NULL. */
 };
 
 struct scenario_reader;
 struct sim_json_value;
 
-/* How the reader takes a value; see reader.h. */
+/* The reader takes a value with these; see reader.h. */
 typedef bool scenario_parse(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_key *key, uint64_t *number);
@@ -105,42 +105,42 @@ typedef void scenario_check(struct scenario_reader *reader,
 
 struct sim_key_type {
     enum sim_form form;
-    const char *name; /* what the manual calls it; NULL: as its form */
+    const char *name; /* The manual uses it, or if it is NULL, the form's. */
 
-    /* Words that may stand in place of what the form allows, in this order. */
-    const char *(*name_of)(size_t value); /* NULL after the last */
-    const struct sim_word *words;         /* ends with an empty one */
+    /* These words may stand in place of what the form allows, in this order. */
+    const char *(*name_of)(size_t value); /* NULL follows the last. */
+    const struct sim_word *words;         /* An empty one ends them. */
     struct sim_word extra;
-    bool is_single; /* only the words that select at most one node */
+    bool is_single; /* It takes only words that select at most one node. */
 
     const struct sim_key *keys;
-    bool is_whole; /* its keys' defaults hold only if it is left out itself */
-    bool inherits; /* its keys' defaults are what the object above has */
-    const struct sim_key *(*variant)(size_t place); /* NULL after the last */
+    bool is_whole; /* Its keys' defaults hold only if it is left out itself. */
+    bool inherits; /* Its keys' defaults are what the object above has. */
+    const struct sim_key *(*variant)(size_t place); /* NULL follows the last. */
     const struct sim_key_type *item;
-    struct sim_array array; /* where a list is stored */
-    bool draws_items;       /* "one_of" may stand for an item of the list */
-    bool is_set;            /* no item stands twice in the list */
-    uint32_t spread; /* a single x means the range to x times this; 0: never */
+    struct sim_array array; /* A list is stored here. */
+    bool draws_items;       /* "one_of" may stand for an item of the list. */
+    bool is_set;            /* No item stands twice in the list. */
+    uint32_t spread; /* Unless it is 0, a single x means x to x times this. */
 
-    /* Parts of error messages. */
-    const char *hint;       /* how to write it */
-    const char *if_empty;   /* refuses an empty list; of an object, a lack of
-                               keys that are marked `changes` */
-    const char *if_falling; /* refuses a range whose end comes first */
+    /* Error messages are made of these. */
+    const char *hint;       /* It says how to write the value. */
+    const char *if_empty;   /* It refuses an empty list, or an object without a
+                               key that is marked `changes`. */
+    const char *if_falling; /* It refuses a range whose end comes first. */
 
-    scenario_parse *parse; /* reads a value that is stored as a number */
-    scenario_read *read;   /* NULL: as the form says */
-    scenario_check *check; /* or NULL */
+    scenario_parse *parse; /* It reads a value that is stored as a number. */
+    scenario_read *read;   /* If it is NULL, the form decides. */
+    scenario_check *check; /* It may be NULL. */
 };
 
-/* The whole file. (top.c) */
+/* This row stands for the whole file (top.c). */
 extern const struct sim_key sim_key_top;
 
-/* What a step and a nemesis include: the actions, as variants. (script.c) */
+/* A step and a nemesis include the actions, as variants (script.c). */
 extern const struct sim_key sim_key_actions;
 
-/* The key that every object takes, beside those of its table. (values.c) */
+/* Every object takes this key, beside those of its table (values.c). */
 extern const struct sim_key sim_key_comment;
 
 /* Returns the row at a path such as "raft.election_timeout", or NULL if there
@@ -150,7 +150,7 @@ const struct sim_key *sim_key_find(const char *path);
 
 #define SIM_MAX_KEYS 96u
 
-/* The keys of one object in their order, each name once. */
+/* The keys of one object are listed in their order, each name once. */
 struct sim_keys {
     size_t count;
     const struct sim_key *rows[SIM_MAX_KEYS];

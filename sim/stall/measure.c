@@ -65,8 +65,7 @@ uint64_t sim_stall_write_us(const struct sim_recorder *rec,
             sim_rec_get(rec, r->stored)->tip == r->tip) {
             continue;
         }
-        uint32_t got =
-            REC_NONE; /* the step in which the log came to end there */
+        uint32_t got = REC_NONE; /* The log came to end there in this step. */
         for (uint32_t step = r->before;
              step != REC_NONE && sim_rec_get(rec, step)->kind == REC_STEP &&
              (got == REC_NONE || sim_rec_get(rec, step)->tip == r->tip);

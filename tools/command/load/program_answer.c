@@ -1,4 +1,4 @@
-/* The answer of a program to one input. */
+/* Reads the answer of a program to one input. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What programs print: numbers, words, entries, members, messages. */
+/* Reads what programs print: numbers, words, entries, members, messages. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -51,12 +51,12 @@ static char *usual_output(const struct subject *subject)
 
 /* --- what is in it -------------------------------------------------------- */
 
-/* The records that fit into a page. */
+/* These records fit into a page. */
 struct excerpt {
     struct runner_guest base;
     struct sim_json_writer records;
-    struct sim_json_writer evidence; /* empty without an explanation */
-    uint64_t limit;                  /* for the page, in bytes */
+    struct sim_json_writer evidence; /* It is empty without an explanation. */
+    uint64_t limit;                  /* The page may have so many bytes. */
     uint64_t from_us, to_us, whole_us;
 };
 
@@ -108,7 +108,7 @@ static void write_excerpt(struct runner_guest *base,
             excerpt->to_us - excerpt->from_us < 1000) {
             return;
         }
-        /* Somewhat less than the share that would fit. */
+        /* The next try takes somewhat less than the share that would fit. */
         narrow(excerpt, focus_us, excerpt->limit * 900 / size);
     }
 }

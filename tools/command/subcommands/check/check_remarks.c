@@ -13,7 +13,7 @@ static void remark_with(const char *text, size_t size, uint64_t seed,
     struct sim_scenario *scenario = sim_scenario_parse(text, size, &seed, NULL);
     if (scenario != NULL) {
         for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
-            scenario->nemeses[i].enabled = true; /* whatever its "chance" */
+            scenario->nemeses[i].enabled = true; /* Its "chance" is ignored. */
         }
         sim_scenario_remark(scenario, remarks);
     }

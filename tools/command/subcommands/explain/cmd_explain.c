@@ -1,4 +1,4 @@
-/* `raftsim explain`: the few steps that led to a failure. */
+/* `raftsim explain` shows the few steps that led to a failure. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
@@ -27,7 +27,7 @@
 /* This many lines can be read in a minute. */
 #define USUAL_LINES 24u
 
-/* Where a line's words begin. */
+/* A line's words begin in this column. */
 #define WORDS_COLUMN 27u
 
 /* These steps take about ten seconds. */

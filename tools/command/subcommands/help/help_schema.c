@@ -1,5 +1,5 @@
-/* The JSON Schema of the scenario format, which editors read. It is made from
- * the rows of sim/scenario/keys.h. */
+/* Writes the JSON Schema of the scenario format, which editors read. It is made
+ * from the rows of sim/scenario/keys.h. */
 #undef NDEBUG
 #include <assert.h>
 #include <ctype.h>
@@ -106,7 +106,8 @@ static cJSON *define(cJSON *definitions, const char *name, const char *suffix,
     if (known == NULL) {
         cJSON_AddItemToObject(definitions, id, schema);
     } else {
-        assert(cJSON_Compare(known, schema, true)); /* two types of one name */
+        /* No two types have the same name. */
+        assert(cJSON_Compare(known, schema, true));
         cJSON_Delete(schema);
     }
     return object_with("$ref", cJSON_CreateString(path));

@@ -12,10 +12,10 @@
 
 enum column { TERM, VALUE, MEANING, USUAL, N_COLUMNS };
 
-/* A line of a table, in Markdown. */
+/* An entry is a line of a table, in Markdown. */
 struct entry {
-    const char *parent; /* the key that it stands in; or NULL */
-    bool is_nested;     /* it belongs to an entry above */
+    const char *parent; /* It stands in this key, which may be NULL. */
+    bool is_nested;     /* It belongs to an entry above. */
     bool is_required;
     struct sim_text cells[N_COLUMNS];
 };

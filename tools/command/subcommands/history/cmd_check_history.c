@@ -24,7 +24,7 @@ static void print(char *text)
 
 struct announcer {
     struct sim_linearizability_listener base;
-    char *name; /* the file's, safe to print */
+    char *name; /* The file's name is safe to print. */
 };
 
 static void announce(struct sim_linearizability_listener *base)

@@ -95,7 +95,7 @@ static bool skip_brackets(struct data_reader *reader)
         } else if (*at == ';') {
             at = data_line_end(at, reader->end - 1);
         } else if (*at == '\\' && at + 1 < reader->end) {
-            at++; /* a character */
+            at++; /* EDN writes a character so. */
         } else if (*at == '(' || *at == '[' || *at == '{') {
             if (depth == DATA_MAX_DEPTH) {
                 return refuse(reader, at, "too many brackets in each other");

@@ -161,13 +161,13 @@ static void sort_items(struct names *names, size_t first)
     free(copy);
 }
 
-/* Brackets that are open. */
+/* Each open bracket has one of these. */
 struct level {
     enum data_kind kind;
     struct data_reader reader;
     size_t first_start;
-    size_t n_read;             /* keys count, too */
-    struct data_value pending; /* in JSON, the value of the key that was read */
+    size_t n_read;             /* Keys count, too. */
+    struct data_value pending; /* In JSON, it belongs to the last key read. */
 };
 
 /* Puts all of a value, or else its opening bracket and returns true. */

@@ -1,4 +1,4 @@
-/* Keys, values and clients as numbers: the same number if they are equal.
+/* Gives numbers to keys, values and clients: equal ones get the same.
  *
  * EDN or JSON defines equality: the order within maps and sets does not
  * count, nor the spelling of numbers and strings, nor whether a list has round
@@ -25,13 +25,13 @@
 
 struct names {
     struct sim_intern *table;
-    bool is_json;  /* what is named next is in JSON, not in EDN */
-    bool is_loose; /* a number or a word is the string of its letters */
-    char *bytes;   /* the name that is being made */
+    bool is_json;  /* The next value is in JSON, not in EDN. */
+    bool is_loose; /* A number or a word is the string of its letters. */
+    char *bytes;   /* A name is made here. */
     size_t size, capacity;
-    size_t *starts; /* where the items of its open sets and maps begin */
+    size_t *starts; /* The items of its open sets and maps begin here. */
     size_t n_starts, starts_capacity;
-    const char *problem; /* why the last value has no name; at `problem_at` */
+    const char *problem; /* It says why the last value has no name. */
     const char *problem_at;
 };
 

@@ -1,4 +1,4 @@
-/* A history of clients, as a file has it: operations, from whatever format.
+/* Holds the operations of a history of clients, from whatever format.
  *
  * Readers of formats add operations here; the checker in sim/history/ gets them
  * from here. A reader has three choices for each map or line: it becomes part
@@ -14,20 +14,20 @@
 
 enum format {
     FORMAT_UNKNOWN,
-    FORMAT_LINES, /* whole operations with their times */
-    FORMAT_EDN,   /* Jepsen's events */
-    FORMAT_JSON,  /* the same */
-    FORMAT_LOG,   /* the same, in lines of a log */
-    FORMAT_TRACE, /* a trace of raftsim */
+    FORMAT_LINES, /* Each line has a whole operation with its times. */
+    FORMAT_EDN,   /* The file has Jepsen's events. */
+    FORMAT_JSON,  /* It has them in JSON. */
+    FORMAT_LOG,   /* It has them in the lines of a log. */
+    FORMAT_TRACE, /* It is a trace of raftsim. */
 };
 
-/* A time as a decimal number, in whatever unit. */
+/* A time is a decimal number, in whatever unit. */
 struct operation_time {
     uint64_t whole;
-    uint64_t fraction; /* its first 18 digits */
+    uint64_t fraction; /* Only the first 18 digits count. */
 };
 
-/* The values of an operation's two events. */
+/* Each of an operation's two events has a value. */
 struct operation_values {
     struct data_value invoked;
     struct data_value ok;
@@ -36,34 +36,34 @@ struct operation_values {
 struct operation {
     uint64_t client;
     struct sim_history_request request;
-    struct sim_history_result result; /* RETURNED */
+    struct sim_history_result result; /* It is set if it RETURNED. */
     enum sim_history_outcome outcome;
-    uint64_t began, ended; /* positions among all beginnings and ends, from 0;
-                              `ended` only if RETURNED */
-    size_t began_at, ended_at; /* where the file says so */
+    uint64_t began, ended; /* These are positions among all beginnings and ends,
+                              from 0. `ended` is set if it RETURNED. */
+    size_t began_at, ended_at; /* These are offsets in the file. */
 };
 
 struct operations {
     struct sim_history_contents contents;
-    const char *text; /* the file's, `size` bytes and a NUL: not owned */
+    const char *text; /* The file's text is borrowed, and ends with a NUL. */
     size_t size;
-    uint32_t *lines_before; /* for each block of the text */
+    uint32_t *lines_before; /* Each block of the text has a count. */
     enum format format;
     struct names names;
     struct notes notes;
     struct operation *items;
     size_t count, capacity;
-    uint64_t n_moments; /* beginnings and ends so far */
-    uint64_t initial;   /* the value of each key at first */
-    bool has_keys;      /* the operations have a field for it */
-    bool has_gets;      /* a read is called "get" */
+    uint64_t n_moments; /* It counts the beginnings and ends so far. */
+    uint64_t initial;   /* Each key has this value at first. */
+    bool has_keys;      /* The operations have a field for the key. */
+    bool has_gets;      /* A read is called "get". */
 
-    struct operation_time *times; /* FORMAT_LINES: two for each operation */
+    struct operation_time *times; /* In FORMAT_LINES, an operation has two. */
     size_t times_capacity;
-    struct operation_values *values; /* Jepsen's formats: for each operation */
+    struct operation_values *values; /* Only Jepsen's formats have them. */
     size_t values_capacity;
 
-    const char *problem; /* what cannot be read, or NULL; at `problem_at` */
+    const char *problem; /* It says what cannot be read, or is NULL. */
     size_t problem_at;
     char problem_text[320];
 };

@@ -89,7 +89,7 @@ void value_add_bytes(struct sim_text *text, const struct operations *operations,
         size_t head = SHOWN_BYTES / 2;
         size_t tail = whole.size - SHOWN_BYTES / 2;
         while ((whole.bytes[head] & 0xc0) == 0x80) {
-            head--; /* no half characters */
+            head--; /* A character is not cut in half. */
         }
         while ((whole.bytes[tail] & 0xc0) == 0x80) {
             tail++;

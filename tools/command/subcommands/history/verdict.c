@@ -93,7 +93,7 @@ static bool add_time(struct sim_text *text, const struct operations *operations,
     if (operations->format == FORMAT_LOG) {
         return false;
     }
-    fields_read(&map, &fields); /* it stops at the closing brace */
+    fields_read(&map, &fields); /* It stops at the closing brace. */
     if (operations->format == FORMAT_LINES) {
         sim_text_add(text, "%.*s", DATA_SHOWN(fields.of[of_span]));
         return true;

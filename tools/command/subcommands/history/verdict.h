@@ -1,24 +1,24 @@
-/* The verdict on a history, and its output for people and programs. */
+/* Judges a history, and writes the verdict for people and programs. */
 #ifndef TOOLS_HISTORY_VERDICT_H
 #define TOOLS_HISTORY_VERDICT_H
 
 #include "sim/base/text.h"
 #include "tools/command/subcommands/history/operations.h"
 
-/* All zero: as usual. */
+/* A zeroed struct has the defaults. */
 struct verdict_options {
     uint64_t max_steps;
-    struct data_value initial; /* the value of each key at first */
+    struct data_value initial; /* Each key has this value at first. */
     struct sim_linearizability_listener *listener;
 };
 
 struct verdict {
-    struct operations operations; /* with the problem, if it is refused */
-    bool is_read;                 /* to its end, so that the notes are whole */
-    struct sim_history *history;  /* NULL if it was not checked */
+    struct operations operations; /* They have the problem of a refused file. */
+    bool is_read;                 /* The notes cover the whole file. */
+    struct sim_history *history;  /* It is NULL if nothing was checked. */
     struct sim_linearizability found;
-    struct sim_linearizability_proof proof; /* if it is not linearizable */
-    uint32_t *numbers; /* the operation of each number in the history */
+    struct sim_linearizability_proof proof; /* Only a failure has one. */
+    uint32_t *numbers; /* They map the history's numbers to operations. */
     uint64_t max_steps;
 };
 

@@ -275,10 +275,10 @@ static bool is_as_expected(const struct hunt *hunt, uint32_t enough)
     return good;
 }
 
-/* The results of either kind of hunt. */
+/* Results come from one of the two kinds of hunts. */
 struct results {
     enum driver_end end;
-    const struct hunt *hunt; /* or else: */
+    const struct hunt *hunt;
     const struct mechanical *mechanical;
 };
 

@@ -1,4 +1,4 @@
-/* The control of a hunt: the same seeds through the unmutated library. */
+/* The control of a hunt runs the same seeds through the unmutated library. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

@@ -1,4 +1,4 @@
-/* Figures of a hunt: how often, after how much, and medians. */
+/* Computes the figures of a hunt: how often, after how much, and medians. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

@@ -1,4 +1,4 @@
-/* What the parts of a hunt share; inside the hunt only. */
+/* Only the parts of a hunt include this header. */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
@@ -8,26 +8,26 @@
 #define ALL_NEMESES UINT32_MAX
 #define NO_MUTANT UINT32_MAX
 
-/* A hunt while it runs. */
+/* A hunter has the state of a running hunt. */
 struct hunter {
     struct driver driver;
     struct hunt *hunt;
-    size_t next, n_first; /* among the starts that wait for no other: the next
-                             to begin, and their count */
-    uint32_t n_found, n_escaped; /* starts; found ones were checked */
+    size_t next, n_first; /* `n_first` starts wait for no other, and `next` is
+                             the next of them to begin. */
+    uint32_t n_found, n_escaped; /* They count starts; finds were checked. */
     uint32_t n_tasks, n_done;
 };
 
-/* A job of a hunt. */
+/* A task is a job of a hunt. */
 struct task {
     struct job job;
     struct hunter *hunter;
-    uint32_t mutant; /* NO_MUTANT: a start of the control */
+    uint32_t mutant; /* It is NO_MUTANT for a start of the control. */
     uint32_t ground, start;
-    uint32_t nemesis; /* an ablation's; or ALL_NEMESES */
-    char *without;    /* the same for its request; owned */
+    uint32_t nemesis; /* An ablation leaves it out; others have ALL_NEMESES. */
+    char *without;    /* The task owns this text for the request. */
     void (*take)(struct task *task, const struct outcome *outcome);
-    bool is_over; /* set by `take`: no further run is wanted */
+    bool is_over; /* `take` sets it if no further run is wanted. */
 };
 
 /* --- hunt.c --------------------------------------------------------------- */
@@ -86,7 +86,7 @@ void hunt__free_scenario(struct hunt_scenario *scenario);
 
 /* --- figures (figures.c) -------------------------------------------------- */
 
-/* Room for a cell of a table, or for a figure. */
+/* A cell of a table, or a figure, fits into this size. */
 #define HUNT_CELL_SIZE 256u
 
 enum hunt_figure { FIGURE_RUNS, FIGURE_STEPS, FIGURE_TIME };

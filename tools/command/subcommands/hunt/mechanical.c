@@ -28,7 +28,7 @@ static struct arguments builder_words(const struct mechanical_options *options)
         "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
     char *archive = self_beside("../sim/libraftsim.a");
     arguments_add(&words, "python3");
-    arguments_add(&words, "-B"); /* leaves nothing in the checkout */
+    arguments_add(&words, "-B"); /* Python leaves nothing in the checkout. */
     arguments_add(&words, "%s", script);
     arguments_add(&words, "--jobs=%" PRIu32, options->common->workers);
     if (options->count > 0) {

@@ -1,4 +1,4 @@
-/* A hunt of mechanical mutants: raft/ with one operator, condition or statement
+/* Hunts mechanical mutants: raft/ with one operator, condition or statement
  * changed (changes.py), each built as a shared object (build.py); or a Raft in
  * Python or Go with such a change (programs.py).
  *
@@ -15,19 +15,19 @@
 
 struct mechanical_options {
     const struct hunt_options *common; /* Both kinds of hunts have these. */
-    const char *build;                 /* the folder for the shared objects */
-    const char *node;                  /* a Raft in Python or Go; NULL: raft/ */
-    struct arguments sources;          /* its files that are changed */
-    uint64_t count;            /* how many are drawn; 0: only those of `only` */
-    struct option_number seed; /* for the draw */
-    const char *only; /* names, with commas between; NULL: all of the draw */
-    uint64_t runs;    /* the most for each mutant */
+    const char *build;                 /* The shared objects go here. */
+    const char *node;          /* It is in Python or Go; NULL is raft/. */
+    struct arguments sources;  /* These files of it are changed. */
+    uint64_t count;            /* So many are drawn; with 0, `only` decides. */
+    struct option_number seed; /* The draw uses it. */
+    const char *only; /* Commas separate these names; NULL takes all. */
+    uint64_t runs;    /* Each mutant gets at most so many. */
 };
 
 enum mechanical_result {
-    MECHANICAL_UNDECIDED, /* the hunt ended before */
+    MECHANICAL_UNDECIDED, /* The hunt ended first. */
     MECHANICAL_FOUND,
-    MECHANICAL_DIED, /* found as well, but not by a check of the simulator */
+    MECHANICAL_DIED, /* It was found, but not by a check of the simulator. */
     MECHANICAL_UNNOTICED,
     MECHANICAL_NO_EFFECT,
     MECHANICAL_NOT_BUILT,
@@ -37,25 +37,25 @@ enum mechanical_result {
 struct mechanical_mutant {
     struct job job;
     struct mechanical *hunt;
-    const cJSON *change; /* as build.py describes it; NULL: the control */
-    char *path;          /* for --node */
+    const cJSON *change; /* build.py describes it; the control has none. */
+    char *path;          /* --node takes it. */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE];
-    uint64_t n_changed; /* runs that passed with another hash */
-    /* The run that failed, or else the first with another hash. */
-    const char *scenario; /* NULL: none */
+    uint64_t n_changed; /* So many runs passed with another hash. */
+    /* This run failed, or else was the first with another hash. */
+    const char *scenario; /* It is NULL if there is no such run. */
     uint64_t seed;
 };
 
 struct mechanical {
     struct driver driver;
     struct mechanical_options options;
-    cJSON *built;      /* what build.py printed */
-    uint64_t possible; /* mutants that there are to draw from */
+    cJSON *built;      /* build.py has printed this. */
+    uint64_t possible; /* The draw is from so many mutants. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE]; /* those of the control's runs */
-    uint64_t heard_us, longest_us; /* wall-clock times of those runs */
+    char (*hashes)[RUN_HASH_SIZE]; /* The control's runs have these. */
+    uint64_t heard_us, longest_us; /* The wall clock times those runs. */
     enum driver_end end;
 };
 

@@ -1,4 +1,4 @@
-/* The summary of a hunt. */
+/* Prints the summary of a hunt. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

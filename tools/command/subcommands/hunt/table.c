@@ -1,4 +1,4 @@
-/* The tables of a hunt, mutant by mutant and nemesis by nemesis. */
+/* Prints the tables of a hunt, mutant by mutant and nemesis by nemesis. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -24,7 +24,7 @@ static void add_catchers(const struct hunt *hunt, size_t mutant,
     }
     tally_print(&tally, hunt_found(hunt, mutant), cell, sizeof cell);
     grid_add(grid, "%s", cell);
-    cell[strcspn(cell, " ,")] = '\0'; /* the first of them */
+    cell[strcspn(cell, " ,")] = '\0'; /* Only the first stays. */
     grid_add(grid, "%s", corpus_expects(known, cell) ? "" : known->expected);
 }
 

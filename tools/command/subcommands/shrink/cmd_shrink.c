@@ -26,15 +26,15 @@
 struct shrinking {
     struct run_request request;
     const struct command_line *line;
-    const char *output; /* NULL: standard output */
-    uint64_t seed;      /* the failure's */
+    const char *output; /* NULL means standard output. */
+    uint64_t seed;      /* The failure has this seed. */
     uint64_t limit_us;
-    const char *control;      /* as typed; NULL: the usual one */
-    const char *file;         /* where the failure came from */
-    bool json;                /* print a summary on standard output */
-    bool is_late;             /* the time ran out */
-    struct artifact artifact; /* all zero: it was a scenario */
-    char *origin;             /* the note of origin.h, or NULL */
+    const char *control;      /* NULL means the usual one. */
+    const char *file;         /* The failure came from this file. */
+    bool json;                /* A summary goes to standard output. */
+    bool is_late;             /* The time ran out. */
+    struct artifact artifact; /* It is zeroed if the file is a scenario. */
+    char *origin;             /* It is the note of origin.h, or NULL. */
     struct shrink shrink;
 };
 
@@ -237,7 +237,7 @@ static enum exit_code read_input(struct shrinking *shrinking, const char *path)
     text.bytes = bytes;
     shrinking->file = input_name(path);
     if (!artifact_is_one(&text)) {
-        /* First, because a portable scenario depends on its node. */
+        /* This comes first, because a portable scenario depends on its node. */
         code = choose_node(shrinking, NULL, path);
         if (code == EXIT_AS_EXPECTED) {
             bytes =

@@ -19,7 +19,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
 
-/* The limit on a control's processor time. */
+/* This limits a control's processor time. */
 #define CPU_LIMIT_US UINT64_C(18000000)
 
 static bool is_node(const char *word)
@@ -101,12 +101,12 @@ enum control_answer control_run(const struct control *control,
     }
     enum control_answer answer = CONTROL_UNUSABLE;
     char *text = json_print(scenario);
-    FILE *input = tmpfile(); /* without a name: nothing is left behind */
+    FILE *input = tmpfile(); /* It has no name, so nothing is left behind. */
     if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
         fprintf(stderr, "raftsim: cannot write a temporary file: %s\n",
                 strerror(errno));
     } else {
-        /* If it did not run, run it once more to show why. */
+        /* If it did not run, a second run shows why. */
         for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
             answer = ask(trials, (char *const *)argv, input, i > 0);
         }

@@ -1,4 +1,4 @@
-/* The control of a shrunk scenario: a run of it without the defect, which has
+/* The control of a shrunk scenario is a run of it without the defect, which has
  * to be as expected. What is left of a failure is a regression test only if
  * correct code passes it.
  *
@@ -15,14 +15,14 @@
 enum control_answer {
     CONTROL_PASSES,
     CONTROL_FAILS,
-    CONTROL_UNUSABLE, /* it did not run the scenario, and said why on stderr */
-    CONTROL_OVER,     /* the trials were over before it had an answer */
+    CONTROL_UNUSABLE, /* It did not run the scenario, and said why on stderr. */
+    CONTROL_OVER,     /* The trials were over before it had an answer. */
 };
 
-/* All zero: there is none. */
+/* A zeroed struct means that there is no control. */
 struct control {
-    char *command;    /* a path, or a name to be looked up; owned */
-    const char *node; /* the node that it runs; NULL: its own. Not owned */
+    char *command;    /* The control owns this path or name. */
+    const char *node; /* It runs this borrowed node, or with NULL its own. */
 };
 
 /* Returns the control that `word` names: "builtin", the name of an adapter, or

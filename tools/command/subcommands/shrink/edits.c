@@ -7,14 +7,14 @@
 
 struct edit {
     const cJSON *item;
-    cJSON *value; /* owned */
+    cJSON *value; /* The edit owns it. */
 };
 
 struct edits {
     struct shrink_changes base;
     edit_rule *rule;
-    cJSON *scenario;    /* as it was before any of them; owned */
-    struct edit *items; /* in the order of the text */
+    cJSON *scenario;    /* The edits own this unchanged copy. */
+    struct edit *items; /* They are in the order of the text. */
     size_t capacity;
 };
 

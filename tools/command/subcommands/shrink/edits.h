@@ -1,4 +1,4 @@
-/* Changes of single values, wherever they stand in a scenario.
+/* Changes single values, wherever they stand in a scenario.
  *
  * A rule looks at one value with its row in the table of keys, and says what
  * may stand in its place. So a new key of the format is shrunk like the others
@@ -14,10 +14,10 @@ struct place {
     const struct shrink *shrink;
     uint64_t parameter; /* Its meaning depends on the rule. */
     const cJSON *item;
-    struct sim_key key;  /* its row */
-    const char *section; /* the top-level key that it is, or is within */
-    unsigned depth;      /* 1: it is that one */
-    bool is_of_raft;     /* within "raft", at the top or beside an action */
+    struct sim_key key;  /* This is the value's row. */
+    const char *section; /* The value is at or within this top-level key. */
+    unsigned depth;      /* That key has depth 1. */
+    bool is_of_raft;     /* The value is within any key "raft". */
 };
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is

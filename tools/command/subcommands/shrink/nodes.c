@@ -94,7 +94,7 @@ bool nodes_cut(struct shrink *shrink)
 {
     unsigned n = shrink_nodes_of(shrink->best.scenario);
     bool any = false;
-    /* Few at first, which cost little, and then by ever larger strides. */
+    /* Few nodes cost little, so they come first. Then the strides grow. */
     for (unsigned left = 1; left < n && !any; left += 1 + left / 6) {
         any = try_without(shrink, left + 1, n);
     }

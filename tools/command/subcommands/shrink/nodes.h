@@ -1,4 +1,4 @@
-/* Fewer nodes. Each pass returns true if it changed the best. */
+/* Removes nodes. Each pass returns true if it changed the best. */
 #ifndef TOOLS_SHRINK_NODES_H
 #define TOOLS_SHRINK_NODES_H
 

@@ -1,4 +1,4 @@
-/* The kinds of changes, in the order in which they are tried. */
+/* Lists the kinds of changes, in the order in which they are tried. */
 #include "tools/command/subcommands/shrink/nodes.h"
 #include "tools/command/subcommands/shrink/settings.h"
 #include "tools/command/subcommands/shrink/times.h"
@@ -11,9 +11,9 @@ struct pass {
     bool (*run_with)(struct shrink *shrink, uint64_t parameter);
     edit_rule *rule;
     uint64_t parameter;
-    enum shrink_gain gain; /* for the rule */
-    enum shrink_form from; /* it is not for earlier forms */
-    bool repeats;          /* for as long as it changes something */
+    enum shrink_gain gain; /* The rule has to gain this. */
+    enum shrink_form from; /* It is not for earlier forms. */
+    bool repeats;          /* It runs while it changes something. */
 };
 
 static bool try_seeds(struct shrink *shrink)

@@ -1,4 +1,4 @@
-/* From the best to the result: a stall has to last, and no result is larger
+/* Turns the best into the result: a stall has to last, and no result is larger
  * than the failure as it came. */
 #include <stdlib.h>
 #include <string.h>
@@ -8,15 +8,15 @@
 #include "tools/command/subcommands/shrink/shrink.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
-/* The first wait for progress, in election timeouts. */
+/* The first wait for progress takes so many election timeouts. */
 #define SHORT_WAIT 10u
 
 #define SECOND_US UINT64_C(1000000)
 
-/* Seeds with which the control has to pass a shorter wait. */
+/* The control has to pass a shorter wait with so many seeds. */
 #define SEEDS_OF_THE_CONTROL 12u
 
-/* The waits for progress. Both are 0 unless a stall has a long wait. */
+/* Both waits for progress are 0 unless a stall has a long wait. */
 struct waits {
     uint64_t short_us, whole_us;
 };
@@ -143,7 +143,7 @@ void shrink_begin_results(struct shrink *shrink)
      * for nothing. */
     shrink->most_actions =
         actions > SHRINK_FEW_ACTIONS ? actions : SHRINK_FEW_ACTIONS;
-    /* As far as fit_wait() can make up for it. */
+    /* A run may grow as far as fit_wait() can make up for it. */
     uint64_t growth = waits.short_us > 0 ? waits.whole_us / waits.short_us : 0;
     shrink->most_all_steps = shrink->first.all_steps * (1 + growth / 4);
     shrunk_assign(&shrink->result, &shrink->best);
@@ -203,7 +203,7 @@ bool shrink_check(struct shrink *shrink, bool needed)
     shrink->checked_spent = shrink->trials.spent;
     shrink->is_checked = true;
     if (whole.run.all_steps > shrink->first.all_steps) {
-        offer_checked(shrink, false); /* later there may be no time for that */
+        offer_checked(shrink, false); /* Later there may be no time. */
     }
     return true;
 }

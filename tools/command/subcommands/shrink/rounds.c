@@ -1,11 +1,11 @@
-/* The order of the work: rounds of growing effort, each through the three forms
+/* Orders the work in rounds of growing effort, each through the three forms
  * of shrink.h. */
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/subcommands/shrink/shrink.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
-/* Seeds for each change in the first round and in the last; each round has four
- * times as many as the one before. */
+/* Each change gets so many seeds in the first round and in the last; each round
+ * has four times as many as the one before. */
 #define FIRST_ROUND_SEEDS 8u
 #define LAST_ROUND_SEEDS 2048u
 
@@ -93,7 +93,7 @@ static bool reduce_script(struct shrink *shrink, const struct shrunk *script)
 
 static void make_rounds(struct shrink *shrink)
 {
-    struct shrunk random = {0}; /* the best before it was written down */
+    struct shrunk random = {0}; /* It is the best before it is written down. */
     uint64_t rank = UINT64_MAX;
     unsigned idle_rounds = 0;
     shrunk_assign(&random, &shrink->best);
@@ -159,7 +159,7 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
     struct shrunk *best = &shrink->best;
     shrink_resolve(best->scenario);
     shrink->seeds_per_change = FIRST_ROUND_SEEDS;
-    shrink->fresh_seed = 10000; /* those below are for changes */
+    shrink->fresh_seed = 10000; /* Those below are for changes. */
     shrink->prng = sim_prng_stream(1, SIM_STREAM_SCENARIO, 0, 0);
     if (shrink->control.command != NULL) {
         shrink->control_said =

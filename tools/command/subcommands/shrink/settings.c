@@ -2,17 +2,17 @@
 
 #include <string.h>
 
-/* What a message or a write takes in the simplest world. */
+/* A message or a write takes this long in the simplest world. */
 #define PLAIN_TIME "\"1ms\""
 #define PLAIN_US 1000u
 
 struct setting {
     const char *section, *key;
-    const char *values[2]; /* as JSON, the simplest first; or NULL */
-    bool needs_clients;    /* it means nothing without a workload */
+    const char *values[2]; /* They are JSON or NULL, the simplest first. */
+    bool needs_clients;    /* It means nothing without a workload. */
 };
 
-/* The settings beside those that follow from the table of keys. */
+/* These settings do not follow from the table of keys. */
 static const struct setting named[] = {
     {"workload", "clients", {"0", "1"}, false},
     {"workload", "keys", {"1"}, true},
@@ -69,7 +69,7 @@ bool settings_may_stall(const struct shrink *shrink)
 
 struct settings {
     struct shrink_changes base;
-    cJSON *scenario; /* as it was before any of them; owned */
+    cJSON *scenario; /* The struct owns this unchanged copy. */
     uint64_t choice;
     struct setting items[SIM_MAX_KEYS];
 };

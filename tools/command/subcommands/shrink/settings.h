@@ -1,5 +1,5 @@
-/* Settings whose default is not their simplest value: features that are on,
- * times that are random, clients. Leaving these out would not simplify. */
+/* Changes settings whose default is not their simplest value: features that are
+ * on, times that are random, clients. Leaving these out would not simplify. */
 #ifndef TOOLS_SHRINK_SETTINGS_H
 #define TOOLS_SHRINK_SETTINGS_H
 

@@ -27,7 +27,7 @@
 /* A stage may spend as much as this many changes. */
 #define CHANGES_OF_A_STAGE 150u
 
-/* How many seeds all have to fail where no chance is to be left: for each
+/* So many seeds all have to fail where no chance is to be left: for each
  * change, and in the end. Long runs get fewer, but at least FEWEST_SEEDS. */
 #define SEEDS_TO_TRUST 12u
 #define SEEDS_TO_BE_SURE 200u

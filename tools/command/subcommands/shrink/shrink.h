@@ -1,4 +1,4 @@
-/* Making a failure small: less time, fewer nodes, clients and faults, no
+/* Makes a failure small: less time, fewer nodes, clients and faults, no
  * chance.
  *
  * A scenario that fails is changed, and a change stays if a run of it still
@@ -35,48 +35,48 @@
 #define SHRINK_FEW_ACTIONS 12u
 
 enum shrink_form {
-    SHRINK_RANDOM,  /* as it came */
-    SHRINK_SCRIPT,  /* each fault has its time, but it needs its seed */
-    SHRINK_CERTAIN, /* each seed has to fail */
+    SHRINK_RANDOM,  /* The scenario is as it came. */
+    SHRINK_SCRIPT,  /* Each fault has its time, but it needs its seed. */
+    SHRINK_CERTAIN, /* Each seed has to fail. */
 };
 
-/* A scenario that fails. */
+/* This scenario fails in this run. */
 struct shrunk {
-    struct cJSON *scenario; /* owned */
+    struct cJSON *scenario; /* The struct owns it. */
     enum shrink_form form;
     struct trial_result run;
 };
 
 struct shrink {
     struct trials trials;
-    struct control control;           /* all zero: there is none */
-    enum control_answer control_said; /* about the original failure; it is asked
-                                         again only if it passed that */
-    bool needs_control; /* any run that does less fails too, except on the
-                           control */
-    struct trial_result first; /* the failure as it was: none may be larger */
-    uint64_t first_values;     /* in its scenario */
-    uint64_t most_actions;     /* for a result */
-    uint64_t most_all_steps;   /* for a run on the way there */
-    struct shrunk best;        /* what is being worked on */
-    struct shrunk result;      /* the smallest of all rounds */
-    bool is_smaller;           /* in the end: the result, than the failure */
+    struct control control;           /* It is zeroed if there is none. */
+    enum control_answer control_said; /* The control is asked again only if it
+                                         passed the original failure. */
+    bool needs_control; /* Any run that does less fails too, except on the
+                           control. */
+    struct trial_result first; /* No result may be larger than this failure. */
+    uint64_t first_values;     /* Its scenario has so many values. */
+    uint64_t most_actions;     /* A result has at most so many. */
+    uint64_t most_all_steps;   /* This limits a run on the way there. */
+    struct shrunk best;        /* The passes work on this one. */
+    struct shrunk result;      /* It is the smallest of all rounds. */
+    bool is_smaller;           /* The result is smaller than the failure. */
 
     /* Waiting for progress is most of what a stall costs. So changes are tried
      * with a short wait, and from time to time the best has to stall for all of
      * "progress_within". If it does not, the changes since the last such check
      * are undone, and the wait becomes longer. */
-    uint64_t wait_us;       /* 0: as long as the scenario says */
-    struct shrunk checked;  /* the best at the last check, with the whole run */
-    uint64_t checked_spent; /* `trials.spent` then */
-    bool is_checked;        /* no change was taken since */
+    uint64_t wait_us;      /* With 0, the scenario decides. */
+    struct shrunk checked; /* It was the best at the last check, run in full. */
+    uint64_t checked_spent; /* This was `trials.spent` then. */
+    bool is_checked;        /* No change was taken since. */
 
-    uint32_t seeds_per_change; /* seeds for a change, if runs are short */
-    uint64_t fresh_seed;       /* none from here on was tried */
-    struct sim_prng prng;      /* for variants */
-    uint64_t most_spent;       /* the present form is left then */
-    uint64_t n_tried, n_taken; /* changes */
-    const char *stage;         /* what goes on, for the progress bar */
+    uint32_t seeds_per_change; /* Long runs get fewer. */
+    uint64_t fresh_seed;       /* No seed from here on was tried. */
+    struct sim_prng prng;      /* It draws the variants. */
+    uint64_t most_spent;       /* The present form is left at this effort. */
+    uint64_t n_tried, n_taken; /* They count changes. */
+    const char *stage;         /* The progress bar shows it. */
     struct progress_bar bar;
     uint64_t started_us;
 };
@@ -92,13 +92,13 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* What a change has to gain. */
+/* A change has to gain one of these. */
 enum shrink_gain {
-    SHRINK_SIMPLER, /* nothing else, and the run may grow: another seed will
-                       make up for it. Without chance, as the next */
+    SHRINK_SIMPLER, /* The run may grow, since another seed makes up for it.
+                       Without chance, it may not. */
     SHRINK_NO_HEAVIER,
     SHRINK_LIGHTER,
-    SHRINK_ROUNDER, /* it may cost a few steps */
+    SHRINK_ROUNDER, /* It may cost a few steps. */
 };
 
 /* Returns whether its faults and requests are all steps: it has no nemeses and
@@ -143,8 +143,8 @@ bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form);
 
 /* Tries this many scenarios (taken over) side by side, each with a few fresh
- * seeds. The first that fails becomes the best if it is lighter. Not for
- * SHRINK_CERTAIN. */
+ * seeds. The first that fails becomes the best if it is lighter. SHRINK_CERTAIN
+ * has no variants. */
 #define SHRINK_VARIANTS 8u
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
@@ -157,7 +157,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
  * If so, a copy becomes the best. */
 bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario);
 
-/* Changes that do not depend on each other. Derive from it to add context. */
+/* These changes are independent. Derive from the struct to add context. */
 struct shrink_changes {
     size_t count;
     /* Returns the scenario with the changes that are `chosen`, to be freed. */

@@ -7,7 +7,7 @@
 #include "tools/command/subcommands/shrink/script.h"
 #include "tools/command/subcommands/shrink/tree.h"
 
-/* Long enough for what one step sets off in a plain world. */
+/* This is long enough for what one step sets off in a plain world. */
 #define BEAT_US UINT64_C(10000)
 
 /* Each pair of steps costs a trial. */
@@ -94,9 +94,9 @@ uint64_t times_draw_end_us(struct shrink *shrink)
 
 struct gaps {
     struct shrink_changes base;
-    cJSON *script;     /* as it was before any change; owned */
-    uint64_t *moments; /* ascending, from 0 */
-    uint64_t *wanted;  /* for each moment: the gap before it */
+    cJSON *script;     /* The struct owns this unchanged copy. */
+    uint64_t *moments; /* They ascend from 0. */
+    uint64_t *wanted;  /* Each moment is to have this gap before it. */
     size_t n_moments;
 };
 

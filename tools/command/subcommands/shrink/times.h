@@ -1,4 +1,4 @@
-/* Less time: a shorter run, and the steps of a script closer together. Each
+/* Shortens the run, and moves the steps of a script closer together. Each
  * pass returns true if it changed the best. */
 #ifndef TOOLS_SHRINK_TIMES_H
 #define TOOLS_SHRINK_TIMES_H

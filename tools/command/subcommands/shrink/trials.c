@@ -22,14 +22,14 @@
 /* An action takes as long to read as this many steps of the run. */
 #define STEPS_OF_AN_ACTION 10u
 
-/* Other work that takes about the time of a step: a part of setting up a run,
+/* Other work takes about the time of a step: a part of setting up a run,
  * this many bytes of messages, and this many of a scenario that is made and
  * read. */
 #define COST_OF_A_RUN 100u
 #define BYTES_SENT_IN_A_STEP 512u
 #define BYTES_READ_IN_A_STEP 16u
 
-/* The same if nodes are programs, which are started and spoken to by pipes. */
+/* Programs cost more: they are started, and spoken to by pipes. */
 #define COST_OF_PROGRAMS 20000u
 #define COST_OF_A_PROGRAM_STEP 20u
 
@@ -42,7 +42,7 @@
 #define MOST_PARTS 8u
 #define COST_OF_A_PART 10000u
 
-/* Room for the acts of the event that ends a process. */
+/* The acts of the event that ends a process fit into this size. */
 #define LAST_ACTS_SIZE 65536u
 
 uint64_t trial_weight(uint64_t steps, uint64_t actions)
@@ -99,7 +99,7 @@ static struct sim_options options_of(const struct trials *trials, uint64_t seed,
 
 /* --- the run that is to be shrunk ----------------------------------------- */
 
-/* The first run, in memory that is shared with its process. */
+/* The first run is kept in memory that is shared with its process. */
 struct first {
     struct child_work base;
     const struct sim_scenario *scenario;
@@ -111,7 +111,7 @@ static int run_first(struct child_work *self)
 {
     struct first *first = (struct first *)self;
     struct runner_outcome outcome;
-    signal(SIGINT, SIG_IGN); /* the parent ends this one */
+    signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
     return 0;
@@ -139,21 +139,21 @@ bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
 
 /* --- in the process of a trial -------------------------------------------- */
 
-/* Some seeds of a trial, in memory that is shared with their process. */
+/* A part has some seeds of a trial, in memory shared with their process. */
 struct part {
     struct child_work base;
     const struct trials *trials;
     const struct trial *trial;
     struct sim_scenario *scenario;
-    uint32_t from, until;       /* positions among the trial's seeds */
-    uint64_t budget;            /* its share */
-    uint64_t runs, spent;       /* that were begun; by those that ended */
-    struct trial_result latest; /* as far as it has come */
+    uint32_t from, until; /* They are positions among the trial's seeds. */
+    uint64_t budget;      /* This is the part's share. */
+    uint64_t runs, spent; /* Runs count when they begin, costs at the end. */
+    struct trial_result latest; /* The run may not have ended. */
     bool found;
     struct trial_result result;
 };
 
-/* The time of each step of a run. */
+/* This holds the time of each step of a run. */
 struct times {
     uint64_t *us;
     size_t count, capacity;
@@ -164,7 +164,7 @@ static void limit_processor_time(uint64_t more_us)
     struct rusage used;
     getrusage(RUSAGE_SELF, &used);
     rlim_t until = (rlim_t)used.ru_utime.tv_sec + (rlim_t)used.ru_stime.tv_sec +
-                   (rlim_t)(more_us / 1000000) + 3; /* each was rounded down */
+                   (rlim_t)(more_us / 1000000) + 3; /* Each was rounded down. */
     struct rlimit limit = {.rlim_cur = until, .rlim_max = RLIM_INFINITY};
     if (more_us > 0) {
         setrlimit(RLIMIT_CPU, &limit);
@@ -177,7 +177,8 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     struct trial_result *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
     uint64_t breach = sim_simulation_step_of_breach(simulation);
-    run->steps = breach > run->steps ? breach : run->steps; /* in the audit */
+    run->steps =
+        breach > run->steps ? breach : run->steps; /* The audit may find it. */
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
     run->all_steps = sim_simulation_whereabouts(simulation).step;
     run->end_us = end->time_us;
@@ -247,7 +248,7 @@ static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
             if (run->events < COUNTED_EVENTS || run->events % 32 == 0) {
                 measure(part, simulation);
             }
-            run->steps = run->all_steps = now.step; /* with the audit */
+            run->steps = run->all_steps = now.step; /* The audit counts. */
             run->time_us = run->end_us = now.time_us;
             run->events++;
         }
@@ -299,7 +300,7 @@ static int run_part(struct child_work *self)
 
 /* --- in the process that waits -------------------------------------------- */
 
-/* The workers of some parts. Part i is job i of the pool. */
+/* Workers run the parts. Part i is job i of the pool. */
 struct part_workers {
     struct pool_client client;
     struct trials *trials;
@@ -307,7 +308,7 @@ struct part_workers {
     struct part *parts;
     uint32_t n, n_ended;
     bool is_decided;
-    const struct part *found; /* so far; NULL: nothing */
+    const struct part *found; /* It is NULL until a part finds something. */
 };
 
 static void stop_all(const struct part_workers *workers)
@@ -366,7 +367,7 @@ static uint32_t count_parts(const struct trials *trials,
                             const struct trial *trial)
 {
     if (trials->wanted.type == FAILURE_DIED && trial->goal == TRIAL_EVERY) {
-        return trial->n_seeds; /* a process shows only one death */
+        return trial->n_seeds; /* A process shows only one death. */
     }
     uint64_t all = trial->n_seeds * trial->run_cost;
     uint64_t n = sim_lesser(all, trial->budget) /
@@ -478,21 +479,21 @@ const struct trial *trials_run_any(struct trials *trials,
 
 /* --- a run that is recorded ----------------------------------------------- */
 
-/* A recorded run, in memory that is shared with its process. */
+/* A recorded run is kept in memory that is shared with its process. */
 struct recorded {
     struct child_work base;
     const struct sim_scenario *scenario;
     struct sim_options options;
     uint64_t events, end_us;
     FILE *log;
-    bool dies;                      /* in the event after those, */
-    char last_acts[LAST_ACTS_SIZE]; /* which leaves these */
+    bool dies;                      /* It dies in the event after those. */
+    char last_acts[LAST_ACTS_SIZE]; /* That event leaves these. */
 };
 
 static int run_recorded(struct child_work *self)
 {
     struct recorded *recorded = (struct recorded *)self;
-    signal(SIGINT, SIG_IGN); /* the parent ends this one */
+    signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     if (recorded->options.recording == NULL) {
         recorded->options.recording = sim_recording_new();
     } else {

@@ -8,9 +8,9 @@
 /* The search is given up after the effort of this many changes. */
 #define CHANGES_IN_VAIN 40u
 
-#define PERCENT 10000u /* ppm */
+#define PERCENT 10000u /* The unit is ppm. */
 
-/* A rule, and the share of its changes in the boldest variants. */
+/* The boldest variants have this share of a rule's changes. */
 struct ingredient {
     edit_rule *rule;
     uint64_t parameter;

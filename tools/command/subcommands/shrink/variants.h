@@ -1,4 +1,4 @@
-/* Random variants of the best, for a failure that few runs show.
+/* Tries random variants of the best, for a failure that few runs show.
  *
  * One change at a time gets nowhere then: each that disturbs the run loses the
  * failure, and seeds do not bring it back. A variant has many changes at once,

@@ -1,4 +1,4 @@
-/* The corpus of a sweep: failures that were kept, replayed before it begins.
+/* Replays the failures that were kept, the corpus, before a sweep begins.
  *
  * Each has a worker of its own, which may crash or hang as with a seed. Their
  * results are printed in the order of their names. */

@@ -53,7 +53,7 @@ static char *save(struct sweep_streams *streams, const char *name,
 {
     const char *folder = request->failures;
     size_t size = 0;
-    char *bytes = input_read(name, &size); /* each reader edits it */
+    char *bytes = input_read(name, &size); /* Each reader edits it. */
     struct sim_scenario *scenario =
         bytes != NULL ? parse(request, name, bytes, size) : NULL;
     char *path = NULL;
@@ -96,7 +96,7 @@ void sweep_streams_end(struct sweep_streams *streams, const char *folder,
         unlink(streams->paths.argv[i]);
     }
     if (!keep && streams->made_folder) {
-        rmdir(folder); /* unless there is something else in it by now */
+        rmdir(folder); /* It stays if something else is in it by now. */
     }
     arguments_free(&streams->paths);
     *streams = (struct sweep_streams){0};

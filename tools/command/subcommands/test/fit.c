@@ -1,5 +1,5 @@
-/* Which scenarios the test can run: those that suit the node, and that the
- * settings of --set fit. */
+/* Selects the scenarios that the test can run: those that suit the node, and
+ * that the settings of --set fit. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
-/* The search for failures: the floor, and then rounds in which the topics and
- * the swarms take turns. It divides the runs among them, and among the shards.
+/* The search for failures has the floor, and then rounds in which the topics
+ * and the swarms take turns. It divides the runs among them, and among the
+ * shards.
  */
 #include <stdlib.h>
 
@@ -17,10 +18,10 @@
 #define FLOOR_ROUNDS 3u
 #define DENSE_SEEDS 3u
 
-/* The batches of a dense scenario in each later round. */
+/* A dense scenario has so many batches in each later round. */
 #define DENSE_BATCHES 12u
 
-/* The seeds in a batch of a topic, unless the nodes are programs. */
+/* A batch of a topic has so many seeds, unless the nodes are programs. */
 #define TOPIC_BATCH 2u
 
 /* Returns how many of the next `count` runs fall to a shard. Runs are dealt
@@ -115,12 +116,12 @@ static void run_floor(struct test *test, struct floor *floor)
 
 /* --- the rounds ----------------------------------------------------------- */
 
-/* A scenario's part in the rounds. */
+/* Each scenario has such a part in the rounds. */
 struct part {
     struct test_source source;
-    uint64_t first, most;    /* its first seed, and how many it has at most */
-    uint32_t batch, batches; /* the seeds of a batch; the batches of a turn */
-    uint64_t count;          /* the seeds that --runs leaves it */
+    uint64_t first, most;    /* It has at most `most` seeds from `first` on. */
+    uint32_t batch, batches; /* A turn has `batches` of `batch` seeds. */
+    uint64_t count;          /* --runs leaves it so many seeds. */
 };
 
 struct parts {
@@ -257,7 +258,7 @@ static void run_rounds(struct test *test)
     add_topics(test, &parts, true);
     add_swarms(test, &parts, &swarms);
     add_topics(test, &parts, false);
-    stage.plan.silence_us = test->plan.silence_us; /* swarms have long runs */
+    stage.plan.silence_us = test->plan.silence_us; /* Swarms have long runs. */
     /* Seeds without an end cannot be dealt, so shards take turns by batches. */
     stage.plan.shards = test->runs == 0 ? test->plan.shards : 0;
     if (test->runs > 0) {
