@@ -324,35 +324,35 @@ uint64_t names_add(struct names *names, const struct data_value *value)
                : 0;
 }
 
-struct bytes names_bytes(const struct names *names, uint64_t name)
+struct name_part names_bytes(const struct names *names, uint64_t name)
 {
-    struct bytes bytes = {0};
+    struct name_part bytes = {0};
     if (name != 0) {
         bytes.at = sim_intern_bytes(names->table, name, &bytes.size);
     }
     return bytes;
 }
 
-bool names_is_list(struct bytes value)
+bool names_is_list(struct name_part value)
 {
     return value.size > 0 && value.at[0] == NAMES_ITEM;
 }
 
-struct bytes names_take_item(struct bytes *list)
+struct name_part names_take_item(struct name_part *list)
 {
     const uint8_t *begin = list->at + 1;
     const uint8_t *next = memchr(begin, NAMES_ITEM, list->size - 1);
     uint32_t size = next != NULL ? (uint32_t)(next - begin) : list->size - 1;
-    *list = (struct bytes){begin + size, list->size - 1 - size};
-    return (struct bytes){begin, size};
+    *list = (struct name_part){begin + size, list->size - 1 - size};
+    return (struct name_part){begin, size};
 }
 
 /* Puts the items of a list in EDN. */
-static void put_list(struct names *names, struct bytes list)
+static void put_list(struct names *names, struct name_part list)
 {
     put_byte(names, NAMES_OTHER);
     for (unsigned before = '['; list.size > 0; before = ' ') {
-        struct bytes item = names_take_item(&list);
+        struct name_part item = names_take_item(&list);
         put_byte(names, before);
         size_t start = names->size;
         if (item.size > 0 && item.at[0] == NAMES_OTHER) {
@@ -374,7 +374,7 @@ static void put_list(struct names *names, struct bytes list)
 
 uint64_t names_as_item(struct names *names, uint64_t name)
 {
-    struct bytes value = names_bytes(names, name);
+    struct name_part value = names_bytes(names, name);
     names->size = 0;
     put_byte(names, NAMES_ITEM);
     if (name == 0) {
@@ -390,7 +390,7 @@ uint64_t names_as_item(struct names *names, uint64_t name)
 
 uint64_t names_as_text(struct names *names, uint64_t name)
 {
-    struct bytes value = names_bytes(names, name);
+    struct name_part value = names_bytes(names, name);
     if (value.size == 0 || value.at[0] != NAMES_OTHER) {
         return name;
     }

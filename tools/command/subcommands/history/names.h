@@ -36,7 +36,7 @@ struct names {
 };
 
 /* These are the bytes of a value, or a part of them. */
-struct bytes {
+struct name_part {
     const uint8_t *at;
     uint32_t size;
 };
@@ -51,13 +51,13 @@ uint64_t names_add(struct names *names, const struct data_value *value);
 uint64_t names_add_bytes(struct names *names, const void *bytes, size_t size);
 
 /* Returns the bytes that a number stands for. For 0, `at` is NULL. */
-struct bytes names_bytes(const struct names *names, uint64_t name);
+struct name_part names_bytes(const struct names *names, uint64_t name);
 
 /* Returns whether these are the bytes of a list that has items. */
-bool names_is_list(struct bytes value);
+bool names_is_list(struct name_part value);
 
 /* Takes the first item off such a list, and returns it. */
-struct bytes names_take_item(struct bytes *list);
+struct name_part names_take_item(struct name_part *list);
 
 /* Returns the number of a list of one value, or of a text with a value's
  * letters. */

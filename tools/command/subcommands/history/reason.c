@@ -47,7 +47,7 @@ static bool shows_value(const struct operation *operation, uint64_t *value)
 /* --- values that grow ----------------------------------------------------- */
 
 /* Returns whether the value contains the part; in a list, as whole items. */
-static bool contains(struct bytes value, struct bytes part)
+static bool contains(struct name_part value, struct name_part part)
 {
     assert(part.at != NULL);
     for (uint32_t i = 0; value.at != NULL && i + part.size <= value.size; i++) {
@@ -78,7 +78,7 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
 static bool add_missing(struct sim_text *text, const struct verdict *verdict,
                         const struct operation *last)
 {
-    struct bytes seen =
+    struct name_part seen =
         names_bytes(&verdict->operations.names, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
@@ -95,7 +95,7 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
 }
 
 /* Returns where two values first differ, or in lists that item's start. */
-static uint32_t common_size(struct bytes a, struct bytes b)
+static uint32_t common_size(struct name_part a, struct name_part b)
 {
     uint32_t size = 0;
     while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
@@ -113,10 +113,10 @@ static uint32_t common_size(struct bytes a, struct bytes b)
 /* Appends how a value goes on from there: the next item of a list, or the rest
  * of a string. */
 static void add_rest(struct sim_text *text, const struct verdict *verdict,
-                     struct bytes value, uint32_t from)
+                     struct name_part value, uint32_t from)
 {
     assert(from < value.size);
-    struct bytes rest = {value.at + from, value.size - from};
+    struct name_part rest = {value.at + from, value.size - from};
     value_add_bytes(text, &verdict->operations,
                     names_is_list(rest) ? names_take_item(&rest) : rest);
 }
@@ -126,14 +126,14 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
 static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {
-    struct bytes seen =
+    struct name_part seen =
         names_bytes(&verdict->operations.names, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ || other == last) {
             continue;
         }
-        struct bytes before =
+        struct name_part before =
             names_bytes(&verdict->operations.names, other->result.value);
         uint32_t common = common_size(before, seen);
         if (common == before.size) {

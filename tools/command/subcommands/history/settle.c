@@ -96,7 +96,7 @@ enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
 
 static uint8_t shape_of(const struct operations *operations, uint64_t value)
 {
-    struct bytes bytes = names_bytes(&operations->names, value);
+    struct name_part bytes = names_bytes(&operations->names, value);
     if (!names_is_list(bytes)) {
         return 0;
     }
@@ -112,7 +112,7 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
 static bool opens_with(const struct operations *operations, uint64_t value,
                        const char *characters)
 {
-    struct bytes bytes = names_bytes(&operations->names, value);
+    struct name_part bytes = names_bytes(&operations->names, value);
     return bytes.size > 2 && bytes.at[0] == NAMES_OTHER &&
            memcmp(bytes.at + 1, characters, 2) == 0;
 }

@@ -51,7 +51,7 @@ void value_add_quoted(struct sim_text *text, const void *bytes, size_t size)
 
 /* Appends any value except a list with items. */
 static void add_item(struct sim_text *text, const struct operations *operations,
-                     struct bytes item)
+                     struct name_part item)
 {
     if (item.size > 0 && item.at[0] == NAMES_OTHER) {
         add_escaped(text, item.at + 1, item.size - 1, false);
@@ -64,7 +64,8 @@ static void add_item(struct sim_text *text, const struct operations *operations,
 }
 
 static void add_whole(struct sim_text *text,
-                      const struct operations *operations, struct bytes value)
+                      const struct operations *operations,
+                      struct name_part value)
 {
     if (!names_is_list(value)) {
         add_item(text, operations, value);
@@ -78,7 +79,7 @@ static void add_whole(struct sim_text *text,
 }
 
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
-                     struct bytes value)
+                     struct name_part value)
 {
     struct sim_text whole = {0};
     sim_text_put(&whole, "");
@@ -113,8 +114,9 @@ void value_add(struct sim_text *text, const struct operations *operations,
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value)
 {
-    struct bytes rest = names_bytes(&operations->names, value);
-    struct bytes first = names_is_list(rest) ? names_take_item(&rest) : rest;
+    struct name_part rest = names_bytes(&operations->names, value);
+    struct name_part first =
+        names_is_list(rest) ? names_take_item(&rest) : rest;
     if (first.size > 0 && rest.size == 0) {
         value_add_bytes(text, operations, first);
     } else {

@@ -19,7 +19,7 @@ static void put_string(struct sim_json_writer *json, const char *name,
 /* Writes an item as a string: other values by their text, a keyword without its
  * colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
-                     struct bytes item)
+                     struct name_part item)
 {
     uint32_t skipped = 0;
     if (item.size > 1 && item.at[0] == NAMES_OTHER) {
@@ -32,7 +32,7 @@ static void put_item(struct sim_json_writer *json, const char *name,
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct operations *operations, uint64_t value)
 {
-    struct bytes bytes = names_bytes(&operations->names, value);
+    struct name_part bytes = names_bytes(&operations->names, value);
     if (value == 0) {
         sim_json_put_null(json, name);
     } else if (!names_is_list(bytes)) {
