@@ -12,9 +12,9 @@ static void show(void *argument, uint64_t from, struct raftsim_view *out)
     const struct server *server = argument;
     const struct raft *raft = server->raft;
     struct raft_view view;
-    /* After an error of the disk, the node starts again within this process.
-     * Its state may then go back, which raftsim accepts only of a new process.
-     * A server whose state is not shown never gets here, and goes on. */
+    /* After a disk error, the node restarts within this process. Its state may
+     * then go back, which raftsim accepts only from a new process. A server
+     * whose state is not shown never gets here, and continues. */
     if (server->again_us != 0) {
         _exit(EXIT_FAILURE);
     }
@@ -32,7 +32,7 @@ static void show(void *argument, uint64_t from, struct raftsim_view *out)
     }
 }
 
-/* No simulated run writes enough for a snapshot, so this makes one due, which
+/* No simulated run writes enough for a snapshot, so this forces one, which
  * keeps no entry. The loop's thread stands still meanwhile. */
 static void compact(void *argument)
 {

@@ -6,7 +6,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/failure/artifact.h"
 
-/* The texts that are never NULL. */
+/* These texts are never NULL. */
 static const size_t texts[] = {
     offsetof(struct failed_run, problem),
     offsetof(struct failed_run, headline),

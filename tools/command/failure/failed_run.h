@@ -1,5 +1,5 @@
-/* The record of a run that was not as expected. Workers' outcomes, the reports
- * of sweeps, the findings of tests and the rows of measurements all hold it. */
+/* This record describes a run that was not as expected. Workers' outcomes,
+ * sweeps' reports, tests' findings and measurements' rows all hold it. */
 #ifndef TOOLS_FAILED_RUN_H
 #define TOOLS_FAILED_RUN_H
 
@@ -8,10 +8,10 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/runner/request.h"
 
-/* 16 hexadecimal digits and a zero byte. */
+/* A hash has 16 hexadecimal digits and a zero byte. */
 #define RUN_HASH_SIZE 17u
 
-/* When a rule was first broken, and by which node. */
+/* It says when a rule was first broken, and by which node. */
 struct run_breach {
     char rule[FAILURE_WHAT_SIZE];
     uint64_t time_us;
@@ -20,21 +20,21 @@ struct run_breach {
 
 /* The texts are owned. All but `saved` are empty if they are not known. */
 struct failed_run {
-    struct failure id; /* a hang is a death too: see failure_is_hang() */
+    struct failure id; /* A hang counts as a death: see failure_is_hang(). */
     uint64_t seed, steps;
-    char hash[RUN_HASH_SIZE]; /* over all steps; empty after a death */
-    char draws[DRAWS_SIZE];   /* as in struct run_request */
-    int exit_code;            /* the worker's, with DEATH_EXIT */
-    struct run_breach breaches[SIM_MAX_BREACHES]; /* see struct sim_result */
+    char hash[RUN_HASH_SIZE]; /* It covers all steps; a death has none. */
+    char draws[DRAWS_SIZE];   /* See struct run_request. */
+    int exit_code;            /* After DEATH_EXIT, the worker had this code. */
+    struct run_breach breaches[SIM_MAX_BREACHES]; /* See struct sim_result. */
     uint32_t n_breaches;
     enum sim_stall_kind stall;
-    char *problem;    /* one line: "... was violated in step 8" */
-    char *headline;   /* a violation's short line */
-    char *detail;     /* the checker's paragraph, or how two runs differ */
-    char *unmet;      /* the last unmet expectation; a broken rule comes last */
-    char *last_steps; /* lines of the trace before a death */
-    char *repeat;     /* the command that reproduces the run */
-    char *saved;      /* the path of its file, or NULL */
+    char *problem;  /* It is one line: "... was violated in step 8". */
+    char *headline; /* It names a violation in a short line. */
+    char *detail;   /* It is the checker's paragraph, or how two runs differ. */
+    char *unmet; /* It is the last unmet expectation; a broken rule is last. */
+    char *last_steps; /* These lines of the trace came before a death. */
+    char *repeat;     /* This command reproduces the run. */
+    char *saved;      /* It is the path of the run's file, or NULL. */
 };
 
 /* Returns a record in which nothing is known. */

@@ -1,5 +1,5 @@
-/* What went wrong in a run, so that two failures can be told apart or be found
- * to be the same: not where, when and on which node it happened.
+/* A failure says what went wrong in a run, so that two can be compared. It does
+ * not say where, when or on which node that happened.
  *
  *   what                       kind
  *   a property's name          the check that failed, as the first release
@@ -48,35 +48,35 @@ enum failure_type {
     FAILURE_TIME_LIMIT,
     FAILURE_NOT_REPEATABLE,
     FAILURE_DIED,
-    FAILURE_VIOLATION, /* a property was violated */
+    FAILURE_VIOLATION, /* A property was violated. */
 };
 
-/* How the process of a run ended before its report. */
+/* It says how the process of a run ended before its report. */
 enum failure_death {
-    DEATH_NONE, /* it did not, or a file says so in an unknown way */
+    DEATH_NONE, /* It did not die, or a file names an unknown way. */
     DEATH_SIGNAL,
     DEATH_EXIT,
-    DEATH_SILENCE,   /* it was killed for its wall time, */
-    DEATH_CPU_LIMIT, /* for its processor time, */
-    DEATH_LONG_LINE, /* for a line without an end, */
-    DEATH_GARBAGE,   /* or for a line that is not the report of its run */
+    DEATH_SILENCE,   /* It was killed for its wall-clock time. */
+    DEATH_CPU_LIMIT, /* It was killed for its processor time. */
+    DEATH_LONG_LINE, /* It was killed for a line without an end. */
+    DEATH_GARBAGE,   /* It was killed for a line that is not its report. */
 };
 
-/* What the scenario demanded, and did not get. */
+/* The scenario demanded one of these, and did not get it. */
 enum failure_demand {
-    DEMAND_STEP,        /* a step of the script happens */
-    DEMAND_RULES,       /* no rule is broken */
-    DEMAND_UPPER_BOUND, /* a run that does less meets it as well */
-    DEMAND_OTHER,       /* any other expectation */
+    DEMAND_STEP,        /* A step of the script must happen. */
+    DEMAND_RULES,       /* No rule may be broken. */
+    DEMAND_UPPER_BOUND, /* A run that does less meets it as well. */
+    DEMAND_OTHER,
 };
 
 #define FAILURE_WHOLE_RUN UINT32_MAX
 
 struct failure_expectation {
     enum failure_demand demand;
-    uint32_t window; /* its position in /expect/during, or FAILURE_WHOLE_RUN */
-    char key[32];    /* there: "commits_at_least", "log"; "" for a step */
-    char within[32]; /* the key's value, "/0"; or the scenario, "/faults/2" */
+    uint32_t window; /* It indexes /expect/during, or is FAILURE_WHOLE_RUN. */
+    char key[32];    /* It is a key such as "log", or "" for a step. */
+    char within[32]; /* It points into the key ("/0") or to a step. */
 };
 
 /* Code decides by the enums, the flags and `unmet`. The texts are what files
@@ -85,15 +85,16 @@ struct failure_expectation {
 struct failure {
     enum failure_type type;
     enum failure_death death;
-    char what[FAILURE_WHAT_SIZE];   /* empty: nothing went wrong */
-    char check[FAILURE_CHECK_SIZE]; /* "contract.two_writes_in_step"; empty:
-                                       there is none, or it is not known */
+    char what[FAILURE_WHAT_SIZE]; /* It is empty if nothing went wrong. */
+    /* `check` ("contract.two_writes_in_step") and `rule` ("one_vote") are empty
+     * if there is none, or if it is unknown. */
+    char check[FAILURE_CHECK_SIZE];
     char kind[FAILURE_KIND_SIZE];
-    char rule[FAILURE_WHAT_SIZE]; /* "one_vote"; empty as `check` is */
-    bool is_crash;                /* the node is a program, and crashed */
-    bool may_be_any_crash; /* a program ended the run, for no known error */
+    char rule[FAILURE_WHAT_SIZE];
+    bool is_crash;         /* The node is a program, and has crashed. */
+    bool may_be_any_crash; /* A program ended the run for no known error. */
     struct failure_expectation unmet[SIM_MAX_UNMET];
-    uint32_t n_unmet; /* 0: another type of failure, or they are unknown */
+    uint32_t n_unmet; /* It is 0 for other types, or if they are unknown. */
 };
 
 /* Describes a run that has ended. An interrupted run is not a failure. */
@@ -107,13 +108,13 @@ void failure_of_death(struct failure *failure, const struct child_end *end);
 /* Returns whether the process was killed for taking too long. */
 bool failure_is_hang(const struct failure *failure);
 
-/* Returns the one of its unmet expectations that stands for it: a broken rule,
- * or else the first. */
+/* Returns the unmet expectation that stands for the result: a broken rule, or
+ * else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);
 
-/* Returns whether the simulator refused a step for what is a defect of the Raft
- * itself, and can be told in the words of the paper. Its user need not know
- * that there is a contract. */
+/* Returns whether the simulator refused a step because of a defect of the Raft
+ * itself that the paper's words can describe. The user then need not know that
+ * there is a contract. */
 bool failure_is_behind_snapshot(const struct sim_result *result);
 
 /* Returns the run's own sentence on the failure, or "". It is valid as long as
@@ -152,8 +153,8 @@ void failure_read(struct failure *failure, const char *what, const char *check,
 void failure_from(struct failure *failure, const char *what,
                   const char *exactly, const char *rule);
 
-/* Takes in the words that were saved with a failure. Releases named a crash
- * after any line with "rror" in it; such a failure matches every crash. */
+/* Reads the words that were saved with a failure. Releases named a crash after
+ * any line with "rror" in it; such a failure matches every crash. */
 void failure_read_words(struct failure *failure, const char *words);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */

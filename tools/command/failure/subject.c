@@ -55,7 +55,7 @@ enum exit_code subject_read(struct subject *subject,
     text.bytes = bytes;
     bool is_failure = artifact_is_one(&text);
     enum exit_code code = EXIT_AS_EXPECTED;
-    if (!is_failure) { /* a portable scenario depends on its node */
+    if (!is_failure) { /* A portable scenario depends on its node. */
         code = run_request_load(&subject->request, NULL, subject->path, line,
                                 &simulation->node_type);
         bytes = run_request_edit(&subject->request, subject->path, bytes,

@@ -1,5 +1,5 @@
-/* How far a program has committed and applied its log, and when the simulator
- * sees that. */
+/* Tracks how far a program has committed and applied its log, and decides when
+ * the simulator sees that. */
 #include "tools/command/load/program_internal.h"
 
 static void note_wrong_index(struct program_log *log, uint64_t index,
@@ -121,7 +121,7 @@ void program__take_applied(const struct program_answer *answer)
     log->said_applied =
         program__number_or(json, answer->top, "applied", log->said_applied);
     if (log->change.waits) {
-        /* These indexes may be of the log that is yet to come. */
+        /* These indexes may refer to a log that has not been taken yet. */
         PROGRAM_FOR_EACH(item, json, answer->top, "apply")
         {
             if (program__member(json, item, "restore") == NULL) {
@@ -147,7 +147,7 @@ void program__take_applied(const struct program_answer *answer)
             restore(node, log->restore);
         }
     }
-    /* Until then, the log may still have another entry at that index. */
+    /* A restore waits while the log may have another entry at its index. */
     if (log->restore > 0 && (starts || log->restore <= log->snapshot.index ||
                              log->restore <= node->commit)) {
         restore(node, log->restore);

@@ -18,10 +18,10 @@
 
 #define CHUNK_SIZE ((size_t)65536)
 
-/* The longest line of an answer. */
+/* A line of an answer has at most this size. */
 #define LINE_MAX_SIZE ((size_t)64 << 20)
 
-/* How long a program that has closed its output may take to end. */
+/* A program that has closed its output may take this long to end. */
 #define END_US UINT64_C(1000000)
 
 /* A program that sleeps so long without an answer may get a hint. */
@@ -32,10 +32,10 @@
 /* In the text of an error, a value begins with one of these. */
 #define VALUE_STARTS "0123456789'\"[{(="
 
-/* More than two runs of a usual cluster need. */
+/* Two runs of a usual cluster need fewer processes than this. */
 #define MAX_RESTING 32u
 
-/* Processes between two lives. A fork of this process cannot use them. */
+/* These processes rest between lives. A fork of this one cannot use them. */
 static struct {
     struct child processes[MAX_RESTING];
     size_t count;
@@ -150,8 +150,8 @@ static const char *last_place(const char *text, size_t *size)
     return found;
 }
 
-/* Notes what is_error a crash from others: "KeyError in raft.py:120". The
- * values in an error differ from run to run, and may be words too. So only its
+/* Notes what tells a crash from others: "KeyError in raft.py:120". The values
+ * in an error differ from run to run, and may be words too. So only its
  * beginning and its place count. */
 static void note_crash(struct program_child *child, const char *words,
                        const char *function)
@@ -186,7 +186,7 @@ static void note_crash(struct program_child *child, const char *words,
     terminal_make_plain(child->end.crash, TERMINAL_ONE_LINE);
 }
 
-/* Notes how a program has ended whose output is closed. Returns false. */
+/* Notes how a program ended after it closed its output. Returns false. */
 static bool fail_by_end(struct program_child *child)
 {
     const struct child_end *end = &child->process.end;

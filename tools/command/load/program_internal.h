@@ -1,20 +1,20 @@
-/* Inside program*.c:
+/* These files share this header:
  *
- *   program.c          the type, a life, a step
- *   program_start.c    its starts outside a run
- *   program_declare.c  what a program says of itself
- *   program_commands.c the commands that it sees, and short stand-ins
- *   program_input.c    the lines that it gets
- *   program_answer.c   the lines that it prints
- *   program_calls.c    of those: its system calls
- *   program_debug.c    of those: its debugger's
- *   program_doubt.c    whether an oddity is a mistake in the user's file
- *   program_log.c      of those: its log and its snapshots
- *   program_apply.c    of those: what it commits and applies
- *   program_repeats.c  which repetitions of a command it is spared
- *   program_service.c  the writes and reads that its own service answers
- *   program_values.c   numbers, words, entries, members, messages
- *   program_view.c     what the state in an answer means
+ *   program.c          has the node type, a node's life and its steps.
+ *   program_start.c    starts a program outside a run.
+ *   program_declare.c  reads what a program says of itself.
+ *   program_commands.c passes commands, or short stand-ins for them.
+ *   program_input.c    writes the lines that a program gets.
+ *   program_answer.c   reads the lines that it prints.
+ *   program_calls.c    serves its system calls.
+ *   program_debug.c    serves its debugger.
+ *   program_doubt.c    decides if an oddity is a mistake in the user's file.
+ *   program_log.c      follows its log and its snapshots.
+ *   program_apply.c    follows what it commits and applies.
+ *   program_repeats.c  spares it some repetitions of a command.
+ *   program_service.c  has the writes and reads that its own service answers.
+ *   program_values.c   reads numbers, words, entries, members and messages.
+ *   program_view.c     interprets the state in an answer.
  */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
@@ -33,10 +33,10 @@
 /* Java needs a second to start even on an idle machine. */
 #define PROGRAM_PATIENCE_S 20u
 
-/* The size of a configuration, in an entry and first in a snapshot's meta. */
+/* A configuration has this size, in an entry and first in a snapshot's meta. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
 
-/* The parts of a user's file for a kit, each of which may or may not work. */
+/* A user's file for a kit has these parts, and each may or may not work. */
 enum program_part {
     PROGRAM_PROPOSALS,
     PROGRAM_WRITES,
@@ -51,7 +51,7 @@ struct program {
     char name[SIM_NODE_NAME_MAX + 1];
     char *word; /* The user gave this to --node. */
     struct arguments words;
-    /* If it does not, it gets only the first protocol's inputs. */
+    /* If false, it gets only the first protocol's inputs. */
     bool declares;
     bool stays_alive;
     bool shows_variables;
@@ -66,18 +66,18 @@ struct program {
     struct arguments substituted;
     char *binary;     /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
-    /* The sizes of clusters at which a trial has shown that a part works. */
+    /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
     struct program *before;
 };
 
-/* A request, whose position in the list is its "id" - 1. */
+/* A request's position in the list is its "id" - 1. */
 struct program_request {
     uint64_t tag;
     enum sim_input_kind kind;
     bool is_open; /* "ready" or "refused" may still name it. */
 
-    /* A call of its service: */
+    /* The remaining fields describe a call of the program's service. */
     bool is_call;
     bool is_unanswered;
     enum sim_outcome outcome; /* It is UNKNOWN until the call is answered. */
@@ -87,14 +87,14 @@ struct program_request {
     uint64_t key; /* It is a hash of the key. */
 };
 
-/* Calls of a service that went wrong alike, while none has worked in the run.
- */
+/* It counts the calls of a service that went wrong in the same way, while no
+ * call has worked in the run. */
 struct program_doubt {
     uint64_t count;
     uint64_t term, since_us, applied; /* They are noted at the first call. */
 };
 
-/* What answers have said of the log, and raftsim has not yet taken. */
+/* Answers have made this change to the log; raftsim has not yet taken it. */
 struct program_change {
     bool waits;     /* It may be half made, and so waits for a later answer. */
     bool has_grown; /* This answer has only added entries to one that waited. */
@@ -108,14 +108,15 @@ struct program_change {
     size_t n_entries, capacity;
 };
 
-/* What the program has shown of its log and its state machine. */
+/* The program has shown this much of its log and its state machine. */
 struct program_log {
     struct program_change change;
     struct sim_entry *entries; /* They begin at index 1, despite a snapshot. */
     size_t n_entries, capacity;
     struct sim_position snapshot;
-    bool is_installed; /* The snapshot is not of its own state machine. */
-    bool is_unwritten; /* It waits for its entries to be written and applied. */
+    bool is_installed; /* The snapshot came from another state machine. */
+    /* The snapshot's entries must be written and applied first. */
+    bool is_unwritten;
     uint64_t keep_from; /* The snapshot leaves the entries from here on. */
     char *data;         /* It is the snapshot's "data", or NULL. */
     uint64_t applied;
@@ -130,15 +131,15 @@ struct program_log {
     uint64_t machine_index;
 };
 
-/* More than usually wait. A command that loses its slot counts as new. */
+/* This is more than usually wait. A command without a slot counts as new. */
 #define PROGRAM_COMMANDS 256u
 
 struct program_command {
     uint64_t hash;
-    uint64_t n_repeats; /* So many came while the leader had a backlog. */
+    uint64_t n_repeats; /* So many repetitions came during a backlog. */
 };
 
-/* The commands that a leader has accepted in its term, and not applied. */
+/* A leader has accepted these commands in its term, and not applied them. */
 struct program_repeats {
     uint64_t term;
     uint64_t applied;   /* The entries up to here are accounted for. */
@@ -152,7 +153,7 @@ struct node_state {
     uint32_t vote;
 };
 
-/* What program_view.c remembers of earlier answers. */
+/* program_view.c remembers this of earlier answers. */
 struct program_view {
     struct node_state last; /* The last answer had this state. */
     bool was_unfinished;
@@ -160,12 +161,12 @@ struct program_view {
      * that raised the term may still be about to change it. */
     bool has_old_role, has_old_vote;
     bool has_same_vote; /* It names the same node as before the term rose. */
-    /* The latest sync and ticket at the time when the term rose. */
+    /* These were the latest sync and ticket when the term rose. */
     uint64_t last_old_sync, last_old_ticket;
-    /* It has written to the candidate of a vote that waited: of any in this
-     * term, and of that in `last`. */
+    /* The node has sent a message to the candidate of a vote that still waited:
+     * of any such vote in this term, and of the vote in `last`. */
     bool has_sent_vote, has_sent_last_vote;
-    struct sim_unshown_votes unshown; /* They belong to this step. */
+    struct sim_unshown_votes unshown; /* These votes belong to this step. */
 };
 
 struct program_node {
@@ -174,7 +175,7 @@ struct program_node {
     struct sim_node_options options;
     struct sim_configuration first_members;
     struct sim_logs logs;
-    /* It is the run's, or NULL outside one. */
+    /* It belongs to the run; outside one, it is NULL. */
     struct sim_intern *long_commands;
     struct sim_apply_counts *applies; /* The nodes of a run share these. */
     uint64_t *longest_wait_us;        /* They share this too. */
@@ -183,8 +184,8 @@ struct program_node {
     struct program_child child;
     struct sim_json_writer line; /* It holds the next input. */
     bool is_watched;             /* That input is watched. */
-    bool is_debugged;            /* This life has got the stop. */
-    bool has_failed;             /* `child.problem` has the reason. */
+    bool is_debugged; /* The debugger's stop was sent in this life. */
+    bool has_failed;  /* `child.problem` has the reason. */
     bool has_started; /* Its answer to "start" waits for the first step. */
 
     enum sim_role role;
@@ -192,7 +193,7 @@ struct program_node {
     struct program_view view;
     struct program_log log;
     uint64_t commit; /* The program has reported it. */
-    /* The index is shown once that write is durable. */
+    /* `due_commit` is shown once the write `due_write` is durable. */
     uint64_t due_commit, due_write;
     uint64_t shown_commit;
 
@@ -207,20 +208,19 @@ struct program_node {
     struct sim_kernel *kernel; /* It is NULL if the program makes no calls. */
     /* The program's clock has this time at the current input. */
     uint64_t now_us;
-    uint64_t day_us; /* The program last heard that the time of day is so far
-                        ahead. */
+    /* The program was last told this offset of the time of day. */
+    uint64_t day_us;
     uint8_t *call_bytes; /* They hold the strings of the current call. */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done;
 
-    /* This step made them, and the answers own their bytes. */
+    /* This step made these changes, and the answers own their bytes. */
     struct sim_data *changes;
     size_t n_changes, changes_capacity;
     uint64_t sync; /* This step asks for this sync, unless it is 0. */
     uint64_t last_sync, last_synced;
 };
 
-/* An answer that is being read. */
 struct program_answer {
     struct program_node *node;
     const struct sim_input *input;
@@ -228,9 +228,8 @@ struct program_answer {
     const struct sim_json_value *top;
 };
 
-/* --- program_values.c: what is asked for and missing, or is something else, is
- * noted as a problem of `json`. A member that is null is missing. ------------
- */
+/* --- program_values.c: a member that is asked for and is missing, null or of
+ * another type is noted as a problem of `json`. ---------------------------- */
 
 const struct sim_json_value *
 program__member(const struct sim_json *json,
@@ -241,7 +240,7 @@ const struct sim_json_value *program__first(struct sim_json *json,
                                             const struct sim_json_value *object,
                                             const char *name);
 
-/* The head of a loop over those items. */
+/* Loops over those items. */
 #define PROGRAM_FOR_EACH(item, json, object, name)                             \
     for (const struct sim_json_value *(item) =                                 \
              program__first(json, object, name);                               \
@@ -287,7 +286,7 @@ struct sim_entry program__entry(const struct program_answer *answer,
 void program__message(struct sim_json *json, const struct sim_json_value *value,
                       struct sim_message *message);
 
-/* The functions of struct sim_node_type. */
+/* These functions implement those of struct sim_node_type. */
 void program__classify(const uint8_t *bytes, size_t size,
                        struct sim_message *message);
 void program__classify_nothing(const uint8_t *bytes, size_t size,
@@ -312,7 +311,7 @@ bool program__check_start(struct program *program);
 
 /* --- program_commands.c --------------------------------------------------- */
 
-/* The size of the shortest stand-in for a command. */
+/* The shortest stand-in for a command has this size. */
 #define PROGRAM_MIN_COMMAND_BYTES 5u
 
 /* Adds a command to `node->line`, or its stand-in if it is too long. */
@@ -358,7 +357,7 @@ void program__put_debug(struct program_node *node);
  * `node->line`, and returns true. */
 bool program__serve_debugger(struct program_node *node, const char *line);
 
-/* Call it when the node's life ends. */
+/* Call this function when the node's life ends. */
 void program__end_debug(const struct program_node *node);
 
 /* --- program_answer.c ----------------------------------------------------- */
@@ -378,8 +377,8 @@ bool program__print_error(const struct program *program,
 
 /* --- program_doubt.c ------------------------------------------------------ */
 
-/* Returns if that part of the user's file is known to work. Otherwise it prints
- * the problem, and ends the process with EXIT_BAD_INPUT. */
+/* Returns only if that part of the user's file is known to work. Otherwise it
+ * prints the problem, and ends the process with EXIT_BAD_INPUT. */
 void program__doubt(struct program_node *node, enum program_part part,
                     const char *problem);
 
@@ -409,8 +408,7 @@ uint64_t program__commit_that_counts(const struct program_node *node,
  * none. */
 bool program__role_named(const char *text, enum sim_role *role);
 
-/* If the line asks for that, writes the reply to `node->line`, and returns
- * true. */
+/* Replies in `node->line` and returns true if the line asks for a role. */
 bool program__serve_role(struct program_node *node, const char *line);
 
 /* --- program_log.c -------------------------------------------------------- */
@@ -433,7 +431,7 @@ struct sim_position program__position_of(const struct program_log *log,
  * there is a change now. */
 bool program__read_change(const struct program_answer *answer);
 
-/* Lets the change begin with its first entry that the log does not have. */
+/* Drops the change's first entries, as far as the log already has them. */
 void program__trim_change(struct program_log *log);
 
 /* Returns whether the change has a snapshot that replaces the whole log. */
@@ -482,7 +480,7 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 bool program__is_call(const struct sim_input *input);
 
 /* Refuses a call without asking, and returns true, if the node is overloaded
- * and has the client's last one still to do. */
+ * and has not finished the client's previous call. */
 bool program__sheds_call(struct program_node *node,
                          const struct sim_input *input);
 

@@ -1,4 +1,4 @@
-/* The copy of a program's log with its snapshot, and how answers change it.
+/* Keeps a copy of a program's log and snapshot, which its answers change.
  *
  * The adapter keeps the whole log, also what a snapshot covers. So a program
  * need not repeat the term of what it applies, and its snapshots need no
@@ -155,7 +155,7 @@ void program__write_snapshot(struct program_node *node)
     log->is_unwritten = false;
 }
 
-/* Returns the value to blame for a key, which may be of an earlier answer. */
+/* Returns the value to blame for a key, which an earlier answer may have. */
 static const struct sim_json_value *
 value_of(const struct program_answer *answer, const char *name)
 {
@@ -349,7 +349,7 @@ void program__append(struct program_node *node, const struct sim_entry *entry)
     add(&node->log, entry);
 }
 
-/* Entries that the snapshot covers stay. */
+/* Truncates and appends, but keeps the entries that the snapshot covers. */
 static void take_entries(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -380,8 +380,8 @@ void program__take_change(const struct program_answer *answer)
     struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
     const struct sim_position end = change->snapshot;
-    /* Alone, a node can append, commit and drop an entry within one step, so
-     * that its variables never show it. */
+    /* A single node can append, commit and drop an entry within one step, so
+     * that its variables never show the entry. */
     while (node->program->shows_variables && node->options.n_nodes == 1 &&
            answer->input->kind != SIM_INPUT_START &&
            end.index > log->n_entries &&

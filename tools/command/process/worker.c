@@ -10,7 +10,7 @@
 /* This much is read from one worker before the others have their turn. */
 #define CHUNKS_AT_ONCE 16u
 
-/* More than a pipe holds. */
+/* A pipe holds less than this. */
 #define REST_SIZE ((size_t)1 << 20)
 
 /* Returns false when there is nothing more for now. */
@@ -60,8 +60,7 @@ void pool_worker__read(struct pool_worker *worker)
     }
 }
 
-/* Reads a limited amount, because a process that left the group may write
- * on. */
+/* Reads a limited amount: a process that left the group may keep writing. */
 void pool_worker__read_rest(struct pool_worker *worker)
 {
     for (size_t i = 0; i < REST_SIZE / CHUNK_SIZE &&

@@ -1,4 +1,4 @@
-/** The captions of the steps that led to a failure. */
+/** Writes the captions of the steps that led to a failure. */
 
 import { range, termChip } from "view/chips";
 
@@ -10,7 +10,7 @@ import { range, termChip } from "view/chips";
 /** @typedef {import("view/past").Past} Past */
 
 /**
- * What a message is, if it says no and if it says yes.
+ * A message has the first name if it says no, and the last if it says yes.
  * @type {Record<string, string[]>}
  */
 const MESSAGES = {
@@ -99,7 +99,7 @@ function ofRole(before, after) {
  * Returns " (voters 1 2 3 \u2192 1 2)"
  *
  * @param {Past} past
- * @param {number} entry a configuration
+ * @param {number} entry It holds a configuration.
  */
 function ofChange(past, entry) {
   const { voters, old_voters: old, learners } = past.membersOf(entry);
@@ -170,7 +170,7 @@ function ofSnapshot({ writes_snapshot: writes, restores, received }) {
  * @param {Past} past
  * @param {Step} step
  * @param {State} after
- * @returns {Record<string, () => Part[]>} by the side of the step
+ * @returns {Record<string, () => Part[]>} The keys are the sides of the step.
  */
 function phrasesOf(past, step, after) {
   const before = step.before ?? after;
@@ -241,7 +241,7 @@ export function captionOf(past, step) {
   const phrases = phrasesOf(past, step, after);
   const sides = about.filter((side) =>
     about.length === 1 || (side !== "breach" && side !== "apply"));
-  /* A leader that appends when it has committed does so in this order. */
+  /* A leader that commits and appends in one step commits first. */
   const commitsFirst = sides.includes("commit") && step.received?.granted;
   const order = commitsFirst ? ["commit", ...sides.filter((side) => side !== "commit")] : sides;
   return order.flatMap((side, i) => [i > 0 ? "; " : "", ...(phrases[side]?.() ?? [])]);

@@ -1,5 +1,5 @@
 /**
- * How a failure opens: the steps that led to it, beside the evidence of the rule that was
+ * Shows a failure: the steps that led to it, beside the evidence of the rule that was
  * broken and of the harm that followed.
  */
 
@@ -25,10 +25,10 @@ import { wordsOfInput } from "view/words";
 /** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {import("view/sequence").Row} Row */
 
-/** This many can be taken in at a glance. */
+/** A reader can take in this many at a glance. */
 const [MOST_STEPS, MOST_FAULTS, MOST_LOGS] = [17, 4, 7];
 
-/** The padding of a card, on both sides together, in pixels. */
+/** A card has this many pixels of padding, on both sides together. */
 const PADDING = 30;
 
 /* --- the steps ------------------------------------------------------------ */
@@ -50,7 +50,7 @@ function failedRow({ explanation, past }, evidence, rows) {
     : until_us === undefined && step.step === last && step.node > 0 &&
       (violation?.nodes.includes(step.node) ?? true));
   if (found !== undefined && found.tags.length === 0) {
-    /* What a new leader appends comes after the fact. */
+    /* A new leader appends only after the failure, so that is left out. */
     found.step = found.step.about.includes("role") ? { ...found.step, about: ["role"] } : found.step;
     return found;
   }
@@ -69,7 +69,7 @@ function failedRow({ explanation, past }, evidence, rows) {
 }
 
 /**
- * Returns from when on steps matter. For a stall, that is from the last leader on.
+ * Returns the time from which steps matter. For a stall, it is when the last leader began.
  *
  * @param {Scene} scene
  * @param {Evidence} evidence
@@ -101,8 +101,8 @@ function rowsOf(scene, evidence) {
     rows.sort((a, b) => a.step.time_us - b.step.time_us);
   }
   failedRow(scene, evidence, rows).tags.push(scene.explanation.violation ? "violation" : "failure");
-  /* Single messages go first, then faults, each from the earliest on. Where no step is to
-   * blame for a violation, a fault is. */
+  /* Single messages are dropped first, then faults, the earliest of each first.
+   * If no step is to blame for a violation, a fault is. */
   const ofFault = cause === null && evidence.failure.until_us === undefined ? 3 : 1;
   /** @param {Row} row */
   const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.breach || step.operation ? 3
@@ -125,7 +125,7 @@ function rowsOf(scene, evidence) {
  *
  * @param {Scene} scene
  * @param {Step} step
- * @param {State} state of its node
+ * @param {State} state It is that of the step's node.
  * @returns {{above: LogRow[], below: LogRow[]}}
  */
 function extraLogs(scene, { before, received, sent, about, breach }, state) {
@@ -150,8 +150,8 @@ function extraLogs(scene, { before, received, sent, about, breach }, state) {
 /**
  * @param {Scene} scene
  * @param {Finding} finding
- * @param {number[]} marked indexes
- * @param {Step} step in which it was found
+ * @param {number[]} marked These indexes are marked.
+ * @param {Step} step The finding was made in it.
  * @param {number} width
  */
 function logsOf(scene, finding, marked, step, width) {
@@ -163,7 +163,7 @@ function logsOf(scene, finding, marked, step, width) {
   const leaders = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
   const near = [step.node, step.received?.from, step.sent?.to, leaders[0]?.node,
     ...(scene.explanation.violation?.nodes ?? [])];
-  /* Below the logs of the cause, those of the nodes that take part are enough. */
+  /* If the cause shows logs, only the nodes that take part are shown below it. */
   const { cause, failure } = scene.evidence ?? {};
   const isBrief = finding === failure && indexesOf(cause?.exhibits ?? []).length > 0;
   const shown = [...states]
@@ -207,7 +207,7 @@ function ownIndexes({ past }, step) {
  * @param {Finding} finding
  * @param {Step} step
  * @param {number} width
- * @param {boolean} hasLogs it has them if it is about entries
+ * @param {boolean} hasLogs If true, a body about entries shows the logs.
  */
 function bodyOf(scene, finding, step, width, hasLogs) {
   const { exhibits } = finding;
@@ -253,7 +253,7 @@ function causeCard(scene, cause, width) {
 /**
  * @param {Scene} scene
  * @param {Evidence} evidence
- * @param {Row} row at which it failed
+ * @param {Row} row The run failed at it.
  * @param {number} width
  */
 function failureCard(scene, evidence, { step }, width) {
@@ -279,7 +279,7 @@ function failureCard(scene, evidence, { step }, width) {
         { ...step, node: 0, time_us: until_us - 1 }, width) : "",
     );
   }
-  /* What the cause has shown is not shown twice. */
+  /* An exhibit that the cause shows is not shown again. */
   const shown = cause?.exhibits ?? [];
   /** @param {import("view/evidence").Exhibit} exhibit */
   const keyOf = (exhibit) => JSON.stringify({ ...exhibit, label: "" });

@@ -1,4 +1,4 @@
-/** The space-time diagram: time from left to right, a lane for each node. */
+/** Draws the space-time diagram: time runs from left to right, and each node has a lane. */
 
 import { secondsOf, ticksOf } from "view/axis";
 import { captionOf } from "view/captions";
@@ -29,13 +29,13 @@ export class Diagram {
     this.canvas = canvas;
     this.scene = scene;
     this.pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
-    /** What stays the same from step to step. */
+    /** This canvas holds all that stays the same from step to step. */
     this.still = document.createElement("canvas");
     this.drawn = "";
     this.index = new MessageIndex(scene.past);
     this.requests = new Requests(scene.past.run);
     /**
-     * The steps of the explanation that are in sight.
+     * These steps of the explanation are in sight.
      * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
      */
     this.badges = [];
@@ -47,7 +47,7 @@ export class Diagram {
     scene.theme = readTheme();
   }
 
-  /** Draws soon: several changes are one picture. */
+  /** Schedules a redraw, so that several changes cause only one. */
   refresh() {
     if (!this.waits) {
       this.waits = true;
@@ -63,7 +63,7 @@ export class Diagram {
     const box = /** @type {HTMLElement} */ (this.canvas.parentElement);
     const { clientWidth, clientHeight } = box;
     if (clientWidth === 0) {
-      return; /* the page shows something else */
+      return; /* The page shows something else. */
     }
     const scale = globalThis.devicePixelRatio || 1;
     const { window } = this.scene;
@@ -84,7 +84,7 @@ export class Diagram {
     this.canvas.style.height = `${height}px`;
     this.scale = scale;
     this.scene.theme = readTheme();
-    this.paint(); /* at once: a canvas with another size is empty */
+    this.paint(); /* It paints at once, because resizing empties a canvas. */
   }
 
   /** Returns all that decides how the picture looks, except the chosen moment. */
@@ -177,7 +177,7 @@ export class Diagram {
       pen.font = "600 15px system-ui, sans-serif";
       pen.fillText(`${lane.node}`, 8, lane.bar + 5);
       if (lane.wide) {
-        /* The room is for 12 characters. */
+        /* There is room for 12 characters. */
         const role = isUp
           ? names.role[records.role[state]].replace("pre-candidate", "asks first")
           : "down";

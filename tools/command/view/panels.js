@@ -1,4 +1,4 @@
-/** The panels beside the diagram: the chosen moment, the logs and the explanation. */
+/** Fills the panels beside the diagram: the chosen moment, the logs and the explanation. */
 
 import { secondsOf } from "view/axis";
 import { get, make } from "view/dom";
@@ -20,7 +20,7 @@ export function showMoment(scene) {
   const place = node === 0 ? "the world" : `node ${node}`;
   const step = past.received[records.step[record]];
   const items = changesOf(past, record).map(({ text }) => make("li", text));
-  /* What is sent to several nodes is listed once. */
+  /* A message that is sent to several nodes is listed once. */
   /** @type {Map<string, number[]>} */
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {

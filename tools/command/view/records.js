@@ -1,5 +1,5 @@
 /**
- * What a run did, as plain data: all that the page draws comes from here, wherever
+ * These types describe a run as plain data. All that the page draws comes from here, wherever
  * the run took place. sim/explain/columns.h and sim/run/records.h say what each
  * field means.
  */
@@ -7,21 +7,21 @@
 /**
  * @typedef {Object} Records
  * @property {number} count
- * @property {Int32Array} kind      a number of names.record
- * @property {Int32Array} node      0: the world
+ * @property {Int32Array} kind      It indexes names.record.
+ * @property {Int32Array} node      0 stands for the world.
  * @property {Float64Array} step
  * @property {Float64Array} time_us
- * @property {Int32Array} input     a number of names.input
- * @property {Int32Array} client    who asks, plus one; 0: nobody
- * @property {Int32Array} role      a number of names.role
+ * @property {Int32Array} input     It indexes names.input.
+ * @property {Int32Array} client    It is the asking client plus one, or 0 for none.
+ * @property {Int32Array} role      It indexes names.role.
  * @property {Float64Array} term
  * @property {Int32Array} vote
  * @property {Int32Array} leader
  * @property {Float64Array} commit
  * @property {Float64Array} applied
  * @property {Float64Array} snapshot
- * @property {Int32Array} log       the last entry in memory
- * @property {Int32Array} disk      the last entry on disk
+ * @property {Int32Array} log       It is the last entry in memory.
+ * @property {Int32Array} disk      It is the last entry on disk.
  * @property {Float64Array} disk_term
  * @property {Int32Array} disk_vote
  */
@@ -31,12 +31,12 @@
  * @property {number} count
  * @property {Int32Array} from
  * @property {Int32Array} to
- * @property {Float64Array} made     the step that made it
+ * @property {Float64Array} made     This step made the message.
  * @property {Float64Array} left_us
- * @property {Float64Array} arrived  the step that it came to; 0: none
- * @property {Float64Array} end_us   0: neither arrived nor lost
- * @property {Int32Array} fate       a number of names.fate
- * @property {Int32Array} kind       a number of names.message
+ * @property {Float64Array} arrived  It arrived in this step; 0 means in none.
+ * @property {Float64Array} end_us   It is 0 if the message neither arrived nor was lost.
+ * @property {Int32Array} fate       It indexes names.fate.
+ * @property {Int32Array} kind       It indexes names.message.
  * @property {Float64Array} term
  * @property {Int32Array} granted
  * @property {Float64Array} match
@@ -52,7 +52,7 @@
  * @property {Int32Array} parent
  * @property {Float64Array} index
  * @property {Float64Array} term
- * @property {Int32Array} kind       a number of names.entry
+ * @property {Int32Array} kind       It indexes names.entry.
  */
 
 /**
@@ -60,7 +60,7 @@
  * @property {number} count
  * @property {Int32Array} client
  * @property {Float64Array} called_us
- * @property {Float64Array} answered_us  0: never
+ * @property {Float64Array} answered_us  It is 0 if no answer came.
  * @property {Int32Array} node
  */
 
@@ -92,12 +92,12 @@
  * @property {{record: string[], fate: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names
  * @property {number} nodes
- * @property {boolean} hidesRoles     the nodes show neither roles nor terms
- * @property {boolean} hidesLogs      they show neither logs nor commits
- * @property {boolean} hidesMessages  their messages cannot be read
- * @property {number} from_us   the records begin here, ...
- * @property {number} end_us    ... and end here, ...
- * @property {number} whole_us  ... of a run that took so long
+ * @property {boolean} hidesRoles     The nodes show neither roles nor terms.
+ * @property {boolean} hidesLogs      They show neither logs nor commits.
+ * @property {boolean} hidesMessages  Their messages cannot be read.
+ * @property {number} from_us   The records begin here.
+ * @property {number} end_us    They end here.
+ * @property {number} whole_us  The whole run took this long.
  * @property {Records} records
  * @property {string[]} events
  * @property {Messages} messages
@@ -121,7 +121,7 @@
  */
 
 /**
- * What 'raftsim explain --json' prints; `raftsim help explain` describes it.
+ * 'raftsim explain --json' prints this; `raftsim help explain` describes it.
  *
  * @typedef {Object} Explanation
  * @property {string} file
@@ -148,15 +148,15 @@
  * @typedef {Object} RunData
  * @property {string} version
  * @property {string} description
- * @property {string} [implementation] that ran; the playground has only one
- * @property {string} [note] on that, in whole lines
+ * @property {string} [implementation] It names what ran; the playground has only one.
+ * @property {string} [note] Its whole lines remark on the implementation.
  * @property {Explanation} explanation
- * @property {import("view/evidence").Evidence} [evidence] of a run that failed
+ * @property {import("view/evidence").Evidence} [evidence] Only a run that failed has it.
  * @property {import("view/source").Diagnosis} [diagnosis]
  * @property {Run} run
  */
 
-/** Numbers that may need more than 32 bits. */
+/** These columns may need more than 32 bits. */
 const LARGE = new Set([
   "step", "time_us", "term", "commit", "applied", "snapshot", "disk_term", "made",
   "left_us", "arrived", "end_us", "match", "entries", "place_term", "place_index",
@@ -186,11 +186,11 @@ export function sumUp(columns) {
   return table;
 }
 
-/** What the page says in the place of logs that are hidden. */
+/** The page says this in place of logs that are hidden. */
 export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
 
 /**
- * @param {any} data the object that the simulator wrote
+ * @param {any} data The simulator wrote this object.
  * @returns {Run}
  */
 export function readRun(data) {
@@ -209,7 +209,7 @@ export function readRun(data) {
 }
 
 /**
- * @param {string} text zlib in base64
+ * @param {string} text It is zlib in base64.
  * @returns {Promise<ArrayBuffer>}
  */
 export async function unpack(text) {
@@ -220,7 +220,7 @@ export async function unpack(text) {
 }
 
 /**
- * @param {string} text what the command put into the page
+ * @param {string} text The command put it into the page.
  * @returns {Promise<RunData>}
  */
 export async function readRunData(text) {

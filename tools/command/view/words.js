@@ -1,10 +1,8 @@
-/** What happened, in a few words. */
+/** Describes in a few words what happened. */
 
 /** @typedef {import("view/past").Past} Past */
 
-/**
- * How much a change matters where there is no room for all.
- */
+/** These weights decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
 export const USEFUL = 2;
 export const ROUTINE = 1;

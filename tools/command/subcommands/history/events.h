@@ -1,14 +1,13 @@
-/* Operations from events, in the words of Jepsen: a client invokes something,
- * and later it is ok, or it failed, or its result is unknown (info).
+/* Builds operations from events, which have the types that Jepsen uses:
  *
- *   invoke  an operation of the client begins
- *   ok      it has happened. As in Knossos, the value of this event counts,
- * also for a write; without one, that of the invocation fail    it did not
- * happen and never will. A compare-and-set can fail for another reason than the
- * value, so it tells nothing of that info    unknown: it may have happened, or
- * may yet, or never
+ *   invoke  An operation of the client begins.
+ *   ok      It has happened. As in Knossos, this event's value counts, also
+ *           for a write. If it has none, the invocation's value counts.
+ *   fail    It did not happen and never will. A compare-and-set can fail for
+ *           other reasons, so this says nothing about the value.
+ *   info    Its result is unknown: it may have happened, may yet, or never.
  *
- * What never ends is unknown, too.
+ * The result of an operation that never ends is unknown too.
  */
 #ifndef TOOLS_HISTORY_EVENTS_H
 #define TOOLS_HISTORY_EVENTS_H
@@ -17,10 +16,10 @@
 
 enum event_type { EVENT_INVOKE, EVENT_OK, EVENT_FAIL, EVENT_INFO, EVENT_OTHER };
 
-/* One event. It has a client and a type; an invocation also has a function. */
+/* Each event has a client and a type; an invocation also has a function. */
 struct event {
     struct data_value client, type, function, key, value;
-    const char *at; /* where it stands */
+    const char *at; /* The event stands here in the text. */
 };
 
 enum event_type events_type(const struct data_value *word);

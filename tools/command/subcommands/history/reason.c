@@ -16,7 +16,7 @@ static const struct operation *in_window(const struct verdict *verdict,
     return verdict_get(verdict, verdict->found.window[i]);
 }
 
-/* Returns the operation that ended last: up to there, an order exists. */
+/* Returns the operation that ended last. An order exists up to there. */
 static const struct operation *last_of(const struct verdict *verdict)
 {
     const struct operation *last = in_window(verdict, 0);
@@ -94,7 +94,7 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
     return false;
 }
 
-/* Returns where two values first differ, or in lists that item's start. */
+/* Returns where two values first differ; in lists, where that item begins. */
 static uint32_t common_size(struct name_part a, struct name_part b)
 {
     uint32_t size = 0;
@@ -122,7 +122,7 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
 }
 
 /* Describes two reads that cannot both be right, because a value that only
- * grows begins with what it was. */
+ * grows begins with its earlier content. */
 static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {

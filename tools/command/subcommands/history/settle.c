@@ -9,7 +9,7 @@
 
 /* --- numbers and strings in JSON Lines ------------------------------------ */
 
-/* The note of a name loses one of these bits when the file has it so. */
+/* A name's note loses a bit when the file has it as a number or a string. */
 enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
 
 uint64_t settle_name(struct operations *operations,
@@ -33,7 +33,7 @@ uint64_t settle_name(struct operations *operations,
     return name;
 }
 
-/* Returns the name of the number that is written so, or the same one. */
+/* Returns the name of the number that `name` spells, or else `name`. */
 static uint64_t as_number(struct operations *operations, uint64_t name)
 {
     uint32_t size;
@@ -91,7 +91,7 @@ static uint64_t *find_meanings(struct operations *operations, bool has_appends)
 
 /* --- what is appended ----------------------------------------------------- */
 
-/* What the values of a key are, besides those that are appended. */
+/* These bits describe a key's values, apart from the appended ones. */
 enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
 
 static uint8_t shape_of(const struct operations *operations, uint64_t value)

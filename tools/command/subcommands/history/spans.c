@@ -1,7 +1,7 @@
-/* Operations with their times, in any order: what several clients wrote down
- * can simply be put together. Only the order of the times counts, not their
- * unit. Equal times have no known order, so a beginning then comes before an
- * end. */
+/* Reads operations with their times, in any order, so that the records of
+ * several clients can simply be joined. Only the order of the times counts, not
+ * their unit. Equal times have no known order, so a beginning then comes before
+ * an end. */
 #include <ctype.h>
 #include <stdlib.h>
 
@@ -13,7 +13,7 @@
 
 #define FRACTION_DIGITS 18
 
-/* The digits of a number, with the point behind the first `n_whole`. */
+/* The point of this number comes after its first `n_whole` digits. */
 struct decimal {
     char digits[48];
     int n_digits;

@@ -16,8 +16,7 @@ static void put_string(struct sim_json_writer *json, const char *name,
     free(text.bytes);
 }
 
-/* Writes an item as a string: other values by their text, a keyword without its
- * colon. */
+/* Writes any item's text as a string, and a keyword without its colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
                      struct name_part item)
 {

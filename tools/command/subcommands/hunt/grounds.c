@@ -1,4 +1,4 @@
-/* Which mutant is hunted in which scenarios. */
+/* Decides which mutant is hunted in which scenarios. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdio.h>
@@ -16,7 +16,7 @@ static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
             return true;
         }
     }
-    hunt->n_scenarios++; /* to be freed in any case */
+    hunt->n_scenarios++; /* It must be freed even if it is invalid. */
     return hunt__read_scenario(&hunt->scenarios[*place], &hunt->options.request,
                                path);
 }
@@ -26,7 +26,7 @@ static bool place_ground(struct hunt *hunt, const char *const *paths,
                          size_t count, uint32_t *place)
 {
     struct hunt_ground *added = &hunt->grounds[hunt->n_grounds];
-    free(added->scenarios); /* that ground was there already */
+    free(added->scenarios); /* A duplicate may be left in this slot. */
     free(added->paths);
     added->paths = sim_calloc(count, sizeof *added->paths);
     added->scenarios = sim_calloc(count, sizeof *added->scenarios);

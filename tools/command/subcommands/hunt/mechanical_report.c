@@ -1,4 +1,4 @@
-/* The results of a hunt of mechanical mutants, for people and as JSON. */
+/* Prints the results of a hunt of mechanical mutants, as text and as JSON. */
 #include "tools/command/subcommands/hunt/mechanical.h"
 
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 
 #include "tools/command/cli/grid.h"
 
-/* The width of the code in a row of the table. */
+/* A row of the table shows this many characters of code. */
 #define CODE_WIDTH 44
 
 static const struct {

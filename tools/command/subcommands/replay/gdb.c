@@ -14,8 +14,8 @@
 #define IS_WAITING "RAFTSIM_IN_GDB"
 
 /* At a function's first instruction, its arguments are not yet where gdb looks
- * for them. Hence the 'step', which 'step-mode' keeps from leaving a function
- * that has no lines. */
+ * for them. So the script takes a 'step', and 'step-mode' keeps that from
+ * leaving a function that has no lines. */
 static const char script[] =
     "set environment " IS_WAITING " 1\n"
     "handle SIGUSR2 nopass\n"
@@ -31,7 +31,7 @@ static const char script[] =
     "end\n"
     "run\n";
 
-/* step() has no parameter that could lead here. */
+/* This state is global because no parameter of step() could lead to it. */
 static struct {
     const struct sim_node_type *original;
     struct sim_node_type type;
@@ -41,7 +41,7 @@ static struct {
 void gdb_start(const struct arguments *command)
 {
     struct arguments argv = {0};
-    FILE *file = tmpfile(); /* gdb cannot read commands from a pipe */
+    FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
     if (file != NULL && fputs(script, file) >= 0 && fflush(file) == 0) {
         arguments_add(&argv, "gdb");
         arguments_add(&argv, "--quiet");

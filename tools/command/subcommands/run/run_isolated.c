@@ -1,6 +1,5 @@
-/* Runs of `raftsim run` whose node may end its process. They happen in a
- * process of their own, so that this one can report the death and the totals.
- */
+/* If a node may end its process, `raftsim run` makes its runs in another
+ * process, so that this one can report the death and the totals. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-/* One run of `raftsim run`: makes it, saves its failure and reports it. */
+/* Makes one run of `raftsim run`, saves its failure and reports it. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -88,7 +88,7 @@ static void print_report(struct run *run, const struct report *report,
     bool good = report_exit_code(report) == EXIT_AS_EXPECTED;
     bool is_quiet = run->request.quiet && !report->is_allowed;
     if (!run->request.json && (surplus || (good && (run->many || is_quiet)))) {
-        return; /* and the progress bar stays */
+        return; /* The progress bar stays. */
     }
     progress_bar_clear(&run->bar);
     if (run->request.quiet && !run->request.json && !run->many &&

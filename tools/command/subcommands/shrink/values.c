@@ -24,15 +24,15 @@ static bool has_form(const struct place *place, enum sim_form form)
     return place->key.type->form == form;
 }
 
-/* Returns whether it is in a step or a nemesis, which end with the duration. */
+/* Returns whether it is in a step or a nemesis. Both end with the duration. */
 static bool is_of_action(const struct place *place)
 {
     return (is_in(place, "faults") || is_in(place, "nemeses")) &&
            place->depth > 2 && !place->is_of_raft;
 }
 
-/* Returns whether another value, or none, would change the question: what is
- * expected, logs that have to fit each other, what the nodes are promised. */
+/* Returns whether changing or removing the value would change the question: it
+ * is an expectation, a log that must fit others, or a promise to the nodes. */
 static bool is_given(const struct place *place)
 {
     if (is_in(place, "expect")) {
@@ -78,8 +78,8 @@ static bool pins_elections(const struct place *place)
             is_named(place, "random_seed"));
 }
 
-/* Returns whether the scenario would be invalid without it, or the run depend
- * on the step: nothing to try. */
+/* Returns whether removing it is not worth a try, because the scenario would be
+ * invalid or the run would depend on the step. */
 static bool is_needed(const struct place *place)
 {
     const char *name = place->item->string;
@@ -184,7 +184,7 @@ static const cJSON *find_duration(const cJSON *value, uint64_t *skipped)
     return found;
 }
 
-/* Halves each duration in it, except short ones. Returns true if any. */
+/* Halves each duration in it, except short ones. Returns true if any was. */
 static bool halve(cJSON *value)
 {
     uint64_t us = 0;
@@ -223,7 +223,7 @@ cJSON *values_certain(const struct place *place)
                : NULL;
 }
 
-/* Returns whether it is a fault's time. times.c has a script's moments. */
+/* Returns whether it is a fault's time. times.c handles a script's moments. */
 static bool is_fault_time(const struct place *place)
 {
     bool is_moment = place->shrink->best.form != SHRINK_RANDOM &&

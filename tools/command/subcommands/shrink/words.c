@@ -1,4 +1,4 @@
-/* A shrunk scenario says in words what happens in it. */
+/* Writes the description that says what happens in a shrunk scenario. */
 #include "tools/command/subcommands/shrink/shrink.h"
 
 #include <cjson/cJSON.h>
@@ -89,7 +89,7 @@ static void add_operands(struct sim_text *words, enum sim_operands operands,
     }
 }
 
-/* Returns what a disk does other than be slow, or NULL. */
+/* Returns the words for a disk's trouble other than slowness, or NULL. */
 static const char *disk_trouble(const cJSON *disk)
 {
     if (cJSON_IsTrue(get(disk, "full"))) {
@@ -101,7 +101,7 @@ static const char *disk_trouble(const cJSON *disk)
     return get(disk, "fsync_errors") != NULL ? " fails" : NULL;
 }
 
-/* Returns what happens to a time of day alone, or NULL. */
+/* Returns the words for a change to the time of day alone, or NULL. */
 static const char *day_trouble(const cJSON *clock)
 {
     const char *jump = cJSON_GetStringValue(get(clock, "jump"));
