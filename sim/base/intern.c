@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
@@ -142,19 +143,11 @@ static struct text *get(const struct sim_intern *intern, uint64_t number)
     if (from_end <= intern->count - intern->dense) {
         return &intern->texts[intern->count - (size_t)from_end];
     }
-    size_t low = 0;
-    size_t high = intern->dense;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (intern->texts[middle].number < number) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    assert(low < intern->count);
-    assert(intern->texts[low].number == number);
-    return &intern->texts[low];
+    size_t at;
+    SIM_BISECT(at, 0, intern->dense, intern->texts[at].number < number);
+    assert(at < intern->count);
+    assert(intern->texts[at].number == number);
+    return &intern->texts[at];
 }
 
 const uint8_t *sim_intern_bytes(const struct sim_intern *intern,

@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
@@ -67,18 +68,11 @@ static uint64_t digest_of(const struct sim_entry *entry)
 static size_t promise_place(const struct sim_checker *checker,
                             struct sim_position position)
 {
-    size_t low = 0;
-    size_t high = checker->n_promises;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (sim_position_compare(checker->promises[middle].position, position) <
-            0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, checker->n_promises,
+               sim_position_compare(checker->promises[at].position, position) <
+                   0);
+    return at;
 }
 
 static void add_promise(struct sim_checker *checker,

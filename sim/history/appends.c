@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/table.h"
 #include "sim/history/internal.h"
@@ -301,19 +302,13 @@ uint32_t linear__appended(const struct linear_appends *appends, uint64_t value)
 uint32_t linear__append(const struct linear_appends *appends, uint32_t value,
                         uint32_t appended)
 {
-    uint32_t low = appends->first_step[appended];
-    uint32_t high = appends->first_step[appended + 1];
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (appends->steps[middle].from < value) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low < appends->first_step[appended + 1] &&
-                   appends->steps[low].from == value
-               ? appends->steps[low].to
+    uint32_t at;
+    SIM_BISECT(at, appends->first_step[appended],
+               appends->first_step[appended + 1],
+               appends->steps[at].from < value);
+    return at < appends->first_step[appended + 1] &&
+                   appends->steps[at].from == value
+               ? appends->steps[at].to
                : LINEAR_UNSEEN;
 }
 

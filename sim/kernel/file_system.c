@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/kernel/file_system_internal.h"
 
@@ -86,17 +87,10 @@ void sim_fs_release(struct sim_inode *inode)
 /* Returns the position at which the name is, or has to be inserted. */
 static size_t place_of(const struct sim_fs_content *content, const char *name)
 {
-    size_t low = 0;
-    size_t high = content->n_names;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (strcmp(content->names[middle].text, name) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, content->n_names,
+               strcmp(content->names[at].text, name) < 0);
+    return at;
 }
 
 struct sim_inode *fs__look_up(const struct sim_fs_content *content,

@@ -6,24 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 
 /* --- what is kept --------------------------------------------------------- */
 
 struct kept *tree__kept(const struct sim_log_tree *tree, sim_tip tip)
 {
-    size_t low = 0;
-    size_t high = tree->n_kept;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (tree->kept[middle].tip < tip) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    bool found = low < tree->n_kept && tree->kept[low].tip == tip;
-    return found ? &tree->kept[low] : NULL;
+    size_t at;
+    SIM_BISECT(at, 0, tree->n_kept, tree->kept[at].tip < tip);
+    bool found = at < tree->n_kept && tree->kept[at].tip == tip;
+    return found ? &tree->kept[at] : NULL;
 }
 
 struct tree_node *tree__old(const struct sim_log_tree *tree, sim_tip tip)

@@ -1,5 +1,7 @@
 #include "sim/record/queries.h"
 
+#include "sim/base/bisect.h"
+
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
                     uint32_t record)
 {
@@ -47,17 +49,10 @@ const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
 
 uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record)
 {
-    uint32_t low = 0;
-    uint32_t high = (uint32_t)rec->n_messages;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (rec->messages[middle].made < record) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    uint32_t at;
+    SIM_BISECT(at, 0, (uint32_t)rec->n_messages,
+               rec->messages[at].made < record);
+    return at;
 }
 
 const struct rec_message *sim_rec_made(const struct sim_recorder *rec,
@@ -576,17 +571,10 @@ struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
 
 uint32_t sim_rec_count_before(const struct sim_recorder *rec, uint64_t time_us)
 {
-    uint32_t low = 0;
-    uint32_t high = (uint32_t)rec->n_records;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (sim_rec_get(rec, middle)->time_us < time_us) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    uint32_t at;
+    SIM_BISECT(at, 0, (uint32_t)rec->n_records,
+               sim_rec_get(rec, at)->time_us < time_us);
+    return at;
 }
 
 const struct rec_record *sim_rec_last_before(const struct sim_recorder *rec,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 
 struct change {
@@ -99,17 +100,9 @@ void sim_store_change(struct sim_store *store,
 /* Returns the position at which the key is, or has to be inserted. */
 static size_t place_of(const struct sim_store *store, const char *key)
 {
-    size_t low = 0;
-    size_t high = store->n_keys;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (strcmp(store->keys[middle].key, key) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, store->n_keys, strcmp(store->keys[at].key, key) < 0);
+    return at;
 }
 
 /* Moves the keys from the position `from` on to the position `to`. */

@@ -1,4 +1,5 @@
 units += {'sim_base': files(
+  'test_bisect.c',
   'test_columns.c',
   'test_event_queue.c',
   'test_intern.c',

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 
@@ -46,17 +47,10 @@ static int compare(const struct remark_count *item, enum sim_remark_kind kind,
 static size_t find(const struct remark_counts *counts,
                    enum sim_remark_kind kind, const char *pointer)
 {
-    size_t low = 0;
-    size_t high = counts->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (compare(&counts->items[middle], kind, pointer) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, counts->count,
+               compare(&counts->items[at], kind, pointer) < 0);
+    return at;
 }
 
 /* Returns the item of this place and kind, which it adds if there is none. */

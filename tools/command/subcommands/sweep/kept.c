@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 
@@ -87,16 +88,9 @@ static void free_kept(struct sweep_kept *kept)
 /* The first of this name or a later one. */
 static size_t place_of(const struct sweep_corpus *corpus, const char *file)
 {
-    size_t low = 0, high = corpus->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (strcmp(corpus->items[middle].file, file) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, corpus->count, strcmp(corpus->items[at].file, file) < 0);
+    return at;
 }
 
 void sweep_corpus_add(struct sweep_corpus *corpus, struct sweep_kept kept)

@@ -3,21 +3,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 
 /* The first range that ends at `seed` or later; `count` if there is none. */
 static size_t find(const struct ranges *ranges, uint64_t seed)
 {
-    size_t low = 0, high = ranges->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (ranges->items[middle].last < seed) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, ranges->count, ranges->items[at].last < seed);
+    return at;
 }
 
 void ranges_add(struct ranges *ranges, struct seeds seeds)

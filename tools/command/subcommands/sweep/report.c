@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/bisect.h"
 #include "sim/base/memory.h"
 #include "tools/command/runner/guide.h"
 
@@ -12,16 +13,9 @@
 static size_t failure_place(const struct sweep_scenario *scenario,
                             uint64_t seed)
 {
-    size_t low = 0, high = scenario->n_failures;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (scenario->failures[middle].seed < seed) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t at;
+    SIM_BISECT(at, 0, scenario->n_failures, scenario->failures[at].seed < seed);
+    return at;
 }
 
 void sweep_scenario_add(struct sweep_scenario *scenario,
