@@ -56,17 +56,6 @@ void help_add_preset(struct sim_text *text, const struct option_row *option)
     }
 }
 
-static bool mentions(const struct arguments *words, const char *name)
-{
-    for (size_t i = 0; i < words->count; i++) {
-        const char *word = words->argv[i];
-        if (strncmp(word, "--", 2) == 0 && strcmp(word + 2, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 struct arguments help_usage(const struct help_page *page)
 {
     struct arguments parts = {0};
@@ -79,7 +68,7 @@ struct arguments help_usage(const struct help_page *page)
     options_list(&table, page->options, page->name);
     for (const struct option_row *row = table.rows; row->type != NULL; row++) {
         bool takes = row->value != NULL;
-        if (!mentions(&parts, row->name)) {
+        if (!arguments_have(&parts, sim_words("--%s", row->name).text)) {
             arguments_add(&parts, "[--%s%s%s]", row->name, takes ? " " : "",
                           takes ? row->value : "");
         }
