@@ -6,7 +6,7 @@
 #include "tools/command/failure/failure_text.h"
 #include "tools/command/load/program.h"
 
-static enum failure_type type_of(const struct sim_result *result)
+enum failure_type failure_type_of(const struct sim_result *result)
 {
     switch (result->verdict) {
     case SIM_VERDICT_RUNNING:
@@ -27,7 +27,8 @@ static enum failure_type type_of(const struct sim_result *result)
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs)
 {
-    failure__name(failure, differs ? FAILURE_NOT_REPEATABLE : type_of(result),
+    failure__name(failure,
+                  differs ? FAILURE_NOT_REPEATABLE : failure_type_of(result),
                   result);
 }
 

@@ -97,6 +97,8 @@ struct failure {
     uint32_t n_unmet; /* It is 0 for other types, or if they are unknown. */
 };
 
+enum failure_type failure_type_of(const struct sim_result *result);
+
 /* Describes a run that has ended. An interrupted run is not a failure. */
 void failure_of(struct failure *failure, const struct sim_result *result,
                 bool differs);

@@ -23,19 +23,10 @@ static enum exit_code code_of_run(const struct report *report)
     if (report->differs) {
         return EXIT_BROKEN;
     }
-    switch (report->outcome->result.verdict) {
-    case SIM_VERDICT_RUNNING:
-        return EXIT_INTERRUPTED;
-    case SIM_VERDICT_AS_EXPECTED:
-        return EXIT_AS_EXPECTED;
-    case SIM_VERDICT_UNEXPECTED:
-    case SIM_VERDICT_STEP_LIMIT:
-    case SIM_VERDICT_TIME_LIMIT:
-        return EXIT_UNEXPECTED;
-    case SIM_VERDICT_CONTRACT:
-        return EXIT_BROKEN;
-    }
-    return EXIT_BROKEN;
+    const struct sim_result *result = &report->outcome->result;
+    return result->verdict == SIM_VERDICT_RUNNING
+               ? EXIT_INTERRUPTED
+               : failure_exit_code(failure_type_of(result));
 }
 
 bool report_is_too_idle(const struct report *report)
