@@ -114,6 +114,9 @@ bool report_can_be_explained(const struct report *report);
 /* Prints what tested nothing under a title, if there are remarks. */
 void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 
+/* The figures begin in this column, after two spaces and their labels. */
+#define REPORT_INDENT 17
+
 /* Prints the column of figures (report_figures.c). */
 void report_print_figures(const struct report *report, FILE *out);
 

@@ -7,9 +7,6 @@
 #include "tools/command/report/report.h"
 #include "tools/command/runner/settings.h"
 
-/* The column of the figures, after their labels. */
-#define INDENT 17u
-
 /* A swarm draws more for its nemeses than a summary has room for. */
 #define MAX_OF_NEMESES 6u
 
@@ -42,9 +39,9 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
         }
         char *word = word_of(&scenario->drawn[i]);
         if (column == 0 || column + 1 + strlen(word) > width) {
-            fprintf(out, "%s%-*s", column > 0 ? "\n" : "", INDENT - 1,
+            fprintf(out, "%s%-*s", column > 0 ? "\n" : "", REPORT_INDENT - 1,
                     column > 0 ? "" : "  drew");
-            column = INDENT - 1;
+            column = REPORT_INDENT - 1;
         }
         fprintf(out, " %s", word);
         column += 1 + strlen(word);
@@ -52,8 +49,9 @@ void report_print_drawn(const struct sim_scenario *scenario, FILE *out)
     }
     fputs(column > 0 ? "\n" : "", out);
     if (is_cut) {
-        fprintf(out, "%-*s%u values of nemeses, which --json lists\n", INDENT,
-                column > 0 ? "" : "  drew", (unsigned)of_nemeses);
+        fprintf(out, "%-*s%u values of nemeses, which --json lists\n",
+                REPORT_INDENT, column > 0 ? "" : "  drew",
+                (unsigned)of_nemeses);
     }
 }
 

@@ -10,9 +10,6 @@
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
 
-/* The width of the left column. */
-#define LABEL_WIDTH 15
-
 struct sim_figure report_grouped(uint64_t number)
 {
     struct sim_figure grouped = {""};
@@ -30,7 +27,7 @@ struct sim_figure report_grouped(uint64_t number)
 
 static void print_label(FILE *out, const char *label)
 {
-    fprintf(out, "  %-*s", LABEL_WIDTH, label);
+    fprintf(out, "  %-*s", REPORT_INDENT - 2, label);
 }
 
 /* "label  1 crash, 3 restarts": what stands behind '|' in a word is for numbers

@@ -4,9 +4,6 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 
-/* The width of the label before a line, as in report_figures.c. */
-#define INDENT 17u
-
 bool report_was_asked_for(const struct sim_result *result, uint32_t kind)
 {
     return result->latencies[kind].count > 0 ||
@@ -39,10 +36,10 @@ void report_print_waits(const struct sim_result *result, FILE *out)
     }
     if (result->longest_wait.waited_us > 0) {
         char text[SIM_WAIT_TEXT_SIZE];
-        fprintf(out, "  %-*s", (int)INDENT - 2, "longest wait");
+        fprintf(out, "  %-*s", REPORT_INDENT - 2, "longest wait");
         terminal_hang(out, TERMINAL_PLAIN,
-                      sim_wait_describe(&result->longest_wait, text), INDENT,
-                      terminal_width(out));
+                      sim_wait_describe(&result->longest_wait, text),
+                      REPORT_INDENT, terminal_width(out));
     }
     if (result->overloaded_waits > 0) {
         char text[256];
@@ -52,7 +49,8 @@ void report_print_waits(const struct sim_result *result, FILE *out)
             "known whether the cluster still makes progress: the command that "
             "would show it waits behind them",
             report_grouped(result->backlog).text);
-        fprintf(out, "  %-*s", (int)INDENT - 2, "backlog");
-        terminal_hang(out, TERMINAL_PLAIN, text, INDENT, terminal_width(out));
+        fprintf(out, "  %-*s", REPORT_INDENT - 2, "backlog");
+        terminal_hang(out, TERMINAL_PLAIN, text, REPORT_INDENT,
+                      terminal_width(out));
     }
 }
