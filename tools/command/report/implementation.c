@@ -7,17 +7,10 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
 
 static size_t count_of(const struct arguments *list)
 {
     return list != NULL ? list->count : 0;
-}
-
-const struct arguments *
-implementation_substituted(const struct sim_node_type *type)
-{
-    return program_substituted(type);
 }
 
 char *implementation_words(const char *node,

@@ -3,7 +3,8 @@
  * Two plain values say which it is, so that a report can be read without
  * loading its node: `node` is the word of --node (load/node.h), and
  * `substituted` has a text for each library that its build took in place of the
- * one that its sources ask for. NULL is an empty list. */
+ * one that its sources ask for (program_substituted()). NULL is an empty list.
+ */
 #ifndef TOOLS_IMPLEMENTATION_H
 #define TOOLS_IMPLEMENTATION_H
 
@@ -12,11 +13,6 @@
 #include "sim/base/json_write.h"
 #include "sim/node.h"
 #include "tools/command/cli/arguments.h"
-
-/* Returns the substituted libraries that a loaded type has declared. The list
- * belongs to the type, and is never NULL. */
-const struct arguments *
-implementation_substituted(const struct sim_node_type *type);
 
 /* Returns one line that is safe to print, to be freed:
  *     raftsim's built-in library

@@ -10,6 +10,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/scope.h"
@@ -311,15 +312,13 @@ bool report_can_be_explained(const struct report *report)
 char *report_implementation(const struct runner_options *options)
 {
     return implementation_words(
-        options->node,
-        implementation_substituted(options->simulation.node_type));
+        options->node, program_substituted(options->simulation.node_type));
 }
 
 void report_end_verdict(const struct runner_options *options, FILE *out)
 {
     implementation_end_line(
-        options->node,
-        implementation_substituted(options->simulation.node_type), out);
+        options->node, program_substituted(options->simulation.node_type), out);
 }
 
 static void print_verdict(FILE *out, const struct report *report)

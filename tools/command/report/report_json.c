@@ -11,6 +11,7 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
@@ -373,7 +374,7 @@ void report_put_implementation(struct sim_json_writer *json,
 {
     sim_json_put_text(json, "node", options->node);
     implementation_put_substituted(
-        json, implementation_substituted(options->simulation.node_type));
+        json, program_substituted(options->simulation.node_type));
 }
 
 void report_print_json(const struct report *report, FILE *out)

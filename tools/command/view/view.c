@@ -133,7 +133,7 @@ static void put_implementation(struct sim_json_writer *json,
     char *name = implementation_words(runner->node, NULL);
     char *words = report_implementation(runner);
     char *origin = origin_of_subject(subject, "view");
-    if (implementation_substituted(runner->simulation.node_type)->count > 0) {
+    if (program_substituted(runner->simulation.node_type)->count > 0) {
         sim_text_add(&note, "This is a run of %s.\n", words);
     }
     sim_text_put(&note, origin != NULL ? origin : "");

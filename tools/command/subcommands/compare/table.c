@@ -9,6 +9,7 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
 
@@ -353,8 +354,8 @@ static void print_implementations(const struct compare *compare, bool markdown,
     struct grid *grid = grid_new(heads, 2);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         const struct compare_node *node = &compare->options.nodes[n];
-        char *words = implementation_words(
-            node->word, implementation_substituted(node->type));
+        char *words =
+            implementation_words(node->word, program_substituted(node->type));
         grid_add(grid, "%s", node->type->name);
         add_as_text(grid, words, markdown);
         free(words);

@@ -4,6 +4,7 @@
 
 #include "sim/base/json_write.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/measure/measure.h"
@@ -83,8 +84,8 @@ static void put_row(struct sim_json_writer *json,
     sim_json_open_object(json, NULL);
     sim_json_put_raw(json, "settings", text, strlen(text));
     sim_json_put_text(json, "node", row->request.node);
-    implementation_put_substituted(
-        json, implementation_substituted(row->request.type));
+    implementation_put_substituted(json,
+                                   program_substituted(row->request.type));
     features_put(json, "lacks", row->lacks);
     sim_json_put_number(json, "runs", row->n_runs);
     sim_json_put_number(json, "failed", row->n_failed);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"
@@ -159,8 +160,8 @@ char *measure_implementations(const struct measurement *measurement)
     for (size_t i = 0;
          i < measurement->n_rows && measurement->rows[i].place == 0; i++) {
         const struct run_request *request = &measurement->rows[i].request;
-        char *words = implementation_words(
-            request->node, implementation_substituted(request->type));
+        char *words = implementation_words(request->node,
+                                           program_substituted(request->type));
         sim_text_add(&text, "%s%s", i > 0 ? " and " : "", words);
         free(words);
     }

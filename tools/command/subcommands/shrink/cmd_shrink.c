@@ -17,6 +17,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
 #include "tools/command/process/jobs_option.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
@@ -76,7 +77,7 @@ static void end_line(const struct shrinking *shrinking)
 {
     implementation_end_line(
         shrinking->request.node,
-        implementation_substituted(shrinking->shrink.trials.node_type), stderr);
+        program_substituted(shrinking->shrink.trials.node_type), stderr);
 }
 
 /* Returns whether the failure can be shrunk, and prints why if not. */

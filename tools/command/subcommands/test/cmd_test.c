@@ -175,8 +175,7 @@ static void begin(struct test *test)
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
-    arguments_add_all(&verdict->substituted,
-                      implementation_substituted(test->type));
+    arguments_add_all(&verdict->substituted, program_substituted(test->type));
     arguments_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of(test->type);
     bool has_files = sim_traits_of(test->type).has_files;
