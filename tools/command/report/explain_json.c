@@ -79,17 +79,6 @@ static void put_decided(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-void explain_put_json(struct sim_json_writer *json, const char *name,
-                      const char *path, const struct runner_outcome *outcome,
-                      const struct sim_why_story *story,
-                      const struct sim_remarks *remarks,
-                      const struct decided *decided, const char *repeat)
-{
-    sim_json_open_object(json, name);
-    explain_put_members(json, path, outcome, story, remarks, decided, repeat);
-    sim_json_close_object(json);
-}
-
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *story,

@@ -6,17 +6,9 @@
 #include "sim/explain/why.h"
 #include "tools/command/failure/decided.h"
 
-/* Writes one object, whose fields 'raftsim help explain' lists. `name` is as
- * for all of the writer's functions, and `path` is the file as typed. `story`,
- * `remarks`, `decided` and `repeat`, the command that repeats the run, may be
- * NULL. */
-void explain_put_json(struct sim_json_writer *json, const char *name,
-                      const char *path, const struct runner_outcome *outcome,
-                      const struct sim_why_story *story,
-                      const struct sim_remarks *remarks,
-                      const struct decided *decided, const char *repeat);
-
-/* Writes the members of that object into one that is open. */
+/* Writes the members that 'raftsim help explain' lists into an object that is
+ * open. `path` is the file as typed. `story`, `remarks`, `decided` and
+ * `repeat`, the command that repeats the run, may be NULL. */
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *story,

@@ -185,8 +185,10 @@ static void put_run(struct sim_json_writer *json, struct view *view,
         snprintf(outcome->result.contract, sizeof outcome->result.contract,
                  "%.255s", died_words(death, words));
     }
-    explain_put_json(json, "explanation", subject->path, outcome,
-                     is_explained ? &story : NULL, NULL, &decided, repeat);
+    sim_json_open_object(json, "explanation");
+    explain_put_members(json, subject->path, outcome,
+                        is_explained ? &story : NULL, NULL, &decided, repeat);
+    sim_json_close_object(json);
     free(repeat);
     if (excerpt->evidence.size > 0) {
         sim_json_put_raw(json, "evidence", excerpt->evidence.text,

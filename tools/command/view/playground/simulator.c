@@ -111,8 +111,10 @@ static void put_explanation(const struct sim_result *result)
     for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         sim_simulation_tell_obstacle(play.simulation, i, outcome->obstacles[i]);
     }
-    explain_put_json(&play.answer, "explanation", "this scenario", outcome,
-                     is_explained ? &story : NULL, NULL, NULL, NULL);
+    sim_json_open_object(&play.answer, "explanation");
+    explain_put_members(&play.answer, "this scenario", outcome,
+                        is_explained ? &story : NULL, NULL, NULL, NULL);
+    sim_json_close_object(&play.answer);
     if (is_explained) {
         sim_simulation_put_evidence(play.simulation, &story, &play.answer,
                                     "evidence");
