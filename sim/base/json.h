@@ -20,6 +20,8 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "sim/base/text.h"
+
 /* Nobody writes more by hand; both keep a hostile file cheap. */
 #define SIM_JSON_MAX_BYTES ((size_t)8 << 20)
 #define SIM_JSON_MAX_DEPTH 64u
@@ -131,12 +133,9 @@ bool sim_json_true(const struct sim_json_value *value);
  * either way; then in `*integer`. */
 bool sim_json_integer(const struct sim_json_value *value, int64_t *integer);
 
-#define SIM_JSON_FOUND_SIZE 64u
-
 /* What stands there, for a message: as written, cut if long, or "a list". */
-void sim_json_found(const struct sim_json *json,
-                    const struct sim_json_value *value,
-                    char found[SIM_JSON_FOUND_SIZE]);
+struct sim_words sim_json_found(const struct sim_json *json,
+                                const struct sim_json_value *value);
 
 /* The value's JSON pointer (RFC 6901, with its escapes). The caller frees it.
  */
