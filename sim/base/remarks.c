@@ -9,37 +9,29 @@
 
 #include "sim/base/memory.h"
 
+static const struct {
+    const char *name;
+    enum sim_remark_weight weight;
+} kinds[SIM_REMARK_KIND_COUNT] = {
+    [SIM_REMARK_NO_EFFECT] = {"no_effect", SIM_REMARK_FAILS},
+    [SIM_REMARK_EACH_ALONE] = {"each_alone", SIM_REMARK_FAILS},
+    [SIM_REMARK_TRUE_BEFORE] = {"true_before", SIM_REMARK_FAILS},
+    [SIM_REMARK_NOT_HEARD] = {"not_heard", SIM_REMARK_FAILS},
+    [SIM_REMARK_NOT_NEEDED] = {"not_needed", SIM_REMARK_MAY_FAIL},
+    [SIM_REMARK_NEVER_STRUCK] = {"never_struck", SIM_REMARK_MAY_FAIL},
+    [SIM_REMARK_LEFT_OUT] = {"left_out", SIM_REMARK_MAY_FAIL},
+    [SIM_REMARK_OPTIONAL] = {"optional", SIM_REMARK_NEVER_FAILS},
+    [SIM_REMARK_ALLOWED] = {"allowed", SIM_REMARK_NEVER_FAILS},
+};
+
 const char *sim_remark_name(enum sim_remark_kind kind)
 {
-    switch (kind) {
-    case SIM_REMARK_NO_EFFECT:
-        return "no_effect";
-    case SIM_REMARK_EACH_ALONE:
-        return "each_alone";
-    case SIM_REMARK_TRUE_BEFORE:
-        return "true_before";
-    case SIM_REMARK_NOT_HEARD:
-        return "not_heard";
-    case SIM_REMARK_NOT_NEEDED:
-        return "not_needed";
-    case SIM_REMARK_NEVER_STRUCK:
-        return "never_struck";
-    case SIM_REMARK_LEFT_OUT:
-        return "left_out";
-    case SIM_REMARK_OPTIONAL:
-        return "optional";
-    case SIM_REMARK_ALLOWED:
-        return "allowed";
-    case SIM_REMARK_KIND_COUNT:
-        break;
-    }
-    return "?";
+    return kind < SIM_REMARK_KIND_COUNT ? kinds[kind].name : "?";
 }
 
 enum sim_remark_weight sim_remark_weight(enum sim_remark_kind kind)
 {
-    return kind < SIM_REMARK_NOT_NEEDED ? SIM_REMARK_FAILS
-           : kind < SIM_REMARK_OPTIONAL ? SIM_REMARK_MAY_FAIL
+    return kind < SIM_REMARK_KIND_COUNT ? kinds[kind].weight
                                         : SIM_REMARK_NEVER_FAILS;
 }
 
