@@ -9,7 +9,6 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/failure/artifact.h"
 
 /* With more runs than this, neighbours form one group (statistics.h). */
 #define MAX_GROUPS 1000u

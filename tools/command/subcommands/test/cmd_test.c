@@ -19,7 +19,6 @@
 #include "tools/command/load/node.h"
 #include "tools/command/load/program.h"
 #include "tools/command/process/jobs_option.h"
-#include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/help.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"
