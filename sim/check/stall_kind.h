@@ -1,5 +1,5 @@
-/* What a cluster lacked when it violated Progress. One check covers stalls of
- * several kinds, and these count as different causes. */
+/* The kind says what a cluster lacked when it violated Progress. One check
+ * covers stalls of several kinds, and these count as different causes. */
 #ifndef SIM_CHECK_STALL_KIND_H
 #define SIM_CHECK_STALL_KIND_H
 
@@ -16,12 +16,12 @@ enum sim_stall_kind {
 /* Returns the name in reports, such as "no_leader"; NULL if it is unnamed. */
 const char *sim_stall_kind_name(enum sim_stall_kind kind);
 
-/* Returns the headline of a kind that has a name. If it is about one node, it
- * lacks that subject. */
+/* Returns the headline of a kind that has a name. A headline about one node
+ * leaves out that node, which is its subject. */
 const char *sim_stall_kind_headline(enum sim_stall_kind kind);
 
-/* Returns the kind of a stall in a report. A known headline decides, as it did
- * in the releases whose reports have no name, which is then NULL. */
+/* Returns the kind of a stall in a report. A known headline decides, as in the
+ * releases that wrote no name. `name` is NULL for their reports. */
 enum sim_stall_kind sim_stall_kind_read(const char *name, const char *headline);
 
 #endif

@@ -1,4 +1,4 @@
-/* Clients' waits in words. */
+/* Puts the waits of clients into words. */
 #undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>

@@ -276,8 +276,8 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
     return tracker->n_missed;
 }
 
-/* Returns the first fault of the script, if none comes before `elected_us` and
- * it comes before `until_us`; else NULL. An expired timer is no fault. */
+/* Returns the script's first fault if it comes after `elected_us` and before
+ * `until_us`; else NULL. An expired timer is not a fault. */
 static const struct sim_fault *
 first_fault_after(const struct sim_scenario *scenario, uint64_t elected_us,
                   uint64_t until_us)

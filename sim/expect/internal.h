@@ -1,9 +1,9 @@
-/* The tracker's state, shared by its files:
+/* These files share the tracker's state:
  *
- *   expect.c   when windows begin and end
- *   checks.c   the check of each key
- *   answers.c  the keys about clients' answers
- *   late.c     misses that came true later
+ *   expect.c   opens and closes the windows.
+ *   checks.c   checks each key.
+ *   answers.c  checks the keys about clients' answers.
+ *   late.c     follows misses that come true later.
  */
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
@@ -12,84 +12,83 @@
 #include "sim/base/timetable.h"
 #include "sim/expect/expect.h"
 
-/* How a miss may still come true. It is compared with the run until it does or
- * the run is over, so only runs with a miss pay for it. */
+/* A miss may still come true in these ways. It is compared with the run until
+ * it does or the run is over, so only runs with a miss pay for it. */
 enum late_kind {
-    LATE_NOT,    /* it cannot come later, or a later time says nothing */
-    LATE_COUNT,  /* a number of commits, elections, ... */
-    LATE_LEADER, /* `node` leads; SIM_NONE: no node does */
+    LATE_NOT,    /* It cannot come later, or a later time says nothing. */
+    LATE_COUNT,  /* A count, such as of commits, is reached. */
+    LATE_LEADER, /* `node` leads, or with SIM_NONE no node does. */
     LATE_ANY_LEADER,
-    LATE_VOTERS, /* the voters are those of the window */
-    LATE_LOG,    /* number `log` of the window */
+    LATE_VOTERS, /* The voters are those of the window. */
+    LATE_LOG,    /* The window's expected log number `log` appears. */
 };
 
 struct late {
     enum late_kind kind;
     const struct sim_expect_window *window;
-    const char *what; /* COUNT: its name in keys: "write_error" */
-    size_t field;     /* its offset in struct sim_expect_sample */
-    uint64_t needs;   /* the value that it has to reach */
-    uint64_t number;  /* the increase within the window */
+    const char *what; /* Keys call the count this, such as "write_error". */
+    size_t field;     /* It has this offset in struct sim_expect_sample. */
+    uint64_t needs;   /* It has to reach this value. */
+    uint64_t number;  /* The window expected it to rise by this much. */
     uint32_t node, log;
-    uint64_t led_until_us; /* LEADER: when it last led; 0: never */
-    uint64_t due_us;       /* when it was expected */
+    uint64_t led_until_us; /* `node` led until then; 0 means never. */
+    uint64_t due_us;
     bool came;
     uint64_t came_us;
-    uint32_t leader; /* the leader then, or SIM_NONE */
-    bool healed;     /* it came after all faults had ended */
-    bool after_end;  /* it came after the scenario's duration */
+    uint32_t leader; /* This node led at that time, or is SIM_NONE. */
+    bool healed;     /* It came after all faults had ended. */
+    bool after_end;  /* It came after the scenario's duration. */
 };
 
 enum phase { AHEAD, OPEN, CLOSED };
 
-/* What was seen of one time window. */
 struct window_state {
     const struct sim_expect_window *window;
-    const struct sim_expect_answers *answers; /* NULL: it expects none */
-    char pointer[32]; /* "/expect" or "/expect/during/1" */
+    /* `answers` is NULL if the window expects nothing of them. */
+    const struct sim_expect_answers *answers;
+    char pointer[32]; /* It is such as "/expect" or "/expect/during/1". */
     enum phase phase;
-    struct sim_expect_sample start; /* only its numbers stay valid */
+    struct sim_expect_sample start; /* Only its numbers stay valid. */
     bool had_leader;
-    uint64_t leader_after_us; /* from its start to the first leader */
+    uint64_t leader_after_us; /* This counts from the window's start. */
     uint32_t first_leader;
-    bool awaits_election;      /* "new_leader_within" is still open */
-    uint64_t elected_after_us; /* from its start to that election */
-    uint32_t elected;          /* the winner */
-    uint64_t led_until_us; /* when the expected leader last lost that role; 0:
-                              never */
-    uint32_t watched;      /* its number for sim_clients_longest_wait(); 0: it
-                              expects nothing of waits */
+    bool awaits_election;      /* "new_leader_within" is still open. */
+    uint64_t elected_after_us; /* This counts from the window's start. */
+    uint32_t elected;
+    uint64_t led_until_us; /* The expected leader led until then; 0 is never. */
+    /* It is for sim_clients_longest_wait(), or 0 if no wait is checked. */
+    uint32_t watched;
 };
 
-/* A miss, with what is needed to complete its text. */
+/* This holds a miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
     struct late late;
-    uint32_t watched; /* as in its window */
+    uint32_t watched; /* It is copied from its window. */
 };
 
 struct sim_expect_tracker {
     const struct sim_expect *expect;
     const struct sim_log_tree *tree;
     struct sim_clients *clients;
-    struct window_state *windows; /* the whole run, then /expect/during */
+    struct window_state *windows; /* The whole run precedes /expect/during. */
     uint32_t count;
     struct sim_timetable by_start;
-    struct sim_timetable_cursor cursor; /* lists those that are open */
-    uint64_t opens_us;                  /* when the next one opens */
+    struct sim_timetable_cursor cursor; /* It lists the open windows. */
+    uint64_t opens_us;                  /* The next window opens then. */
     uint64_t next_us;
     /* Open windows wait for so many first leaders and elections together. */
     uint32_t n_awaiting;
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
-    uint32_t n_awaited; /* the misses that may still come true */
-    uint64_t seen_us;   /* the time of the last call */
-    uint32_t leader;    /* the leader then */
-    bool hides_state;   /* see sim_expect_hide_state() */
-    bool ended;         /* the scenario's duration is over */
+    uint32_t n_awaited; /* So many misses may still come true. */
+    uint64_t seen_us;   /* The last call came at this time, */
+    uint32_t leader;    /* and saw this leader. */
+    bool hides_state;   /* sim_expect_hide_state() sets this. */
+    bool ended;         /* The scenario's duration is over. */
     uint64_t ended_us;
-    uint32_t n_before; /* the misses before that */
-    bool healed;       /* faults were ended then */
+    uint32_t n_before; /* So many misses came before the end. */
+    bool healed;       /* All faults were ended at that time. */
 };
 
 /* --- checks.c ------------------------------------------------------------- */

@@ -1,4 +1,4 @@
-/* Misses that came true later. */
+/* Follows the misses that come true later. */
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 

@@ -103,7 +103,7 @@ static void add_beginning(struct why_account *account)
 static void add_faults(struct why_account *account, uint64_t until_us)
 {
     const struct sim_recorder *rec = account->rec;
-    bool answer_lost = false; /* the first is enough */
+    bool answer_lost = false; /* Only the first lost answer gets a line. */
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_EVENT || r->time_us < account->began_us ||
@@ -264,7 +264,7 @@ static void add_changes(struct why_account *account, enum why_weight weight)
 #define MAX_KINDS 6u
 
 struct kind_of_round {
-    bool mixed; /* not all for the reasons of the first */
+    bool mixed; /* Some were lost for other reasons than the first. */
     struct sim_round first;
     size_t line;
     uint32_t more;
@@ -310,7 +310,7 @@ static void add_elections(struct why_account *account)
     while (sim_round_next(rec, time, &round)) {
         size_t i = find_kind(kinds, n, &round);
         if (round.won) {
-            continue; /* the leader gets a line, or the campaign that follows */
+            continue; /* The new leader or the next campaign gets a line. */
         }
         if (i < n) {
             kinds[i].mixed =

@@ -1,4 +1,4 @@
-/* Rounds of an election, in words. */
+/* Puts the rounds of an election into words. */
 #include <inttypes.h>
 
 #include "sim/explain/obstacles.h"

@@ -122,9 +122,9 @@ static void add_if_done(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-/* The changes by which a step can break a rule about an aspect, the likeliest
- * first. A rule about nothing else than its breach is about a change that is
- * missing, unless it is that of the term. */
+/* A step can break a rule about an aspect by these changes, the likeliest
+ * first. A rule with REC_OF_BREACH is about a change that is missing, unless
+ * the step has changed the term. */
 static const struct {
     enum rec_aspect aspect;
     enum sim_state_change_kind kind;
@@ -233,8 +233,8 @@ static void add_reply(const struct sim_recorder *rec, uint32_t record,
 
 /* --- what a restart lost -------------------------------------------------- */
 
-/* Returns the kind of a change that the node has made by `record`, and that the
- * start `after` does not have; or SIM_STATE_CHANGE_KINDS. */
+/* Returns the kind of a change that the node has made by `record`, and that its
+ * start `after` has lost; or SIM_STATE_CHANGE_KINDS. */
 static enum sim_state_change_kind lost_of(const struct sim_recorder *rec,
                                           uint32_t record,
                                           const struct rec_record *after)
@@ -252,9 +252,8 @@ static enum sim_state_change_kind lost_of(const struct sim_recorder *rec,
                : SIM_STATE_CHANGE_KINDS;
 }
 
-/* Returns the first step of the last life that made a change which the start
- * does not have, or REC_NONE. A later one may still have been on its way to the
- * disk. */
+/* Returns the first step of the previous life whose change the start has lost,
+ * or REC_NONE. A later change may still have been on its way to the disk. */
 static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
                            enum sim_state_change_kind *kind)
 {
@@ -412,8 +411,8 @@ static bool is_follower_step(const struct sim_recorder *rec, uint32_t record)
            sim_rec_view_before(rec, record).role != SIM_LEADER;
 }
 
-/* Blames the follower's one of two different entries with one index and term,
- * if the other one is a leader's. */
+/* Blames the follower if its entry differs from a leader's entry with the same
+ * index and term. */
 static void blame_entry(const struct sim_recorder *rec, uint32_t second,
                         struct sim_blame *blame)
 {

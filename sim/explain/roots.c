@@ -1,6 +1,6 @@
-/* What a violation rests on: the steps that contradict each other. They are
- * found again in the records by what the property says; where that fails, the
- * step of the violation is all that there is. */
+/* Finds what a violation rests on: the steps that contradict each other. The
+ * property says what to look for in the records. If that fails, only the step
+ * of the violation is left. */
 #include "sim/explain/internal.h"
 
 /* Returns the node's record of the violation's step, or its last record by then
@@ -361,7 +361,7 @@ void why__find_roots(struct why_walk *walk,
     case SIM_LINEARIZABILITY:
     case SIM_PROGRESS:
         break;
-    default: /* a property without an explanation of its own */
+    default: /* The property has no explanation of its own. */
         why__rest_on_step(walk, 0, record);
         break;
     }

@@ -1,8 +1,7 @@
-/* What the answers of a node's own service rest on, in words and as a rule.
- *
- * No rule of sim/rules/ is about them, because a service may answer rightly in
- * ways that raftsim cannot see. They are only looked at after the history has
- * proved one of them wrong. */
+/* Explains the answers of a node's own service, in words and as a rule. No rule
+ * of sim/rules/ is about them, because a service may answer rightly in ways
+ * that raftsim cannot see. They are only looked at after the history has proved
+ * one of them wrong. */
 #include <inttypes.h>
 #include <string.h>
 

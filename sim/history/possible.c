@@ -13,7 +13,7 @@ struct candidates {
     const struct sim_history *history;
     struct linear_key *key;
     struct linear_window window;
-    uint32_t last; /* the operation that is asked about */
+    uint32_t last; /* The question is about this operation. */
     struct tried {
         uint64_t value;
         bool possible;
@@ -163,7 +163,7 @@ size_t sim_linearizability_possible(const struct sim_history *history,
     if (last->request.kind == SIM_HISTORY_COMPARE_AND_SET &&
         last->result.succeeded) {
         add(&candidates, last->request.expected,
-            LINEAR_IMPOSSIBLE); /* no order */
+            LINEAR_IMPOSSIBLE); /* That value allows no order. */
     }
     if (key->appends == NULL && !can_meet_any(&candidates)) {
         try_all(&candidates);

@@ -1,5 +1,5 @@
-/* The last reads and requests of a run. A client asks for one thing after the
- * other, and each has to be answered within the scenario's progress_within.
+/* Makes the last reads and requests of a run. A client asks for one at a time,
+ * and each has to be answered within the scenario's progress_within.
  *
  * If the nodes hide their commits, a lost write is seen only if a client asks
  * for it. So after the last wait for progress, the workload stops, and a client

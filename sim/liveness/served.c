@@ -9,7 +9,7 @@
  * scenario wants progress when nothing is broken. */
 #define LEAST_PATIENCE_US UINT64_C(10000000)
 
-/* The time between two looks at all clients. */
+/* All clients are looked at once in this time. */
 #define PAUSE_US UINT64_C(100000)
 
 struct sim_served sim_served_new(struct sim_progress *progress,

@@ -1,5 +1,5 @@
-/* What has happened to a node in its present life, and excuses it from a part
- * of a check. What a kind of node is always excused from is in traits.h.
+/* An excuse is an event since a node's last start that exempts it from a part
+ * of a check. traits.h has what a kind of node is always excused from.
  *
  * The world reports an excuse with observers__excuse(). It then lasts until the
  * node crashes, in the field `excuses` of the checker's node and of each

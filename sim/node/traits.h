@@ -1,4 +1,4 @@
-/* What a node hides from the simulator, and what it is excused from.
+/* Traits say what a node hides from the simulator, and what it is excused from.
  *
  * The world, the checks and the rules ask this record, and never whether a node
  * is a program. All fields are false for the strictest case: a pure state
@@ -10,8 +10,8 @@
 
 #include "sim/node.h"
 
-/* What sentences and JSON call a node that hides its state. Code does not ask
- * whether a node is one, but for the trait that it needs. */
+/* Text and JSON use these words for a node that hides its state. Code asks for
+ * the trait that it needs, and not whether a node is such a one. */
 #define SIM_OPAQUE_NOUN "black box"
 #define SIM_OPAQUE_KEY "black_box"
 
@@ -88,8 +88,8 @@ struct sim_traits {
     bool serves_reads;
     /* Its outputs are read from lines of text, which can be compared. */
     bool answers_in_text;
-    /* Its own shortest and longest election timeout together; 0: it has none,
-     * and obeys the scenario. */
+    /* This is the sum of its own shortest and longest election timeouts. It is
+     * 0 if the node has none, and obeys the scenario. */
     uint64_t timeouts_us;
 };
 

@@ -229,8 +229,8 @@ uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
 
 /* --- logs ----------------------------------------------------------------- */
 
-/* Returns the last record in which the log's having `entry` became `has`. A log
- * that came back from the disk as it was in memory did not change then. */
+/* Returns the last record in which the log got `entry`, or without `has` lost
+ * it. A log that came back from the disk as it was in memory did not change. */
 static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
                        sim_tip entry, uint32_t record, bool has)
 {
@@ -399,7 +399,7 @@ uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
                             uint32_t *first)
 {
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
-    uint32_t later[SIM_MAX_NODES + 1] = {0}; /* 0 is a start, and so none */
+    uint32_t later[SIM_MAX_NODES + 1] = {0}; /* 0 means none: it is a start. */
     for (uint32_t at = record;
          at != REC_NONE && sim_rec_get(rec, at)->view.hard_state.term == term;
          at = sim_rec_get(rec, at)->before) {
@@ -417,9 +417,9 @@ uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
     return REC_NONE;
 }
 
-/* The records of a node, from `first` to before `end`, for which had_in_term()
- * is known to be false. Without them, each message of a follower that lags
- * would cost a walk through its whole term. */
+/* had_in_term() is known to be false for a node's records from `first` to
+ * before `end`. Without this note, each message of a follower that lags would
+ * cost a walk through its whole term. */
 struct searched {
     uint32_t first, end;
 };
@@ -488,7 +488,7 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
                      sim_rec_has_role(&before, SIM_LEADER, term);
         if (!leads ||
             sim_log_tree_position(rec->tree, step->tip).index < index) {
-            break; /* it did not lead, or did not have that entry */
+            break; /* The node did not lead, or did not have that entry. */
         }
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (entry != SIM_NO_TIP && sent != NULL &&

@@ -1,29 +1,28 @@
-/* Questions about the records: which nodes voted, which stored an entry.
- * Records and messages are named by their numbers. */
+/* Answers questions about the records, such as which nodes voted or stored an
+ * entry. Records and messages are named by their numbers. */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
 #include "sim/record/recorder.h"
 
-/* The aspect of a record that a line of an explanation is about. */
+/* A line of an explanation is about one of these aspects of a record. */
 enum rec_aspect {
     REC_OF_START,
     REC_OF_CRASH,
-    REC_OF_ROLE, /* a candidate, a leader, none any more; a term */
-    REC_OF_VOTE, /* a vote for another node */
-    REC_OF_LOG,  /* entries appended, stored, cut off; `entry` is the one it is
-                    about */
+    REC_OF_ROLE, /* The node's role or term changes. */
+    REC_OF_VOTE, /* The node votes for another node. */
+    REC_OF_LOG,  /* Entries such as `entry` are appended, stored or cut off. */
     REC_OF_COMMIT,
     REC_OF_APPLY,
-    REC_OF_SNAPSHOT,  /* made, sent by another, or taken over */
-    REC_OF_QUESTION,  /* a read is asked for */
-    REC_OF_ANSWER,    /* reads may be answered */
-    REC_OF_BREACH,    /* only that it broke a rule */
-    REC_OF_MESSAGE,   /* `number`: a message leaves */
-    REC_OF_OPERATION, /* `number`: an operation is answered */
+    REC_OF_SNAPSHOT,  /* A snapshot is made, received or restored. */
+    REC_OF_QUESTION,  /* A read is asked for. */
+    REC_OF_ANSWER,    /* Reads may be answered. */
+    REC_OF_BREACH,    /* The step only matters because it broke a rule. */
+    REC_OF_MESSAGE,   /* Message `number` leaves. */
+    REC_OF_OPERATION, /* Operation `number` is answered. */
     REC_OF_EVENT,
-    REC_OF_STATE,  /* `number`: what a node is at the end */
-    REC_OF_RESULT, /* `number`: the node's service answers an operation */
+    REC_OF_STATE,  /* The line shows the final state of node `number`. */
+    REC_OF_RESULT, /* The node's service answers operation `number`. */
     REC_ASPECT_COUNT
 };
 
@@ -46,7 +45,7 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
          (i) < (rec)->n_messages && (rec)->messages[i].made == (record);       \
          (i)++)
 
-/* Returns whether it is a leader's: entries, a heartbeat or a snapshot. */
+/* Returns whether it is a leader's message: entries, heartbeat or snapshot. */
 static inline bool sim_rec_is_replication(const struct sim_message *message)
 {
     return message->kind == SIM_MESSAGE_APPEND_REQUEST ||
@@ -96,12 +95,12 @@ const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
  * another of its threads sends in that step makes it show the newer one. */
 uint64_t sim_rec_lowest_term(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns whether the node leads its term in the step: after it, or before it,
- * as one that steps down when it has committed its own removal. */
+/* Returns whether the node leads its term after the step or before it. A leader
+ * may step down in the step that commits its own removal. */
 bool sim_rec_leads(const struct sim_recorder *rec, uint32_t record);
 
-/* Returns whether the leader committed in the step what it had, and then
- * appended something; not the other way round. */
+/* Returns whether the leader first committed entries that it had, and then
+ * appended others in the same step. */
 bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record);
 
 /* Return the node's members after the record, and before it: the latest in its
@@ -128,8 +127,8 @@ uint32_t sim_rec_campaigned(const struct sim_recorder *rec, uint32_t node,
 uint32_t sim_rec_voted(const struct sim_recorder *rec, uint32_t node,
                        uint64_t term, uint32_t candidate, uint32_t record);
 
-/* Returns whether the node adopts a newer term in the step, and keeps the vote
- * for another one of the term before, which did not request it again. */
+/* Returns whether the node adopts a newer term in the step, but keeps its old
+ * vote for another node, which has not asked for it again. */
 bool sim_rec_keeps_old_vote(const struct sim_recorder *rec, uint32_t record);
 
 /* Return the last record, not after `record`, in which the node's log got
@@ -188,7 +187,7 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
                              struct sim_set *stale);
 
 /* Returns a step, in the term of `record` and not after it, in which its node
- * got a readable vote that it had got in the step `*first` too; or REC_NONE. */
+ * got a readable vote again, or REC_NONE. `*first` gets the earlier step. */
 uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
                             uint32_t *first);
 
@@ -225,9 +224,9 @@ const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
 uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
                        size_t nth);
 
-/* Returns the node itself, and those whose answers it got between two records
- * to messages that it made from the first on. `doubtful` gets the senders of
- * answers that cannot be matched, because a later step made them. */
+/* Returns the node itself, and the nodes that answered, between the two
+ * records, a message that it made in `from` or later. `doubtful` gets the
+ * senders of answers that cannot be matched, because a later step made them. */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *doubtful);
 

@@ -1,4 +1,4 @@
-/* Rules about commits, applied entries and snapshots. */
+/* These rules are about commits, applied entries and snapshots. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -290,7 +290,8 @@ static bool begins_with_other_state(const struct rule_step *s)
     sim_show_index(s->evidence, "it starts from the state at",
                    s->r->rare->restored.index);
     sim_show_index(s->evidence, "its snapshot ends at", had);
-    if (s->r->rare->restored.index == 0 || had == 0) { /* or the line says so */
+    /* In the other cases, the line of the step already says this. */
+    if (s->r->rare->restored.index == 0 || had == 0) {
         sim_text_add(s->how, ", though its snapshot ends at %" PRIu64, had);
     }
     return true;

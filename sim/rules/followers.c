@@ -1,4 +1,4 @@
-/* Rules about what followers owe a leader that they hear, and others. */
+/* These rules say what followers owe a leader that they hear, and others. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

@@ -1,6 +1,6 @@
-/* Rules about what leaders owe their clients and followers. Most have a time
- * limit, which is an election timeout; a leader looks at it with each heartbeat
- * at the latest. */
+/* These rules say what leaders owe their clients and followers. Most have a
+ * time limit, which is an election timeout; a leader looks at it with each
+ * heartbeat at the latest. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -176,7 +176,7 @@ static bool say_unheard(const struct rule_step *s,
         sim_rec_add_set(s->how, &others);
     }
     sim_show_tally(s->evidence, "answered it", &heard, members);
-    if (s->record != s->rec->failed) { /* or the violation has its own */
+    if (s->record != s->rec->failed) { /* A violation shows its own duration. */
         sim_show_duration(s->evidence, "no majority for",
                           s->r->local_us - since->local_us);
     }
@@ -201,7 +201,7 @@ static bool leads_unheard(const struct rule_step *s)
     sim_tip latest = sim_log_tree_configuration(rec->tree, r->tip);
     struct sim_set heard = {{0}};
     sim_set_add(&heard, r->node);
-    uint64_t between_us = 0; /* a timer that is not next to either end */
+    uint64_t between_us = 0; /* A timer fired then, far from both ends. */
     for (uint32_t at = s->record;
          at != REC_NONE && leads(rec, at, r->view.hard_state.term);
          at = sim_rec_get(rec, at)->before) {

@@ -1,4 +1,4 @@
-/* Rules about what a message promises, and what a leader sends. */
+/* These rules are about what a message promises, and what a leader sends. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -41,7 +41,7 @@ bool rules__lacks_vote(const struct rule_message *m)
     const struct sim_traits *traits = &m->rec->machines[sent->from].traits;
     if (asks && disk.term == term && disk.vote == SIM_NONE &&
         traits->owns_storage) {
-        return false; /* it is still writing its own vote, as checkers allow */
+        return false; /* It is still writing its own vote, which is allowed. */
     }
     bool is_late = disk.term > term && (m->made->view.hard_state.term == term ||
                                         traits->batches_events);

@@ -1,4 +1,4 @@
-/* Rules about reads. */
+/* These rules are about reads. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"

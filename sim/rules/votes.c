@@ -1,4 +1,4 @@
-/* Rules about terms, votes and elections. */
+/* These rules are about terms, votes and elections. */
 #include <inttypes.h>
 
 #include "sim/rules/internal.h"
@@ -70,10 +70,10 @@ static bool tells_term(const struct rule_step *s)
     return false;
 }
 
-/* Returns whether the node has answered the leader that sent the step's request
- * more often than that has sent requests of a term which the node has reached.
- * So it has seen a newer one, whenever its threads ran. One answer more is
- * allowed, because a kit may show the term only when it gets the lock. */
+/* Returns whether the leader of the step's request got more answers from the
+ * node than it sent requests in terms that the node has reached. The node has
+ * then seen a newer term, whenever its threads ran. One more answer is allowed,
+ * because a kit may show the term only when it gets the lock. */
 static bool answers_newer_leader(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;

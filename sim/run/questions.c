@@ -1,5 +1,5 @@
-/* Why expectations were not met, and why there was no progress: the questions
- * that a run puts to the diagnosis of stalls, and the answers in words. */
+/* Asks the diagnosis of stalls why expectations were not met and why there was
+ * no progress, and puts the answers into words. */
 #include "sim/run/questions.h"
 
 #include "sim/explain/missed.h"

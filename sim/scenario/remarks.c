@@ -1,4 +1,4 @@
-/* What the text of a scenario shows to test nothing, before any run. */
+/* Finds the parts of a scenario that test nothing, from its text alone. */
 
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
@@ -137,8 +137,7 @@ static bool is_usual_clock(const struct sim_scenario *scenario, uint32_t i)
            scenario->clocks[i].offset_us == 0 && !scenario->drawn_clocks[i];
 }
 
-/* Remarks on a clock that is set to the usual, unless it undoes an item
- * above. */
+/* Remarks on a clock with usual settings, unless it undoes an earlier item. */
 static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
                          struct sim_remarks *remarks)
 {

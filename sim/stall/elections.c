@@ -1,11 +1,12 @@
-/* Why no node was elected. */
+/* Finds why no node was elected. */
 #include "sim/stall/internal.h"
 
-/* The rounds of an interval, and how often votes failed for each reason. */
+/* A tally counts an interval's rounds, and the failed votes for each reason. */
 struct tally {
     uint64_t rounds, lost;
     uint64_t ballots[SIM_BALLOT_COUNT];
-    uint32_t last[SIM_BALLOT_COUNT]; /* the record of the last such round */
+    /* The last such round began in this record. */
+    uint32_t last[SIM_BALLOT_COUNT];
 };
 
 static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
@@ -87,7 +88,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
 /* Returns whether a leader led for most of the time, and followers heard it. */
 static bool leader_was_heard(struct stall *stall, struct sim_interval time)
 {
-    struct sim_interval rest = time; /* after the last campaign */
+    struct sim_interval rest = time; /* It will begin at the last campaign. */
     for (uint32_t at = sim_campaign_next(stall->rec, time, 0); at != REC_NONE;
          at = sim_campaign_next(stall->rec, time, at + 1)) {
         rest.from_us = sim_rec_get(stall->rec, at)->time_us;
@@ -97,7 +98,7 @@ static bool leader_was_heard(struct stall *stall, struct sim_interval time)
     const struct sim_epoch *epoch =
         sim_timeline_at(stall->timeline, sim_middle_us(rest));
     struct sim_set hearers = {{0}};
-    struct sim_set heard = {{0}}; /* the nodes that the leader heard */
+    struct sim_set heard = {{0}}; /* The leader heard these nodes. */
     if (led.us <= sim_length_us(time) / 2) {
         return false;
     }

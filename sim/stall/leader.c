@@ -99,11 +99,11 @@ static void add_voters(struct stall *stall, uint32_t leader,
 
 /* --- its clients ---------------------------------------------------------- */
 
-/* What reached the leader in a time. */
+/* This work reached the leader. SIM_NEVER and REC_NONE mean that none did. */
 struct work {
-    uint64_t entry_us; /* when it first had an entry to commit; SIM_NEVER */
-    uint64_t read_us;  /* when it was first asked for a read; SIM_NEVER */
-    uint32_t put_off;  /* the last command that it put off; REC_NONE */
+    uint64_t entry_us; /* It first had an entry to commit then. */
+    uint64_t read_us;  /* It was first asked for a read then. */
+    uint32_t put_off;  /* It last put off a command in this record. */
 };
 
 static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
@@ -114,8 +114,7 @@ static struct work find_work(const struct sim_recorder *rec, uint32_t leader,
         sim_rec_last_before(rec, leader, time.until_us);
     for (; r != NULL;
          r = r->before != REC_NONE ? sim_rec_get(rec, r->before) : NULL) {
-        bool is_first =
-            r->time_us <= time.from_us; /* how it was at the start */
+        bool is_first = r->time_us <= time.from_us;
         if (r->view.last.index > r->view.commit_index) {
             work.entry_us = is_first ? time.from_us : r->time_us;
         }
@@ -148,8 +147,7 @@ static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
     return SIM_NONE;
 }
 
-/* What is said of a leader that is asked and serves nothing, and of one that is
- * not asked. */
+/* A stuck leader is asked and serves nothing. An idle one is not asked. */
 static const struct {
     enum sim_cause_kind stuck, idle;
 } kinds[] = {
@@ -180,7 +178,7 @@ void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
     struct sim_cause cause = {.time = time, .node = leader};
     if (waiting_since(&work, topic) == SIM_NEVER && served == 0) {
         topic =
-            SIM_TOPIC_FEW_ANSWERS; /* clients wait for others before they ask */
+            SIM_TOPIC_FEW_ANSWERS; /* Clients wait for other answers first. */
     }
     if (waiting_since(&work, topic) != SIM_NEVER &&
         (topic != SIM_TOPIC_FEW_ANSWERS || served == 0)) {

@@ -1,4 +1,4 @@
-/* Why the leader changed, and why it is not the one that was expected. */
+/* Finds why the leader changed, and why it is not the one that was expected. */
 #include "sim/stall/internal.h"
 
 static struct sim_interval moment(uint64_t time_us)

@@ -1,4 +1,4 @@
-/* Why a log, or the members, are not as expected. */
+/* Finds why a log, or the members, are not as expected. */
 #include "sim/stall/internal.h"
 
 /* A leader usually has fewer messages in flight to a follower. */
@@ -127,7 +127,7 @@ void stall__other_log(struct stall *stall, const struct sim_question *question)
 void stall__many_commits(struct stall *stall,
                          const struct sim_question *question)
 {
-    uint64_t before = 0; /* committed when that time began */
+    uint64_t before = 0; /* This index was committed when that time began. */
     uint32_t end = sim_rec_count_before(stall->rec, question->time.until_us);
     for (uint32_t at = 0; at < end; at++) {
         const struct rec_record *r = sim_rec_get(stall->rec, at);

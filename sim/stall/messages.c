@@ -1,4 +1,4 @@
-/* Messages that were lost, slow, or never sent. */
+/* Finds messages that were lost, slow, or never sent. */
 #include "sim/stall/internal.h"
 
 bool stall__knows_kinds(const struct stall *stall)

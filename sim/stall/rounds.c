@@ -176,8 +176,7 @@ static bool is_paused(const struct sim_recorder *rec,
             SIM_STATE_PAUSED) != 0;
 }
 
-/* Returns whether a message ended the round. What comes after that is not
- * late. */
+/* Returns whether a message ended the round. A vote after that is not late. */
 static bool is_ended_by_message(const struct sim_recorder *rec,
                                 const struct sim_round *round)
 {

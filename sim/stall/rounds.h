@@ -1,42 +1,41 @@
-/* Rounds of an election: each time a node asks for votes, or for pre-votes, and
- * what became of each vote. Found from the messages, so the same for every
- * implementation that lets its messages be classified. */
+/* A round begins each time a node asks for votes or pre-votes, and records what
+ * became of each vote. Rounds are found from the messages, so they are the same
+ * for every implementation that lets its messages be classified. */
 #ifndef SIM_STALL_ROUNDS_H
 #define SIM_STALL_ROUNDS_H
 
 #include "sim/record/queries.h"
 
-/* What became of a vote. */
+/* A ballot says what became of a vote. */
 enum sim_ballot {
     SIM_BALLOT_GIVEN,
-    SIM_BALLOT_DOWN,   /* the voter is down, */
-    SIM_BALLOT_PAUSED, /* or paused */
-    SIM_BALLOT_CUT,    /* the request meets a cut, */
-    SIM_BALLOT_LOST,   /* or is lost by chance; */
+    SIM_BALLOT_DOWN,   /* The voter is down, */
+    SIM_BALLOT_PAUSED, /* or paused. */
+    SIM_BALLOT_CUT,    /* The request meets a cut, */
+    SIM_BALLOT_LOST,   /* or is lost by chance. */
     SIM_BALLOT_ANSWER_CUT,
     SIM_BALLOT_ANSWER_LOST,
-    SIM_BALLOT_DISK,   /* it waits for a disk until the round is over, */
-    SIM_BALLOT_LATE,   /* or for the network */
-    SIM_BALLOT_OVER,   /* it came after the candidate had given up for another
-                          message */
-    SIM_BALLOT_OPEN,   /* the run ended before */
-    SIM_BALLOT_SPLIT,  /* the voter voted for another one, */
-    SIM_BALLOT_KEPT,   /* or has a vote of an older term in this one */
-    SIM_BALLOT_LOG,    /* its log is more up-to-date */
-    SIM_BALLOT_LEADER, /* it hears a leader */
-    SIM_BALLOT_TERM,   /* it is in a newer term, or in the one that is asked for
-                          with pre-votes */
+    SIM_BALLOT_DISK,   /* It waits for a disk until the round is over, */
+    SIM_BALLOT_LATE,   /* or for the network. */
+    SIM_BALLOT_OVER,   /* Another message had already ended the round. */
+    SIM_BALLOT_OPEN,   /* The run ended before it came. */
+    SIM_BALLOT_SPLIT,  /* The voter voted for another node, */
+    SIM_BALLOT_KEPT,   /* or has kept a vote of an older term. */
+    SIM_BALLOT_LOG,    /* The voter's log is more up-to-date. */
+    SIM_BALLOT_LEADER, /* The voter hears a leader. */
+    /* The voter is in a newer term, or in the one that a pre-vote is about. */
+    SIM_BALLOT_TERM,
     SIM_BALLOT_REFUSED,
-    SIM_BALLOT_SILENT, /* it got the request, and sent no answer */
+    SIM_BALLOT_SILENT, /* The voter got the request, and sent no answer. */
     SIM_BALLOT_COUNT
 };
 
 struct sim_round {
-    uint32_t record; /* the step that asks */
+    uint32_t record; /* This step asks for the votes. */
     uint32_t node;
-    bool pre; /* for pre-votes */
+    bool pre; /* It asks for pre-votes. */
     uint64_t term;
-    uint32_t end; /* the record that ends it; the number of them: none did */
+    uint32_t end; /* This record ends the round; n_records if none did. */
     uint64_t end_us;
     bool won;
     struct sim_set given; /* These nodes have voted for it. */

@@ -190,7 +190,7 @@ static void add_departure(struct sim_text *text, const char *how,
     }
 }
 
-/* The kinds whose words have nothing in them but the node, if that. */
+/* The words of these kinds are fixed, except that some name the node. */
 static const struct {
     const char *before, *after;
 } plain[] = {

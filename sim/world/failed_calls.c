@@ -1,5 +1,5 @@
-/* Why the calls of a service failed. A stall quotes that if the nodes hide
- * their commits, because nothing else can explain it. */
+/* Notes why the calls of a service failed. A stall quotes that if the nodes
+ * hide their commits, because nothing else can explain it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

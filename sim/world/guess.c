@@ -1,4 +1,4 @@
-/* What is guessed of nodes that hide their role or their commits.
+/* Makes guesses about nodes that hide their role or their commits.
  *
  * Faults need a leader to aim at, so one is guessed from the traffic: it
  * exchanges messages with a majority, and with more nodes than any other. Among

@@ -1,5 +1,5 @@
-/* Machines whose nodes are programs (sim/node/program.h): what a life begins
- * with, and data of their own. */
+/* Begins the lives of nodes that are programs (sim/node/program.h), and handles
+ * the data that they keep on their own. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 #include "sim/world/store.h"
