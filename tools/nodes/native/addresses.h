@@ -1,4 +1,4 @@
-/* Which node a host and a port lead to. There is no other name service. */
+/* Maps a host and a port to a node. There is no other name service. */
 #ifndef NATIVE_ADDRESSES_H
 #define NATIVE_ADDRESSES_H
 
@@ -6,8 +6,8 @@
 
 #define LOOPBACK UINT32_C(0x7f000001)
 
-/* An address is one of IPv4, in the host's byte order. The loopback address of
- * IPv6 counts as LOOPBACK. */
+/* An address is an IPv4 address in the host's byte order. The loopback address
+ * of IPv6 counts as LOOPBACK. */
 struct address {
     uint32_t host;
     uint16_t port;

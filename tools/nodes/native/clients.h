@@ -1,4 +1,4 @@
-/* Clients of the server, which are threads of the kit on the server's own node.
+/* The server's clients are threads of the kit on the server's own node.
  * They pass on raftsim's writes and reads, in the protocol of the settings.
  *
  * With "pipelines", about every second request follows another on its
@@ -15,15 +15,15 @@
 /* Fails if the settings of the client cannot work. */
 void clients_check(void);
 
-/* Begins a write, or without `digits` a read. With an `id` of 0, nobody waits
- * for the result. */
+/* Begins a write, or a read if there are no `digits`. With an `id` of 0, no
+ * client waits for the result. */
 void clients_call(int64_t id, const char *key, const char *digits);
 
 /* Adds the results so far to an answer. */
 void clients_report(struct sim_json_writer *answer);
 
-/* For a thread of the kit: makes a request of a node, as the settings describe
- * one. Returns whether the answer, which it adds to `reply`, is an OK. */
+/* Sends a node a request in the form of the settings, from a thread of the kit.
+ * Adds the answer to `reply`, and returns whether it is an OK. */
 bool clients_ask(uint32_t node, const cJSON *request, struct sim_text *reply);
 
 #endif

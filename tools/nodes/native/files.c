@@ -1,4 +1,4 @@
-/* The calls on open files and folders. */
+/* Handles the calls on open files and folders. */
 #include "tools/nodes/native/files.h"
 
 #include <dirent.h>

@@ -16,7 +16,7 @@
  * is nearly as large, so a larger one can be cut to this. */
 #define MAX_NUMBER 999999999999999999L
 
-/* A thread that waits for the disk. */
+/* A ticket stands for a thread that waits for the disk. */
 struct ticket {
     long number, result;
     bool is_done;

@@ -1,5 +1,5 @@
-/* The files that describe the machine. The program finds no others in these
- * places, as on a Linux that has not mounted them. */
+/* Makes up the files that describe the machine. The program finds no others in
+ * these places, as on a Linux that has not mounted them. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,9 +1,9 @@
-/* The inside of sockets.h:
+/* These files implement sockets.h:
  *
- *   sockets.c          opening, naming and connecting
- *   socket_addresses.c the forms of an address
- *   socket_messages.c  reading and writing
- *   socket_options.c   setsockopt() and getsockopt()
+ *   sockets.c          opens, names and connects sockets.
+ *   socket_addresses.c converts the forms of an address.
+ *   socket_messages.c  reads and writes.
+ *   socket_options.c   has setsockopt() and getsockopt().
  */
 #ifndef NATIVE_SOCKETS_INTERNAL_H
 #define NATIVE_SOCKETS_INTERNAL_H
@@ -19,15 +19,15 @@ struct socket {
     struct description base;
     int family, type; /* Both are 0 for a pipe. */
     bool listens, is_six_only, is_connected;
-    bool is_quiet; /* It is the kit's own: it raises no SIGPIPE, and is not
-                      traffic. */
+    /* The kit's own sockets raise no SIGPIPE, and do not count as traffic. */
+    bool is_quiet;
     uint32_t own_host, peer_host;
-    uint32_t peer; /* the node, or 0 */
+    uint32_t peer; /* This is the peer's node, or 0. */
 
     /* bind() sets these. */
-    uint16_t bound_port; /* as the program knows it */
-    bool has_spare_port; /* raftsim knows it by another port */
-    unsigned kinds;      /* a set of enum ip_kind */
+    uint16_t bound_port; /* The program knows it by this port. */
+    bool has_spare_port; /* raftsim knows it by another port. */
+    unsigned kinds;      /* This is a set of enum ip_kind. */
 };
 
 extern const struct description_type socket_type;

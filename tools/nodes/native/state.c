@@ -14,8 +14,8 @@
 /* No log reaches this index, which still fits an int. */
 #define BEYOND_LOG UINT64_C(1000000000)
 
-/* So many commands in vain, over so many election timeouts, put the glue in
- * doubt. */
+/* The glue is doubted if the log shows no command after more than so many
+ * commands and election timeouts. */
 #define PATIENCE_COMMANDS 8u
 #define PATIENCE_TIMEOUTS 3u
 
@@ -62,7 +62,7 @@ static bool has_moved(const struct log *seen)
            seen->snapshot_term != state.log.snapshot_term;
 }
 
-/* Adds the change of the log to the answer: after a new snapshot, all of it. */
+/* Adds the log's change to the answer, or all of it after a new snapshot. */
 static void report_log(struct log *seen)
 {
     struct sim_json_writer *answer = answer_object();

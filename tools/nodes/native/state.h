@@ -12,13 +12,13 @@ bool state_look(void);
 /* Adds the role, term, vote and commit index that were seen last. */
 void state_report(void);
 
-/* Returns whether the role, the term or the vote is not the one seen last. */
+/* Returns whether the role, term or vote has changed since the last look. */
 bool state_has_news(void);
 
 bool state_leads(void);
 
-/* Counts a command that the glue was given, and doubts the glue if none ever
- * shows. */
+/* Counts a command that the glue was given, and doubts the glue if no command
+ * ever appears in the log. */
 void state_note_proposal(void);
 
 #endif
