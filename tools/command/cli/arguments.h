@@ -1,17 +1,17 @@
-/* The words of a command line that is being built. */
+/* Collects the words of a command line that is being built. */
 #ifndef TOOLS_ARGUMENTS_H
 #define TOOLS_ARGUMENTS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/* All zero is an empty list. It owns the words, and NULL follows the last. */
+/* A zeroed list is empty. It owns the words, and NULL follows the last. */
 struct arguments {
     const char **argv;
     size_t count, capacity;
 };
 
-/* Appends one word: what printf() would print. */
+/* Appends one word, formatted as by printf(). */
 void arguments_add(struct arguments *arguments, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

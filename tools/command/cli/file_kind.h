@@ -23,7 +23,7 @@ enum file_kind {
     FILE_MEASURED_PAGE,
 };
 
-/* Both return the kind, also for the files of earlier releases. */
+/* Both return a file's kind, even if an earlier release wrote it. */
 enum file_kind file_kind_read(FILE *file);
 enum file_kind file_kind_of(const char *text, size_t size);
 

@@ -13,7 +13,7 @@ static int compare_names(const void *a, const void *b)
     return strcmp(*(char *const *)a, *(char *const *)b);
 }
 
-/* Removes the last `cut` bytes from each name. */
+/* Lists as folder_list() does, but cuts the last `cut` bytes off each name. */
 static bool list(const char *folder, const char *suffix, size_t cut,
                  struct arguments *names)
 {

@@ -1,4 +1,4 @@
-/* The names in a folder. */
+/* Lists the names in a folder. */
 #ifndef TOOLS_FOLDER_H
 #define TOOLS_FOLDER_H
 

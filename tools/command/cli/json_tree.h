@@ -1,5 +1,5 @@
-/* What the commands need beside cJSON: members of a known type, and text in
- * which no number is rounded. */
+/* Adds to cJSON what the commands need: it reads members of a known type, and
+ * prints text in which no number is rounded. */
 #ifndef TOOLS_JSON_TREE_H
 #define TOOLS_JSON_TREE_H
 
@@ -32,8 +32,8 @@ bool json_lists(const cJSON *list, const char *text);
  * anything else. */
 bool json_number(const cJSON *item, uint64_t *number);
 
-/* Read what sim_json_put_seed() and sim_json_put_hash() write, and return false
- * for anything else. */
+/* These read what sim_json_put_seed() and sim_json_put_hash() write, and return
+ * false for anything else. */
 bool json_seed(const cJSON *item, uint64_t *seed);
 bool json_hash(const cJSON *item, uint64_t *hash);
 

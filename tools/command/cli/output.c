@@ -34,7 +34,7 @@ static int descriptor_of(const char *path)
     return -1;
 }
 
-/* Returns false if it cannot be read, or is of another kind. */
+/* Returns false if the file cannot be read, or is of another kind. */
 static bool is_of(const char *path, enum file_kind kind)
 {
     FILE *file = fopen(path, "rb");
@@ -46,7 +46,7 @@ static bool is_of(const char *path, enum file_kind kind)
     return is_of_kind;
 }
 
-/* Ignores the signal. Programs that are started would inherit SIG_IGN. */
+/* Ignores the signal. SIG_IGN would not do, because programs inherit it. */
 static void go_on(int number)
 {
     (void)number;

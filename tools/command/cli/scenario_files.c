@@ -58,8 +58,8 @@ bool scenario_files_add(struct arguments *files, char **operands, int count)
     return good;
 }
 
-/* Counts /dev/stdin and /dev/fd/N even if they are regular files, because each
- * process has its own. */
+/* /dev/stdin and /dev/fd/N count as streams even if they are regular files,
+ * because each process has its own. */
 bool scenario_files_is_stream(const char *path)
 {
     struct stat file;

@@ -1,4 +1,4 @@
-/* The plain fields of a report as rows of a table. A row names a member of JSON
+/* A table lists the plain fields of a report. A row names a member of JSON
  * and the field of a struct, and says how two reports are merged in it. One
  * table describes one object of JSON, in the order in which it is written.
  *

@@ -1,4 +1,4 @@
-/* The implementation that a result is about, in words and as JSON.
+/* Names the implementation that a result is about, in words and as JSON.
  *
  * Two plain values say which it is, so that a report can be read without
  * loading its node: `node` is the word of --node (load/node.h), and

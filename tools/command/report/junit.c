@@ -7,7 +7,7 @@
 #include "sim/base/utf8.h"
 #include "tools/command/report/implementation.h"
 
-/* What stands for a character that XML does not allow even if escaped. */
+/* This replaces a character that XML does not allow even if escaped. */
 #define REPLACEMENT "\xef\xbf\xbd"
 
 static bool is_forbidden(const char *character, size_t size)

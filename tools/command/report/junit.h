@@ -1,10 +1,10 @@
 /* Writes JUnit's XML.
  *
  * Services compare a report with that of another commit, and find a test case
- * by its class and its name. So neither holds seeds, which may be others each
- * time; and a class has one dot, before which some look for its package. Every
- * time is 0, because readers multiply it, and the same runs give the same file.
- */
+ * by its class and its name. So neither holds seeds, which may differ each
+ * time. A class has one dot, because some services expect a package before it.
+ * Every time is 0, because readers multiply it, and so that the same runs give
+ * the same file. */
 #ifndef TOOLS_JUNIT_H
 #define TOOLS_JUNIT_H
 

@@ -110,7 +110,7 @@ static void print_scope(FILE *out, const struct report *report)
     struct scope scope = scope_of_run(type, &report->outcome->result);
     struct sim_text untested = {0};
     struct sim_text rules = {0};
-    /* If only reads were not made, the line "clients" has said so. */
+    /* If only reads were untested, the line "clients" has already said so. */
     if (scope.untested != SCOPE_READS) {
         scope_add_untested(&untested, &scope);
     }
@@ -182,7 +182,7 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
 }
 
-/* Returns whether the last steps have nothing to do with what went wrong. */
+/* Returns whether the history failed, so that the last steps say nothing. */
 static bool is_of_history(const struct report *report)
 {
     const struct sim_result *result = &report->outcome->result;
@@ -399,7 +399,7 @@ void report_print(const struct report *report, FILE *out)
     if (description != NULL) {
         terminal_wrap(out, description, 2, terminal_width(out));
     }
-    /* Figures of a run that its node broke off would only hide the error. */
+    /* If a node broke the run off, its figures would only hide the error. */
     if (!runner_is_ended_by_node(result)) {
         fputc('\n', out);
         report_print_figures(report, out);

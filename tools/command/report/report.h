@@ -1,4 +1,4 @@
-/* The report of one run, for people and for programs. */
+/* Prints the report of one run, for people and for programs. */
 #ifndef TOOLS_REPORT_H
 #define TOOLS_REPORT_H
 
@@ -10,32 +10,32 @@ struct failure;
 struct replay;
 struct sim_json_writer;
 
-/* Room for what is wrong with a run. */
+/* The words on what is wrong with a run fit into this many bytes. */
 #define REPORT_PROBLEM_SIZE 512u
 
-/* How many of the steps before a failure are printed. */
+/* This many of the steps before a failure are printed. */
 #define REPORT_LAST_STEPS 20u
 
 struct report {
-    const char *path; /* the scenario's, as typed */
+    const char *path; /* It is the scenario's path, as typed. */
     const struct sim_scenario *scenario;
     const struct runner_options *options;
     const struct runner_outcome *outcome;
-    const char *last_steps; /* lines of the trace, or NULL */
-    bool twice;             /* it was run twice, and compared */
-    bool differs;           /* a second run did not end as the first did */
-    const struct sim_difference *difference; /* how they differ, or NULL */
-    const char *repeat;  /* the command that repeats the run */
-    const char *explain; /* the command that explains a violation */
-    bool reads_stream;   /* these commands read a stream, such as stdin */
-    const char *origin;  /* the note of origin.h, or NULL */
-    const char *kept;    /* the file in which it is saved, or NULL */
-    const struct replay *replay; /* if a failure was replayed; or NULL */
-    const struct sim_remarks
-        *remarks; /* what it did not test; NULL: not known */
-    const struct sim_samples *samples; /* NULL: none were taken */
-    bool strict;                       /* these remarks make it fail */
-    bool is_allowed;                   /* it failed, and --allow waives that */
+    const char *last_steps; /* It has lines of the trace, or is NULL. */
+    bool twice;             /* The run was made twice, and compared. */
+    bool differs;           /* A second run did not end as the first did. */
+    const struct sim_difference *difference; /* It says how, or is NULL. */
+    const char *repeat;                      /* This command repeats the run. */
+    const char *explain; /* This command explains a violation. */
+    bool reads_stream;   /* Both commands read a stream, such as stdin. */
+    const char *origin;  /* It is the note of origin.h, or NULL. */
+    const char *kept;    /* The run is saved in this file, unless it is NULL. */
+    const struct replay *replay; /* It is NULL unless a failure was replayed. */
+    /* They say what the run did not test, or are NULL if that is unknown. */
+    const struct sim_remarks *remarks;
+    const struct sim_samples *samples; /* It is NULL if none were taken. */
+    bool strict;                       /* The remarks make the run fail. */
+    bool is_allowed; /* The run failed, and --allow waives that. */
 };
 
 enum exit_code report_exit_code(const struct report *report);
@@ -84,17 +84,17 @@ uint32_t report_situations_reached(const struct sim_result *result);
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
 
-/* The line of JSON for a run whose node ended its process. */
+/* The line of JSON for a run whose node ended its process is made of this. */
 struct death_report {
-    const char *path; /* the file that was run, as typed */
+    const char *path; /* This file was run; the path is as typed. */
     const struct runner_options *options;
     uint64_t seed, steps;
     const struct failure *failure;
-    const char *last_steps;      /* lines; NULL: not known */
-    const struct replay *replay; /* if a failure was replayed; or NULL */
-    const char *repeat;          /* the command that repeats the run */
-    bool is_allowed;             /* --allow waives it */
-    bool explains;               /* in the form of 'raftsim explain' */
+    const char *last_steps; /* It has lines, or is NULL if they are unknown. */
+    const struct replay *replay; /* It is NULL unless a failure was replayed. */
+    const char *repeat;          /* This command repeats the run. */
+    bool is_allowed;             /* --allow waives the failure. */
+    bool explains; /* The line has the form of 'raftsim explain'. */
 };
 
 void report_print_death_json(const struct death_report *report, FILE *out);
@@ -111,7 +111,7 @@ void report_print_short(const struct report *report, FILE *out);
 /* Returns whether 'raftsim explain' can trace what went wrong. */
 bool report_can_be_explained(const struct report *report);
 
-/* Prints what tested nothing under a title, if there are remarks. */
+/* Prints the remarks on what tested nothing, if any, under a title. */
 void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 
 /* The figures begin in this column, after two spaces and their labels. */
@@ -120,7 +120,7 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* Prints the column of figures (report_figures.c). */
 void report_print_figures(const struct report *report, FILE *out);
 
-/* Print what the seed drew (report_drawn.c): as lines of that column, as
+/* These print what the seed drew (report_drawn.c): as lines of that column, as
  * comments at the head of a trace, and as a member of the line of JSON. */
 void report_print_drawn(const struct sim_scenario *scenario, FILE *out);
 void report_trace_drawn(const struct sim_scenario *scenario, FILE *out);

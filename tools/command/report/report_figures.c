@@ -1,4 +1,4 @@
-/* The figures of a report: the column with the labels. */
+/* Prints the figures of a report, with a column of labels. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -30,8 +30,8 @@ static void print_label(FILE *out, const char *label)
     fprintf(out, "  %-*s", REPORT_INDENT - 2, label);
 }
 
-/* "label  1 crash, 3 restarts": what stands behind '|' in a word is for numbers
- * other than 1. */
+/* Prints "label  1 crash, 3 restarts". The part of a word after '|' is added
+ * for numbers other than 1. */
 static void print_counts(FILE *out, const char *label, size_t count,
                          const char *const *words, const uint64_t *numbers)
 {
@@ -56,7 +56,7 @@ static void print_speed(FILE *out, const struct runner_outcome *outcome)
             report_grouped(outcome->result.steps * 1000000u / wall_us).text);
 }
 
-/* Nodes for which these are not as said before. */
+/* Prints the settings in which single nodes differ from the cluster. */
 static void print_exceptions(FILE *out, const struct sim_scenario *scenario)
 {
     for (uint32_t node = 1; node <= scenario->nodes; node++) {
@@ -72,7 +72,7 @@ static void print_exceptions(FILE *out, const struct sim_scenario *scenario)
     }
 }
 
-/* What this seed made of the scenario. */
+/* Prints the cluster that this seed made of the scenario. */
 static void print_cluster(FILE *out, const struct sim_scenario *scenario,
                           bool takes_settings)
 {
@@ -99,7 +99,7 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
     fputc('\n', out);
 }
 
-/* What not every scenario has is told only where it is. */
+/* Prints the figures of optional features, if the run has any. */
 static void print_figures_of_features(FILE *out, const struct sim_result *r)
 {
     if (r->configurations > 0) {
@@ -120,7 +120,7 @@ static void print_figures_of_features(FILE *out, const struct sim_result *r)
     }
 }
 
-/* How reads were answered, and how often a server that was asked did not. */
+/* Prints how reads were answered, and how often a server gave no answer. */
 static void print_reads(FILE *out, const struct sim_result *r)
 {
     const struct sim_read_counts *reads = &r->read_counts;
@@ -193,7 +193,7 @@ static void print_state(FILE *out, const struct sim_result *r)
                  (const uint64_t[]){r->commits});
 }
 
-/* A list that goes on behind `before`; what the next item comes behind. */
+/* Continues a list after `before`, and returns the next item's separator. */
 static const char *print_features(FILE *out, const char *before,
                                   uint32_t features, const char *need)
 {
@@ -207,8 +207,8 @@ static const char *print_features(FILE *out, const char *before,
     return before;
 }
 
-/* The features that the node does not have: those that the scenario requires,
- * then those that it would only use. */
+/* Prints the features that the node does not have: those that the scenario
+ * requires, then those that it would only use. */
 static void print_lacks(FILE *out, const struct report *report)
 {
     uint32_t has = report->options->simulation.node_type->features;

@@ -1,6 +1,6 @@
-/* The line of JSON for a run. The names of its fields are released: they stay.
- * It is written, not built with cJSON: it has numbers of 64 bits, and parts
- * that the playground shares (result_json.h). */
+/* Prints the line of JSON for a run. The names of its fields are released, and
+ * must stay. It is written directly, not built with cJSON, because it has
+ * numbers of 64 bits, and parts that the playground shares (result_json.h). */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* The counts of run_counts.def, on their way from a worker to the verdict. */
+/* Carries the counts of run_counts.def from a worker to the verdict. */
 #ifndef TOOLS_RUN_COUNTS_H
 #define TOOLS_RUN_COUNTS_H
 

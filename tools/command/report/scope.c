@@ -31,8 +31,8 @@ static bool has_feature(const struct sim_node_type *type, uint32_t feature)
 }
 
 /* Every node gets raftsim's state machine, and raftsim answers the clients from
- * that, unless the node's own service does. Only raft/ is known to have neither
- * of its own. */
+ * that, unless the node's own service does. Only raft/ is known to have no
+ * state machine and no service of its own. */
 static uint32_t replaced_parts(const struct sim_node_type *type)
 {
     struct sim_traits traits = sim_traits_of(type);
@@ -70,7 +70,7 @@ struct scope scope_of_run(const struct sim_node_type *type,
     if (!scope_tests_state(&scope)) {
         return scope;
     }
-    /* A service shows its state machine, and the order, only in its reads. */
+    /* Only reads show the state machine of a service, and its order. */
     if (!sim_traits_of(type).serves_reads || result->reads == 0) {
         scope.untested |= result->applies_inferred ? SCOPE_APPLY_ORDER : 0u;
     }

@@ -1,4 +1,4 @@
-/* What came of a comparison, in tables. */
+/* Prints the results of a comparison as tables. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +13,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
 
-/* "0.12", "4.56", "1234". */
+/* Returns a / b in the form "0.12", "4.56" or "1234". */
 static struct sim_words ratio(uint64_t a, uint64_t b)
 {
     if (b == 0) {
@@ -28,7 +28,7 @@ static struct sim_words seconds(bool known, uint64_t time_us)
     return sim_words("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
 }
 
-/* A grid whose first column is named, and that has one more for each node. */
+/* Returns a grid with the column `first`, and one more for each node. */
 static struct grid *grid_of_nodes(const struct compare *compare,
                                   const char *first, bool numbers)
 {
@@ -54,7 +54,7 @@ static void print_heading(const char *text, bool markdown, FILE *out)
 
 /* --- by scenario ---------------------------------------------------------- */
 
-/* "pre_vote, leases" */
+/* Appends a list such as "pre_vote, leases". */
 static void add_features(struct sim_text *text, uint32_t features)
 {
     const char *before = "";
@@ -81,7 +81,7 @@ static void add_worst(struct sim_text *text, const struct compare_cell *cell)
         sim_text_put(text, "lacks ");
         add_features(text, cell->first.lacks);
         break;
-    case COMPARE_UNMET: /* the rule, or the first of the places */
+    case COMPARE_UNMET: /* It shows the rule, or else the first place. */
         if (id->rule[0] != '\0') {
             sim_text_add(text, "breaks %s", id->rule);
         } else {
@@ -201,7 +201,7 @@ static bool all_came_to_the_end(const struct compare *compare,
     return true;
 }
 
-/* Over all runs that every node brought to its end; how many these are. */
+/* Adds up the runs that every node finished, and returns their number. */
 static uint64_t sum(const struct compare *compare, uint32_t node,
                     struct outcome_figures *all)
 {

@@ -1,4 +1,4 @@
-/* A measurement as CSV (RFC 4180): a line of titles, and one for each row. */
+/* Writes a measurement as CSV (RFC 4180): a line of titles, then the rows. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* A measurement: one scenario with the same seeds in each row of a grid of
+/* A measurement runs one scenario with the same seeds in each row of a grid of
  * settings, for each of some implementations. Nothing in it depends on the
  * number of workers, or on the clock. */
 #ifndef TOOLS_MEASURE_H
@@ -9,8 +9,8 @@
 #include "tools/command/subcommands/measure/axes.h"
 #include "tools/command/subcommands/measure/statistics.h"
 
-/* What is measured. The waits come first, as sim/run/samples.h has them. Values
- * are in thousandths of the unit. */
+/* These are measured. The waits come first, as sim/run/samples.h has them.
+ * Values are in thousandths of the unit. */
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT,
     QUANTITY_NEEDLESS,
@@ -18,34 +18,34 @@ enum quantity {
 };
 
 struct quantity_words {
-    const char *name;  /* in JSON and CSV */
-    const char *title; /* for people */
-    const char *brief; /* the same, for the head of a column */
+    const char *name;  /* JSON and CSV use it. */
+    const char *title; /* People read it. */
+    const char *brief; /* It is a short title for the head of a column. */
     const char *meaning;
-    const char *if_none; /* why there may be no samples */
+    const char *if_none; /* It says why there may be no samples. */
 };
 
 extern const struct quantity_words quantities[QUANTITY_COUNT];
 
-/* In JSON and CSV. */
+/* JSON and CSV use these names. */
 extern const char *const statistic_names[STATISTIC_COUNT];
 
-/* The runs of a row that failed in the same way. */
+/* It counts the runs of a row that failed in the same way. */
 struct row_failure {
     struct failed_run first;
     uint64_t count;
 };
 
 struct row {
-    size_t place;               /* its position in the grid of the axes */
-    struct run_request request; /* owns its `set` */
-    char *text;                 /* the scenario, as it is run */
+    size_t place; /* It is the position in the grid of the axes. */
+    struct run_request request; /* The row owns its `set`. */
+    char *text;                 /* It is the scenario as it is run. */
     uint64_t n_runs, n_failed;
-    uint64_t n_unrecovered; /* runs that ended in a wait after a fault */
-    uint32_t lacks;         /* SIM_FEATURE_... that the scenario would use */
+    uint64_t n_unrecovered; /* So many runs ended in a wait after a fault. */
+    uint32_t lacks; /* The scenario would use these missing SIM_FEATURE_... */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
-    struct figure beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* see beside.h */
+    struct figure beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* See beside.h. */
     struct row_failure *failures;
     size_t n_failures, failures_capacity;
 };
@@ -56,17 +56,17 @@ struct measurement {
     /* The command line sets these fields. */
     struct run_request request;
     struct axes axes;
-    struct arguments nodes; /* empty: the built-in one */
+    struct arguments nodes; /* If empty, the built-in node is measured. */
     struct option_seeds seeds;
-    const char *failures; /* a directory */
-    const char *program;  /* as typed, */
-    const char *operand;  /* and the scenario */
-    char *command;        /* that makes these figures again */
+    const char *failures; /* It is a directory. */
+    const char *program;  /* It is raftsim's name, as typed. */
+    const char *operand;  /* It is the scenario, as typed. */
+    char *command;        /* This command makes the figures again. */
 
-    char *path, *description; /* the scenario's */
-    char *beside_name;        /* NULL: no other figures stand beside */
-    char *beside_source;      /* where they are from; or NULL */
-    struct row *rows;         /* ordered by the grid, then by the node */
+    char *path, *description; /* They are those of the scenario. */
+    char *beside_name; /* It is NULL if no other figures stand beside these. */
+    char *beside_source; /* It says where those are from, or is NULL. */
+    struct row *rows;    /* They are ordered by the grid, then by the node. */
     size_t n_rows;
     enum driver_end end;
 };
@@ -102,12 +102,12 @@ char *measure_view_command(const struct measurement *measurement,
 char *measure_run_command(const struct measurement *measurement,
                           const struct row *row, uint64_t seed);
 
-/* Returns the values that tell the row from the others, or `all` that vary, to
- * be freed. If `row` is NULL, it returns their keys. */
+/* Returns the values that tell the row from the others, to be freed. With
+ * `all`, it has every axis. If `row` is NULL, it returns their keys. */
 struct arguments measure_keys(const struct measurement *measurement,
                               const struct row *row, bool all);
 
-/* Returns the former as one text, to be freed: "300ms, 5, etcd". */
+/* Returns those values as one text, to be freed: "300ms, 5, etcd". */
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
@@ -119,8 +119,8 @@ char *measure_implementations(const struct measurement *measurement);
  * lacks and the scenario would use, or NULL if there are none. */
 char *measure_lacks(const struct measurement *measurement, size_t node);
 
-/* Return whether any row has samples of it, and whether any has a figure beside
- * its own. */
+/* These return whether any row has samples of the quantity, and whether any has
+ * a figure beside its own. */
 bool measure_has(const struct measurement *measurement, size_t quantity);
 bool measure_has_beside(const struct measurement *measurement, size_t quantity,
                         enum statistic statistic);

@@ -1,4 +1,4 @@
-/* A measurement as one page of HTML, which has no script and loads nothing. */
+/* Writes a measurement as one HTML page, which runs and loads nothing. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +6,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/plot.h"
 
-/* page.css */
+/* It holds page.css. */
 extern const char measure_page_style[];
 
 struct page {
@@ -57,7 +57,7 @@ static void put_label(struct page *page, const struct row *row)
               measure_label(page->measurement, row), "</span>");
 }
 
-/* Opens a tag with the row's colour, and with which curve is its own. */
+/* Opens a tag with the classes that select the row's colour and curve. */
 static void open_row(struct page *page, const char *tag, const struct row *row)
 {
     size_t place = (size_t)(row - page->measurement->rows);
@@ -257,7 +257,7 @@ static void put_row(struct page *page, const struct plot_axis *axis,
     open_row(page, "details", row);
     put(page, "<summary class=\"line\"><span>");
     put_label(page, row);
-    /* Nearly each run ends with some operation under way. */
+    /* Nearly every run ends with some operation in flight. */
     if (summary->beyond > 0 ||
         (summary->n_censored > 0 && axis->quantity != SIM_SAMPLED_LATENCY)) {
         put_count(page, "<small class=\"bad\">", summary->n_censored, " of ");

@@ -1,4 +1,4 @@
-/* A measurement on the terminal: a table for each quantity, and one of runs. */
+/* Prints a table for each quantity of a measurement, and one of its runs. */
 #include <inttypes.h>
 #include <stdlib.h>
 

@@ -6,25 +6,26 @@
 #include "sim/base/intern.h"
 #include "sim/base/memory.h"
 
-/* The quantile of the normal distribution for 5% on both sides together. */
+/* The normal distribution has 5% beyond this, on both sides together. */
 #define Z 1.96
 
-/* The rounding error that sums of weights may have, in samples. */
+/* Sums of weights may have this rounding error, in samples. */
 #define SLACK 1e-6
 
-/* The samples with one value, censored or not. */
+/* A point counts the samples with one value, either censored or not. */
 struct sample_point {
-    uint64_t key; /* twice the value, and 1 if censored: their order */
+    uint64_t key; /* Points sort by it: twice the value, plus 1 if censored. */
     uint64_t count;
-    uint64_t seed;   /* the first sample's */
-    uint32_t latest; /* its latest entry, from 1 */
+    uint64_t seed;   /* The first sample had this seed. */
+    uint32_t latest; /* It numbers the point's latest entry, from 1. */
 };
 
-/* Those of them in one group. */
+/* An entry counts the samples of a point that are in one group. */
 struct sample_entry {
     uint64_t count;
     uint32_t group;
-    uint32_t before; /* the point's entry before it, from 1; 0: none */
+    /* It numbers the point's previous entry from 1, or is 0. */
+    uint32_t before;
 };
 
 /* --- gathering ------------------------------------------------------------ */
@@ -62,20 +63,22 @@ void sample_set_add(struct sample_set *samples, struct origin origin,
 
 /* --- the sign test -------------------------------------------------------- */
 
-/* What one group has, at a point of the walk from the best to the worst. */
+/* It is a group's state during the walk from the best value to the worst. */
 struct group {
-    double all, left; /* samples */
-    double passed;    /* the influence of those that are not left */
+    double all, left; /* Both count samples. */
+    double passed;    /* It is the influence of those that are not left. */
 };
 
 struct walk {
     const struct sample_set *samples;
-    double all, left; /* samples */
-    double weight;    /* for each that is left; 1 until one is censored */
-    double reached;   /* the weight of those that have ended */
-    double greenwood; /* the sum in Greenwood's formula */
+    double all, left; /* Both count samples. */
+    /* Each sample that is left has this weight: 1 until one is censored. */
+    double weight;
+    double reached;   /* It is the weight of those that have ended. */
+    double greenwood; /* It is the sum in Greenwood's formula. */
     struct group *groups;
-    double limit; /* for the squared sum of scores, over their squares */
+    /* It bounds the scores' squared sum over their sum of squares. */
+    double limit;
 };
 
 static struct walk begin_walk(const struct sample_set *samples)
@@ -190,7 +193,7 @@ static void walk_all(const struct sample_set *samples, struct summary *summary)
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
         figures[i] = above;
     }
-    if (test(&walk) == 0) { /* too few groups to reject anything */
+    if (test(&walk) == 0) { /* The groups are too few for the test. */
         figures[STATISTIC_MEDIAN_LOW] = (struct figure){FIGURE_NONE, 0};
         figures[STATISTIC_MEDIAN_HIGH] = (struct figure){FIGURE_NONE, 0};
     }

@@ -1,5 +1,5 @@
-/* Figures from samples that may be censored, and that depend on each other
- * within a run.
+/* Computes figures from samples that may be censored, and that depend on each
+ * other within a run.
  *
  * Shares are the estimates of Kaplan and Meier: a censored sample counts as
  * longer than it was seen to be, and its weight goes to all that are. Without
@@ -13,7 +13,7 @@
  * samples, and the sum of the scores is compared with the root of the sum of
  * their squares (normal approximation, with a correction for continuity). With
  * one sample a run, this is the usual interval between two order statistics, or
- * one rank wider. It takes six runs.
+ * one rank wider. It needs six runs.
  */
 #ifndef TOOLS_STATISTICS_H
 #define TOOLS_STATISTICS_H
@@ -26,7 +26,7 @@ struct figure {
     enum {
         FIGURE_NONE,
         FIGURE_EXACT,
-        FIGURE_ABOVE, /* censored samples say no more than that */
+        FIGURE_ABOVE, /* Censored samples give only a lower bound. */
     } kind;
     uint64_t value;
 };
@@ -41,28 +41,28 @@ enum statistic {
     STATISTIC_COUNT,
 };
 
-/* A value that samples have, and its share of all. */
+/* It holds a value, and the share of all samples that have it. */
 struct mass {
     uint64_t value;
     double share;
 };
 
-/* All zero: there were no samples. */
+/* It is all zero if there were no samples. */
 struct summary {
     uint64_t n_samples, n_censored;
     struct figure figures[STATISTIC_COUNT];
     uint64_t worst_seed;
-    struct mass *masses; /* in ascending order; owned */
+    struct mass *masses; /* They are owned, and in ascending order. */
     size_t n_masses;
-    double beyond; /* the share that is above the worst sample */
+    double beyond; /* This share is above the worst sample. */
 };
 
 struct sample_point;
 struct sample_entry;
 
-/* The samples so far. All zero except the first field: none yet. */
+/* It gathers samples, and is empty if all but the first field are zero. */
 struct sample_set {
-    bool lower_is_worse; /* then none may be censored */
+    bool lower_is_worse; /* If it is true, no sample may be censored. */
     struct sample_point *points;
     size_t n_points, points_capacity;
     struct sim_intern *keys; /* It numbers the points, from 1. */
@@ -71,10 +71,10 @@ struct sample_set {
     uint32_t n_groups;
 };
 
-/* Where samples come from. To bound the memory, several runs may be one group;
- * groups are then what is taken as independent. */
+/* It says where samples come from. To bound the memory, several runs may be one
+ * group; the groups are then taken as independent. */
 struct origin {
-    uint32_t group; /* from 0; it never falls */
+    uint32_t group; /* It counts from 0, and never falls. */
     uint64_t seed;
 };
 

@@ -1,4 +1,4 @@
-/* What the outputs of a measurement share. */
+/* Makes the words that the outputs of a measurement share. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,7 +66,7 @@ struct sim_words measure_exact(uint64_t value)
     return words;
 }
 
-/* Rounds a lower bound down, so that it stays one. */
+/* Rounds a lower bound down, so that it remains a lower bound. */
 struct sim_words measure_rounded(struct figure figure)
 {
     const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
@@ -82,7 +82,7 @@ struct sim_words measure_rounded(struct figure figure)
     if (value >= 100000) {
         return sim_words("%s%s", sign, report_grouped(value / 1000).text);
     }
-    if (value == figure.value) { /* zeros at its end would claim nothing */
+    if (value == figure.value) { /* An exact value needs no zeros at its end. */
         return sim_words("%s%s", sign, measure_exact(value).text);
     }
     return sim_words("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,

@@ -21,11 +21,11 @@ struct command {
     struct sweep_options sweep;
     struct option_seeds seeds;
     struct option_number start;
-    const char *corpus;  /* a directory; NULL: none */
-    const char *command; /* for the workers, as typed; NULL: this one */
+    const char *corpus;  /* It is a directory, or NULL. */
+    const char *command; /* Workers run it, as typed; NULL means this one. */
     struct arguments scenarios;
     struct report_files files;
-    const char *pages; /* a directory; NULL: none are made */
+    const char *pages; /* It is a directory, or NULL if no pages are made. */
 };
 
 static const struct option_row options[] = {
@@ -111,7 +111,7 @@ static bool place_seeds(struct command *command)
         sweep->seeds = (struct seeds){
             command->start.given ? command->start.value : 1, UINT64_MAX};
     } else if (command->start.given) {
-        /* Seed 1 is the start: what is below 1 has to be above 0 then. */
+        /* Seed 1 moves to the start. If that is 0, seed 0 has no room. */
         uint64_t more = command->start.value - 1;
         if ((command->start.value == 0 && sweep->seeds.first == 0) ||
             (command->start.value > 0 &&
@@ -255,7 +255,7 @@ static void print_end(const struct sweep *sweep, FILE *out)
 
 static enum exit_code check_idle(const struct sweep *sweep, enum exit_code code)
 {
-    if (sweep->options.request.quiet) { /* else the summary has it */
+    if (sweep->options.request.quiet) { /* Otherwise the summary has it. */
         sweep_print_idle(&sweep->report, sweep->options.out);
     }
     return sweep_judge_idle(&sweep->report, code, sweep->options.out);
@@ -321,7 +321,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
 {
     struct command *command = line->values;
     struct sweep_options *sweep = &command->sweep;
-    /* Load the node here, so that an error is not printed by each worker. */
+    /* The node is loaded here, so that not every worker prints its error. */
     enum exit_code code =
         prepare(command, line)
             ? run_request_load(&sweep->request, NULL, NULL, line, &sweep->type)

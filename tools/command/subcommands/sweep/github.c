@@ -7,7 +7,7 @@
 #include "tools/command/cli/github.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* The most rows of a table in the summary. */
+/* A table in the summary has at most this many rows. */
 #define MAX_ROWS 100u
 
 /* The runner shows nothing of a larger summary. All commands of a step add to

@@ -1,4 +1,4 @@
-/* The page 'raftsim help sweep', without its options. */
+/* This is the page 'raftsim help sweep', without its options. */
 #include "tools/command/cli/help.h"
 
 static const struct help_line description[] = {

@@ -1,4 +1,4 @@
-/* What a sweep had and did not test: remarks of its runs, and no run at all. */
+/* Reports what a sweep did not test: its runs' remarks, or a lack of runs. */
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/sweep/report.h"
 

@@ -1,5 +1,5 @@
-/* The report of a sweep as JUnit's XML: a suite for the corpus, with a test
- * case for each failure that was kept, and one for the scenarios, with a test
+/* Writes the report of a sweep as JUnit's XML. The corpus is a suite with a
+ * test case for each saved failure, and the scenarios are a suite with a test
  * case for each. */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/sweep/report.h"
 
-/* Why a scenario fails of which no run failed. */
+/* A scenario fails with this message if none of its runs failed. */
 #define IDLE_MESSAGE                                                           \
     "a part of the scenario tested nothing, or not what it seems to "          \
     "(--strict)"

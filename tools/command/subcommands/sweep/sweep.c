@@ -14,7 +14,6 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/runner/batches.h"
 
-/* A sweep while it runs. */
 struct sweeper {
     struct plan plan;
     struct sweep *sweep;
@@ -66,7 +65,7 @@ static char *settle_file(struct sweeper *sweeper, size_t item,
     free((char *)text.bytes);
     bool was_there = arguments_have(&sweeper->before, strrchr(path, '/') + 1);
     if (is_surplus && !was_there) {
-        unlink(path); /* there may be none */
+        unlink(path); /* The file may not exist. */
     } else if (!is_surplus &&
                (failure->id.type == FAILURE_DIED || access(path, F_OK) != 0)) {
         save(sweeper, item, outcome);
@@ -118,7 +117,8 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     sweep_scenario_add(scenario, failure);
 }
 
-/* Returns a hash of how the batch's runs ended. Reports hold it: keep it. */
+/* Returns a hash of how the batch's runs ended. Reports hold it, so it must not
+ * change. */
 static struct sweep_digest digest_of(const struct plan_batch *batch)
 {
     struct sim_hash hash = {0};

@@ -1,4 +1,4 @@
-/* A sweep: many seeds of some scenarios, over worker processes.
+/* A sweep runs many seeds of some scenarios in worker processes.
  *
  * It is a plan (jobs/plan.h) with an item for each scenario, so what is
  * printed and reported is the same whatever the number of workers. A failure is
@@ -16,28 +16,27 @@
 #include "tools/command/subcommands/sweep/report.h"
 
 struct sweep_options {
-    struct run_request request; /* with a node and a directory of failures */
-    const struct sim_node_type *type; /* that node's */
-    struct plan plan;    /* how it is run: all but the items and the callback */
-    const char *program; /* as typed: for the commands that repeat a run */
-    const char *const *scenarios; /* paths */
+    struct run_request request; /* It has a node and a folder of failures. */
+    const struct sim_node_type *type; /* It is the type of that node. */
+    struct plan plan; /* It is complete but for the items and the callback. */
+    const char *program; /* Commands that repeat a run use it, as typed. */
+    const char *const *scenarios; /* These are paths. */
     uint32_t n_scenarios;
     struct seeds seeds;
-    bool by_time;        /* seeds has no end of its own */
-    uint64_t stop_after; /* this many failures; 0: never */
-    bool corpus;         /* those that are there are replayed first */
-    FILE *out;           /* where failures are printed */
+    bool by_time;        /* `seeds` has no end of its own. */
+    uint64_t stop_after; /* It stops after so many failures, unless it is 0. */
+    bool corpus;         /* The saved failures are replayed first. */
+    FILE *out;           /* Failures are printed here. */
 };
 
 struct sweep_old_failure;
 
 struct sweep {
     struct sweep_options options;
-    struct sweep_old_failure *corpus; /* what is to be replayed, by name */
+    struct sweep_old_failure *corpus; /* They are replayed in name order. */
     size_t n_corpus;
     struct sweep_report report;
-    struct input_text
-        *texts; /* the scenarios, as they were when the sweep began */
+    struct input_text *texts; /* The scenarios had these at the start. */
     enum driver_end end;
 };
 
@@ -45,8 +44,8 @@ struct sweep {
  * The caller frees the sweep in any case. */
 bool sweep_init(struct sweep *sweep, const struct sweep_options *options);
 
-/* Runs it to its end, or until it is interrupted: with a progress bar on a
- * terminal, and now and then a line on stderr elsewhere. */
+/* Runs the sweep until it ends or is interrupted. It shows a progress bar on a
+ * terminal, and elsewhere prints a line on stderr now and then. */
 void sweep_run(struct sweep *sweep);
 
 /* Returns the file of the first saved failure that `fits`, or NULL. */
@@ -74,7 +73,7 @@ void sweep__look_for_changes(struct sweep *sweep);
  * cannot be read, or if a file in it is not a saved failure (corpus.c). */
 bool sweep__read_corpus(struct sweep *sweep);
 
-/* Replays all of it, and prints a line for each. */
+/* Replays the corpus, and prints a line for each failure. */
 enum driver_end sweep__replay_corpus(struct sweep *sweep);
 
 void sweep__free_corpus(struct sweep *sweep);

@@ -121,8 +121,8 @@ char *test_attack_graft(const char *base, uint64_t seed,
     cJSON *plan = cJSON_Parse(attack);
     cJSON *faults = json_member(tree, "faults");
     faults = faults != NULL ? faults : cJSON_AddArrayToObject(tree, "faults");
-    /* A breach after the duration has followed the healing at its end, which an
-     * attack begins with as well. */
+    /* A breach after the duration came after the final healing, and an attack
+     * begins with healing as well. */
     uint64_t from_us = breach->time_us < scenario->duration_us
                            ? breach->time_us + 1
                            : scenario->duration_us;
@@ -144,7 +144,7 @@ char *test_attack_graft(const char *base, uint64_t seed,
         (unsigned)breach->node, (unsigned)rival_node,
         json_text_or_empty(plan, "description"));
     set_text(tree, "description", description);
-    /* It ends with the attack, unless its other times forbid that. */
+    /* The run ends with the attack, unless its other times forbid that. */
     uint64_t end_us = from_us + duration_at(plan, "duration");
     char *text = print_if_valid(tree, seed, end_us);
     if (text == NULL && end_us < scenario->duration_us) {

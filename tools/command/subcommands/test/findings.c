@@ -1,4 +1,4 @@
-/* The list of a verdict's findings, in which equal ones are joined. */
+/* Keeps the list of a verdict's findings, in which equal ones are joined. */
 #include <stdlib.h>
 #include <string.h>
 

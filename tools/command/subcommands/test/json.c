@@ -1,4 +1,4 @@
-/* A verdict as JSON, and read back. */
+/* Writes a verdict as JSON, and reads it back. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* One cause of a verdict as text: what failed, why, and what to type next. */
+/* Prints one cause of a verdict: what failed, why, and what to type next. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The lines that say what a verdict does not cover, and why it is undecided. */
+/* Prints what a verdict does not cover, and why it is undecided. */
 #include <inttypes.h>
 
 #include "sim/faults/asks.h"

@@ -1,4 +1,4 @@
-/* The table of topics, which has a line for the result of each. */
+/* Prints the table of topics, which has a line for the result of each. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -157,8 +157,8 @@ uint32_t test_floor_seeds(const struct test_scenario *scenario)
     return scenario->rank == TEST_DENSE ? 6 : 3;
 }
 
-/* A swarm that draws much gains from more seeds, and a script little. A defect
- * of leases takes hundreds of seeds to cause a stale read. */
+/* A swarm that draws much gains from more seeds, but a script gains little. A
+ * defect of leases takes hundreds of seeds to cause a stale read. */
 #define USUAL_SHARE 7u
 
 static const struct {
