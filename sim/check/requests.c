@@ -288,9 +288,10 @@ void checker__forget_promises(struct sim_checker *checker, uint64_t index)
  * only an old voter is being removed. */
 static int rank(const struct sim_configuration *members, uint32_t id)
 {
-    return sim_set_has(&members->voters, id)     ? 2
-           : sim_set_has(&members->learners, id) ? 1
-                                                 : 0;
+    if (sim_set_has(&members->voters, id)) {
+        return 2;
+    }
+    return sim_set_has(&members->learners, id) ? 1 : 0;
 }
 
 /* Returns whether node `id` has its old or its requested status in `next`, or,

@@ -102,11 +102,9 @@ static void add_no_majority(struct sim_text *out, const struct sim_wait *wait)
     sim_set_describe(&wait->nodes, words);
     sim_text_add(out, ": node%s %s ", one ? "" : "s", words);
     if (wait->down || wait->paused || !wait->hung) {
+        const char *paused = wait->down ? "down or paused" : "paused";
         sim_text_add(out, "%s %s%s", one ? "was" : "were",
-                     !wait->paused ? "down"
-                     : wait->down  ? "down or paused"
-                                   : "paused",
-                     wait->hung ? ", or " : "");
+                     wait->paused ? paused : "down", wait->hung ? ", or " : "");
     }
     if (wait->hung) {
         sim_text_add(out, "had %s that hung", one ? "a disk" : "disks");

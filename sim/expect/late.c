@@ -105,10 +105,13 @@ void expect__add_lateness(const struct late *late, char *text, size_t size)
         return;
     }
     uint64_t by_us = late->came_us - late->due_us;
+    const char *when = "";
+    if (late->healed) {
+        when = ", when all faults had ended";
+    } else if (late->after_end) {
+        when = ", when the run was continued after its end";
+    }
     snprintf(text + used, size - used, "; %s at %s, %s too late%s",
              what_came(late).text, expect__seconds(late->came_us).text,
-             by_us > 0 ? expect__seconds(by_us).text : "just",
-             late->healed      ? ", when all faults had ended"
-             : late->after_end ? ", when the run was continued after its end"
-                               : "");
+             by_us > 0 ? expect__seconds(by_us).text : "just", when);
 }

@@ -39,10 +39,10 @@ const struct rec_record *sim_rec_disk(const struct sim_recorder *rec,
         if (r->node != node) {
             continue;
         }
-        bool stores = r->kind == REC_DURABLE || r->kind == REC_START;
-        return stores                  ? r
-               : r->stored == REC_NONE ? NULL
-                                       : sim_rec_get(rec, r->stored);
+        if (r->kind == REC_DURABLE || r->kind == REC_START) {
+            return r;
+        }
+        return r->stored == REC_NONE ? NULL : sim_rec_get(rec, r->stored);
     }
     return NULL;
 }

@@ -218,9 +218,10 @@ static bool commits_beyond_request(const struct rule_step *s)
         const struct rec_record *r = sim_rec_get(rec, at);
         bool starts = r->kind == REC_START;
         bool led = hides_commits(s) && (sim_rec_leads(rec, at) || rec->n == 1);
-        uint64_t end = starts ? r->view.commit_index
-                       : led  ? r->view.last.index
-                              : covered(rec, at);
+        uint64_t end = r->view.commit_index;
+        if (!starts) {
+            end = led ? r->view.last.index : covered(rec, at);
+        }
         best = end > best ? end : best;
         at = starts ? REC_NONE : r->before;
     }

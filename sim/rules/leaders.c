@@ -83,6 +83,8 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
         return false;
     }
     bool transfers;
+    const char *commands =
+        s->r->in_session ? "commands in sessions" : "commands";
     uint64_t since_us = puts_off_for_us(s, &transfers);
     return since_us > 4 * limit_us(s) && transfers == after_transfer &&
            rules__say(
@@ -98,8 +100,7 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
                              s->r->options->election_timeout_max_us) &&
            sim_show_words(s->evidence, "it puts off",
                           s->r->input == SIM_INPUT_SESSION ? "new sessions"
-                          : s->r->in_session ? "commands in sessions"
-                                             : "commands");
+                                                           : commands);
 }
 
 static bool takes_no_commands(const struct rule_step *s)

@@ -58,9 +58,11 @@ static bool skip_word(const char **at)
     const char *begin = *at;
     for (size_t size = 1; size > 0; *at += size) {
         const char *end = **at == '\'' ? strchr(*at + 1, '\'') : NULL;
-        size = end != NULL                   ? (size_t)(end + 1 - *at)
-               : strncmp(*at, "\\'", 2) == 0 ? 2
-                                             : strspn(*at, plain);
+        if (end != NULL) {
+            size = (size_t)(end + 1 - *at);
+        } else {
+            size = strncmp(*at, "\\'", 2) == 0 ? 2 : strspn(*at, plain);
+        }
     }
     return *at > begin;
 }

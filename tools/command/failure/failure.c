@@ -61,22 +61,28 @@ bool failure_is_hang(const struct failure *failure)
 
 void failure_of_death(struct failure *failure, const struct child_end *end)
 {
-    enum failure_death death = end == NULL                    ? DEATH_GARBAGE
-                               : end->kind == CHILD_KILLED    ? DEATH_SIGNAL
-                               : end->kind == CHILD_SILENT    ? DEATH_SILENCE
-                               : end->kind == CHILD_CPU_LIMIT ? DEATH_CPU_LIMIT
-                               : end->kind == CHILD_LONG_LINE ? DEATH_LONG_LINE
-                                                              : DEATH_EXIT;
+    enum failure_death death = DEATH_EXIT;
+    if (end == NULL) {
+        death = DEATH_GARBAGE;
+    } else if (end->kind == CHILD_KILLED) {
+        death = DEATH_SIGNAL;
+    } else if (end->kind == CHILD_SILENT) {
+        death = DEATH_SILENCE;
+    } else if (end->kind == CHILD_CPU_LIMIT) {
+        death = DEATH_CPU_LIMIT;
+    } else if (end->kind == CHILD_LONG_LINE) {
+        death = DEATH_LONG_LINE;
+    }
     failure__name_death(failure, death, end == NULL ? 0 : end->code);
 }
 
 enum exit_code failure_exit_code(enum failure_type type)
 {
-    bool is_broken = type == FAILURE_CONTRACT ||
-                     type == FAILURE_NOT_REPEATABLE || type == FAILURE_DIED;
-    return is_broken              ? EXIT_BROKEN
-           : type == FAILURE_NONE ? EXIT_AS_EXPECTED
-                                  : EXIT_UNEXPECTED;
+    if (type == FAILURE_CONTRACT || type == FAILURE_NOT_REPEATABLE ||
+        type == FAILURE_DIED) {
+        return EXIT_BROKEN;
+    }
+    return type == FAILURE_NONE ? EXIT_AS_EXPECTED : EXIT_UNEXPECTED;
 }
 
 /* Returns whether neither text is empty. */

@@ -60,12 +60,13 @@ enum launch_kind launch_kind_of(const char *word)
         return LAUNCH_FOLDER;
     }
     bool can_run = is_path && S_ISREG(file.st_mode) && access(word, X_OK) == 0;
-    bool is_settings =
-        ends_with(word, ".json") && !(can_run && begins_as_program(word));
-    return is_settings                          ? LAUNCH_NATIVE
-           : can_run && !ends_with(word, ".so") ? LAUNCH_FILE
-           : ends_with(word, ".py")             ? LAUNCH_PYTHON
-                                                : LAUNCH_NONE;
+    if (ends_with(word, ".json") && !(can_run && begins_as_program(word))) {
+        return LAUNCH_NATIVE;
+    }
+    if (can_run && !ends_with(word, ".so")) {
+        return LAUNCH_FILE;
+    }
+    return ends_with(word, ".py") ? LAUNCH_PYTHON : LAUNCH_NONE;
 }
 
 /* --- the environment ------------------------------------------------------ */

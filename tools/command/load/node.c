@@ -140,9 +140,10 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
 /* Returns why an adapter of raftsim is missing, or NULL for another word. */
 static const char *why_missing(const char *word)
 {
-    return strcmp(word, "libraft") == 0 ? LIBRAFT_MISSING
-           : strcmp(word, "etcd") == 0  ? ETCD_MISSING
-                                        : NULL;
+    if (strcmp(word, "libraft") == 0) {
+        return LIBRAFT_MISSING;
+    }
+    return strcmp(word, "etcd") == 0 ? ETCD_MISSING : NULL;
 }
 
 static enum exit_code choose(const char *word,

@@ -387,11 +387,15 @@ void report_print_json(const struct report *report, FILE *out)
         sim_json_put_text(json, "description", report->scenario->description);
     }
     sim_json_put_seed(json, "seed", result->seed);
-    sim_json_put_text(json, "verdict",
-                      report_is_too_idle(report) ? "tested_nothing"
-                      : report->is_allowed       ? "allowed"
-                      : report->differs          ? "not_repeatable"
-                                                 : result_json_verdict(result));
+    const char *verdict = result_json_verdict(result);
+    if (report_is_too_idle(report)) {
+        verdict = "tested_nothing";
+    } else if (report->is_allowed) {
+        verdict = "allowed";
+    } else if (report->differs) {
+        verdict = "not_repeatable";
+    }
+    sim_json_put_text(json, "verdict", verdict);
     sim_json_put_number(json, "exit_code", (uint64_t)report_exit_code(report));
     sim_json_put_hash(json, "hash", result->hash);
     sim_json_put_number(json, "nodes", report->scenario->nodes);
