@@ -136,9 +136,6 @@ static void look_at_clients(struct sim_served *served)
 void sim_served_look(struct sim_served *served, bool undone)
 {
     const struct sim_cluster *cluster = served->progress->cluster;
-    if (!served->on) {
-        return;
-    }
     if (take_state(served) || undone ||
         cluster->busy_until_us > served->since_us) {
         served->since_us = cluster->now_us;

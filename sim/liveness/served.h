@@ -35,8 +35,8 @@ struct sim_served {
 struct sim_served sim_served_new(struct sim_progress *progress,
                                  const struct sim_operator *op);
 
-/* Reports to the checker if clients are not served. Call it after each event;
- * `undone` says that a fault ended in it. */
+/* Reports to the checker if clients are not served. Call it after each event
+ * if `on` is set; `undone` says that a fault ended in it. */
 void sim_served_look(struct sim_served *served, bool undone);
 
 #endif

@@ -1,5 +1,7 @@
 #include "sim/record/queries.h"
 
+#include <string.h>
+
 #include "sim/base/bisect.h"
 
 uint32_t sim_rec_at(const struct sim_recorder *rec, uint32_t node,
@@ -474,7 +476,8 @@ struct sim_set sim_rec_acknowledged(const struct sim_recorder *rec,
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t term = r->view.hard_state.term;
     struct sim_set set = {{0}};
-    struct searched searched[SIM_MAX_NODES + 1] = {{0}};
+    struct searched searched[SIM_MAX_NODES + 1];
+    memset(searched, 0, (rec->n + 1) * sizeof searched[0]);
     const struct rec_record *disk = sim_rec_disk(rec, r->node, record);
     sim_tip entry = sim_log_tree_ancestor(rec->tree, r->tip, index);
     if (disk != NULL && entry != SIM_NO_TIP &&
