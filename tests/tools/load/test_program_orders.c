@@ -279,6 +279,7 @@ Test(program_orders, no_order_of_a_correct_raft_is_held_against_it)
         life = (struct life){
             .seed = seed, .prng = sim_prng_stream(seed, SIM_STREAM_NODE, 1, 1)};
         view_begin(&life.view);
+        life.view.n_commands = seed % 2 == 0 ? 0 : 1 + below(&life, 3);
         for (uint32_t i = 0; i < CHANGES_PER_LIFE; i++) {
             make_change(&life);
             if (below(&life, 2) == 0) {

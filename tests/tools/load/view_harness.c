@@ -11,6 +11,11 @@ static uint64_t term_of(char letter)
     return (uint64_t)(letter - 'a') + 1;
 }
 
+static uint8_t command_at(const struct view_harness *view, size_t index)
+{
+    return (uint8_t)(view->n_commands > 0 ? index % view->n_commands : index);
+}
+
 static bool has_entry(const char *log, struct sim_position entry)
 {
     return entry.index > 0 && entry.index <= strlen(log) &&
@@ -28,7 +33,7 @@ static struct sim_entry *read_log(const struct sim_logs *logs,
         }
         struct sim_entry *entries = sim_calloc(last.index, sizeof *entries);
         for (size_t at = 0; at < last.index; at++) {
-            commands[at] = (uint8_t)(at + 1);
+            commands[at] = command_at(view, at + 1);
             entries[at] = (struct sim_entry){.term = term_of(view->logs[i][at]),
                                              .kind = SIM_ENTRY_COMMAND,
                                              .data = &commands[at],
@@ -114,9 +119,11 @@ void view_add_log(struct view_harness *view, const char *log)
     snprintf(view->logs[view->n_logs++], VIEW_LOG_SIZE, "%s", log);
 }
 
-static void put_log(struct sim_json_writer *line, const struct variables *old,
+static void put_log(struct sim_json_writer *line,
+                    const struct view_harness *view,
                     const struct variables *now)
 {
+    const struct variables *old = &view->reported;
     const char *list = now->log + now->n_dropped;
     size_t same = 0;
     bool has_moved = sim_position_compare(old->snapshot, now->snapshot) != 0;
@@ -136,7 +143,7 @@ static void put_log(struct sim_json_writer *line, const struct variables *old,
     }
     sim_json_open_list(line, "append");
     for (; list[same] != '\0'; same++) {
-        uint8_t command = (uint8_t)(now->n_dropped + same + 1);
+        uint8_t command = command_at(view, now->n_dropped + same + 1);
         sim_json_open_object(line, NULL);
         sim_json_put_number(line, "term", term_of(list[same]));
         sim_json_put_bytes(line, "command", &command, 1);
@@ -160,7 +167,7 @@ void view_look(struct view_harness *view, const struct variables *now,
     sim_json_open_list(&line, "sent_to");
     sim_json_put_number(&line, NULL, sent_to);
     sim_json_close_list(&line);
-    put_log(&line, &view->reported, now);
+    put_log(&line, view, now);
     sim_json_close_object(&line);
     sim_json_put_end(&line);
     view->reported = *now;
@@ -178,7 +185,8 @@ void view_log(const struct view_harness *view, char log[VIEW_LOG_SIZE])
     const struct program_log *shown = &view->node.log;
     for (size_t i = 0; i < shown->n_entries; i++) {
         const struct sim_entry *entry = &shown->entries[i];
-        bool is_in_place = entry->size == 1 && entry->data[0] == i + 1;
+        bool is_in_place =
+            entry->size == 1 && entry->data[0] == command_at(view, i + 1);
         log[i] = (char)(is_in_place ? 'a' + entry->term - 1 : '?');
     }
     log[shown->n_entries] = '\0';

@@ -30,6 +30,8 @@ struct view_harness {
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
     char committed[VIEW_LOG_SIZE];
+    /* The commands repeat after so many entries, as reads do, unless it is 0. */
+    size_t n_commands;
 };
 
 void view_begin(struct view_harness *view);

@@ -406,6 +406,22 @@ static bool may_lead(const struct program_node *node)
            (node->base.type->shows & SIM_SHOWS_ROLE) == 0;
 }
 
+/* Returns whether a snapshot has moved before its entries were dropped. The log
+ * then seems to grow by as many entries, which repeat its last ones. */
+static bool shifts_old_entries(const struct program_log *log)
+{
+    const struct program_change *change = &log->change;
+    const uint64_t shift = change->snapshot.index - log->snapshot.index;
+    bool repeats = change->has_snapshot &&
+                   change->snapshot.index > log->snapshot.index &&
+                   change->n_entries >= shift;
+    for (uint64_t i = 0; repeats && i < shift; i++) {
+        repeats = program__are_same_entries(
+            &log->entries[log->n_entries - shift + i], &change->entries[i]);
+    }
+    return repeats;
+}
+
 /* Returns whether the change could be all that a thread has to do. */
 static bool is_whole_change(const struct program_node *node,
                             const struct sight *sight)
@@ -437,10 +453,7 @@ static bool is_whole_change(const struct program_node *node,
         return (change->has_grown && change->from > node->commit) ||
                is_known_log(node, change);
     }
-    /* A snapshot has moved, and the old entries seem to follow it. */
-    return !change->has_snapshot || log->snapshot.index == log->n_entries ||
-           !program__are_same_entries(&log->entries[log->snapshot.index],
-                                      &change->entries[0]);
+    return !shifts_old_entries(log);
 }
 
 /* Returns whether the node applies an entry that the change may have brought.
