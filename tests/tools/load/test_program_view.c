@@ -145,6 +145,26 @@ Test(program_view, half_a_compaction_counts_at_rest)
     COUNTS("L 2 2 aabb 4", "L 2 2 aabb 4 4", "L 2 2 aabb???? 4");
 }
 
+Test(program_view, a_leader_has_to_commit_the_entry_of_its_snapshot)
+{
+    static struct view_harness view;
+    for (uint64_t commit = 2; commit <= 3; commit++) {
+        view_begin(&view);
+        look(&view, "L 1 2 aaa 2");
+        view_look(&view,
+                  &(struct variables){.role = SIM_LEADER,
+                                      .term = 1,
+                                      .vote = VIEW_SELF,
+                                      .log = "aaa",
+                                      .n_dropped = 3,
+                                      .commit = commit,
+                                      .snapshot = {.term = 1, .index = 3}},
+                  true, SIM_NONE);
+        cr_expect_eq(view.node.commit, commit);
+        view_end(&view);
+    }
+}
+
 Test(program_view, entries_that_conflict_with_a_snapshot_count_at_rest)
 {
     COUNTS("F 2 0 aaaa 2", "F 2 0 AAAa 2 3 *", "F 2 0 aaaa 2");

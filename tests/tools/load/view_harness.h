@@ -30,7 +30,7 @@ struct view_harness {
     char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
     size_t n_logs;
     char committed[VIEW_LOG_SIZE];
-    /* The commands repeat after so many entries, as reads do, unless it is 0. */
+    /* Unless this is 0, the commands repeat after so many entries. */
     size_t n_commands;
 };
 

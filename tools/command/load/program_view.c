@@ -23,6 +23,7 @@
 /* An answer says this about its step, beside the log. */
 struct sight {
     struct node_state state; /* The Raft's variables have this state. */
+    uint64_t commit;         /* It is UINT64_MAX unless they show it. */
     bool is_unfinished;      /* The node says that a thread is in a change. */
     bool is_syncing;         /* The node waits for its disk. */
     bool may_wait_in_change; /* It does so, and cannot say "unfinished". */
@@ -216,6 +217,9 @@ static struct sight read_sight(const struct program_answer *answer)
                           node->options.n_nodes);
     }
     sight.state.role = read_role(answer, sight.state);
+    sight.commit = node->program->shows_variables
+                       ? program__number(json, answer->top, "commit")
+                       : UINT64_MAX;
     if (answer->input->kind != SIM_INPUT_START) {
         sight.is_unfinished = program__is_true(json, answer->top, "unfinished");
         sight.is_syncing = node->last_sync > node->last_synced ||
@@ -434,9 +438,9 @@ static bool is_whole_change(const struct program_node *node,
         return false;
     }
     /* The index and the term of a snapshot may be two variables, and half of a
-     * new pair may name a stale entry. A leader has none. */
-    if (change->has_snapshot && node->role != SIM_LEADER &&
-        sight->is_unfinished &&
+     * new pair may name a stale entry. A leader has committed none. */
+    if (change->has_snapshot && sight->is_unfinished &&
+        (node->role != SIM_LEADER || change->snapshot.index > sight->commit) &&
         !node->logs.is_committed(&node->logs, change->snapshot)) {
         return false;
     }
@@ -512,12 +516,10 @@ uint64_t program__commit_that_counts(const struct program_node *node,
 
 /* Takes the commit index of a program that shows its variables, and applies the
  * entries up to it. */
-static void take_commit(const struct program_answer *answer)
+static void take_commit(struct program_node *node, const struct sight *sight)
 {
-    struct program_node *node = answer->node;
     struct program_log *log = &node->log;
-    uint64_t commit = program__commit_that_counts(
-        node, program__number(answer->json, answer->top, "commit"));
+    uint64_t commit = program__commit_that_counts(node, sight->commit);
     /* Some Rafts take the leader's commit index, however short their log is. */
     commit = commit < log->n_entries ? commit : log->n_entries;
     node->commit = commit > log->snapshot.index ? commit : log->snapshot.index;
@@ -534,6 +536,6 @@ void program__take_view(const struct program_answer *answer)
     take_state(node, &sight);
     take_log(answer, &sight);
     if (node->program->shows_variables) {
-        take_commit(answer);
+        take_commit(node, &sight);
     }
 }
