@@ -43,7 +43,7 @@ else
   raft_installed = both_libraries('raftsim_raft', raft_sources,
     link_args: '-Wl,--version-script,' + raft_map,
     link_depends: raft_map,
-    version: meson.project_version(),
+    version: raft_soversion + '.1.0', # The file's name begins with the soname.
     soversion: raft_soversion,
     kwargs: raft_arguments,
   )

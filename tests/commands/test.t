@@ -503,6 +503,8 @@ That finds a stall which does not repeat.
   FAILED: 1 cause in 60 runs (--node ../build/tests/variants/logged-twice.so)
   [1]
   $ cmp one.json all.json
+  $ sed 's/"raftsim":"[^"]*"/"raftsim":"0.1.0"/' 2.json >older.json
+  $ raftsim merge 1.json older.json 3.json --json all.json >/dev/null; cmp one.json all.json
   $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
   2
 

@@ -75,6 +75,7 @@ fi
 "$raftsim" sweep failures/no-progress.json --seeds 1..26 --shard 1/2 \
     --json shard-1.json >told 2>&1 || true
 is_in '"kind":"progress.not_recovered_in_time"' shard-1.json
+is_in '"raftsim":"0.1.0"' failures/shard-2.json
 sed 's|failures/no-progress|no-progress|g' shard-1.json >renamed.json
 "$raftsim" merge renamed.json failures/shard-2.json --json merged >told || true
 is_in '"complete":true,"runs":26,"failed":26' merged

@@ -6,6 +6,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/report/field_rows.h"
+#include "tools/command/report/release.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/batches.h"
 #include "tools/command/subcommands/sweep/report.h"
@@ -445,7 +446,7 @@ static const char *refuse(struct sweep_report *report, const cJSON *object)
     }
     if (!json_number(json_member(object, "version"), &version) ||
         version != SWEEP_FORMAT_VERSION || command == NULL ||
-        strcmp(command, RAFTSIM_VERSION) != 0) {
+        !release_is_readable(command)) {
         return "a report of another version of raftsim than " RAFTSIM_VERSION;
     }
     return read_report(report, object) ? NULL : "a damaged report";

@@ -4,6 +4,7 @@
 
 #include "tools/command/cli/input.h"
 #include "tools/command/report/field_rows.h"
+#include "tools/command/report/release.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define FORMAT "raftsim test"
@@ -253,8 +254,8 @@ bool test_verdict_parse(struct test_verdict *verdict, const char *path,
     json_make_plain(object);
     if (file_kind_of(text, size) != FILE_VERDICT) {
         problem = "not a report of 'raftsim test', as the first one is";
-    } else if (object != NULL && strcmp(json_text_or_empty(object, "raftsim"),
-                                        RAFTSIM_VERSION) != 0) {
+    } else if (object != NULL &&
+               !release_is_readable(json_text_or_empty(object, "raftsim"))) {
         problem =
             "a report of another version of raftsim than " RAFTSIM_VERSION;
     } else if (!read_verdict(verdict, object)) {
