@@ -13,18 +13,19 @@ jobs:
   raftsim:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4.2.2
+      - uses: actions/checkout@v5.0.0
         with:
           persist-credentials: false
       - uses: OWNER/raftsim/tools/ci@REVISION
       - run: sh -ec "$RAFT_BUILD"
       - run: raftsim test --node "$RAFT_NODE"
-          --start-from git --json test.json --junit junit.xml
-      - uses: actions/upload-artifact@v4.4.3
+          --start-from git --json test.json --junit junit.xml --html raftsim-report
+      - uses: actions/upload-artifact@v6.0.0
         if: always()
         with:
           name: raftsim
           path: |
             test.json
             junit.xml
+            raftsim-report
             raftsim-failures

@@ -21,9 +21,9 @@ raftsim:
   script:
     - sh -ec "$RAFT_BUILD"
     - raftsim test --node "$RAFT_NODE"
-      --start-from git --json test.json --junit junit.xml
+      --start-from git --json test.json --junit junit.xml --html raftsim-report
   artifacts:
     when: always
-    paths: [test.json, junit.xml, raftsim-failures]
+    paths: [test.json, junit.xml, raftsim-report, raftsim-failures]
     reports:
       junit: junit.xml
