@@ -1,4 +1,4 @@
-/* Reads the calls and answers in a trace (tools/manual/traces.md). */
+/* Reads the calls and answers in a trace (sim/trace/RECORDS.md). */
 #include "tools/command/subcommands/history/formats.h"
 
 static bool take_call(struct operations *operations,
