@@ -1,13 +1,21 @@
-template = custom_target('template',
-  input: '../nodes/template.py',
-  output: 'template.c',
-  command: [find_program('cli/embed.py'), '@INPUT@', 'help_template_text'],
-  capture: true,
-)
+# The programs that 'raftsim help' writes out.
+samples = []
+foreach name, file : {
+  'template': '../nodes/template.py',
+  'example': '../nodes/python/example/my_raft.py',
+  'example_node': '../nodes/python/example/my_node.py',
+}
+  samples += custom_target(name,
+    input: file,
+    output: name + '.c',
+    command: [find_program('cli/embed.py'), '@INPUT@', 'help_' + name + '_text'],
+    capture: true,
+  )
+endforeach
 
 subdir('view')
 
-command_sources = [template, view_sources]
+command_sources = [samples, view_sources]
 subdir('cli')
 subdir('process')
 subdir('load')

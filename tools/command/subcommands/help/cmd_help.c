@@ -47,8 +47,9 @@ static const struct help_line description[] = {
 
 static const struct help_line examples[] = {
     {NULL, "Test a Raft in Python:"},
-    {"raftsim help template > my_raft.py", NULL},
-    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
+    {"raftsim help example > my_raft.py", NULL},
+    {"raftsim help example-node > my_node.py", NULL},
+    {"raftsim test --node my_node.py --runs 70", NULL},
     {NULL, "Run a shipped scenario with seed 7:"},
     {"raftsim run leader-crash --seed 7", NULL},
     {NULL, "Run ten thousand seeds on all processors:"},

@@ -11,6 +11,6 @@ static void print_template(FILE *out)
 
 const struct help_page help_template = {
     .name = "template",
-    .purpose = "a small Raft in Python that --node runs, to copy and change",
+    .purpose = "a small Raft in Python that speaks the protocol, to copy",
     .verbatim = print_template,
 };

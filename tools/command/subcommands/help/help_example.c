@@ -1,0 +1,27 @@
+/* The Raft of the tutorial, and its file for the Python kit. */
+#include "tools/command/cli/help.h"
+
+/* cli/embed.py makes these from the files in tools/nodes/python/example. */
+extern const char help_example_text[], help_example_node_text[];
+
+static void print_raft(FILE *out)
+{
+    fputs(help_example_text, out);
+}
+
+static void print_node(FILE *out)
+{
+    fputs(help_example_node_text, out);
+}
+
+const struct help_page help_example = {
+    .name = "example",
+    .purpose = "a Raft with threads and sockets, to save as my_raft.py",
+    .verbatim = print_raft,
+};
+
+const struct help_page help_example_node = {
+    .name = "example-node",
+    .purpose = "the file with which --node runs that Raft",
+    .verbatim = print_node,
+};
