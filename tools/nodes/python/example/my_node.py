@@ -8,7 +8,8 @@ class MyNode(raftsim.Node):
     election_timeout = ELECTION_TIMEOUT_S
 
     def start(self) -> None:
-        self.raft = Raft(self.me, {node: self.address(node) for node in self.nodes})
+        addresses = {node: ("127.0.0.1", 9000 + node) for node in self.nodes}
+        self.raft = Raft(self.me, addresses)
         self.raft.serve()
 
     def state(self) -> tuple[str, int, int | None, list[tuple[int, str]], int]:
