@@ -11,8 +11,9 @@ REFUSED = "refused"
 LARGE_FILES = ("A file cannot grow beyond 256 MiB: `EFBIG`. Even its holes take "
                "raftsim's memory.")
 HEAD = """\
-[Probes](../../tests/probes/table.txt) compare each kit with Linux. An *accusation* can
-fail correct code, a *miss* can pass wrong code, and a *refusal* does not run it.
+[Probes](../../tests/probes/table.txt) compare each kit with Linux. The last column says
+what a difference can do. An *accusation* means that correct code may fail, a *miss* that
+wrong code may pass, and a *refusal* that raftsim does not run such code.
 
 | kit | difference | effect |
 |---|---|---|"""
@@ -31,8 +32,9 @@ DIFFERENCES = [
     # Files.
     Difference(ALL, MISS, "Creating a file or a folder makes its missing parents.",
                {"creating_in_a_missing_folder": "ok, ok"}),
-    Difference(PYTHON, MISS, "So do `rename` and `link`, and so does creating a file in "
-               "an open folder that was removed.",
+    Difference(PYTHON, MISS,
+               "`rename` and `link` also make missing parents, and a file can be "
+               "created in an open folder that was removed.",
                {"naming_in_a_missing_folder": "ok, ok",
                 "removed_folder_stays_empty": "ok, ok"}),
     Difference(PYTHON, MISS, "`.`, `..` and a final `/` are removed from a path before "
@@ -50,11 +52,13 @@ DIFFERENCES = [
                "that is overwritten is never torn."),
     Difference(ALL, MISS, "While a node starts, an `fsync` takes no time and does not "
                "fail."),
-    Difference(ALL, MISS, "A process that ends after an error of the disk leaves none "
-               "of the changes that it made since it last waited."),
-    Difference(PYTHON, MISS, "The `flush` of a map syncs its whole file. A statement of "
-               "SQLite waits for another's sync, and never finds the database locked by "
-               "it. After an error of the disk, all statements fail."),
+    Difference(ALL, MISS,
+               "If a process ends after a disk error, the changes that it made since "
+               "it last blocked are all lost."),
+    Difference(PYTHON, MISS,
+               "The `flush` of a map syncs its whole file. While one SQLite statement "
+               "syncs, others wait, and do not find the database locked. After a disk "
+               "error, all statements fail."),
     Difference(PYTHON, ACCUSATION, "Before Python 3.13, `shelve` uses `dbm.dumb`, which "
                "a kill can corrupt."),
     Difference(ALL, REFUSAL, "There are no symbolic links.",
@@ -83,8 +87,9 @@ DIFFERENCES = [
     Difference(ALL, MISS, "Only a cut or a power failure loses a keep-alive."),
     Difference(ALL, MISS, "Descriptors and free ports do not run out, and the "
                "connections of a killed process do not keep its port in `TIME_WAIT`."),
-    Difference(GO, MISS, "While a node starts, a dial to another node succeeds at once, "
-               "and connects when that listens."),
+    Difference(GO, MISS,
+               "While a node starts, a dial to another node succeeds at once, and "
+               "connects when that node listens."),
     Difference(GO, REFUSAL, "`Socketpair`, `Dup3`, `mmap`, `epoll`, `sendmsg`, "
                "`recvmsg` and a `poll` that waits are not simulated.",
                {"pair_of_streams": REFUSED, "pair_of_datagrams": REFUSED,
@@ -125,13 +130,15 @@ DIFFERENCES = [
                "compare.",
                {"missing_errors_for_arguments": "(0, False, 0, 0)",
                 "missing_comparison_in_a_requeue": "0"}),
-    Difference(NATIVE, MISS, "Limits, priorities, affinities and `mlock` have no effect. "
-               "Threads do not switch at a free lock of Rust."),
+    Difference(NATIVE, MISS,
+               "Limits, priorities, affinities and `mlock` have no effect. In Rust, "
+               "taking a free lock never switches threads."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),
     Difference(ALL, MISS, "Computing takes no time, and threads switch only where they "
                "block or lock, so races between other statements are not found."),
-    Difference(PYTHON, ACCUSATION, "A `while` loop is taken for a busy wait after 30,000 "
-               "turns, or 3 million if it counts, and goes on only with the next event."),
+    Difference(PYTHON, ACCUSATION,
+               "A `while` loop is treated as a busy wait after 30,000 turns, or after "
+               "3 million if it has a counter. It is then paused until the next event."),
     Difference(GO, ACCUSATION, "`Getpid`, `Getuid` and `Umask` of `x/sys/unix` give "
                "the real values, so a run that uses them may not repeat."),
     Difference(PYTHON, MISS, "gRPC's channels do not share connections, and a call "

@@ -34,14 +34,15 @@ const struct help_line program_answer_keys[] = {
      "Number: its longest sleep or timeout so far, if that has grown. With it, "
      "raftsim can recognise a livelock early."},
     {"leads", "Boolean, in place of `role` if no more is known."},
-    {"commit", "Number: the commit index. It counts if `shows` has it, or the "
-               "answer to the very first `start`."},
+    {"commit",
+     "Number: the commit index. It is used only if `shows` lists it, or if "
+     "the answer to the very first `start` has it."},
     {"applied", "Number, in place of `apply`: the last applied index."},
     {"unfinished",
      "Boolean: a thread may be in the middle of a change, because it holds a "
-     "lock, waits for the disk or is held up. A half-made change counts only "
-     "when the node has let the world depend on it, or when a restart recovers "
-     "it."},
+     "lock, waits for the disk or is held up. raftsim then counts a "
+     "half-made change only once something outside the node depends on it, "
+     "or a restart recovers it."},
     {"sent_to", "List of the nodes to which it has written in this step."},
     {"ready",
      "List of the ids of reads that may now be answered from what is applied."},
@@ -60,8 +61,9 @@ const struct help_line program_answer_keys[] = {
     {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
                  "or installed, and optionally `keep_from` and any `data`."},
     {"store", "List of changes of its own data."},
-    {"sync", "Number that grows: makes all changes so far durable, and is "
-             "answered by `synced`."},
+    {"sync",
+     "Number, larger than the previous one: asks to make all changes so far "
+     "durable. The input `synced` tells when they are."},
     {"warning", "String: an error that the Raft has survived, such as \"a "
                 "thread ended with OSError\". Traces and the explanation of a "
                 "stall show it."},

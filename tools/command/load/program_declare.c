@@ -69,12 +69,15 @@ const struct help_line program_declaration_keys[] = {
      "then scaled so that they fit the scenario."},
     {"min_nodes", "Number: the smallest cluster in portable runs, such as "
                   "those of 'raftsim test'."},
-    {"max_nodes", "Number: the largest, where a scenario has a choice."},
-    {"max_commands", "Number: about how many a portable run sends at most."},
+    {"max_nodes",
+     "Number: the largest cluster, in scenarios that choose among several "
+     "sizes."},
+    {"max_commands",
+     "Number: roughly the most commands that a portable run sends."},
     {"max_value_bytes", "Number: the largest value in portable runs."},
     {"max_command_bytes",
-     "Number, from 5: in every run, the program gets a stand-in of this size "
-     "for each longer command or written value."},
+     "Number, at least 5: in every run, a longer command or written value is "
+     "replaced by a stand-in of this size."},
     {"watches",
      "Boolean: when a failure is replayed, some inputs have `\"watch\": "
      "true`, and their answers have `watched`."},

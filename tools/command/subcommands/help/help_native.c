@@ -13,50 +13,61 @@ static const struct help_line description[] = {
 
 static const struct help_line keys[] = {
     {"command",
-     "Required: how a node starts, also after a crash. It is split at spaces "
-     "outside of quotes, without a shell. Paths count from the file's folder, "
-     "and a program without a `/` is looked for on the `PATH`."},
-    {"election_timeout_ms", "Required: the server's `[shortest, longest]`. "
-                            "Scenarios are scaled to them."},
+     "Required: the command that starts a node, also after a crash. No shell "
+     "runs it; it is split at spaces outside of quotes. Paths are relative "
+     "to the folder of the JSON file, and a program without a `/` is looked "
+     "for on the `PATH`."},
+    {"election_timeout_ms",
+     "Required: the server's election timeouts, as `[shortest, longest]`. "
+     "raftsim scales the timing of its faults to them."},
     {"addresses",
-     "Required: a list of each `HOST:PORT` at which other nodes reach a node. "
-     "A host is an address of IPv4, or a name, which only this list resolves. "
-     "A host that only one node has leads there with any port."},
-    {"nodes", "`[least, most]` of the cluster's size, up to 9 (default: 3 or "
-              "more)."},
+     "Required: a list of each `HOST:PORT` at which other nodes reach a "
+     "node. A host is an IPv4 address or a name, and names that are not in "
+     "this list do not resolve. If a node has a host to itself, all ports of "
+     "that host reach the node."},
+    {"nodes",
+     "The sizes of cluster that the server supports, as `[least, most]`, up "
+     "to 9 (default: 3 or more)."},
     {"environment",
-     "An object of variables. Of the real ones, the program gets only "
-     "`LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the node's number."},
-    {"files", "An object of paths and their texts, such as a configuration. "
-              "They are on each node's disk before its first start."},
+     "An object with environment variables. From your own environment, the "
+     "program gets only `LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the node's "
+     "number."},
+    {"files",
+     "An object with the path and the text of each file, such as a "
+     "configuration. These files are on each node's disk before its first "
+     "start."},
     {"state", "`true` if the program has glue that shows its state."},
     {"shows_vote", "`false` if the glue cannot show the vote."},
     {"snapshots", "`true` if the glue shows snapshots."},
     {"max_command_length",
-     "The most characters that the server takes in a command or `{value}`, "
-     "from 14. Without it, they have up to 340 in tests, and more if a "
-     "scenario has values of over 64 bytes. If a test fails, raftsim looks "
-     "for such a limit, and prints it in place of the failure."},
-    {"leases", "`true` if the server reads by lease. Tests then keep the "
-               "monotonic clocks together."},
+     "The length of the longest command or `{value}` that the server "
+     "accepts, at least 14. Without this key, a test sends up to 340 "
+     "characters, and a scenario with values of over 64 bytes sends more. If "
+     "a test fails only because the server has such a limit, raftsim prints "
+     "the limit in place of the failure."},
+    {"leases",
+     "`true` if the server reads by lease. Tests then do not let the nodes' "
+     "monotonic clocks drift apart."},
     {"client.protocol",
      "`redis`, `http`, or `lines` for one line in each direction."},
     {"client.port", "A string with the port for clients (default: that of the "
                     "first address)."},
     {"client.pipelines",
-     "`true` if a server for Redis takes a request before it has "
-     "answered the one before. Replies that are out of order then "
-     "fail."},
-    {"client.write", "A request with `{key}` and `{value}`, which any node may "
-                     "get (default for Redis: `SET {key} {value}`)."},
+     "For Redis: `true` if the server accepts a request before it has "
+     "answered the previous one. A reply that is out of order then fails the "
+     "run."},
+    {"client.write",
+     "The request that writes, with `{key}` and `{value}`. Clients send it "
+     "to any node (default for Redis: `SET {key} {value}`)."},
     {"client.read",
-     "A request with `{key}` (default for Redis: `GET {key}`). The value may "
-     "stand anywhere in the reply, but must not be encoded."},
+     "The request that reads, with `{key}` (default for Redis: `GET {key}`). "
+     "The value may stand anywhere in the reply, but must not be encoded."},
     {"form.first",
-     "For a cluster that forms by joining: the turn of node 1. The nodes take "
-     "their turns once, in order and without faults. Each run begins with the "
-     "disks after that, which are cached in `$XDG_CACHE_HOME/raftsim/formed`."},
-    {"form.others", "The turn of each other node."},
+     "For a cluster whose nodes have to join it: what node 1 does in its "
+     "turn. raftsim forms the cluster once, without faults, by giving each "
+     "node a turn in order. Every run then begins with the resulting disks, "
+     "which are cached in `$XDG_CACHE_HOME/raftsim/formed`."},
+    {"form.others", "What each other node does in its turn."},
     {"form.turn_ms", "The length of a turn (default: four of the longest "
                      "election timeouts)."},
     {"comment", "Any text."},
@@ -64,64 +75,79 @@ static const struct help_line keys[] = {
 };
 
 static const struct help_line request[] = {
-    {"request", "The command of Redis, the method and path of HTTP, or the "
-                "line."},
+    {"request",
+     "The command for Redis, the method and path for HTTP, or the line for "
+     "`lines`."},
     {"headers", "For HTTP: a list of headers, such as `Host: kv.example`. "
                 "They replace raftsim's, except for `Content-Length`."},
-    {"body", "For HTTP: the body. Unless a header gives its type, that is JSON "
-             "if it begins with `{`, `[` or `\"`, and else plain text."},
+    {"body",
+     "For HTTP: the body. Unless a header gives its type, it is sent as JSON "
+     "if it begins with `{`, `[` or `\"`, and otherwise as plain text."},
     {"ok",
-     "A pattern, as in the shell, of the reply that means success. A reply of "
-     "HTTP is its status and body, as in `200 done`; redirects are not "
-     "followed. A string of Redis is its size and text, as in `$2 no`. After "
-     "any other reply, or none, a write may still take effect. A late reply "
-     "counts: clients hang up after ten of the longest election timeouts, but "
-     "32 of each node wait for a hundred (default for Redis: "
-     "`+OK`, and any string for a read; for HTTP: `2?? *`)."},
-    {"missing", "A pattern of a read's reply if the key has no value (default "
-                "for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
-    {"refused", "A list of patterns of replies after which a write certainly "
-                "has no effect."},
+     "A shell pattern that matches the reply to a successful request "
+     "(default for Redis: `+OK`, and any string for a read; for HTTP: `2?? "
+     "*`). An HTTP reply is matched as its status and body, such as `200 "
+     "done`, and redirects are not followed. A Redis string is matched as "
+     "its size and text, such as `$2 no`. After any other reply, or none, a "
+     "write may still take effect. Clients wait for ten of the longest "
+     "election timeouts. Up to 32 clients of each node wait ten times as "
+     "long, so that late replies are checked too."},
+    {"missing",
+     "A pattern that matches the reply to a read of a key without a value "
+     "(default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
+    {"refused",
+     "A list of patterns for replies which mean that a write certainly has "
+     "no effect."},
     {NULL, NULL},
 };
 
 static const struct help_line turn[] = {
-    {"command", "The node starts only in its turn, with this command. Without "
-                "it, the usual one runs from the beginning."},
-    {"ask_itself", "A request in the protocol of `client`, which the node gets "
-                   "in its turn, up to eight times until the reply is `ok`."},
-    {"ask_first", "Such a request to node 1, after that. `{node}` is still the "
-                  "node whose turn it is."},
+    {"command",
+     "The command that starts the node when its turn comes. Without this "
+     "key, the node starts at the beginning, with the usual command."},
+    {"ask_itself",
+     "A request that raftsim sends to the node in its turn, in the protocol "
+     "of `client`. It is tried up to eight times, until the reply matches "
+     "`ok`."},
+    {"ask_first",
+     "A request that raftsim then sends to node 1, in the same way. `{node}` "
+     "is still the node whose turn it is."},
     {NULL, NULL},
 };
 
 static const struct help_line placeholders[] = {
     {"{node}",
-     "The node's number, from 1. Placeholders work in commands, addresses, the "
-     "port, files, values of variables and requests, but not in patterns. "
-     "Braces stay as they are in JSON, and in such as `[0-9]{3}`, "
-     "`${home}` and `%d{yyyy}`."},
+     "The node's number, from 1. Placeholders work in commands, addresses, "
+     "the port, files, values of variables and requests, but not in "
+     "patterns. Other braces stay as they are, such as those of JSON, "
+     "`[0-9]{3}`, `${home}` and `%d{yyyy}`."},
     {"{nodes}", "The number of nodes."},
-    {"{7000+node}", "A sum; also such as `{node-1}` and `{5000+10*node}`."},
-    {"{all(,)TEXT}", "`TEXT` for each node, with the separator that is in the "
-                     "parentheses, as in `{all(,)127.0.0.1:{7000+node}}`."},
+    {"{7000+node}",
+     "The result of the sum. `{node-1}` and `{5000+10*node}` work too."},
+    {"{all(,)TEXT}",
+     "`TEXT` once for each node, joined by the separator in the parentheses, "
+     "as in `{all(,)127.0.0.1:{7000+node}}`."},
     {"{peers(,)TEXT}", "The same for each other node."},
     {"{key}", "In a client's request: the key."},
     {"{value}", "In a write: the value, a word of letters and digits."},
-    {"{literal:node}", "`{node}`, and likewise any other text in braces."},
+    {"{literal:node}",
+     "The text `{node}` itself. This works for any text that has to stay in "
+     "braces."},
     {NULL, NULL},
 };
 
 static const struct help_line glue[] = {
     {"state FROM",
-     "Write the line `ROLE TERM VOTE COMMIT`, such as `leader 3 1 17`; then "
-     "`snapshot INDEX TERM` if there is one; then `INDEX TERM TEXT` for each "
-     "entry from the index `FROM` on, which may be far beyond the log; and "
-     "then `.`. `TEXT` is anything that contains the entry's command. Until "
-     "the Raft has recovered its state, write only the `.`."},
-    {"propose WORD", "Make the leader append the word, which you may wrap. Do "
-                     "not let that hold up the next line. With a `client`, "
-                     "this line does not come."},
+     "Write the line `ROLE TERM VOTE COMMIT`, such as `leader 3 1 17`. If "
+     "there is a snapshot, write `snapshot INDEX TERM`. Then write `INDEX "
+     "TERM TEXT` for each entry from the index `FROM` on, where `TEXT` is "
+     "anything that contains the entry's command. `FROM` may be far beyond "
+     "the end of the log. Finish with a line that holds only `.`. Until the "
+     "Raft has recovered its state, write only the `.`."},
+    {"propose WORD",
+     "Make the leader append the word, which you may wrap. Go on reading "
+     "lines without waiting for the commit. With a `client`, this line does "
+     "not come."},
     {"compact", "Take a snapshot, or ignore the line."},
     {NULL, NULL},
 };

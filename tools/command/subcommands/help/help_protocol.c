@@ -25,22 +25,28 @@ static const struct help_line inputs[] = {
              "Forget the node, and answer `{}`."},
     {"synced", "With a `storage`: the sync with the number `sync` and all "
                "earlier ones are durable."},
-    {"ready", "With `calls`: something has arrived, timed out or been synced. "
-              "`ready` is as in a reply, and `done` is a flat list of tickets "
-              "and their results."},
-    {"read", "With the feature `reads`: a client wants to read, by a lease if "
-             "`lease` is true. Reject it now, or put its `id` into `ready` or "
-             "`refused`, now or later. For a `service`, it has the string "
-             "`key` instead."},
+    {"ready",
+     "With `calls`: something has arrived, timed out or been synced. `ready` "
+     "is the same list as in the reply to a call, and `done` is a flat list "
+     "of tickets and their results."},
+    {"read",
+     "With the feature `reads`: a client wants to read, by a lease if "
+     "`lease` is true. Either reject the read now, or put its `id` into "
+     "`ready` or `refused` in this answer or a later one. With a `service`, "
+     "the input has the string `key`, and you answer in `results`."},
     {"write", "With a `service`: a client sets the string `key` to `value`, "
               "a string of hexadecimal digits."},
     {"change",
-     "With `members`: change to the object `members`. Unless `joint` is true, "
-     "at most one voter differs. It is repeated until the log has them."},
-    {"transfer", "With `transfer`: the node `to` is to lead; 0 means any."},
+     "With `members`: change to the object `members`. Unless `joint` is "
+     "true, at most one voter differs. The input is repeated until the log "
+     "has these members."},
+    {"transfer",
+     "With `transfer`: transfer the leadership to the node `to`, or to any "
+     "node if that is 0."},
     {"snapshot",
-     "With `snapshots`: take one at the applied `index`, now, later or never, "
-     "and keep the entries from the index `keep_from` on."},
+     "With `snapshots`: take a snapshot at `index`, which is applied, and "
+     "keep the entries from the index `keep_from` on. You may do so later, "
+     "or not at all."},
     {NULL, NULL},
 };
 
@@ -63,8 +69,10 @@ static const struct help_line start[] = {
      "Only a program that has declared gets this key and those below."},
     {"members",
      "Object: the cluster's first `voters` and `learners`, as lists of nodes."},
-    {"catch_up", "Boolean: this setting of the scenario. `lease_reads` and the "
-                 "numbers `snapshot_every` and `snapshot_keep` are others."},
+    {"catch_up",
+     "Boolean: the scenario's setting of this name. `lease_reads` and the "
+     "numbers `snapshot_every` and `snapshot_keep` are passed in the same "
+     "way."},
     {"snapshot", "Object, if raftsim has stored one: its `index`, `term`, "
                  "`members` and `data`. `log` begins after it."},
     {"data", "Object, with a `storage`: for each stored key, a list of the "
