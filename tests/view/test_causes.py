@@ -72,6 +72,12 @@ FAILURES = {
                    {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
         "expect": {"progress_within": "1s"},
     },
+    "long-stall": {
+        "duration": "200ms", "workload": {"clients": 0}, "network": {"duplicate": "30%"},
+        "faults": [FIRST, write("30ms", 1, "a"),
+                   {"at": "90ms", "crash": 2, "lost_writes": "all", "for": "10ms"}],
+        "expect": {"progress_within": "30s"},
+    },
     "no-majority": {
         "duration": "500ms", "faults": [{"at": "10ms", "crash": [1, 2]}],
         "expect": {"commits_at_least": 5, "progress_within": "never"},
@@ -98,6 +104,14 @@ DEFECTS = {
         "faults": [{"at": "10ms", "expire_timer": 1}, {"at": "11ms", "expire_timer": 1}],
     },
 }
+
+# This share of the timeline's pixels is nearly black.
+DARK_SHARE = """(() => {
+  const { width, height } = diagram;
+  const { data } = diagram.getContext("2d").getImageData(0, 0, width, height);
+  const isDark = (_, i) => i % 4 === 0 && data[i] < 100 && data[i + 2] < 100;
+  return data.filter(isDark).length / (width * height);
+})()"""
 
 needs_mutants = unittest.skipIf(MUTANTS is None, "the mutants are not built")
 
@@ -206,6 +220,22 @@ class Causes(unittest.TestCase):
         self.assertNotIn(way, self.texts("#story p"))
         self.page.press("v")
         self.assertIn(way, self.texts("#story p"))
+
+    def test_the_messages_of_a_long_stall_are_pale_and_counted(self):
+        self.open("long-stall")
+        self.page.press("v")
+        self.assertEqual(labels.faults(self.page), [])
+        self.assertLess(self.page.evaluate(DARK_SHARE), 0.02)
+        words = self.page.evaluate("diagram.words.map((one) => one.text).join('|')")
+        self.assertRegex(words, r"\|\d,\d\d\d messages in [\d.]+ s")
+
+    def test_the_button_of_the_view_that_is_shown_is_pressed(self):
+        self.open("stall")
+        self.assertEqual(self.texts("[aria-pressed=true]"), ["Cause"])
+        for name in "Timeline", "Timeline", "Cause", "Cause":
+            self.page.evaluate(f"document.getElementById('to-{name.lower()}').click()")
+            self.assertEqual(self.texts("[aria-pressed=true]"), [name])
+            self.assertEqual(self.texts(".card") != [], name == "Cause")
 
     def test_terms_that_are_neighbours_in_a_log_differ_in_colour(self):
         self.open("stall-in-term-7")

@@ -3,6 +3,7 @@
 import { secondsOf, ticksOf } from "view/axis";
 import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
+import { nameCrowd } from "view/crowds";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
 import { FONT, nameTroubles, paintRoles, paintTroubles, paintWords, paintWrites } from "view/lanes";
@@ -139,7 +140,7 @@ export class Diagram {
       paintTroubles(pen, scene, lane);
     }
     this.#paintFailure(pen);
-    paintMessages(pen, scene, this.index);
+    const crowds = paintMessages(pen, scene, this.index);
     for (const lane of scene.lanes) {
       paintRoles(pen, scene, lane);
       paintWrites(pen, scene, lane);
@@ -156,6 +157,7 @@ export class Diagram {
       nameTroubles(pen, scene, lane);
     }
     this.#paintEvents(pen);
+    crowds.forEach((crowd) => nameCrowd(pen, scene, crowd));
     if (this.requests.operations.count > 0) {
       paintClients(pen, scene, this.requests, this.clientsTop, CLIENTS);
     }

@@ -54,6 +54,7 @@ export function buildHelp() {
       "that was committed"],
     ["lines", "messages; thin ones are heartbeats and answers. With a cross: lost. Dashed: " +
       "overtaken by a later one. Dotted: arrived once more"],
+    ["pale stripes", "messages that are too many to draw; zoom in to see each"],
     ["numbers", "the steps of the story"],
     ["1 to 9", "hide or show that node"],
   ].flatMap(([term, text]) => [make("dt", term), make("dd", text)]);

@@ -173,12 +173,11 @@ export function paintWords(pen, scene, lane) {
       scene.labels.write(pen, text, ys.map((y) => [x, y]), colour, theme.paper);
     }
   };
-  for (const mark of [...scene.marks].reverse()) {
-    if (mark.node === lane.node) {
-      const words = changesOf(past, mark.record).map((change) => change.text);
-      const isWrong = mark.breach || mark.record === scene.failed;
-      tell(mark.record, words.join("; "), isWrong ? theme.wrong : theme.ink);
-    }
+  const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();
+  for (const record of new Set(marks.map((mark) => mark.record))) {
+    const words = changesOf(past, record).map((change) => change.text);
+    const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.breach);
+    tell(record, words.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of MANY) {
     for (let i = last; i >= first && last - first <= steps; i--) {

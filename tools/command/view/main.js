@@ -17,7 +17,7 @@ import { chooseColours } from "view/theme";
 const ROUTINE = ["append_response", "pre_vote_response", "read_response", "install_response"];
 
 /** What can be done without the timeline. */
-const ANYWHERE = ["view", "side", "help"];
+const ANYWHERE = ["view", "cause", "side", "help"];
 
 export class Page {
   /** @param {import("view/records").RunData} data */
@@ -109,7 +109,8 @@ export class Page {
   /** @param {"cause" | "timeline"} view */
   showView(view) {
     document.body.dataset.view = view;
-    get("view").textContent = view === "cause" ? "Timeline" : "Cause";
+    get("to-cause").ariaPressed = `${view === "cause"}`;
+    get("to-timeline").ariaPressed = `${view === "timeline"}`;
     this.layOut();
     if (view === "cause") {
       get("story").scrollTop = 0;
@@ -244,6 +245,8 @@ export class Page {
     /** @type {Record<string, () => void>} */
     const commands = {
       view: () => this.showView(this.showsCause || get("view").hidden ? "timeline" : "cause"),
+      cause: () => this.showView("cause"),
+      timeline: () => this.showView("timeline"),
       side: () => document.querySelector("aside")?.toggleAttribute("hidden"),
       previous: () => this.step(-1, 0),
       next: () => this.step(1, 0),

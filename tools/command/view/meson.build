@@ -8,6 +8,7 @@ foreach name : [
   'cause',
   'chips',
   'clients',
+  'crowds',
   'diagram',
   'dom',
   'evidence',

@@ -4,6 +4,7 @@
  * overtaken by a later one is dashed.
  */
 
+import { crowdsOf, paintCrowd } from "view/crowds";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -136,6 +137,9 @@ function arrow(pen, { x0, y0, x1, y1 }, size) {
 }
 
 /**
+ * Returns the crowds that it has drawn. Votes form their own, so that an election is not
+ * lost among other messages.
+ *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
  * @param {MessageIndex} index
@@ -144,14 +148,26 @@ export function paintMessages(pen, scene, index) {
   const { window, past, theme } = scene;
   const { messages, names, nodes } = past.run;
   /** @type {number[]} */
-  const seen = [];
-  let routine = 0;
+  const shown = [];
   index.each(window.from_us, window.to_us, (message) => {
-    if (!scene.hiddenKinds.has(names.message[messages.kind[message]])) {
-      seen.push(message);
-      routine += STYLES[index.style[message]].routine ? 1 : 0;
+    if (
+      !scene.hiddenKinds.has(names.message[messages.kind[message]]) &&
+      scene.laneOf[messages.from[message]] && scene.laneOf[messages.to[message]]
+    ) {
+      shown.push(message);
     }
   });
+  const crowds = [true, false].flatMap((areVotes) =>
+    crowdsOf(scene, shown.filter((message) => (index.style[message] === VOTE) === areVotes)));
+  const isCrowded = new Uint8Array(messages.count);
+  for (const crowd of crowds) {
+    paintCrowd(pen, scene, crowd);
+    crowd.messages.forEach((message) => (isCrowded[message] = 1));
+  }
+  const seen = shown.filter((message) => !isCrowded[message] || messages.arrived[message] === 0);
+  const routine = seen.filter((message) => STYLES[index.style[message]].routine).length;
+  /** @type {Set<number>} */
+  const drawn = new Set();
   const leavesOut = seen.length > MANY && routine < seen.length;
   const links = Math.max(nodes * (nodes - 1), 1);
   const gap = seen.length > MANY ? Math.max((window.width * links) / MANY, 3) : 0.5;
@@ -173,6 +189,7 @@ export function paintMessages(pen, scene, index) {
       continue;
     }
     last[key] = line.x0;
+    drawn.add(message);
     const path = line.lost
       ? lostOnes
       : index.late[message] && seen.length <= MANY
@@ -199,15 +216,18 @@ export function paintMessages(pen, scene, index) {
   pen.lineWidth = 1.2;
   pen.strokeStyle = theme.wrong;
   pen.stroke(lostOnes);
+  pen.globalAlpha = weight;
+  paintRepeats(pen, scene, drawn);
   pen.globalAlpha = 1;
-  paintRepeats(pen, scene);
+  return crowds;
 }
 
 /**
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene
+ * @param {Set<number>} drawn Only these messages get their twins, besides earlier ones.
  */
-function paintRepeats(pen, scene) {
+function paintRepeats(pen, scene, drawn) {
   const { window, past, theme } = scene;
   const { repeats, messages, records } = past.run;
   pen.strokeStyle = theme.ink;
@@ -215,11 +235,10 @@ function paintRepeats(pen, scene) {
   pen.beginPath();
   for (let i = 0; i < repeats.count; i++) {
     const time_us = records.time_us[past.stepRecords[repeats.step[i]]];
-    const line = lineOf(scene, repeats.message[i]);
+    const message = repeats.message[i];
+    const isEarlier = messages.end_us[message] < window.from_us;
+    const line = drawn.has(message) || isEarlier ? lineOf(scene, message) : null;
     if (line !== null && time_us >= window.from_us) {
-      if (messages.left_us[repeats.message[i]] > window.to_us) {
-        break;
-      }
       pen.moveTo(line.x0, line.y0);
       pen.lineTo(window.x(time_us), line.y1);
     }
