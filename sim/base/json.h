@@ -8,9 +8,8 @@
  * reported at once, in the order in which they stand in it. Duplicate keys are
  * for the reader of an object to find; look-ups give the first.
  *
- * What it does not: texts over SIM_JSON_MAX_BYTES (or what the caller says),
- * values nested deeper than SIM_JSON_MAX_DEPTH, and strings with a NUL in them
- * are refused.
+ * What it does not: texts over SIM_JSON_MAX_BYTES, values nested deeper than
+ * SIM_JSON_MAX_DEPTH, and strings with a NUL in them are refused.
  */
 #ifndef SIM_JSON_H
 #define SIM_JSON_H
@@ -22,8 +21,12 @@
 
 #include "sim/base/text.h"
 
-/* Nobody writes more by hand; both keep a hostile file cheap. */
-#define SIM_JSON_MAX_BYTES ((size_t)8 << 20)
+/* Every file that raftsim reads has this limit, so that a position in it fits
+ * into 32 bits, also with a zero after its end. */
+#define SIM_JSON_MAX_BYTES ((size_t)UINT32_MAX - 1)
+#define SIM_JSON_TOO_LARGE "the file is too large: the limit is 4 GiB"
+
+/* This limit bounds the recursion. */
 #define SIM_JSON_MAX_DEPTH 64u
 
 /* Up to here a number is the same integer for every reader of JSON: 2^53 - 1 */
@@ -84,10 +87,6 @@ static inline bool sim_json_same_key(const char *a, const char *b)
 /* Reads `text` (`size` bytes), which must outlive `json`. False if it is not
  * JSON, with the problem noted. Close it in both cases. */
 bool sim_json_open(struct sim_json *json, const char *text, size_t size);
-
-/* The same for texts that no hand has written, of up to `most` bytes. */
-bool sim_json_open_large(struct sim_json *json, const char *text, size_t size,
-                         size_t most);
 
 /* The same for what a program printed, of any size. Its strings may hold a NUL
  * or half of a surrogate pair, which are read as U+FFFD. */

@@ -140,6 +140,7 @@ enum scenario_fit scenario__quantity(const char *text,
             return SCENARIO_NO_QUANTITY;
         }
     }
+    text += *text == ' ' ? 1 : 0; /* raftsim itself prints "1.5 s". */
     while (unit->name != NULL && strcmp(text, unit->name) != 0) {
         unit++;
     }

@@ -29,13 +29,38 @@
   $ scenario | refused raftsim check /nowhere/x.json - | sort
   raftsim: /nowhere/x.json: No such file or directory
   standard input: ok
-  $ refused raftsim check - < <(head -c 67108865 /dev/zero)
-  raftsim: standard input: larger than 8 MiB, the limit for a scenario
+
+## Of many problems, the first are printed, and --json has all
+
+  $ scenario "$(seq -f '"key%g": 1' -s , 1000)" >many.json
+  $ refused raftsim check many.json | sed -n '$p;$='
+  many.json: 980 more messages are not shown
+  21
+  $ raftsim check many.json --json | grep -o pointer | wc -l
+  1000
+  [2]
+
+## A space may stand before a unit, as raftsim prints it
+
+  $ hash() { scenario "$1" | raftsim run - --json | members hash; }
+  $ keys='"network": {"delay": "1.5ms", "drop": "2%", "bandwidth": "10MB/s"}, "workload": {"rate": "50/s"}'
+  $ [ "$(hash "$keys")" = "$(hash "$(sed 's/\([0-9]\)\([mM%/]\)/\1 \2/g' <<<"$keys")")" ]
+  $ scenario '"network": {"delay": "1  ms"}' | refused raftsim check - | pick -o 'is not a duration'
+  is not a duration
+
+## The native kit's file is not taken for a scenario
+
+  $ echo '{"command": "./server", "addresses": []}' | refused raftsim check -
+  standard input:1:1: this is a server's file for the native kit, not a scenario; use 'raftsim test --node FILE'
 
 ## A want of memory is not a mistake in the file
 
   $ { printf '['; yes '[],' | head -n 1600000; printf '[]]'; } >large.json
   $ unless_sanitized
   $ (ulimit -v 100000 && raftsim check - <large.json)
+  raftsim: out of memory
+  [3]
+  $ truncate -s 1G large.json; (ulimit -v 100000 && raftsim check large.json)
+  raftsim: large.json: the file does not fit into memory
   raftsim: out of memory
   [3]

@@ -60,8 +60,8 @@ So are reports and saved failures.
   $ printf "$mark8{é}" | refused run | sed s/é/e-acute/
   x.json:1:2: found 'e-acute', where JSON expects a key in quotation marks
   $ sweep good.json --seeds 1..2 --json r.json >/dev/null
-  $ head -c 200 r.json >s.json; refused raftsim merge s.json
-  raftsim: s.json: this file is cut off: its end is missing
+  $ head -c 26 r.json >s.json; refused raftsim merge s.json
+  s.json:1:27: the file ends here, where JSON expects a key in quotation marks
   $ refused raftsim replay good.json
   good.json:1:1: this is not a saved failure; to run a scenario, use 'raftsim run'
   $ refused raftsim good.json

@@ -1,6 +1,6 @@
 Saved failures are read back, however long the run was.
 
-## A failure of twice the size that a scenario may have is replayed and explained (long)
+## A failure of more than 8 MiB is replayed and explained (long)
 
   $ slow
   $ echo '{"description": "long", "duration": "300s", "expect": {"commits_at_least": 9000000}}' >long.json
@@ -14,4 +14,4 @@ Saved failures are read back, however long the run was.
   at least 9000000 commits
   [1]
   $ refused raftsim check f/long-1.json
-  raftsim: f/long-1.json: larger than 8 MiB, the limit for a scenario
+  f/long-1.json:1:1: this is a saved failure, not a scenario; use 'raftsim replay'

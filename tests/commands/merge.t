@@ -112,11 +112,11 @@ Good both times, but not in the same way.
   $ for file in nowhere good.json /dev/null; do refused raftsim merge $file; done
   raftsim: nowhere: No such file or directory
   raftsim: good.json: not a report of raftsim sweep (--json)
-  raftsim: /dev/null: not a report of raftsim sweep (--json)
+  /dev/null:1:1: the file is empty
   $ cat a a >b; refused raftsim merge b
-  raftsim: b: not a report of raftsim sweep (--json)
-  $ head -c 300 a >b; refused raftsim merge b
-  raftsim: b: this file is cut off: its end is missing
+  b:2:1: found '{', where JSON expects the end of the file
+  $ head -c 20 a >b; refused raftsim merge b
+  b:1:11: this string has no closing quotation mark: the file ends within it
   $ sed 's/"version":1/"version":2/' a >b; refused raftsim merge a b
   raftsim: b: a report of another version of raftsim than * (glob)
   $ sed 's/"raftsim":"[^"]*/&9/' a >b; refused raftsim merge a b

@@ -58,6 +58,7 @@ foreach name, folder : {
   'file_kinds': source,
   'history_files': source,
   'measure': source,
+  'odd_files': source,
 }
   test(name, python, args: [files('test_' + name + '.py'), raftsim, folder],
     depends: command_needs,

@@ -311,7 +311,7 @@ It is a violation if the log stays like that.
 
   $ wrong() { settings black_box -e "$1"; error "${@:2}"; }
   $ wrong 's/300\],/300]/'
-  line 4: this is not valid JSON. A comma or a quote may be missing or extra, here or in the line before.
+  mine.json:4:3: found '"', where JSON expects ',' or '}'
   $ wrong '1c[1]
   > 2,$d'
   the file is not an object of JSON
@@ -388,14 +388,13 @@ A server that takes no write may as well be broken, so that fails, with its last
   400 ". No write has worked in this run, which a wrong port
   [1]
 
-## Settings may have a byte order mark and CR LF
+## Settings may have a byte order mark and CR LF, or be UTF-16
 
   $ settings black_box; run short.json | pick '^hash' >plain
   $ settings black_box -e '1s/^/\xef\xbb\xbf/; s/$/\r/'; run short.json | pick '^hash' | cmp - plain
   $ settings black_box -e '1s/^/\xef\xbb\xbf/; s/$/\r/; s/300\],/300]/'; error
-  line 4: this is not valid JSON. A comma or a quote may be missing or extra, here or in the line before.
-  $ iconv -t UTF-16 $native/black_box.json >mine.json; error
-  the file is not text in UTF-8
+  mine.json:4:3: found '"', where JSON expects ',' or '}'
+  $ iconv -t UTF-16 $native/black_box.json >mine.json; run short.json | pick '^hash' | cmp - plain
 
 ## Mistakes in the glue are named
 

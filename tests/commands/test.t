@@ -526,8 +526,8 @@ That finds a stall which does not repeat.
   raftsim: 1.json: one of its shards is in another report too; give each shard once
   $ check --node $tick --runs 62 --shard 2/2 --json 2.json >/dev/null; refused raftsim merge 1.json 2.json
   raftsim: 2.json: its test had other options (--runs, --start-from, --set, --rules, --allow) than those of the other reports
-  $ head -c 300 1.json >cut.json; refused raftsim merge cut.json
-  raftsim: cut.json: a damaged report
+  $ head -c 300 1.json >cut.json; refused raftsim merge cut.json | cut -d : -f 1,2
+  cut.json:1
   $ scenario >s.json; refused raftsim merge 1.json s.json
   raftsim: s.json: not a report of 'raftsim test', as the first one is
 

@@ -33,7 +33,7 @@ static bool read_report(struct sweep_report *report, const char *path)
 {
     size_t size = 0;
     *report = (struct sweep_report){0};
-    char *text = input_read_any(path, REPORT_MAX_BYTES, "report", &size);
+    char *text = input_read_any(path, &size);
     bool good = text != NULL && sweep_report_parse(report, path, text, size);
     free(text);
     return good;

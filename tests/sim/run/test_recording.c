@@ -307,8 +307,8 @@ Test(recording, each_stream_has_its_track)
     sim_recording_free(recording);
 }
 
-/* A scenario is never so large; a million steps are. */
-Test(recording, a_long_run_is_read_where_that_is_asked_for)
+/* The decisions of a long run take many megabytes. */
+Test(recording, a_long_run_is_read)
 {
     const size_t n = 1000000;
     struct sim_recording *recording = sim_recording_new();
@@ -325,15 +325,8 @@ Test(recording, a_long_run_is_read_where_that_is_asked_for)
     sim_recording_write(recording, &writer);
     sim_json_close_object(&writer);
     sim_recording_free(recording);
-    cr_assert_gt(writer.size, SIM_JSON_MAX_BYTES);
-    cr_assert(!sim_json_open(&json, writer.text, writer.size));
-    sim_json_close(&json, &problems);
-    cr_assert_eq(problems.count, 1);
-    cr_assert_not_null(strstr(problems.items[0].message, "than 8 MiB"));
-    sim_scenario_problems_free(&problems);
-
-    cr_assert(sim_json_open_large(&json, writer.text, writer.size,
-                                  4 * SIM_JSON_MAX_BYTES));
+    cr_assert_gt(writer.size, (size_t)8 << 20);
+    cr_assert(sim_json_open(&json, writer.text, writer.size));
     recording = sim_recording_read(&json, sim_json_top(&json));
     sim_json_close(&json, &problems);
     cr_assert_eq(problems.count, 0);

@@ -61,6 +61,9 @@ static const struct form {
     [FILE_MEASURED_PAGE] = {"a page of 'raftsim measure'",
                             "; open it in a browser",
                             {"<!doctype html>\n<!-- raftsim measure*"}},
+    [FILE_NATIVE] = {"a server's file for the native kit",
+                     "; use 'raftsim test --node FILE'",
+                     {NULL}},
 };
 
 /* A file of JSON has the kind of the first row that its first object matches.
@@ -82,6 +85,9 @@ static const struct sign {
     {FILE_SHRUNK, "description", "Shrunk from *", NULL},
     {FILE_SHRUNK, "description", "Not shrunk. From *", NULL},
     {FILE_SHRUNK, "description", "What is left of *", NULL},
+    /* Users write this file. */
+    {FILE_NATIVE, "command", "*", "addresses"},
+    {FILE_NATIVE, "command", "*", "election_timeout_ms"},
 };
 
 #define N_SIGNS (sizeof signs / sizeof *signs)

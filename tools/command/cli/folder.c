@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
 #include "sim/base/text.h"
@@ -48,18 +49,24 @@ bool folder_stems(const char *folder, const char *suffix,
     return list(folder, suffix, strlen(suffix), names);
 }
 
+bool folder_is_json_name(const char *name)
+{
+    const char *ending = strrchr(name, '.');
+    return ending != NULL && strcasecmp(ending, ".json") == 0;
+}
+
 bool folder_json_files(const char *folder, struct arguments *names)
 {
     struct arguments all;
     *names = (struct arguments){0};
-    if (!folder_list(folder, ".json", &all)) {
+    if (!folder_list(folder, "", &all)) {
         return false;
     }
     for (size_t i = 0; i < all.count; i++) {
         char *path = sim_format("%s/%s", folder, all.argv[i]);
         struct stat file;
         /* A broken link stays in the list, so that its reader reports it. */
-        if (all.argv[i][0] != '.' &&
+        if (all.argv[i][0] != '.' && folder_is_json_name(all.argv[i]) &&
             (stat(path, &file) != 0 || S_ISREG(file.st_mode))) {
             arguments_add(names, "%s", all.argv[i]);
         }

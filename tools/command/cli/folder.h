@@ -15,7 +15,10 @@ bool folder_list(const char *folder, const char *suffix,
 bool folder_stems(const char *folder, const char *suffix,
                   struct arguments *names);
 
-/* Does the same for the files that a folder of scenarios or of saved failures
+/* Returns whether the name ends with ".json", in small or capital letters. */
+bool folder_is_json_name(const char *name);
+
+/* Lists the files that a folder of scenarios or of saved failures
  * stands for: its regular .json files that are not hidden. */
 bool folder_json_files(const char *folder, struct arguments *names);
 

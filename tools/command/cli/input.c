@@ -10,54 +10,16 @@
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/base/utf8.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/text_file.h"
+
+/* So many problems of a file are printed, which fit on a screen. */
+#define MAX_PROBLEMS 20u
 
 const char *input_name(const char *path)
 {
     return strcmp(path, "-") == 0 ? "standard input" : path;
-}
-
-/* Returns the stream's bytes, to be freed, or NULL with errno set. */
-static char *read_all(FILE *stream, size_t most, size_t *size)
-{
-    char *text = NULL;
-    size_t capacity = 0;
-    size_t got;
-    *size = 0;
-    errno = 0;
-    do {
-        text = sim_grow(text, &capacity, *size + 4096, 1);
-        got = fread(text + *size, 1, capacity - *size, stream);
-        *size += got;
-        if (*size > most) {
-            errno = EFBIG;
-            break;
-        }
-    } while (got > 0);
-    if (ferror(stream) != 0 || *size > most) {
-        free(text);
-        return NULL;
-    }
-    text[*size] = '\0'; /* The last read left room for this. */
-    return text;
-}
-
-static char *read_file(const char *path, size_t most, size_t *size)
-{
-    if (strcmp(path, "-") == 0) {
-        return read_all(stdin, most, size);
-    }
-    FILE *stream = fopen(path, "rb");
-    if (stream == NULL) {
-        return NULL;
-    }
-    char *text = read_all(stream, most, size);
-    int error = errno;
-    fclose(stream);
-    errno = error;
-    return text;
 }
 
 static void print_problem(FILE *out, const char *name,
@@ -71,80 +33,66 @@ static void print_problem(FILE *out, const char *name,
     fprintf(out, "%s\n", problem->message);
 }
 
-/* --- UTF-16, as Windows PowerShell writes it with '>' --------------------- */
-
-/* Returns the position of the high byte in each pair, 0 or 1, or -1 if the text
- * is not UTF-16. Without a byte order mark, it has to begin with ASCII. */
-static int utf16_high_byte(const unsigned char *text, size_t size)
+char *input_read_any(const char *path, size_t *size)
 {
-    if (size < 2) {
-        return -1;
-    }
-    if ((text[0] == 0xff && text[1] == 0xfe) ||
-        (text[0] != 0 && text[0] < 0x80 && text[1] == 0)) {
-        return 1;
-    }
-    return (text[0] == 0xfe && text[1] == 0xff) ||
-                   (text[0] == 0 && text[1] != 0 && text[1] < 0x80)
-               ? 0
-               : -1;
-}
-
-/* Takes over the text, and returns it as UTF-8. Other text is unchanged. */
-static char *from_utf16(char *text, size_t *size)
-{
-    const unsigned char *bytes = (const unsigned char *)text;
-    int high = utf16_high_byte(bytes, *size);
-    if (high < 0) {
-        return text;
-    }
-    char *converted = sim_calloc(*size / 2 * 3 + 1, 1);
-    size_t end = 0;
-    uint32_t before = 0; /* It keeps the first half of a surrogate pair. */
-    for (size_t i = 0; i + 1 < *size; i += 2) {
-        uint32_t code = (uint32_t)bytes[i + (size_t)high] << 8 |
-                        bytes[i + 1 - (size_t)high];
-        if (before != 0 && code >= 0xdc00 && code <= 0xdfff) {
-            end -= 3;
-            code = 0x10000 + ((before - 0xd800) << 10) + (code - 0xdc00);
-        }
-        before = code >= 0xd800 && code <= 0xdbff ? code : 0;
-        end += sim_utf8_put(converted + end, code);
-    }
-    free(text);
-    *size = end;
-    return converted;
-}
-
-char *input_read_any(const char *path, size_t most, const char *what,
-                     size_t *size)
-{
-    const char *name = input_name(path);
-    char *text = read_file(path, most, size);
+    char *text = text_file_read(path, size);
     int error = errno;
-    if (text == NULL && errno == EFBIG) {
-        fprintf(stderr,
-                "raftsim: %s: larger than %zu MiB, the limit for a %s\n", name,
-                most >> 20, what);
-    } else if (text == NULL) {
-        fprintf(stderr, "raftsim: %s: %s\n", name, strerror(errno));
+    if (text == NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", input_name(path),
+                error == EFBIG    ? SIM_JSON_TOO_LARGE
+                : error == ENOMEM ? "the file does not fit into memory"
+                                  : strerror(error));
+    }
+    if (text == NULL && error == ENOMEM) {
+        sim_out_of_memory();
     }
     errno = error;
-    return text == NULL ? NULL : from_utf16(text, size);
+    return text;
 }
 
 void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out)
 {
-    for (uint32_t i = 0; i < problems->count; i++) {
+    uint32_t shown =
+        problems->count > MAX_PROBLEMS + 1 ? MAX_PROBLEMS : problems->count;
+    for (uint32_t i = 0; i < shown; i++) {
         print_problem(out, input_name(path), &problems->items[i]);
     }
+    if (shown < problems->count) {
+        fprintf(out, "%s: %u more messages are not shown\n", input_name(path),
+                (unsigned)(problems->count - shown));
+    }
+}
+
+bool input_is_json(const char *path, const char *text, size_t size)
+{
+    struct sim_json json;
+    struct sim_scenario_problems problems;
+    bool good = sim_json_open(&json, text, size);
+    sim_json_close(&json, &problems);
+    input_print_problems(path, &problems, stderr);
+    sim_scenario_problems_free(&problems);
+    return good;
+}
+
+cJSON *input_tree(const char *path, const char *text, size_t size)
+{
+    if (!input_is_json(path, text, size)) {
+        return NULL;
+    }
+    /* cJSON overlooks a byte order mark before a very short text. */
+    size_t mark = strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    cJSON *tree = cJSON_ParseWithLength(text + mark, size - mark);
+    if (tree == NULL) {
+        sim_out_of_memory();
+    }
+    return tree;
 }
 
 char *input_read(const char *path, size_t *size)
 {
-    char *text = input_read_any(path, SIM_JSON_MAX_BYTES, "scenario", size);
+    char *text = input_read_any(path, size);
     if (text == NULL && errno == ENOENT) {
         shipped_suggest(path);
         errno = ENOENT;

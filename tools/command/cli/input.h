@@ -1,9 +1,11 @@
-/* Scenario files as a command line names them: read, parsed, complained of. */
+/* Reads the files that a command line names, and prints what is wrong with
+ * them. Every file of JSON goes through here, so all get the same messages. */
 #ifndef TOOLS_INPUT_H
 #define TOOLS_INPUT_H
 
 #include "sim/scenario/scenario.h"
 
+#include <cjson/cJSON.h>
 #include <stdio.h>
 
 /* The text of a file. */
@@ -31,15 +33,20 @@ struct sim_scenario *input_try(const char *text, size_t size,
                                const uint64_t *seed,
                                struct sim_scenario_problems *problems);
 
-/* Prints what is wrong within a file, as above. */
+/* Prints what is wrong within a file, as above. Of many problems, it prints the
+ * first ones and counts the others. */
 void input_print_problems(const char *path,
                           const struct sim_scenario_problems *problems,
                           FILE *out);
 
-/* The bytes of any file ("a report"), up to a size; as input_read(). UTF-16 is
- * converted to UTF-8. */
-char *input_read_any(const char *path, size_t most, const char *what,
-                     size_t *size);
+/* Returns the bytes of any file, as input_read() does for a scenario. */
+char *input_read_any(const char *path, size_t *size);
+
+/* Returns whether the file's text is JSON, and prints the mistake if not. */
+bool input_is_json(const char *path, const char *text, size_t size);
+
+/* Returns the text as a tree, to be deleted, or NULL after that message. */
+cJSON *input_tree(const char *path, const char *text, size_t size);
 
 /* How messages call the file: the path, or "standard input". */
 const char *input_name(const char *path);

@@ -25,5 +25,6 @@ command_sources += files(
   'shipped.c',
   'tally.c',
   'terminal.c',
+  'text_file.c',
   'wall_clock.c',
 )

@@ -16,14 +16,17 @@
 
 static bool is_one(struct sim_json *json, const struct input_text *text)
 {
-    return sim_json_open_large(json, text->bytes, text->size,
-                               ARTIFACT_MAX_BYTES) &&
+    return sim_json_open(json, text->bytes, text->size) &&
            sim_json_member(json, sim_json_top(json), "format") != NULL &&
            sim_json_member(json, sim_json_top(json), "failure") != NULL;
 }
 
 bool artifact_is_one(const struct input_text *text)
 {
+    /* A damaged one is still one, so that its reader names the damage. */
+    if (file_kind_of(text->bytes, text->size) == FILE_FAILURE) {
+        return true;
+    }
     struct sim_json json;
     bool is = is_one(&json, text);
     sim_json_close(&json, NULL);
@@ -245,11 +248,6 @@ static void read_all(struct sim_json *json, const char *path,
     }
 }
 
-char *artifact_input(const char *path, size_t *size)
-{
-    return input_read_any(path, ARTIFACT_MAX_BYTES, "failure", size);
-}
-
 bool artifact_parse(const char *path, const struct input_text *text,
                     struct artifact *artifact)
 {
@@ -262,8 +260,7 @@ bool artifact_parse(const char *path, const struct input_text *text,
                 input_name(path), file_kind_name(kind), file_kind_use(kind));
         return false;
     }
-    if (sim_json_open_large(&json, text->bytes, text->size,
-                            ARTIFACT_MAX_BYTES)) {
+    if (sim_json_open(&json, text->bytes, text->size)) {
         read_all(&json, path, artifact);
     }
     sim_json_close(&json, &problems);
@@ -277,7 +274,7 @@ bool artifact_read(const char *path, struct artifact *artifact)
 {
     struct input_text text;
     *artifact = (struct artifact){.text = NULL};
-    char *bytes = artifact_input(path, &text.size);
+    char *bytes = input_read_any(path, &text.size);
     if (bytes == NULL) {
         return false;
     }

@@ -28,9 +28,6 @@
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
 
-/* A run of a million steps takes about 70 MiB. */
-#define ARTIFACT_MAX_BYTES ((size_t)256 << 20)
-
 /* It holds a saved failure that was read from its file. */
 struct artifact {
     struct failure failure;
@@ -87,10 +84,6 @@ const char *artifact_name(const char *file, size_t *size);
 /* Reads a saved failure. Returns false after printing on stderr what is wrong.
  * The caller clears the artifact in both cases. */
 bool artifact_read(const char *path, struct artifact *artifact);
-
-/* Returns the file's bytes, as input_read() does. A caller that also accepts
- * scenarios uses this and artifact_parse() in place of artifact_read(). */
-char *artifact_input(const char *path, size_t *size);
 
 /* Returns whether the text is meant as a saved failure, not as a scenario. */
 bool artifact_is_one(const struct input_text *text);

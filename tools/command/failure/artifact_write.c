@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,6 +21,9 @@
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
 #include "tools/command/load/program.h"
+
+/* Longer decisions are left out. Those of a million steps take about 70 MiB. */
+#define MAX_DECISIONS_BYTES ((size_t)128 << 20)
 
 /* How many of the steps that led to a failure are told. */
 #define STORY_STEPS 40u
@@ -105,7 +109,7 @@ const char *artifact_name(const char *file, size_t *size)
         name = "stdin";
     }
     *size = strlen(name);
-    if (*size > 5 && strcmp(name + *size - 5, ".json") == 0) {
+    if (*size > 5 && strcasecmp(name + *size - 5, ".json") == 0) {
         *size -= 5;
     }
     return name;
@@ -120,7 +124,7 @@ static bool may_hold(const char *path, const char *file,
     if (access(path, F_OK) != 0) {
         return true;
     }
-    char *bytes = artifact_input(path, &text.size);
+    char *bytes = input_read_any(path, &text.size);
     text.bytes = bytes;
     char *expanded = sim_scenario_expand(scenario->bytes, scenario->size, seed);
     bool may = bytes != NULL && artifact_is_of(&text, file, expanded, what);
@@ -294,7 +298,7 @@ static void put_decisions(struct sim_json_writer *writer,
     sim_json_open_object(&decisions, NULL);
     sim_recording_write(recording, &decisions);
     sim_json_close_object(&decisions);
-    if (decisions.size < ARTIFACT_MAX_BYTES / 2) {
+    if (decisions.size < MAX_DECISIONS_BYTES) {
         sim_json_put_raw(writer, "decisions", decisions.text, decisions.size);
     }
     sim_json_writer_clear(&decisions);

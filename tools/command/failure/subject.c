@@ -45,7 +45,7 @@ enum exit_code subject_read(struct subject *subject,
     simulation->explain = true;
     subject->program = line->program;
     subject->path = shipped_find(line->operands[0]);
-    char *bytes = artifact_input(subject->path, &text.size);
+    char *bytes = input_read_any(subject->path, &text.size);
     if (bytes == NULL) {
         if (errno == ENOENT) {
             shipped_suggest(subject->path);

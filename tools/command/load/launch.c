@@ -15,6 +15,9 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/cli/file_kind.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/process/child.h"
 
@@ -60,7 +63,7 @@ enum launch_kind launch_kind_of(const char *word)
         return LAUNCH_FOLDER;
     }
     bool can_run = is_path && S_ISREG(file.st_mode) && access(word, X_OK) == 0;
-    if (ends_with(word, ".json") && !(can_run && begins_as_program(word))) {
+    if (folder_is_json_name(word) && !(can_run && begins_as_program(word))) {
         return LAUNCH_NATIVE;
     }
     if (can_run && !ends_with(word, ".so")) {
@@ -200,9 +203,30 @@ static struct arguments ask_kit(const char *name, const char *folder)
     return words;
 }
 
+/* Returns whether the native kit can parse the file, and prints why if not. The
+ * kit checks its keys. */
+static bool can_be_parsed(const char *path)
+{
+    size_t size = 0;
+    char *text = input_read_any(path, &size);
+    enum file_kind kind = text != NULL ? file_kind_of(text, size) : FILE_OTHER;
+    bool is_other = kind != FILE_OTHER && kind != FILE_NATIVE;
+    if (is_other) {
+        fprintf(stderr, "%s:1:1: this is %s, not %s%s\n", path,
+                file_kind_name(kind), file_kind_name(FILE_NATIVE),
+                file_kind_use(kind));
+    }
+    bool good = text != NULL && !is_other && input_is_json(path, text, size);
+    free(text);
+    return good;
+}
+
 static struct arguments native_words(const char *settings)
 {
     struct arguments words = {0};
+    if (!can_be_parsed(settings)) {
+        return words;
+    }
     char *kit = adapters_file("native/kit", "");
     if (kit == NULL) {
         fprintf(stderr,

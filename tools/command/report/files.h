@@ -5,10 +5,6 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/output.h"
 
-/* A report that is read back may have this size, which is enough for some
- * hundred million seeds. */
-#define REPORT_MAX_BYTES ((size_t)1 << 30)
-
 /* A path is NULL if the file is not wanted, and "-" for standard output. */
 struct report_files {
     const char *json, *junit;

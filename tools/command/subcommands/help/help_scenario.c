@@ -18,11 +18,12 @@ static const struct help_line synopsis[] = {
 };
 
 static const struct help_line description[] = {
-    {NULL, "A scenario is one JSON object. Only \"description\" is required. "
-           "Below, each key ends with its kind of value and its default, in "
-           "brackets. Unknown keys, duplicate keys, wrong types and impossible "
-           "values are errors; 'raftsim check FILE' reports all of them. JSON "
-           "has no comments: write \"comment\": \"text\" in any object."},
+    {NULL,
+     "A scenario is one JSON object. Only \"description\" is required. "
+     "Below, each key ends with its kind of value and its default, in "
+     "brackets. Unknown keys, duplicate keys, wrong types and impossible "
+     "values are errors; 'raftsim check FILE' reports them together. JSON "
+     "has no comments: write \"comment\": \"text\" in any object."},
     {NULL, NULL},
 };
 
@@ -42,7 +43,7 @@ static const struct help_line editors[] = {
 
 static const struct help_line values[] = {
     {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
-                 "the microsecond."},
+                 "the microsecond. A space may stand before any unit."},
     {"chance", "`\"2.5%\"`, `\"300ppm\"`, or the numbers 0 and 1."},
     {"size",
      "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},

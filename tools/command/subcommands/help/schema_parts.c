@@ -33,14 +33,14 @@ static cJSON *parse(const char *json)
 
 #define BELOW_100 "[0-9]{1,2}" DECIMALS(4)
 #define PERCENTILE "0*(100" WHOLE "|" BELOW_100 ")"
-#define BYTES                                                                  \
-    "^[0-9]+(" WHOLE                                                           \
-    "(B|KiB|MiB|GiB)|" DECIMALS(3) "KB|" DECIMALS(6) "MB|" DECIMALS(9) "GB)"
 
 /* clang-format off */
+#define BYTES                                                                  \
+    "^[0-9]+(" WHOLE " ?(B|KiB|MiB|GiB)|" DECIMALS(3) " ?KB|"                  \
+    DECIMALS(6) " ?MB|" DECIMALS(9) " ?GB)"
 #define DURATION                                                               \
-    "[0-9]+(" WHOLE "us|" DECIMALS(3) "ms|" DECIMALS(6) "s|" DECIMALS(7) "m|"  \
-    DECIMALS(8) "h)"
+    "[0-9]+(" WHOLE " ?us|" DECIMALS(3) " ?ms|" DECIMALS(6) " ?s|"             \
+    DECIMALS(7) " ?m|" DECIMALS(8) " ?h)"
 
 static const char *const forms[SIM_FORM_VARIANTS + 1] = {
     [SIM_FORM_FLAG] = "{'type': 'boolean'}",
@@ -53,17 +53,17 @@ static const char *const forms[SIM_FORM_VARIANTS + 1] = {
     [SIM_FORM_SHIFT] =
         "{'type': 'string', 'examples': ['150ms', '-1.5s'], 'pattern': '^-?" DURATION "$'}",
     [SIM_FORM_CHANCE] =
-        "{'anyOf': [{'type': 'string', 'pattern': '^(" PERCENTILE "%|"
-        "0*(1000000|[0-9]{1,6})" WHOLE "ppm)$'}, {'enum': [0, 1]}]}",
+        "{'anyOf': [{'type': 'string', 'pattern': '^(" PERCENTILE " ?%|"
+        "0*(1000000|[0-9]{1,6})" WHOLE " ?ppm)$'}, {'enum': [0, 1]}]}",
     [SIM_FORM_DRIFT] =
-        "{'anyOf': [{'type': 'string', 'pattern': '^0*(" BELOW_100 "%|"
-        "[0-9]{1,6}" WHOLE "ppm)$'}, {'enum': [0]}]}",
+        "{'anyOf': [{'type': 'string', 'pattern': '^0*(" BELOW_100 " ?%|"
+        "[0-9]{1,6}" WHOLE " ?ppm)$'}, {'enum': [0]}]}",
     [SIM_FORM_RATE] =
         "{'type': 'string', 'pattern': '^("
-        "[+]?0*(900" WHOLE "|[0-8]?" BELOW_100 ")%|"
-        "-0*(90" WHOLE "|[0-8]?[0-9]" DECIMALS(4) ")%|"
-        "[+]?0*(9000000|[0-8]?[0-9]{1,6})" WHOLE "ppm|"
-        "-0*(900000|[0-8]?[0-9]{1,5})" WHOLE "ppm)$'}",
+        "[+]?0*(900" WHOLE "|[0-8]?" BELOW_100 ") ?%|"
+        "-0*(90" WHOLE "|[0-8]?[0-9]" DECIMALS(4) ") ?%|"
+        "[+]?0*(9000000|[0-8]?[0-9]{1,6})" WHOLE " ?ppm|"
+        "-0*(900000|[0-8]?[0-9]{1,5})" WHOLE " ?ppm)$'}",
     [SIM_FORM_SIZE] =
         "{'anyOf': [{'type': 'integer', 'minimum': 0},"
         " {'type': 'string', 'pattern': '" BYTES "$'}]}",
@@ -72,7 +72,7 @@ static const char *const forms[SIM_FORM_VARIANTS + 1] = {
         " 'allOf': [{'pattern': '" BYTES "/s$'}, {'pattern': '[1-9]'}]}",
     [SIM_FORM_FREQUENCY] =
         "{'type': 'string', 'allOf': [{'pattern': '^0*(1000000" WHOLE "|"
-        "[0-9]{1,6}" DECIMALS(3) ")/s$'}, {'pattern': '[1-9]'}]}",
+        "[0-9]{1,6}" DECIMALS(3) ") ?/s$'}, {'pattern': '[1-9]'}]}",
     [SIM_FORM_PERCENTILES] =
         "{'type': 'object', 'required': ['0', '100'],"
         " 'propertyNames': {'pattern': '^(comment|" PERCENTILE ")$'},"

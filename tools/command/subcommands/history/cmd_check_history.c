@@ -11,9 +11,6 @@
 #include "tools/command/subcommands/history/number.h"
 #include "tools/command/subcommands/history/verdict.h"
 
-/* Positions in a longer text do not fit into 32 bits. */
-#define MAX_BYTES ((size_t)UINT32_MAX)
-
 /* Prints the text at once, and frees it. */
 static void print(char *text)
 {
@@ -46,7 +43,7 @@ static enum exit_code check(const char *path, struct verdict_options options,
                             bool as_json)
 {
     size_t size = 0;
-    char *text = input_read_any(path, MAX_BYTES, "history", &size);
+    char *text = input_read_any(path, &size);
     if (text == NULL) {
         if (as_json) {
             print(verdict_json_unopened(path, strerror(errno)));

@@ -41,6 +41,11 @@ static enum field field_of(const struct data_value *name)
     return (enum field)field;
 }
 
+bool fields_is_slip(char first)
+{
+    return first == '\'' || first == '/' || (unsigned char)first >= 0xc2;
+}
+
 struct data_reader fields_read(const struct data_value *map,
                                struct fields *fields)
 {
@@ -50,7 +55,9 @@ struct data_reader fields_read(const struct data_value *map,
     *fields = (struct fields){.map = *map};
     while (data_next_pair(&inside, &name, &value)) {
         if (fields->n_all++ == 0) {
-            fields->is_json = name.kind == DATA_STRING;
+            fields->is_json =
+                name.kind == DATA_STRING ||
+                (name.kind == DATA_WORD && fields_is_slip(*name.begin));
         }
         enum field field = field_of(&name);
         if (fields->is_json && name.kind != DATA_STRING) {

@@ -33,6 +33,11 @@ struct fields {
     bool is_json; /* the first name is a string */
 };
 
+/* Returns whether a word that begins so, in place of a field's name, is a
+ * mistake in JSON: a comment, or a quotation mark or a space of another kind.
+ */
+bool fields_is_slip(char first);
+
 /* Returns the reader of the map at its end, or at a problem. */
 struct data_reader fields_read(const struct data_value *map,
                                struct fields *fields);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/json.h"
 #include "tools/command/subcommands/history/events.h"
 
 /* Editors on Windows begin a file with it; `cat` puts it between lines. */
@@ -94,6 +95,27 @@ static const char *name_of(enum format format)
     return "";
 }
 
+/* Refuses a map. If it is JSON but for a comment, or for quotes or spaces of
+ * another kind, that is the cause, and the reader of JSON names it. */
+static bool refuse_map(struct operations *operations,
+                       const struct data_value *map, const char *at,
+                       const char *problem)
+{
+    struct sim_json json;
+    const char *text = map->begin - 1;
+    if (!sim_json_open(&json, text, (size_t)(map->end + 1 - text)) &&
+        json.problems[0].offset < json.size) {
+        const char *slip = text + json.problems[0].offset;
+        if (fields_is_slip(*slip)) {
+            at = slip;
+            problem = json.problems[0].message;
+        }
+    }
+    operations_refuse(operations, at, "%s", problem);
+    sim_json_close(&json, NULL);
+    return false;
+}
+
 static bool take_map(struct operations *operations,
                      const struct data_value *map)
 {
@@ -103,7 +125,7 @@ static bool take_map(struct operations *operations,
     struct fields fields;
     struct data_reader end = fields_read(map, &fields);
     if (end.problem != NULL) {
-        return operations_refuse(operations, end.at, "%s", end.problem);
+        return refuse_map(operations, map, end.at, end.problem);
     }
     enum format format = format_of(&fields);
     if (format == FORMAT_UNKNOWN) {

@@ -6,10 +6,11 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/report/files.h"
+#include "tools/command/runner/key_path.h"
 #include "tools/command/runner/settings.h"
 
 /* The name heads several columns. */
@@ -31,10 +32,10 @@ cJSON *beside_read(const char *operand)
 {
     char *path = shipped_find(operand);
     size_t size = 0;
-    char *text = input_read_any(path, REPORT_MAX_BYTES, "report", &size);
-    cJSON *file = text != NULL ? cJSON_ParseWithLength(text, size) : NULL;
+    char *text = input_read_any(path, &size);
+    cJSON *file = text != NULL ? input_tree(path, text, size) : NULL;
     const cJSON *rows = json_member(file, "rows");
-    if (text != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
+    if (file != NULL && (!cJSON_IsArray(rows) || rows->child == NULL)) {
         refuse(operand, "expected what 'raftsim measure --json' writes: an "
                         "object of JSON with a list of \"rows\"");
         cJSON_Delete(file);

@@ -95,8 +95,7 @@ static bool read_next(struct reports *reports)
         return false;
     }
     reports->path = reports->line->operands[reports->next++];
-    reports->text = input_read_any(reports->path, REPORT_MAX_BYTES, "report",
-                                   &reports->size);
+    reports->text = input_read_any(reports->path, &reports->size);
     if (reports->text != NULL) {
         check_kind(reports);
     }

@@ -230,7 +230,7 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
 static enum exit_code read_input(struct shrinking *shrinking, const char *path)
 {
     struct input_text text;
-    char *bytes = artifact_input(path, &text.size);
+    char *bytes = input_read_any(path, &text.size);
     enum exit_code code = EXIT_BAD_INPUT;
     if (bytes == NULL) {
         return code;

@@ -67,7 +67,7 @@ static bool read_one(const struct sweep_options *options,
 {
     struct artifact artifact;
     struct input_text text;
-    char *bytes = artifact_input(old->path, &text.size);
+    char *bytes = input_read_any(old->path, &text.size);
     if (bytes == NULL) {
         return false;
     }

@@ -452,42 +452,24 @@ static const char *refuse(struct sweep_report *report, const cJSON *object)
     return read_report(report, object) ? NULL : "a damaged report";
 }
 
-/* Returns whether the text ends within a string, a list or an object. */
-static bool is_cut(const char *text, size_t size)
-{
-    size_t depth = 0;
-    bool in_string = false;
-    for (size_t i = 0; i < size; i++) {
-        char byte = text[i];
-        if (in_string) {
-            i += byte == '\\' ? 1 : 0;
-            in_string = byte != '"';
-        } else if (byte == '"') {
-            in_string = true;
-        } else if (byte == '{' || byte == '[') {
-            depth++;
-        } else if ((byte == '}' || byte == ']') && depth > 0) {
-            depth--;
-        }
-    }
-    return in_string || depth > 0;
-}
-
 bool sweep_report_parse(struct sweep_report *report, const char *path,
                         const char *text, size_t size)
 {
     *report = (struct sweep_report){0};
     enum file_kind kind = file_kind_of(text, size);
-    cJSON *object = json_parse(text, size);
-    json_make_plain(object);
-    const char *problem = object == NULL && is_cut(text, size)
-                              ? "this file is cut off: its end is missing"
-                              : refuse(report, object);
-    if (problem != NULL && kind != FILE_OTHER && kind != FILE_REPORT) {
+    if (kind != FILE_OTHER && kind != FILE_REPORT) {
         fprintf(stderr,
                 "raftsim: %s: this is %s, not a report of 'raftsim sweep'%s\n",
                 input_name(path), file_kind_name(kind), file_kind_use(kind));
-    } else if (problem != NULL) {
+        return false;
+    }
+    cJSON *object = input_tree(path, text, size);
+    if (object == NULL) {
+        return false;
+    }
+    json_make_plain(object);
+    const char *problem = refuse(report, object);
+    if (problem != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", input_name(path), problem);
     }
     cJSON_Delete(object);

@@ -249,8 +249,11 @@ bool test_verdict_parse(struct test_verdict *verdict, const char *path,
                         const char *text, size_t size)
 {
     const char *problem = NULL;
-    cJSON *object = cJSON_ParseWithLengthOpts(text, size + 1, NULL, 1);
+    cJSON *object = input_tree(path, text, size);
     *verdict = (struct test_verdict){.node = NULL};
+    if (object == NULL) {
+        return false;
+    }
     json_make_plain(object);
     if (file_kind_of(text, size) != FILE_VERDICT) {
         problem = "not a report of 'raftsim test', as the first one is";

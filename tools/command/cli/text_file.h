@@ -1,0 +1,14 @@
+/* Reads a file that a user gives to raftsim. The command and the native kit
+ * both use it, so that all files have the same encodings and the same limit. */
+#ifndef TOOLS_TEXT_FILE_H
+#define TOOLS_TEXT_FILE_H
+
+#include <stddef.h>
+
+/* Returns the bytes of the file ("-" is standard input) and a zero after them,
+ * to be freed. UTF-16 is converted to UTF-8. Returns NULL and sets errno if
+ * that fails: EFBIG if there are more than SIM_JSON_MAX_BYTES, and ENOMEM if
+ * they do not fit into memory. */
+char *text_file_read(const char *path, size_t *size);
+
+#endif
