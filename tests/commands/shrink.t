@@ -234,6 +234,13 @@ The control is a command; one that fails as well; one that does not exist.
   $ few 2>/dev/null; pick -o 'Shrunk from .* steps: ' <min.json
   Shrunk from few.json, seed 3: the timer of node 1 expires. The failure, after 4 steps:
 
+## A limit in runs gives the same result with any number of jobs
+
+  $ for jobs in 1 3; do raftsim shrink few.json --seed 3 --runs 12 -j $jobs -o $jobs.json --json 2>said; done | uniq | members out_of_time
+  "out_of_time":true
+  $ cmp 1.json 3.json; pick -o 'because the runs.*--runs' <said
+  because the runs ran out (allow more with --runs
+
 ## It ends when it is told to, and keeps what it found
 
 On a slow machine, the time may end before the failure has been reproduced. Then it gets more.

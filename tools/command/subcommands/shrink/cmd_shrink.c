@@ -24,6 +24,8 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/shrink/shrink.h"
 
+#define USUAL_TIME_US UINT64_C(60000000)
+
 struct shrinking {
     struct run_request request;
     const struct command_line *line;
@@ -33,7 +35,7 @@ struct shrinking {
     const char *control;      /* NULL means the usual one. */
     const char *file;         /* The failure came from this file. */
     bool json;                /* A summary goes to standard output. */
-    bool is_late;             /* The time ran out. */
+    bool is_late;             /* The time or the runs ran out. */
     struct artifact artifact; /* It is zeroed if the file is a scenario. */
     char *origin;             /* It is the note of origin.h, or NULL. */
     struct shrink shrink;
@@ -62,8 +64,14 @@ static const struct option_row options[] = {
      .value = "DURATION",
      .type = &option_duration,
      .offset = offsetof(struct shrinking, limit_us),
-     .preset = "60s",
-     .help = "Stop after this time, with the smallest scenario found so far."},
+     .help = "Stop after this time, with the smallest scenario found so far "
+             "(default: 60s; with --runs, no limit)."},
+    {.name = "runs",
+     .value = "N",
+     .type = &option_count,
+     .offset = offsetof(struct shrinking, shrink.trials.max_runs),
+     .help = "Try no further change after N runs. Without --time, the result "
+             "is the same for any -j and on any machine."},
     {.name = "json",
      .type = &option_flag,
      .offset = offsetof(struct shrinking, json),
@@ -125,6 +133,12 @@ static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
     return code;
 }
 
+/* Returns the name of the limit that has ended the trials. */
+static const char *limit_of(const struct trials *trials)
+{
+    return trials_have_all_runs(trials) ? "runs" : "time";
+}
+
 /* Prints why the failure was not seen, and returns the exit code. */
 static enum exit_code print_not_seen(const struct shrinking *shrinking,
                                      const char *path)
@@ -158,9 +172,9 @@ static enum exit_code print_not_seen(const struct shrinking *shrinking,
     }
     if (trials_are_over(trials)) {
         fprintf(stderr,
-                "raftsim: %s: time ran out before the failure was reproduced; "
-                "allow more with --time\n",
-                file);
+                "raftsim: %s: %s ran out before the failure was reproduced; "
+                "allow more with --%s\n",
+                file, limit_of(trials), limit_of(trials));
         return EXIT_UNEXPECTED;
     }
     fprintf(stderr,
@@ -315,13 +329,13 @@ static void print_result(const struct shrinking *shrinking)
     if (result->form == SHRINK_CERTAIN) {
         fputs("; any seed reproduces it\n", stderr);
     } else {
+        const char *limit = limit_of(&shrink->trials);
+        struct sim_words why = sim_words(
+            ", because the %s ran out (allow more with --%s)", limit, limit);
         fprintf(stderr,
                 "; some randomness is left%s; reproduce it with seed "
                 "%" PRIu64 "\n",
-                shrinking->is_late
-                    ? ", because the time ran out (allow more with --time)"
-                    : "",
-                result->run.seed);
+                shrinking->is_late ? why.text : "", result->run.seed);
     }
     print_control(shrink);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
@@ -346,7 +360,12 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
 {
     struct shrink *shrink = &shrinking->shrink;
     shrink->started_us = wall_clock_us();
-    shrink->trials.deadline_us = shrink->started_us + shrinking->limit_us;
+    if (shrinking->limit_us == 0 && shrink->trials.max_runs == 0) {
+        shrinking->limit_us = USUAL_TIME_US;
+    }
+    shrink->trials.deadline_us = shrinking->limit_us > 0
+                                     ? shrink->started_us + shrinking->limit_us
+                                     : UINT64_MAX;
     progress_bar_start(&shrink->bar);
     enum exit_code code = check_output(shrinking, path)
                               ? read_input(shrinking, path)
@@ -359,7 +378,8 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
         progress_bar_clear(&shrink->bar);
         return print_not_seen(shrinking, path);
     }
-    shrinking->is_late = wall_clock_us() >= shrink->trials.deadline_us;
+    shrinking->is_late = trials_have_all_runs(&shrink->trials) ||
+                         wall_clock_us() >= shrink->trials.deadline_us;
     progress_bar_clear(&shrink->bar);
     shrink_describe(shrink, shrinking->file, shrinking->seed,
                     shrinking->request.node);

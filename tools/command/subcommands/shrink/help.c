@@ -55,7 +55,7 @@ static const struct help_line description[] = {
 static const struct help_line exit_status[] = {
     {"0",
      "The scenario was written. Nothing more can be left out of it, or the "
-     "time ran out."},
+     "time or the runs ran out."},
     {"1", "The failure did not show again."},
     {"2", "Wrong usage, a file that cannot be read or written, or a run that "
           "does not fail."},

@@ -127,8 +127,15 @@ static void show(struct shrink *shrink)
              " changes kept, %" PRIu64 " runs",
              shrink->stage, shrink->best.run.steps, shrink->n_taken,
              shrink->n_tried, shrink->trials.n_runs);
-    progress_bar_draw(&shrink->bar, now_us - shrink->started_us,
-                      shrink->trials.deadline_us - shrink->started_us, text);
+    const struct trials *trials = &shrink->trials;
+    if (trials->max_runs > 0) {
+        progress_bar_draw(&shrink->bar,
+                          sim_lesser(trials->n_runs, trials->max_runs),
+                          trials->max_runs, text);
+    } else {
+        progress_bar_draw(&shrink->bar, now_us - shrink->started_us,
+                          trials->deadline_us - shrink->started_us, text);
+    }
 }
 
 /* --- the control ---------------------------------------------------------- */

@@ -57,16 +57,28 @@ static bool is_lighter(const struct trial_result *a,
            trial_weight(b->steps, b->actions);
 }
 
-bool trials_are_over(const struct trials *trials)
+/* Only this stops a trial that has begun. The limit on runs does not, because
+ * the result would then depend on the workers' timing. */
+static bool must_stop(const struct trials *trials)
 {
     return runner_is_interrupted() || wall_clock_us() >= trials->deadline_us;
+}
+
+bool trials_have_all_runs(const struct trials *trials)
+{
+    return trials->max_runs > 0 && trials->n_runs >= trials->max_runs;
+}
+
+bool trials_are_over(const struct trials *trials)
+{
+    return must_stop(trials) || trials_have_all_runs(trials);
 }
 
 void trials_run_child(const struct trials *trials, struct child *child,
                       const struct child_options *options)
 {
     child_start(child, options);
-    while (!child_wait(child, CHILD_TURN_US) && !trials_are_over(trials)) {
+    while (!child_wait(child, CHILD_TURN_US) && !must_stop(trials)) {
     }
     child_finish(child, CHILD_STOPPED);
 }
@@ -357,7 +369,7 @@ static void take_end(struct pool_client *self, uint32_t job,
 static void look_at_clock(struct pool_client *self)
 {
     struct part_workers *workers = (struct part_workers *)self;
-    if (trials_are_over(workers->trials)) {
+    if (must_stop(workers->trials)) {
         stop_all(workers);
     }
 }
@@ -454,6 +466,9 @@ const struct trial *trials_run_any(struct trials *trials,
                                    const struct trial *each, uint32_t n,
                                    struct trial_result *result)
 {
+    if (trials_are_over(trials)) {
+        return NULL;
+    }
     struct part *parts = child_share(n * sizeof *parts);
     const struct trial *first = NULL;
     uint32_t n_valid = 0;

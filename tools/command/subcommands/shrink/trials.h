@@ -60,6 +60,7 @@ struct trials {
     const struct sim_node_type *node_type; /* the implementation */
     uint32_t workers;                      /* at the same time */
     uint64_t deadline_us;   /* wall-clock time after which nothing is found */
+    uint64_t max_runs;      /* no trial begins after so many; 0: no limit */
     uint64_t hang_us;       /* processor time of a run that hangs; 0: unknown */
     uint64_t n_runs, spent; /* so far; the sum of their costs */
     int error;              /* errno: no process could be started; 0 */
@@ -89,11 +90,14 @@ struct cJSON *trials_record(struct trials *trials, const struct trial *trial,
                             struct sim_recording *recording,
                             struct trial_result *run);
 
-/* Runs a child to its end, which is CHILD_STOPPED once the trials are over. */
+/* Runs a child to its end, which is CHILD_STOPPED once time is up. */
 void trials_run_child(const struct trials *trials, struct child *child,
                       const struct child_options *options);
 
-/* Returns whether time is up, or an interrupt came. */
+/* Returns whether `max_runs` are made. */
+bool trials_have_all_runs(const struct trials *trials);
+
+/* Returns whether the time or the runs are used up, or an interrupt came. */
 bool trials_are_over(const struct trials *trials);
 
 #endif

@@ -22,8 +22,14 @@
 /* Saved files and pages get this much more time, even if the time is up. */
 #define GRACE_US UINT64_C(2000000)
 
-/* Shrinking one cause takes at most this long. */
+/* With a budget of time, shrinking one cause takes at most this long. */
 #define MAX_SHRINK_US UINT64_C(30000000)
+
+/* With a budget of runs alone, it gets so many runs, so that its result does
+ * not depend on the machine. The time then only ends a node that hangs. */
+#define SHRINK_RUNS_OF_PROGRAM 300u
+#define SHRINK_RUNS_OF_LIBRARY 30000u
+#define HUNG_SHRINK_US UINT64_C(600000000)
 
 /* Shrinking is not begun with less time than this. */
 #define MIN_SHRINK_US UINT64_C(100000)
@@ -118,12 +124,17 @@ static void watch_subcommand(struct pool_client *client)
     show_progress(self->test, self->doing);
 }
 
+static uint64_t longest_us(const struct test *test)
+{
+    return test->time_us > 0 ? MAX_SHRINK_US : HUNG_SHRINK_US;
+}
+
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
  * Returns its output, to be freed; NULL if it ended worse than with `worst`. */
 static char *ask(struct test *test, const char *const *words, const char *saved,
                  enum exit_code worst, uint64_t limit_us, const char *doing)
 {
-    uint64_t timeout_us = node_patience_us(test->type) + MAX_SHRINK_US;
+    uint64_t timeout_us = node_patience_us(test->type) + longest_us(test);
     struct watched_subcommand command = {
         {.client.turn = watch_subcommand,
          .plan = &test->plan,
@@ -204,14 +215,19 @@ static void shrink(struct test *test, struct test_example *example,
 {
     char *folder = sim_format("%s/shrunk", test->request.failures);
     char jobs[32];
-    time_us = time_us < MAX_SHRINK_US ? time_us : MAX_SHRINK_US;
+    time_us = time_us < longest_us(test) ? time_us : longest_us(test);
+    const struct sim_words runs = sim_words(
+        "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
+                                                 : SHRINK_RUNS_OF_LIBRARY);
+    const char *by_runs = test->time_us == 0 ? runs.text : NULL;
     const struct sim_figure time = sim_duration(time_us);
     snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
-        const char *words[] = {"shrink",  "--json",   "--jobs", jobs, "--time",
-                               time.text, "--output", path,     NULL};
+        const char *words[] = {"shrink", "--json",  "--jobs",   jobs,
+                               "--time", time.text, "--output", path,
+                               by_runs,  NULL};
         char *output = ask(test, words, example->run.saved, EXIT_AS_EXPECTED,
                            time_us + GRACE_US, "shrinking failures");
         cJSON *result = cJSON_Parse(output);
