@@ -182,7 +182,6 @@ What came from standard input cannot be read again by a command alone.
   $ run -q good.json good.json 2>/dev/null
   2 of 2 scenarios as expected (raftsim's built-in library)
   $ run --quiet good.json unmet.json | pick -o '^FAILED.*|times evaluated'
-  times evaluated
   FAILED: an expectation was not met (raftsim's built-in library)
   [1]
 

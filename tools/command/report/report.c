@@ -215,7 +215,7 @@ static void print_story(FILE *out, const struct report *report)
                       "cause lies near the times above: rerun with --trace "
                       "FILE and look there.",
                       2, terminal_width(out));
-    } else if (report->last_steps != NULL) {
+    } else if (report->last_steps != NULL && !report->is_quiet) {
         bool led = report->outcome->result.violation.property != SIM_PROGRESS;
         fprintf(out, "\n  The last steps %s:\n\n%s",
                 led ? "that led there" : "before that", report->last_steps);
@@ -396,11 +396,11 @@ void report_print(const struct report *report, FILE *out)
     terminal_print(out, TERMINAL_TITLE, input_name(report->path));
     fprintf(out, ", seed %" PRIu64, result->seed);
     implementation_end_line(report->options->node, NULL, out);
-    if (description != NULL) {
+    if (description != NULL && !report->is_quiet) {
         terminal_wrap(out, description, 2, terminal_width(out));
     }
     /* If a node broke the run off, its figures would only hide the error. */
-    if (!runner_is_ended_by_node(result)) {
+    if (!runner_is_ended_by_node(result) && !report->is_quiet) {
         fputc('\n', out);
         report_print_figures(report, out);
         print_properties(out, report);
@@ -409,7 +409,9 @@ void report_print(const struct report *report, FILE *out)
         report_print_situations(result, out);
     }
     print_reasons(out, report);
-    report_print_remarks(report->remarks, out);
+    if (!report->is_quiet || report_is_too_idle(report)) {
+        report_print_remarks(report->remarks, out);
+    }
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {

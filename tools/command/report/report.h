@@ -35,6 +35,7 @@ struct report {
     const struct sim_remarks *remarks;
     const struct sim_samples *samples; /* It is NULL if none were taken. */
     bool strict;                       /* The remarks make the run fail. */
+    bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */
 };
 

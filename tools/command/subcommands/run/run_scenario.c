@@ -103,6 +103,7 @@ static void print_report(struct run *run, const struct report *report,
         struct report noted = *report;
         char *origin = run_origin(run, report->path, report->scenario);
         noted.origin = origin;
+        noted.is_quiet = run->request.quiet;
         report_print(&noted, stdout);
         free(origin);
     }
