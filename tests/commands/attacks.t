@@ -7,7 +7,7 @@ Each safety rule has an attack that is known to work.
 
   $ attack() {
   >   broken $1 >$1.py
-  >   raftsim test -q --node "$python -S $1.py" --runs 58 --stop-after 1 --no-shrink -j 1 >out
+  >   raftsim test -qv --node "$python -S $1.py" --runs 58 --stop-after 1 --no-shrink -j 1 >out
   >   raftsim explain $(awk '$1 == "saved" { print $2; exit }' out) --node "$python -S $1.py" --json >json
   >   echo $1: $(pick -o '^\[1\] [A-Za-z]+' <out) $(members rule <json | sed -n '1s/.*://p')
   > }
@@ -76,11 +76,11 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
 
   $ [ -d ../build/tests/variants ] || exit 80
   $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md
-  $ raftsim test -q --node ../build/tests/variants/alone-without-a-vote.so --runs 58 --no-shrink --junit junit.xml >out
+  $ raftsim test -qv --node ../build/tests/variants/alone-without-a-vote.so --runs 58 --no-shrink --junit junit.xml >out
   $ pick -o '^::[^.]*|^PASSED[^(]*' <out; pick -o '^PASSED[^(]*' <summary.md
-  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
+  PASSED: 58 runs; majority_elects was broken, which fails with --rules
   ::warning title=majority_elects::The safety rule majority_elects was broken, which fails with --rules
-  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
+  PASSED: 58 runs; majority_elects was broken, which fails with --rules
   $ pick -o 'name="safety[^"]*|<skipped message="The safety[^.]*|failures="[0-9]*"' <junit.xml | uniq
   failures="0"
   name="safety rule majority_elects

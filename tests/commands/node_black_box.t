@@ -132,7 +132,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
 ## test passes a correct one, and says what it could not test (long)
 
-  $ raftsim test --runs 75 -q --node "$box forwards hints" >out; pick 'not tested|^PASSED' <out | cut -d'(' -f1 | squeeze
+  $ raftsim test --runs 75 -qv --node "$box forwards hints" >out; pick 'not tested|^PASSED' <out | cut -d'(' -f1 | squeeze
   figure-8 not tested it needs state that a black box hides
   PASSED: 75 runs
   $ says 'This is a black box' <out
@@ -140,7 +140,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
 ## test does not pass one that serves only when the faults are over (long)
 
-  $ raftsim test --runs 66 -q --node "$box late" >out
+  $ raftsim test --runs 66 -qv --node "$box late" >out
   [1]
   $ pick -o '^crashes not tested|^UNDECIDED' <out; says 'In most runs[^.]*' <out
   crashes not tested
@@ -150,7 +150,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
 ## test finds each defect (long)
 
   $ for defect in stale-reads early-ok never-syncs acks-early needs-all; do
-  >   raftsim test --runs 75 -j 1 -q --stop-after 1 --no-shrink --node "$box $defect" | pick -o '^\[1\] [^,]*'
+  >   raftsim test --runs 75 -j 1 -qv --stop-after 1 --no-shrink --node "$box $defect" | pick -o '^\[1\] [^,]*'
   > done
   [1] UNSAFE: linearizability.no_valid_order
   [1] UNSAFE: linearizability.no_valid_order

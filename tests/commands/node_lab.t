@@ -41,11 +41,11 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
 ## raftsim test passes it, and finds its planted defects without a hint (long)
 
   $ built
-  $ raftsim test --node ./lab --runs 61 --rules -j 1 -q 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
+  $ raftsim test --node ./lab --runs 61 --rules -j 1 -qv 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
   snapshots passed 4 runs
   PASSED: 61 runs (--node ./lab)
   $ for defect in forgotten-vote even-majority race figure-8; do
-  >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -q 2>/dev/null |
+  >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -qv 2>/dev/null |
   >         pick -o '^\[1\] UNSAFE: [a-z_]*'
   > done
   [1] UNSAFE: durable_before_acknowledged
@@ -454,7 +454,7 @@ The field with that end is found, and is not taken for the commit index.
 ## A wrong condition in a helper is shown with the statement that relied on it (long)
 
   $ copy stale; sed -i 's/r.meet(epoch); epoch < r.Epoch {/r.meet(epoch); false {/' stale/raft/replication.go
-  $ raftsim test --node stale --runs 12 --stop-after 1 -j 1 -q --no-shrink >/dev/null 2>&1
+  $ raftsim test --node stale --runs 12 --stop-after 1 -j 1 -qv --no-shrink >/dev/null 2>&1
   [1]
   $ raftsim explain raftsim-failures/*.json --node stale --json 2>/dev/null | python3 -c 'import json, sys
   > statement = json.load(sys.stdin)["diagnosis"]["statement"]

@@ -73,7 +73,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
 ## The correct Raft passes the floor and the swarms after it (long)
 
   $ slow; for kind in with_state black_box; do
-  >   settings $kind; raftsim test --node mine.json --runs 200 -q 2>/dev/null | pick -o '^[A-Z]+: [0-9]+ runs'
+  >   settings $kind; raftsim test --node mine.json --runs 200 -qv 2>/dev/null | pick -o '^[A-Z]+: [0-9]+ runs'
   > done
   PASSED: 200 runs
   PASSED: 200 runs
@@ -212,12 +212,12 @@ It is not said to lack them, also when its report is read back.
   $ run leased.json --max-steps 10 | pick '^lacks'
   lacks leases that a scenario controls (required), reads (required); pre_vote (optional), check_quorum (optional), which a node of this kind cannot declare
   [1]
-  $ raftsim test --node mine.json --runs 1 -j 1 -q --json report.json --junit junit.xml |
+  $ raftsim test --node mine.json --runs 1 -j 1 -qv --json report.json --junit junit.xml |
   >   unwrap | pick -o 'The node reads by[^.]*|check_quorum, [a-z]*'
   The node reads by lease, so its clocks were kept together, and their drift was not tested
   check_quorum, priorities
   [1]
-  $ raftsim merge report.json | unwrap | pick -o 'The node reads by lease'
+  $ raftsim merge -v report.json | unwrap | pick -o 'The node reads by lease'
   The node reads by lease
   [1]
   $ pick -o '[^"]*own leases' <junit.xml

@@ -15,7 +15,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ error() { refused "$@" | sed -n "s/^raftsim: --node '[^']*': //p"; }
   $ floor() { # SETTINGS DEFECT [MORE]
   >   sed '1a"environment": {"DEFECT": "'"$2"'"},'"$3" ../build/tests/nodes/native/$1.json >mine.json
-  >   raftsim test --node mine.json -j 1 --runs 1 --no-shrink -q 2>&1
+  >   raftsim test --node mine.json -j 1 --runs 1 --no-shrink -qv 2>&1
   > }
 
 ## A kill keeps all stores to a mapped file, and a loss of power does not

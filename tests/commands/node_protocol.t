@@ -11,7 +11,7 @@ it; its arguments choose variants and plant defects.
 
 ## It passes the first run of every topic that it has (long)
 
-  $ raftsim test --node "$complete files leases" --runs 44 -j 1 -q --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 44 runs'
+  $ raftsim test --node "$complete files leases" --runs 44 -j 1 -qv --rules | pick -o '^[a-z0-9-]+ passed|^[A-Z]+: 44 runs'
   churn passed
   minority-down passed
   minority-cut-off passed
@@ -115,7 +115,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   [1]
   $ check files
   "verdict":"as_expected"
-  $ raftsim test --node "$complete files never-syncs" --runs 40 -j 1 -q --no-shrink --failures f >out
+  $ raftsim test --node "$complete files never-syncs" --runs 40 -j 1 -qv --no-shrink --failures f >out
   [1]
   $ pick -o '^(crashes|disks|unsynced) [A-Za-z]+' <out; unwrap <out | pick -o 'In this run[^.]*' | uniq
   crashes passed

@@ -371,7 +371,7 @@ It is also named if the Raft catches it and ends its process.
 Its text does not tell causes apart.
 
   $ changed 's/^    def campaign.*/&\n        raise ValueError(random.choice("abcdefgh") * 9)/'
-  $ raftsim test --node mine.py --runs 3 -j 1 -q --no-shrink |
+  $ raftsim test --node mine.py --runs 3 -j 1 -qv --no-shrink |
   >   pick -o '^\[.* in threaded_raft|^FAILED[^;]*'
   [1] BROKEN: contract.program_crashed: ValueError in threaded_raft
   FAILED: 1 cause in 3 runs

@@ -281,7 +281,7 @@ After many right values, that is the server's defect.
 ## 'raftsim test' finds each defect of the service in its first runs (long)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
-  >   DEFECT=$defect raftsim test --runs 5 --node ./store.py >out 2>&1
+  >   DEFECT=$defect raftsim test -v --runs 5 --node ./store.py >out 2>&1
   >   pick -o '^churn UNSAFE' <out
   > done
   churn UNSAFE

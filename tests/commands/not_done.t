@@ -59,40 +59,40 @@ If raftsim is the storage, the checksums are its own.
   raftsim: --set 'nodes=2': the node declares that it needs a larger cluster
   $ refused raftsim run s.json --election-timeout 1s --set 'raft={election_timeout:200ms}'
   raftsim: --set 'raft={election_timeout:200ms}': the node keeps timeouts of its own, to which all times are scaled; change them in its code
-  $ refused raftsim test -q --set expect.keeps_rules=false
+  $ refused raftsim test -qv --set expect.keeps_rules=false
   raftsim: --set 'expect.keeps_rules=false': --rules and 'raftsim test' check the rules; waive one with --allow
-  $ refused raftsim test -q --set faults.9.at=1s | unwrap | pick -o '"faults" has [^,]*|--set fits only|a test needs half of them'
+  $ refused raftsim test -qv --set faults.9.at=1s | unwrap | pick -o '"faults" has [^,]*|--set fits only|a test needs half of them'
   "faults" has 2 items
   --set fits only
   a test needs half of them
 
 ## The test leaves out the scenarios that a setting does not fit, and names them
 
-  $ raftsim test -q --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
+  $ raftsim test -qv --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
   churn passed 14 runs (without a scenario that --set does not
   single-node not tested --set does not fit its scenarios
   witnesses not tested --set does not fit its scenarios
   priorities not tested --set does not fit its scenarios
   swarms not tested no budget was left for them
   All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, joint-minority, witnesses, priorities, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 13 scenarios left out by --set (raftsim's built-in library)
-  $ raftsim merge r.json | cmp - out
-  $ raftsim test -q --runs 1 --set raft.pre_vote=false | pick '^pre-vote'
+  $ raftsim merge -v r.json | cmp - out
+  $ raftsim test -qv --runs 1 --set raft.pre_vote=false | pick '^pre-vote'
   pre-vote not tested --set does not fit its scenarios
   [1]
 
 ## A timeout that the node obeys is not taken for its own
 
-  $ raftsim test -q --runs 1 --set raft.election_timeout=1s | grep -c 'keeps its own'
+  $ raftsim test -qv --runs 1 --set raft.election_timeout=1s | grep -c 'keeps its own'
   0
   [1]
 
 ## Correct Rafts pass with other sizes and durations (long)
 
   $ slow; for setting in nodes=1 nodes=2 nodes=5 nodes=7 duration=200ms duration=5s raft.check_quorum=false; do
-  >   echo $setting: $(raftsim test -q --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')
+  >   echo $setting: $(raftsim test -qv --runs 140 --set $setting | tail -n 1 | sed 's/ (raftsim.*//')
   > done
-  nodes=1: PASSED: 140 runs; 26 scenarios left out by --set; fault tolerance was not tested
-  nodes=2: PASSED: 140 runs; 27 scenarios left out by --set; fault tolerance was not tested
+  nodes=1: PASSED: 140 runs; fault tolerance was not tested; 26 scenarios left out by --set
+  nodes=2: PASSED: 140 runs; fault tolerance was not tested; 27 scenarios left out by --set
   nodes=5: PASSED: 140 runs; 8 scenarios left out by --set
   nodes=7: PASSED: 140 runs; 11 scenarios left out by --set
   duration=200ms: PASSED: 140 runs; 23 scenarios left out by --set

@@ -211,10 +211,10 @@ Node 3 campaigns on, and shows each new term a step before its role.
 ## The verdict, its JSON and JUnit, GitHub and a merged report have that line (long)
 
   $ raft 's/self.commit = index/&  # <b>\x1b[31m/'; export DEFECT=even_majority
-  $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 -q --json v.json --junit v.xml >out
+  $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 -qv --json v.json --junit v.xml >out
   [1]
   $ line=$(grep -n 'self.commit = index' threaded_raft.py | cut -d: -f1)
-  $ { grep -E 'Cause|^ +> |^::' out; grep -E '<testcase.*file|^ +&gt; ' v.xml; raftsim merge v.json | grep '^ *> '; } |
+  $ { grep -E 'Cause|^ +> |^::' out; grep -E '<testcase.*file|^ +&gt; ' v.xml; raftsim merge -v v.json | grep '^ *> '; } |
   >   sed "s|$PWD|.|; s/$line/LINE/; s/title=.*//; s/^ *>/at/" | squeeze
   Cause: Node 2 commits without a majority
   at LINE self.commit = index # <b>?[31m
@@ -233,7 +233,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
 
 `causes` merges a real report, with more findings that differ from its first one so.
 
-  $ raft ''; DEFECT=even_majority raftsim test --node threaded.py --runs 2 -j 1 -q --no-shrink --json v.json >out
+  $ raft ''; DEFECT=even_majority raftsim test --node threaded.py --runs 2 -j 1 -qv --no-shrink --json v.json >out
   [1]
   $ members first_rule <v.json
   "first_rule":"majority_commits"

@@ -4,7 +4,7 @@ raftsim test: the plan, its verdicts, their evidence and their reports.
   $ follower='sh ../tests/nodes/follower.sh'
   $ [ -d $variants ] || exit 80
   $ python=$(python3 -c 'import sys; print(sys.executable)')
-  $ check() { raftsim test -q "$@" 2>&1 | sed -E 's/; [0-9]* topics* not reached//; s/ \((--node|raftsim.s built-in) .*\)$//'; }
+  $ check() { raftsim test -qv "$@" 2>&1 | sed -E 's/; [0-9]* topics* not reached//; s/ \((--node|raftsim.s built-in) .*\)$//'; }
 
 `toy SCRIPT` builds the toy Raft, changed by sed, as toy.so.
 
@@ -19,7 +19,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The library passes every topic, and nothing is left behind
 
-  $ raftsim test -q --runs 140
+  $ raftsim test -qv --runs 140
   raftsim test (raftsim's built-in library)
   
   churn             passed      21 runs
@@ -106,7 +106,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The first and the last line name the implementation
 
-  $ raftsim test -q --node $tick --runs 58 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
+  $ raftsim test -qv --node $tick --runs 58 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
   raftsim test (--node ../build/tests/tick.so)
   All scenarios were changed by --set network.duplicate=1%
   PASSED: 58 runs (--node ../build/tests/tick.so)
@@ -119,7 +119,7 @@ The lines of causes, without the numbers that depend on the swarms.
   minority-down not tested no fault could stay in any of its 2 runs
   UNDECIDED: 11 runs; fault tolerance was not tested
   [1]
-  $ raftsim merge 1.json | pick '^minority-down'
+  $ raftsim merge -v 1.json | pick '^minority-down'
   minority-down not tested no fault could stay in any of its 2 runs
   [1]
   $ for i in 1 2; do check --node $tick --runs 11 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
@@ -204,8 +204,8 @@ This Raft declares transfers, and refuses each.
   "out_of_time":false
   $ late='s/"shrinking":{[^}]*}/"shrinking":{"steps_before":362,"steps":362,"out_of_time":true}/'
   $ sed "$late"'; s/"shrunk":"[^"]*",//' r.json >late.json
-  $ raftsim merge late.json | pick '^(shrunk|size|shrink)'
-  size not shrunk: 362 to 362 steps, out of time
+  $ raftsim merge -v late.json | pick '^(shrunk|size|shrink)'
+  size 362 steps; more shrinking may make it smaller
   shrink raftsim shrink raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
   [1]
 
@@ -228,7 +228,7 @@ The report's stall is repeated, once as it is and once with the headline of anot
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
   > report["findings"] = [stall, stall, dict(stall, headline="No leader was elected in time")]
   > print(json.dumps(report, separators=",:"))' >both.json
-  $ raftsim merge both.json | pick -o '^\[.\] STALLS.*'
+  $ raftsim merge -v both.json | pick -o '^\[.\] STALLS.*'
   [1] STALLS: progress.not_recovered_in_time, in 2 runs
   [2] STALLS: progress.not_recovered_in_time, in 1 run
   [1]
@@ -252,7 +252,7 @@ This one saves no vote while it is the only voter.
   $ alone() { check --node $variants/alone-without-a-vote.so --runs 58 --no-shrink "$@"; }
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
   [1] deviates from the paper: majority_elects
-  PASSED: 58 runs; 1 deviation from the paper: a safety rule was broken, which fails with --rules
+  PASSED: 58 runs; majority_elects was broken, which fails with --rules
   This was followed up with 2 attacks, and none of them violated safety
   $ alone --rules | causes
   [1] deviates from the paper: majority_elects
@@ -350,7 +350,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   PASSED: 58 runs
   $ sed 's/"findings":\[/&{"what":"expectation","kind":"\/expect\/keeps_rules","rule":"one_vote","text":"x","scenario":"x","place":0,"steps":1,"seed":"1"}/' \
   >   whole.json >open.json
-  $ raftsim merge open.json | unwrap | pick -o 'The test ended before this[^.]*|A rule about[^.]*|UNDECIDED'
+  $ raftsim merge -v open.json | unwrap | pick -o 'The test ended before this[^.]*|A rule about[^.]*|UNDECIDED'
   The test ended before this was followed up, so it may do harm
   A rule about safety was broken, and the time ended before that was followed up
   UNDECIDED
@@ -464,7 +464,7 @@ That finds a stall which does not repeat.
 ## A run that is not reproducible is found
 
   $ ln -s ../scenarios raftsim-scenarios; cp ../build/tests/raftsim-unrepeatable .
-  $ ./raftsim-unrepeatable test -q --runs 50 | pick '^\[|^determinism'
+  $ ./raftsim-unrepeatable test -qv --runs 50 | pick '^\[|^determinism'
   [1] BROKEN: not_repeatable, in 1 run
   determinism BROKEN 1 run: 1 with [1]
   [3]
@@ -499,12 +499,12 @@ That finds a stall which does not repeat.
 
   $ report() { check --node $variants/logged-twice.so --runs 60 --no-shrink --json "$@" >/dev/null; }
   $ report one.json -j 1; report three.json -j 3; cmp one.json three.json
-  $ for i in 1 2 3; do report $i.json --shard $i/3; done; raftsim merge 3.json 1.json 2.json --json all.json | tail -n 1
+  $ for i in 1 2 3; do report $i.json --shard $i/3; done; raftsim merge -v 3.json 1.json 2.json --json all.json | tail -n 1
   FAILED: 1 cause in 60 runs (--node ../build/tests/variants/logged-twice.so)
   [1]
   $ cmp one.json all.json
   $ sed 's/"raftsim":"[^"]*"/"raftsim":"0.1.0"/' 2.json >older.json
-  $ raftsim merge 1.json older.json 3.json --json all.json >/dev/null; cmp one.json all.json
+  $ raftsim merge -v 1.json older.json 3.json --json all.json >/dev/null; cmp one.json all.json
   $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
   2
 
@@ -517,7 +517,7 @@ That finds a stall which does not repeat.
   single-node not tested this shard made no run of it
   This covers shard 2 of 2 only. 'raftsim merge' gives the verdict of all.
   SHARD PASSED: 30 runs
-  $ raftsim merge 1.json | tail -n 3
+  $ raftsim merge -v 1.json | tail -n 3
   This covers shard 1 of 2 only.
   A pass needs all shards. Give 'raftsim merge' the report of each.
   UNDECIDED: 31 runs (--node ../build/tests/tick.so)
@@ -549,13 +549,13 @@ That finds a stall which does not repeat.
 
 ## A report of a6dace16 opens, and its pass has no floor
 
-  $ raftsim merge ../tests/failures/test-a6dace16-passed.json | pick '^(elections|minority-down|This|UNDECIDED|PASSED)'
+  $ raftsim merge -v ../tests/failures/test-a6dace16-passed.json | pick '^(elections|minority-down|This|UNDECIDED|PASSED)'
   minority-down not tested the report has no run of it
   elections passed 1 run
   This test was made by an earlier raftsim, which did not have the floor that a
   UNDECIDED: 20 runs (raftsim's built-in library)
   [1]
-  $ raftsim merge ../tests/failures/test-a6dace16-failed.json | pick '^(\[|saved|elections|FAILED)'
+  $ raftsim merge -v ../tests/failures/test-a6dace16-failed.json | pick '^(\[|saved|elections|FAILED)'
   [1] UNSAFE: exactly_once.logged_without_request, in 2 runs
   saved raftsim-failures/elections-1.json
   elections UNSAFE 1 run: 1 with [1]

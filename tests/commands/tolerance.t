@@ -16,7 +16,7 @@ builds the toy Raft in that way.
 `found NODE` prints the first failure within the floor, which has at least 58 runs, and its topic.
 
   $ found() {
-  >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink -j 1 -q 2>errors |
+  >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink -j 1 -qv 2>errors |
   >     pick -o '^\[1\] [A-Z]+: [a-z_.]*|^[a-z-]+ [A-Z]+' | xargs
   > }
 
@@ -122,7 +122,7 @@ builds the toy Raft in that way.
 ## The failure names the fault, and can be explained and shrunk
 
   $ toy "$needs_all"
-  $ raftsim test --node ./toy.so --runs 10 -q >out
+  $ raftsim test --node ./toy.so --runs 10 -qv >out
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority

@@ -27,7 +27,7 @@ def judge(raftsim, node, options):
     """Returns the result of each cause, and the places that the unsafe ones show."""
     with tempfile.TemporaryDirectory() as folder:
         test = subprocess.run(
-            [raftsim, "test", "--node", node, "--failures", folder, *options],
+            [raftsim, "test", "-v", "--node", node, "--failures", folder, *options],
             capture_output=True, text=True)
     causes = re.findall(r"(?m)^\[\d+\] ([A-Z]+):(.*\n(?:    .*\n)*)", test.stdout)
     unsafe = "".join(text for result, text in causes if result == "UNSAFE")

@@ -132,6 +132,16 @@ uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only)
 
 /* --- words ---------------------------------------------------------------- */
 
+const char *scope_untested_part(const struct scope *scope, size_t number)
+{
+    for (size_t i = 0; i < N_PARTS; i++) {
+        if ((scope->untested & parts[i].bit) != 0 && number-- == 0) {
+            return parts[i].words;
+        }
+    }
+    return NULL;
+}
+
 void scope_add_untested(struct sim_text *text, const struct scope *scope)
 {
     uint32_t left = scope->untested;

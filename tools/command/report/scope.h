@@ -52,6 +52,10 @@ const char *scope_limit(enum sim_property property,
                         const struct sim_node_type *type,
                         const struct sim_result *result);
 
+/* Returns the words for the untested part of this number, counted from 0, such
+ * as "its reads"; or NULL. */
+const char *scope_untested_part(const struct scope *scope, size_t number);
+
 /* Counts the rules that are off, or those of them that are about safety. */
 uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only);
 

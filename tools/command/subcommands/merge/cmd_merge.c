@@ -11,11 +11,17 @@
 struct command {
     struct report_files files;
     struct run_request request;
+    bool verbose;
 };
 
 static const struct option_row options[] = {
     {.group = report_files_rows, .offset = offsetof(struct command, files)},
     {.group = run_request_rows, .offset = offsetof(struct command, request)},
+    {.name = "verbose",
+     .letter = 'v',
+     .type = &option_flag,
+     .offset = offsetof(struct command, verbose),
+     .help = "For reports of tests, print all that 'raftsim test -v' prints."},
     {0},
 };
 
@@ -153,7 +159,12 @@ static enum exit_code merge_tests(const struct command *command,
     enum exit_code code = EXIT_BAD_INPUT;
     if (good) {
         all.is_missing_shards = all.shards.count > 1;
-        test_print(&all, program, report_files_out(&command->files));
+        FILE *out = report_files_out(&command->files);
+        if (command->verbose) {
+            test_print(&all, program, out);
+        } else {
+            test_print_short(&all, program, false, out);
+        }
         if (test_publish(&all, &command->files, program)) {
             code = test_verdict_code(&all);
         }

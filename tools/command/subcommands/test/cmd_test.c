@@ -94,6 +94,13 @@ static const struct option_row options[] = {
      .hint = HINT_DIRECTORY,
      .help = "Leave a page for each cause in this directory, as 'raftsim view' "
              "makes it."},
+    {.name = "verbose",
+     .letter = 'v',
+     .type = &option_flag,
+     .offset = offsetof(struct test, verbose),
+     .help = "Print every cause in full, with the name of its check, the table "
+             "of topics, and all that was not tested. With -q, print this "
+             "without progress."},
     {0},
 };
 
@@ -245,11 +252,16 @@ static enum exit_code go(struct test *test)
     }
     bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
     progress_bar_clear(&test->bar);
-    if (!test->request.quiet) {
+    if (test->verbose && !test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
     }
     advise_on_time(test);
-    test_print(verdict, program, report_files_out(&test->files));
+    FILE *out = report_files_out(&test->files);
+    if (test->verbose) {
+        test_print(verdict, program, out);
+    } else {
+        test_print_short(verdict, program, test->request.quiet, out);
+    }
     good = test_publish(verdict, &test->files, program) && good;
     if (runner_is_interrupted()) {
         return EXIT_INTERRUPTED;

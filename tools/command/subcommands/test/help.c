@@ -44,10 +44,9 @@ static const struct help_line description[] = {
     {NULL,
      "A failure does not end the test. Failures are grouped by cause: the "
      "statement of the Raft's source that led there, or else the broken rule, "
-     "or else the check that failed. Each cause has a sentence, that statement "
-     "if it is known ('raftsim help explain'), a saved run, a shrunk scenario, "
-     "and the commands that explain "
-     "and show it."},
+     "or else the check that failed. Each cause is saved and shrunk. The "
+     "verdict ends with the worst one: its sentence, that statement if it is "
+     "known ('raftsim help explain'), and the command to type next."},
     {NULL, NULL},
 };
 
@@ -64,7 +63,7 @@ static const struct help_line results[] = {
                  "violated in that run. This fails with --rules, or if the "
                  "follow-up does harm."},
     {"allowed", "Only checks failed that --allow waives."},
-    {"not tested", "The line says why."},
+    {"not tested", "The topic's line, which -v prints, says why."},
     {NULL, NULL},
 };
 

@@ -2,11 +2,12 @@
 #ifndef TOOLS_TEST_SCREEN_H
 #define TOOLS_TEST_SCREEN_H
 
+#include "tools/command/cli/output.h"
 #include "tools/command/subcommands/test/verdict.h"
 
 /* --- screen.c ------------------------------------------------------------- */
 
-/* Prints the causes, topics and verdict. `program` is for the commands. */
+/* Prints all causes, topics and caveats. `program` is for the commands. */
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out);
 
@@ -15,6 +16,38 @@ void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
 
 /* Prints the text, unless it is empty, and empties it. */
 void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
+
+/* Ends a capture, and returns how many rows its text takes in 80 columns. */
+size_t test_end_trial(struct output_capture *trial);
+
+/* --- screen_short.c ------------------------------------------------------- */
+
+/* Prints the verdict for one screen. If `is_quiet`, it has only the causes that
+ * fail the test, the reason for a doubt, and the end. */
+void test_print_short(const struct test_verdict *verdict, const char *program,
+                      bool is_quiet, FILE *out);
+
+/* --- screen_source.c ------------------------------------------------------ */
+
+/* Prints the guilty statement and the suspect threads, in so many rows if that
+ * is possible. */
+void test_print_source(const struct diagnosis *diagnosis, size_t rows,
+                       FILE *out);
+
+/* --- screen_end.c --------------------------------------------------------- */
+
+struct test_end {
+    size_t width;     /* The last line has so many columns. */
+    const char *word; /* It begins with this word. */
+    enum terminal_style style;
+    struct sim_text line;  /* This follows the word. */
+    struct sim_text above; /* These remarks did not fit into it. */
+    bool names_raft;       /* It had room for the implementation. */
+};
+
+struct test_end test_end_of(const struct test_verdict *verdict, size_t width);
+void test_print_end(const struct test_end *end, FILE *out);
+void test_end_clear(struct test_end *end);
 
 /* --- screen_cause.c ------------------------------------------------------- */
 
@@ -27,6 +60,9 @@ void test_print_cause(const struct test_verdict *verdict,
  * the test only with --rules. */
 bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding);
+
+/* Returns whether `explain` can say nothing about it. */
+bool test_is_only_replayed(const struct test_finding *finding);
 
 /* Returns what CI shows for such a finding, to be freed. */
 char *test_warning(const struct test_finding *finding);
@@ -44,6 +80,9 @@ char *test_command_for(const struct test_verdict *verdict,
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out);
 
+/* Returns whether the topic has a line. Those of missing features share one. */
+bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
+
 /* Appends why a topic has no runs. */
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic);
@@ -52,6 +91,9 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
 
 /* Prints what the runs leave open, however many they are. */
 void test_print_scope(const struct test_verdict *verdict, FILE *out);
+
+/* Prints the same in a few lines, with counts in place of names. */
+void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 
 /* Prints which shards the verdict covers, unless it covers all. */
 void test_print_shards(const struct test_verdict *verdict, FILE *out);

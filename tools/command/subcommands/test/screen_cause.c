@@ -65,13 +65,18 @@ static void print_size(const struct test_example *example, FILE *out)
     if (shrinking->steps_before > 0 &&
         (shrinking->is_out_of_time || example->shrunk == NULL)) {
         char *size = sim_format(
-            "%s%" PRIu64 " to %s%s",
-            example->shrunk == NULL ? "not shrunk: " : "",
-            shrinking->steps_before, sim_count(shrinking->steps, "step").text,
-            shrinking->is_out_of_time ? ", out of time" : "");
+            "%s; %s", sim_count(shrinking->steps, "step").text,
+            shrinking->is_out_of_time ? "more shrinking may make it smaller"
+                                      : "no smaller run was found");
         print_fact("size", size, out);
         free(size);
     }
+}
+
+bool test_is_only_replayed(const struct test_finding *finding)
+{
+    return finding->id.type == FAILURE_NOT_REPEATABLE ||
+           failure_is_hang(&finding->id);
 }
 
 static void print_files(const struct test_verdict *verdict,
@@ -86,8 +91,7 @@ static void print_files(const struct test_verdict *verdict,
     print_fact("shrunk", example->shrunk, out);
     print_size(example, out);
     print_fact("page", example->page, out);
-    if (cause->id.type == FAILURE_NOT_REPEATABLE ||
-        failure_is_hang(&cause->id)) {
+    if (test_is_only_replayed(cause)) {
         print_command(verdict, example, program, "replay", out);
         return;
     }
@@ -144,7 +148,11 @@ void test_print_cause(const struct test_verdict *verdict,
     const struct diagnosis *diagnosis = &cause->example.diagnosis;
     struct sim_text text = {0};
     enum test_result result = cause->is_allowed ? TEST_ALLOWED : cause->result;
-    test_add_count(&text, test_sum(cause->runs), "run");
+    uint64_t runs = 0;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        runs += test_cause_runs(verdict, cause, topic);
+    }
+    test_add_count(&text, runs, "run");
     fprintf(out, "[%zu] ", test_cause_number(verdict, cause));
     terminal_print(out, test_looks[result].style, test_looks[result].word);
     fprintf(out, "%s: %s, in %s\n",
@@ -170,11 +178,9 @@ void test_print_cause(const struct test_verdict *verdict,
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *other = &verdict->findings[i];
         if (other != cause && test_cause_of(verdict, other) == cause) {
-            sim_text_add(&text, "%s%s (",
+            sim_text_add(&text, "%s%s",
                          text.size == 0 ? "With the same cause: " : ", ",
                          failure_check_name(&other->id));
-            test_add_count(&text, test_sum(other->runs), "run");
-            sim_text_put(&text, ")");
         }
     }
     test_print_paragraph(&text, INDENT, out);

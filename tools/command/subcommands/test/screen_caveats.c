@@ -19,14 +19,19 @@ static void add_unchecked(struct sim_text *text,
     }
 }
 
-static void add_changes(struct sim_text *text,
-                        const struct test_verdict *verdict)
+static void add_settings(struct sim_text *text,
+                         const struct test_verdict *verdict)
 {
     for (size_t i = 0; i < verdict->set.count; i++) {
         sim_text_put(text,
                      i == 0 ? "All scenarios were changed by --set" : " --set");
         quoting_add(text, verdict->set.argv[i]);
     }
+}
+
+static void add_left_out(struct sim_text *text,
+                         const struct test_verdict *verdict)
+{
     for (size_t i = 0; i < verdict->left_out.count; i++) {
         sim_text_add(
             text, "%s%s",
@@ -51,7 +56,8 @@ void test_print_scope(const struct test_verdict *verdict, FILE *out)
     test_print_paragraph(&text, 0, out);
     scope_add_rules_off(&text, &verdict->scope);
     test_print_paragraph(&text, 0, out);
-    add_changes(&text, verdict);
+    add_settings(&text, verdict);
+    add_left_out(&text, verdict);
     test_print_paragraph(&text, 0, out);
     if (verdict->election_timeout_us > 0) {
         fprintf(out,
@@ -59,6 +65,82 @@ void test_print_scope(const struct test_verdict *verdict, FILE *out)
                 "were scaled to it.\n",
                 sim_duration(verdict->election_timeout_us).text);
     }
+}
+
+static void add_gap(struct arguments *gaps, uint64_t count, const char *one,
+                    const char *several)
+{
+    if (count > 0) {
+        arguments_add(gaps, "%" PRIu64 " %s", count,
+                      count == 1 ? one : several);
+    }
+}
+
+static uint64_t count_bits(uint32_t bits)
+{
+    uint64_t count = 0;
+    for (; bits != 0; bits &= bits - 1) {
+        count++;
+    }
+    return count;
+}
+
+static void list_gaps(struct arguments *gaps,
+                      const struct test_verdict *verdict)
+{
+    const struct scope *scope = &verdict->scope;
+    uint32_t lacks = verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES;
+    uint64_t topics = 0;
+    const char *name = NULL;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (test_is_listed(verdict, topic) &&
+            test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
+            topics++;
+            name = test_topics[topic].name;
+        }
+    }
+    if (!scope_tests_state(scope)) {
+        arguments_add(gaps, "the roles, terms, votes and logs that a black box "
+                            "hides");
+        if ((scope->untested & SCOPE_READS) != 0) {
+            arguments_add(gaps, "whether writes last");
+        }
+    } else {
+        const char *part;
+        for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
+             i++) {
+            arguments_add(gaps, "%s", part);
+        }
+        if (scope_missing(scope, lacks) != lacks) {
+            arguments_add(gaps, "drifting clocks");
+        }
+        add_gap(gaps, count_bits(scope_missing(scope, lacks)), "feature",
+                "features");
+        add_gap(gaps, count_bits(verdict->unchecked), "property", "properties");
+        add_gap(gaps, scope_count_rules_off(scope, false), "rule", "rules");
+    }
+    if (topics == 1) {
+        arguments_add(gaps, "the topic %s", name);
+    } else {
+        add_gap(gaps, topics, "topic", "topics");
+    }
+}
+
+void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
+{
+    struct arguments gaps = {0};
+    struct sim_text text = {0};
+    list_gaps(&gaps, verdict);
+    for (size_t i = 0; i < gaps.count; i++) {
+        bool is_last = i + 1 == gaps.count;
+        const char *joint = is_last ? " and " : ", ";
+        sim_text_add(&text, "%s%s%s", i == 0 ? "Not tested: " : joint,
+                     gaps.argv[i], is_last ? ". -v has the details." : "");
+    }
+    test_print_paragraph(&text, 0, out);
+    add_settings(&text, verdict);
+    test_print_paragraph(&text, 0, out);
+    arguments_free(&gaps);
 }
 
 void test_print_shards(const struct test_verdict *verdict, FILE *out)

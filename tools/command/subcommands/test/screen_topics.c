@@ -109,16 +109,19 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
         if (runs > 0) {
             bool is_everywhere =
                 test_finding_runs(cause, topic) > cause->runs[topic];
-            sim_text_add(text, "%s%" PRIu64 "%s with [%zu]", before, runs,
+            bool is_harmless =
+                test_topic_result(verdict, topic) == TEST_DEVIATES &&
+                cause->result != TEST_DEVIATES && !cause->is_allowed;
+            sim_text_add(text, "%s%" PRIu64 "%s %s [%zu]", before, runs,
                          is_everywhere ? " of all topics" : "",
+                         is_harmless ? "only broke the rule of" : "with",
                          test_cause_number(verdict, cause));
             before = ", ";
         }
     }
 }
 
-/* Returns whether the topic has a line. Those of missing features share one. */
-static bool is_listed(const struct test_verdict *verdict, uint32_t topic)
+bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
            (topic != TEST_FOLLOW_UP &&
@@ -147,7 +150,7 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
 void test_print_topics(const struct test_verdict *verdict, FILE *out)
 {
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (is_listed(verdict, topic)) {
+        if (test_is_listed(verdict, topic)) {
             print_topic(verdict, topic, out);
         }
     }

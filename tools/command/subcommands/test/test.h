@@ -15,7 +15,7 @@ struct test {
     uint64_t runs;              /* for all shards; 0: no limit */
     struct option_number start; /* the first seed of the swarms */
     uint64_t stop_after;        /* this many runs that fail; 0: never */
-    bool no_shrink;
+    bool no_shrink, verbose;
     struct report_files files;
     const char *pages; /* a directory; NULL: none are made */
 

@@ -1,0 +1,96 @@
+Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
+
+  $ [ -d ../build/tests/variants ] || exit 80
+  $ ln -s ../build/tests/tick.so ../build/tests/variants/{logged-twice,alone-without-a-vote}.so .
+
+`fits ROWS` prints what exceeds that size. Only a command may be wider, because it must not be broken.
+
+  $ fits() { awk -v most=$1 'length > 80 && !/^Next: / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
+
+`changed FILE CODE` prints a report after Python has changed it. `at` makes a place with three frames of nine lines.
+
+  $ changed() {
+  >   python3 -c 'import json, sys
+  > report = json.load(open(sys.argv[1])); findings = report["findings"]
+  > frame = lambda line: dict(file="a.py", line=line, function="f", source_from=line - 4, source=["pass"] * 9)
+  > at = lambda line: dict(frame(line), text="It does so", callers=[frame(line + 20), frame(line + 40)])
+  > exec(sys.argv[2]); print(json.dumps(report, separators=",:"))' "$@"
+  > }
+
+## A pass says what held and what was not tested, and -q only that it passed
+
+  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 12 <out
+  Safety and progress held in 13 topics: churn, minority-down, minority-cut-off,
+  minority-slow, catch-up, elections, replication, partitions, figure-8, crashes,
+  disks, determinism, single-node.
+  Not tested: its reads, its answers to clients, its state machine, 13 features, 2
+  properties, 4 rules and the topic swarms. -v has the details.
+  PASSED: 58 runs (--node ./tick.so)
+  $ raftsim merge r.json | cmp - out
+  $ raftsim test --node ./tick.so --runs 58 -q 2>&1
+  PASSED: 58 runs (--node ./tick.so)
+
+It stays that short with many findings and long names, and its last line keeps the broken rules.
+
+  $ changed r.json 'report.update(node="x" * 60, set=["network.drop=1%"], left_out=["second-vote"])
+  > findings += [dict(what="expectation", kind="/expect/keeps_rules", rule=rule, text="x " * 90, scenario="x", place=0,
+  >     steps=1, seed="1", saved="f.json", follow_up={"finished": True})
+  >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
+  $ raftsim merge many.json >out; fits 12 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
+  Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
+  -v shows 3 more causes that did not fail the test.
+  Note: 1 scenario left out by --set.
+  PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
+
+## A pass names a broken safety rule in its last line
+
+  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 12 <out
+  $ pick '^(Tested|deviates|Saved|PASSED)' <out
+  Tested: --node ./alone-without-a-vote.so
+  deviates: majority_elects
+  Saved in raftsim-failures/single-node-1.json
+  PASSED: 58 runs; majority_elects was broken, which fails with --rules
+
+## An undecided test says only why
+
+  $ raftsim test --runs 5 2>&1
+  A pass needs a floor of 118 runs, but the budget ended after 5. Leave out
+  --time, and give --runs 118 or more, or neither option.
+  UNDECIDED: 5 runs; 25 topics not reached (raftsim's built-in library)
+  [1]
+
+## A failed test ends with its cause and a command that works
+
+  $ raftsim test --node ./logged-twice.so --runs 1 &>out; cat out; fits 23 <out
+  UNSAFE: Node 1 logs what no client asked for
+      Exactly Once (dissertation, 6.3) was violated at 0.008095 s: the log of node
+      1 has a command as entry 3 of term 1, but no leader accepted one from a
+      client at that position.
+  
+  Saved in raftsim-failures/churn-1.json
+  Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
+  FAILED: 1 cause in 1 run; 12 topics not reached (--node ./logged-twice.so)
+  $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null
+
+## The worst cause comes last, with as much source as fits
+
+  $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink --json r.json >/dev/null
+  [1]
+  $ changed r.json 'first = findings[0]
+  > findings.append(first | dict(what="progress", check="progress.not_recovered_in_time", rule="", first_rule="",
+  >     kind="progress.not_recovered_in_time", headline="No leader was elected in time", text="This is its clue."))
+  > first["diagnosis"] = dict(led_there=True, statement=dict(at(10), decision=at(100), reply=at(200)))' >two.json
+  $ raftsim merge two.json >out
+  [1]
+  $ sed 's/^ *>/at/' out | pick '^[A-Z]{6}|clue|^at |^Next'; sed -n '/^UNSAFE/,$p' out | fits 23
+  STALLS: No leader was elected in time
+  This is its clue.
+  UNSAFE: Entry 3 is in a log, but was never accepted
+  at 10 pass
+  at 100 pass
+  at 200 pass
+  Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
+  FAILED: 2 causes in 1 run; 12 topics not reached (--node ./logged-twice.so)
+  $ raftsim merge -v two.json | pick -c 'called from'
+  4
+  [1]

@@ -1,0 +1,143 @@
+/* The last line of a verdict. Scripts read its first word, so it is never
+ * wrapped: a remark for which it has no room goes above it. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/screen.h"
+
+static bool has_room(const struct test_end *end, size_t size)
+{
+    return strlen(end->word) + end->line.size + size <= end->width;
+}
+
+static void add_remark(struct test_end *end, const char *remark)
+{
+    if (has_room(end, strlen("; ") + strlen(remark))) {
+        sim_text_add(&end->line, "; %s", remark);
+    } else {
+        sim_text_add(&end->above, "%s%s",
+                     end->above.size > 0 ? "; " : "Note: ", remark);
+    }
+}
+
+static void add_counted(struct test_end *end, size_t count, const char *noun,
+                        const char *rest)
+{
+    if (count > 0) {
+        add_remark(end,
+                   sim_words("%s %s", sim_count(count, noun).text, rest).text);
+    }
+}
+
+/* A pass names a broken safety rule in its last line, however long that is. */
+static void add_deviations(struct test_end *end,
+                           const struct test_verdict *verdict)
+{
+    size_t count = 0;
+    const char *rule = NULL;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        if (test_is_warning(verdict, &verdict->findings[i])) {
+            count++;
+            rule = verdict->findings[i].id.rule;
+        }
+    }
+    if (test_verdict_failures(verdict) > 0) {
+        add_counted(end, count, "deviation", "from the paper");
+    } else if (count > 0) {
+        sim_text_add(&end->line, "; %s %s broken, which fails with --rules",
+                     count == 1 ? rule : sim_count(count, "safety rule").text,
+                     count == 1 ? "was" : "were");
+    }
+}
+
+static void add_waived(struct test_end *end, const struct test_verdict *verdict)
+{
+    size_t count = 0;
+    uint64_t cut_runs = 0; /* A waived check ended so many runs. */
+    struct sim_text rest = {0};
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        count += finding->is_allowed ? 1 : 0;
+        cut_runs += finding->is_allowed && finding->result != TEST_DEVIATES
+                        ? test_sum(finding->runs)
+                        : 0;
+    }
+    sim_text_put(&rest, "waived by --allow");
+    if (cut_runs > 0) {
+        sim_text_put(&rest, ", which ended ");
+        test_add_count(&rest, cut_runs, "run");
+        sim_text_put(&rest, " early");
+    }
+    add_counted(end, count, "check", rest.bytes);
+    free(rest.bytes);
+}
+
+static void add_gaps(struct test_end *end, const struct test_verdict *verdict)
+{
+    size_t unreached = 0;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        unreached += verdict->runs[topic] == 0 && verdict->shards.count == 1 &&
+                     verdict->floor[topic] > 0;
+    }
+    add_counted(end, unreached, "topic", "not reached");
+    if ((verdict->runs[TEST_MINORITY_DOWN] > 0 ||
+         (verdict->floor[TEST_MINORITY_DOWN] == 0 &&
+          verdict->left_out.count > 0)) &&
+        verdict->shards.count == 1 &&
+        test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
+        add_remark(end, "fault tolerance was not tested");
+    }
+    add_counted(end, verdict->left_out.count, "scenario", "left out by --set");
+    if (verdict->is_cut_short) {
+        add_remark(end, "the test was cut short");
+    }
+}
+
+struct test_end test_end_of(const struct test_verdict *verdict, size_t width)
+{
+    size_t failures = test_verdict_failures(verdict);
+    struct test_end end = {.width = width};
+    sim_text_put(&end.line, ": ");
+    if (failures > 0) {
+        end.word = "FAILED";
+        end.style = TERMINAL_BAD;
+        test_add_count(&end.line, failures, "cause");
+        sim_text_put(&end.line, " in ");
+    } else if (test_verdict_is_undecided(verdict)) {
+        end.word = "UNDECIDED";
+        end.style = TERMINAL_CAUTION;
+    } else {
+        end.word = verdict->shards.count > 1 ? "SHARD PASSED" : "PASSED";
+        end.style = TERMINAL_GOOD;
+    }
+    test_add_count(&end.line, test_verdict_runs(verdict), "run");
+    add_deviations(&end, verdict);
+    add_waived(&end, verdict);
+    add_gaps(&end, verdict);
+    if (end.above.size > 0) {
+        sim_text_put(&end.above, ".");
+    }
+    char *raft = implementation_words(verdict->node, &verdict->substituted);
+    end.names_raft = has_room(&end, strlen(" ()") + strlen(raft));
+    if (end.names_raft) {
+        sim_text_add(&end.line, " (%s)", raft);
+    }
+    free(raft);
+    return end;
+}
+
+void test_print_end(const struct test_end *end, FILE *out)
+{
+    if (end->above.size > 0) {
+        terminal_wrap(out, end->above.bytes, 0, terminal_width(out));
+    }
+    terminal_print(out, end->style, end->word);
+    fprintf(out, "%s\n", end->line.bytes);
+}
+
+void test_end_clear(struct test_end *end)
+{
+    free(end->above.bytes);
+    free(end->line.bytes);
+}

@@ -1,0 +1,261 @@
+/* The verdict on one screen. A failed test ends with its worst cause, so that
+ * this stays in sight. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/screen.h"
+
+#define INDENT 4u
+
+/* A terminal has 24 rows, and the prompt takes one. */
+#define FAILURE_ROWS 23u
+#define PASS_ROWS 12u
+
+struct screen {
+    const struct test_verdict *verdict;
+    const char *program;
+    bool is_quiet;
+    struct test_end end;
+};
+
+/* --- causes --------------------------------------------------------------- */
+
+/* Prefers what the Raft did wrong to the harm, which the sentence states. */
+static const char *title_of(const struct test_finding *cause)
+{
+    const struct test_example *example = &cause->example;
+    if (cause->is_allowed) {
+        return failure_check_name(&cause->id);
+    }
+    if (example->diagnosis.led_there && example->diagnosis.headline != NULL) {
+        return example->diagnosis.headline;
+    }
+    return example->run.headline[0] != '\0' ? example->run.headline
+                                            : failure_check_name(&cause->id);
+}
+
+static void print_title(const struct test_finding *cause, FILE *out)
+{
+    const struct test_look *look =
+        &test_looks[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    terminal_print(out, look->style, look->word);
+    fputs(": ", out);
+    terminal_hang(out, TERMINAL_TITLE, title_of(cause),
+                  (unsigned)strlen(look->word) + 2, terminal_width(out));
+}
+
+static void print_sentence(const struct test_finding *cause, FILE *out)
+{
+    terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
+}
+
+/* Prints a cause that does not get the screen to itself. */
+static void print_briefly(const struct test_finding *cause, bool has_sentence,
+                          FILE *out)
+{
+    const struct test_example *example = &cause->example;
+    const struct diagnosis_place *place =
+        diagnosis_first_place(&example->diagnosis);
+    print_title(cause, out);
+    if (cause->is_allowed) {
+        return;
+    }
+    if (has_sentence) {
+        print_sentence(cause, out);
+    }
+    if (place != NULL) {
+        fprintf(out, "%*sAt %s:%" PRIu64 "\n", INDENT, "", place->frames->file,
+                place->frames->line);
+    }
+    if (example->run.saved != NULL) {
+        fprintf(out, "%*sSaved in %s\n", INDENT, "",
+                example->shrunk != NULL ? example->shrunk : example->run.saved);
+    }
+}
+
+static void print_next(const struct screen *screen,
+                       const struct test_finding *cause, FILE *out)
+{
+    const struct test_example *example = &cause->example;
+    fputc('\n', out);
+    if (example->run.saved == NULL) {
+        return;
+    }
+    char *command =
+        test_command_for(screen->verdict, example, screen->program,
+                         test_is_only_replayed(cause) ? "replay" : "explain");
+    fprintf(out, "Saved in %s\n", example->run.saved);
+    if (example->page != NULL) {
+        fprintf(out, "Drawn in %s\n", example->page);
+    }
+    fprintf(out, "Next: %s\n", command);
+    free(command);
+}
+
+/* --- a test that failed --------------------------------------------------- */
+
+static void print_worst(const struct screen *screen,
+                        const struct test_finding *cause, FILE *out)
+{
+    struct output_capture trial;
+    output_capture_begin(&trial);
+    print_title(cause, trial.file);
+    print_sentence(cause, trial.file);
+    print_next(screen, cause, trial.file);
+    test_print_end(&screen->end, trial.file);
+    size_t rows = test_end_trial(&trial);
+    print_title(cause, out);
+    print_sentence(cause, out);
+    test_print_source(&cause->example.diagnosis,
+                      rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 0, out);
+    print_next(screen, cause, out);
+    test_print_end(&screen->end, out);
+}
+
+/* Names the Raft, if the last line has no room for that. */
+static void print_raft(const struct screen *screen, FILE *out)
+{
+    const struct test_verdict *verdict = screen->verdict;
+    if (screen->end.names_raft) {
+        return;
+    }
+    char *node = implementation_words(verdict->node, NULL);
+    char *all = implementation_words(verdict->node, &verdict->substituted);
+    const char *rest = all + strlen(node);
+    fprintf(out, "Tested: %s\n", node);
+    if (rest[0] != '\0') {
+        terminal_wrap(out, rest + strspn(rest, ", "), INDENT,
+                      terminal_width(out));
+    }
+    free(all);
+    free(node);
+}
+
+static void print_failed(const struct screen *screen, FILE *out)
+{
+    const struct test_verdict *verdict = screen->verdict;
+    const struct test_finding *worst = NULL;
+    for (size_t i = 0; worst == NULL; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_cause_of(verdict, finding) == finding &&
+            test_finding_fails(verdict, finding)) {
+            worst = finding;
+        }
+    }
+    print_raft(screen, out);
+    test_print_shards(verdict, out);
+    for (size_t i = verdict->n_findings; i-- > 0;) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (finding != worst && test_cause_of(verdict, finding) == finding &&
+            (!screen->is_quiet || test_finding_fails(verdict, finding))) {
+            print_briefly(finding, true, out);
+            fputc('\n', out);
+        }
+    }
+    print_worst(screen, worst, out);
+}
+
+/* --- a test that did not fail --------------------------------------------- */
+
+static bool has_held(const struct test_verdict *verdict, uint32_t topic)
+{
+    enum test_result result = test_topic_result(verdict, topic);
+    return topic != TEST_FOLLOW_UP &&
+           (result == TEST_PASSED || result == TEST_DEVIATES);
+}
+
+static void print_held(const struct test_verdict *verdict, bool has_names,
+                       FILE *out)
+{
+    struct sim_text text = {0};
+    const char *before = ": ";
+    uint64_t count = 0;
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        count += has_held(verdict, topic);
+    }
+    if (count == 0) {
+        return;
+    }
+    sim_text_put(&text, scope_tests_state(&verdict->scope)
+                            ? "Safety and progress held in "
+                            : "The answers passed every check in ");
+    test_add_count(&text, count, "topic");
+    for (uint32_t topic = 0; has_names && topic < test_n_topics; topic++) {
+        if (has_held(verdict, topic)) {
+            sim_text_add(&text, "%s%s", before, test_topics[topic].name);
+            before = ", ";
+        }
+    }
+    sim_text_put(&text, ".");
+    test_print_paragraph(&text, 0, out);
+}
+
+/* Prints the first `most` causes, and counts the others. */
+static void print_harmless(const struct test_verdict *verdict, size_t most,
+                           bool has_sentences, FILE *out)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_cause_of(verdict, finding) == finding && ++count <= most) {
+            print_briefly(finding, has_sentences, out);
+        }
+    }
+    if (count > most) {
+        fprintf(
+            out, "-v shows %s that did not fail the test.\n",
+            sim_count(count - most, most > 0 ? "more cause" : "cause").text);
+    }
+}
+
+/* With each step of `brevity`, first the names of the topics are left out,
+ * then the sentences of the causes, and then one more cause. */
+static void print_unfailed(const struct screen *screen, size_t brevity,
+                           FILE *out)
+{
+    const struct test_verdict *verdict = screen->verdict;
+    struct sim_text doubt = {0};
+    print_raft(screen, out);
+    if (!screen->is_quiet) {
+        print_harmless(verdict,
+                       verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
+                       brevity < 2, out);
+        if (!test_verdict_is_undecided(verdict)) {
+            print_held(verdict, brevity == 0, out);
+            test_print_scope_briefly(verdict, out);
+        }
+        test_print_shards(verdict, out);
+    }
+    test_add_doubt(&doubt, verdict);
+    test_print_paragraph(&doubt, 0, out);
+    test_print_end(&screen->end, out);
+}
+
+static size_t brevity_for(const struct screen *screen)
+{
+    size_t brevity = 0;
+    for (; brevity < screen->verdict->n_findings + 2; brevity++) {
+        struct output_capture trial;
+        output_capture_begin(&trial);
+        print_unfailed(screen, brevity, trial.file);
+        if (test_end_trial(&trial) <= PASS_ROWS) {
+            break;
+        }
+    }
+    return brevity;
+}
+
+void test_print_short(const struct test_verdict *verdict, const char *program,
+                      bool is_quiet, FILE *out)
+{
+    struct screen screen = {verdict, program, is_quiet,
+                            test_end_of(verdict, terminal_width(out))};
+    if (test_verdict_failures(verdict) > 0) {
+        print_failed(&screen, out);
+    } else {
+        print_unfailed(&screen, brevity_for(&screen), out);
+    }
+    test_end_clear(&screen.end);
+}

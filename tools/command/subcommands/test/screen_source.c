@@ -1,0 +1,113 @@
+/* Prints as much of a cause's source as a number of lines has room for. */
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/subcommands/test/screen.h"
+
+#define ALL SIZE_MAX
+#define PLACES 6u
+
+/* The first cut that fits is taken. The guilty statement always stays. */
+static const struct cut {
+    size_t frames;  /* A place keeps so many of its frames. */
+    size_t context; /* So many lines stay on each side of a statement. */
+    size_t places;  /* So many places or threads stay. */
+} cuts[] = {
+    {ALL, ALL, ALL}, {2, ALL, ALL}, {2, 4, ALL}, {2, 2, ALL}, {1, 2, ALL},
+    {1, 1, ALL},     {1, 1, 2},     {1, 0, 2},   {1, 1, 1},   {1, 0, 1},
+};
+
+static void narrow(struct diagnosis_frame *frame, size_t context)
+{
+    while (frame->n_source > 0 && frame->source_from < frame->line &&
+           frame->line - frame->source_from > context) {
+        frame->source++;
+        frame->source_from++;
+        frame->n_source--;
+    }
+    while (frame->n_source > 0 &&
+           frame->source_from + frame->n_source - 1 > frame->line &&
+           frame->source_from + frame->n_source - 1 - frame->line > context) {
+        frame->n_source--;
+    }
+}
+
+/* Gives the place frames of its own, which the caller frees. */
+static void cut_place(struct diagnosis_place *place, const struct cut *cut)
+{
+    const struct diagnosis_frame *whole = place->frames;
+    if (place->n_frames > cut->frames) {
+        place->n_frames = cut->frames;
+    }
+    place->frames = sim_calloc(place->n_frames + 1, sizeof *place->frames);
+    for (size_t i = 0; i < place->n_frames; i++) {
+        place->frames[i] = whole[i];
+        narrow(&place->frames[i], cut->context);
+    }
+}
+
+static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
+                            FILE *out)
+{
+    struct diagnosis_statement *all = &diagnosis.statement;
+    struct diagnosis_place *places[PLACES] = {&all->place, &all->decision,
+                                              &all->reply, &all->reply_decision,
+                                              &all->write, &all->read};
+    size_t count = 0;
+    for (size_t i = 0; i < PLACES; i++) {
+        if (places[i]->text != NULL && ++count > cut->places) {
+            places[i]->text = NULL;
+        }
+        cut_place(places[i], cut);
+    }
+    diagnosis_print_statement(&diagnosis, out);
+    for (size_t i = 0; i < PLACES; i++) {
+        free(places[i]->frames);
+    }
+}
+
+static void print_threads(struct diagnosis diagnosis, const struct cut *cut,
+                          FILE *out)
+{
+    const struct diagnosis_thread *whole = diagnosis.threads;
+    if (diagnosis.n_threads > cut->places) {
+        diagnosis.n_threads = cut->places;
+    }
+    diagnosis.threads = sim_calloc(diagnosis.n_threads + 1, sizeof *whole);
+    for (size_t i = 0; i < diagnosis.n_threads; i++) {
+        diagnosis.threads[i] = whole[i];
+        cut_place(&diagnosis.threads[i].place, cut);
+        cut_place(&diagnosis.threads[i].holder, cut);
+    }
+    diagnosis_print_threads(&diagnosis, false, out);
+    for (size_t i = 0; i < diagnosis.n_threads; i++) {
+        free(diagnosis.threads[i].place.frames);
+        free(diagnosis.threads[i].holder.frames);
+    }
+    free(diagnosis.threads);
+}
+
+static void print_cut(const struct diagnosis *diagnosis, const struct cut *cut,
+                      FILE *out)
+{
+    if (diagnosis->led_there) {
+        print_statement(*diagnosis, cut, out);
+    }
+    print_threads(*diagnosis, cut, out);
+}
+
+void test_print_source(const struct diagnosis *diagnosis, size_t rows,
+                       FILE *out)
+{
+    const struct cut *last = &cuts[sizeof cuts / sizeof *cuts - 1];
+    const struct cut *cut = cuts;
+    for (; cut < last; cut++) {
+        struct output_capture trial;
+        output_capture_begin(&trial);
+        print_cut(diagnosis, cut, trial.file);
+        if (test_end_trial(&trial) <= rows) {
+            break;
+        }
+    }
+    print_cut(diagnosis, cut, out);
+}
