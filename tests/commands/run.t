@@ -291,3 +291,30 @@ The signal comes when the trace has begun; twice, as from timeout(1).
   $ grep -c $'\e' out
   0
   [1]
+
+## A name in a subfolder of the shipped scenarios is suggested
+
+  $ for name in churn test/chrun; do refused raftsim run $name | pick 'did you'; done
+  raftsim: did you mean the shipped scenario 'test/churn'?
+  raftsim: did you mean the shipped scenario 'test/churn'?
+
+## --junit has a test case for each scenario
+
+  $ scenario >good.json; scenario '"expect": {"elections_at_most": 0}' >fails.json
+  $ raftsim run good.json fails.json missing.json --junit r.xml &>/dev/null
+  [2]
+  $ pick -o 'testsuites .*failures="."|testcase [^>]*>|type="[a-z_]*"|To reproduce.*' <r.xml
+  testsuites name="raftsim run" tests="3" failures="2"
+  testcase classname="raftsim.run" name="good.json" time="0"/>
+  testcase classname="raftsim.run" name="fails.json" time="0">
+  type="not_as_expected"
+  To reproduce it: raftsim run fails.json --seed 1
+  testcase classname="raftsim.run" name="missing.json" time="0">
+  type="not_run"
+  To reproduce it: raftsim check missing.json
+  $ raftsim run good.json --j --junit r.xml | members verdict
+  "verdict":"as_expected"
+  $ refused raftsim run good.json --junit good.json
+  raftsim: --junit good.json would overwrite a file that is not a JUnit report; choose another name, or remove the file first
+  $ refused raftsim run good.json --seeds 1..2 --junit r.xml
+  raftsim: --junit takes one seed for each scenario; for many seeds, use 'raftsim sweep --junit'

@@ -110,18 +110,55 @@ struct arguments shipped_swarms(void)
     return swarms;
 }
 
+/* Returns the names of the scenarios in the subfolders, such as "test/churn".
+ */
+static struct arguments names_below(void)
+{
+    struct arguments all = {0};
+    struct arguments entries;
+    char *folder = shipped_folder();
+    folder_list(folder, "", &entries);
+    for (size_t i = 0; i < entries.count; i++) {
+        struct arguments names = {0};
+        char *path = sim_format("%s/%s", folder, entries.argv[i]);
+        if (entries.argv[i][0] != '.') {
+            folder_stems(path, ending, &names);
+        }
+        for (size_t k = 0; k < names.count; k++) {
+            if (strchr(names.argv[k], '.') == NULL) { /* The schema has one. */
+                arguments_add(&all, "%s/%s", entries.argv[i], names.argv[k]);
+            }
+        }
+        arguments_free(&names);
+        free(path);
+    }
+    arguments_free(&entries);
+    free(folder);
+    return all;
+}
+
 void shipped_suggest(const char *path)
 {
-    if (strchr(path, '/') != NULL) {
-        return;
-    }
     struct arguments names = shipped_names();
+    struct arguments below = names_below();
     char *stem = sim_format("%.*s", (int)stem_size(path), path);
-    const char *nearest = sim_json_nearest(stem, names.argv, names.count);
+    const char *nearest = NULL;
+    /* The very name in a subfolder is nearer than one with a typo. */
+    for (size_t i = 0; i < below.count && !arguments_have(&names, stem); i++) {
+        if (strcmp(strchr(below.argv[i], '/') + 1, stem) == 0) {
+            nearest = below.argv[i];
+        }
+    }
+    if (nearest == NULL) {
+        const struct arguments *all =
+            strchr(path, '/') != NULL ? &below : &names;
+        nearest = sim_json_nearest(stem, all->argv, all->count);
+    }
     if (nearest != NULL) {
         fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
                 nearest);
     }
     free(stem);
+    arguments_free(&below);
     arguments_free(&names);
 }

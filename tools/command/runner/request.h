@@ -60,17 +60,18 @@ static const struct option_row run_request_rows[] = {
      .help = "Run with this seed instead of the scenario's own: 0 to "
              "18446744073709551615, decimal or 0x hexadecimal."},
     {.name = "node",
-     .value = "NAME|FILE.so",
+     .value = "RAFT",
      .type = &request_node,
      .offset = offsetof(struct run_request, node),
      .hint = HINT_NODE,
      .reach = REACH_REPEATS,
      .commands = "run test sweep replay shrink explain view",
-     .help = "The Raft implementation to run: 'builtin', an adapter's NAME, "
-             "the path of a shared object or a program, with a '/' in it, or a "
-             "command line, with a space in it: 'python3 my_raft.py'. See "
-             "'raftsim help nodes' (default: 'builtin'; for a saved failure, "
-             "the one that failed)."},
+     .help = "The Raft to run: FILE.py in Python, a FOLDER in Go, FILE.json "
+             "for a server in C, C++ or Rust, the path of a program or a "
+             "shared object with a '/' in it, a command line such as 'ruby "
+             "my_raft.rb', an adapter's name, or 'builtin'. See 'raftsim help "
+             "nodes' (default: 'builtin'; for a saved failure, the one that "
+             "failed)."},
     {.name = "set",
      .value = "KEY=VALUE",
      .type = &request_set,
@@ -177,9 +178,10 @@ static const struct option_row run_request_rows[] = {
      .offset = offsetof(struct run_request, draws),
      .reach = REACH_REPEATS,
      .commands = "run explain view",
-     .help = "Draw what the scenario leaves to the seed before the run (each "
-             "'one_of' and each 'chance' of a nemesis) from these 16 seeds "
-             "instead of --seed, each a part of it. Guided runs print them."},
+     .help = "Repeat a guided run, which prints these 16 seeds. They replace "
+             "--seed for the choices that are made before the run: each "
+             "'one_of', and each 'chance' of a nemesis. Every such choice "
+             "belongs to one of the 16."},
     {.name = "until-failure",
      .type = &option_flag,
      .offset = offsetof(struct run_request, until_failure),
@@ -259,6 +261,7 @@ static const struct option_row run_request_rows[] = {
      .commands = "run replay",
      .help = "Print the trace on standard error during the run."},
     {.name = "json",
+     .abbreviations = {"j"},
      .letter = 'j',
      .type = &option_flag,
      .offset = offsetof(struct run_request, json),

@@ -7,7 +7,10 @@
 #include "tools/command/cli/arguments.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"
 
 /* The longest line of JSON that is written at once, in bytes. */
@@ -33,6 +36,13 @@ static const struct option_row options[] = {
              "'jsonl' is JSON Lines with all that is needed to check the run "
              "with another program; 'etcd-tla' is the input of the TLA+ trace "
              "specification of etcd-io/raft, for one run only."},
+    {.name = "junit",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct run, junit),
+     .hint = HINT_FILE,
+     .help = "Write a report as JUnit XML, with a test case for each scenario. "
+             "For many seeds, use 'raftsim sweep --junit'."},
     {.name = "situations",
      .type = &option_flag,
      .offset = offsetof(struct run, runner.situations),
@@ -73,6 +83,14 @@ static const char *conflict(const struct run *run)
     if (request->draws[0] != '\0' && run->many) {
         return "--draws is for a single run; give one --seed, without --seeds "
                "and --until-failure";
+    }
+    if (run->junit != NULL && run->many) {
+        return "--junit takes one seed for each scenario; for many seeds, use "
+               "'raftsim sweep --junit'";
+    }
+    if (output_is_stdout(run->junit)) {
+        return "--junit needs a file, because the results go to standard "
+               "output";
     }
     if (request->seeds.given && request->seed.given) {
         return "--seed and --seeds cannot be combined; give one of them";
@@ -165,16 +183,55 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
     return code;
 }
 
+/* Adds the file that has just been run. If it failed, it may have the last
+ * entry of the closing list. */
+static void add_case(struct junit_suite *suite, const struct ending *ending,
+                     const char *path, enum exit_code code)
+{
+    struct junit_case one = {.name = path};
+    const struct ending_entry *last =
+        ending->count > 0 ? &ending->failures[ending->count - 1] : NULL;
+    if (code != EXIT_AS_EXPECTED) {
+        one.failure = code == EXIT_BAD_INPUT ? "not_run" : "not_as_expected";
+    }
+    if (one.failure != NULL && last != NULL && last->path == path) {
+        sim_text_add(&one.message, "%s%s%s", last->title,
+                     last->title[0] != '\0' ? ": " : "", last->problem);
+        sim_text_add(&one.text, "To reproduce it: %s\n", last->command);
+    } else if (one.failure != NULL) {
+        sim_text_put(&one.message, "the run did not finish");
+    }
+    junit_add(suite, one);
+}
+
+/* Writes the report, if one is wanted, and frees the suite. */
+static bool write_junit(const struct run *run, struct junit_suite *suite)
+{
+    char *text =
+        junit_file(suite, 1, run->runner.node,
+                   program_substituted(run->runner.simulation.node_type));
+    if (run->junit != NULL) {
+        return output_put(run->junit, text);
+    }
+    free(text);
+    return true;
+}
+
 static enum exit_code run_files(struct run *run, const char *const *files,
                                 int count)
 {
     enum exit_code code = EXIT_AS_EXPECTED;
+    struct junit_suite suite = {.name = "run"};
     int good = 0;
     for (int i = 0;
          i < count && !run->state->failed && code != EXIT_INTERRUPTED; i++) {
         enum exit_code one = run_file(run, files, i);
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
+        add_case(&suite, run->ending, files[i], one);
+    }
+    if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
+        code = EXIT_BAD_INPUT;
     }
     if (!run->request.json && count > 1) {
         ending_print(run->ending, stdout);
@@ -200,7 +257,8 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
     runner->verbose = run->request.verbose;
     runner->tells_death = !run->request.json;
     enum exit_code code =
-        check_files(run, count)
+        check_files(run, count) &&
+                output_check("--junit", run->junit, FILE_JUNIT)
             ? run_request_load(&run->request, NULL, NULL, NULL,
                                &runner->simulation.node_type)
             : EXIT_BAD_INPUT;

@@ -28,6 +28,7 @@ struct run {
     const char *program;
     struct run_request request; /* its draws are those of the present run */
     enum sim_trace_format trace_format;
+    const char *junit;   /* It is the path of --junit, or NULL. */
     bool many;           /* --seeds: only a line for each failure is printed */
     struct guide *guide; /* learns from the present run; NULL: none does */
     FILE *trace;         /* opened with the first run */
