@@ -27,6 +27,49 @@ The command tells what it is, what it takes, and what was wrong with a line.
   $ raftsim help --help | pick -o 'raftsim help' | uniq
   raftsim help
 
+## It shows each page of the manual
+
+  $ for file in ../tools/manual/*.md; do
+  >   raftsim help "${file##*/}" | cmp - <(sed '/^<!--.*-->/d; /^<!--/,/-->/d' "$file")
+  > done
+  $ raftsim help | unwrap | pick -o 'glossary, |measure\.md'
+  glossary,
+  measure.md
+  $ raftsim help glossary | cmp - <(raftsim help glossary.md#checks)
+  $ raftsim help manual | cmp - <(raftsim help readme)
+  $ raftsim help --complete -- help tut
+  tutorial\tpage of the manual (esc)
+  $ refused raftsim help tutorail
+  raftsim: unknown help page 'tutorail', did you mean 'tutorial'?
+  $ refused raftsim help --man tutorial
+  raftsim: 'tutorial' has only one format; leave --man out
+
+A command or a topic keeps its name.
+
+  $ for page in measure native protocol; do raftsim help $page | sed -n 1p; done | uniq
+  NAME
+
+## It describes a check, a property or a rule
+
+  $ raftsim help election_safety.second_leader_in_term | sed -n 1,6p
+  CHECK
+      election_safety.second_leader_in_term
+          Nodes A and B both led one term.
+  
+  PROPERTY
+      election_safety
+  $ raftsim help committed_entry_dropped | pick '^[A-Z]+$' | xargs
+  CHECK PROPERTY RULES
+  $ raftsim help election_safety | pick '^election_safety\.second'
+  election_safety.second_leader_in_term
+  $ rule=$(raftsim help --table rules | pick -o '^. `[a-z_]+' | sed -n '1s/.*`//p')
+  $ raftsim help "$rule" | sed -n 1p
+  RULE
+  $ for check in $(pick -o '"[a-z_]+\.[a-z_0-9]+"' <../tests/../sim/check/checks.def | tr -d '"') died; do
+  >   raftsim help "$check" | grep -c '^\(PROPERTY\|FAILURE\)$'
+  > done | uniq
+  1
+
 ## Each option on a page is known to its command
 
 A command refuses an option that is on its page and that it does not know, but says

@@ -115,12 +115,17 @@ def examples(page: str) -> str:
     return script.replace("--until-failure", "--until-failure --seeds 1..20")
 
 
+def help_pages(at: Installed) -> list[str]:
+    """Returns the names of the commands and topics."""
+    words = at.run("raftsim", "help", "--complete", "--", "help", "").splitlines()
+    return [w.split("\t")[0] for w in words if not w.endswith("\tpage of the manual")]
+
+
 def check_examples(at: Installed) -> None:
     """Those of each page work as typed, in their order, in an empty folder. Some show
     a failure, for which the exit code is 1."""
-    words = at.run("raftsim", "help", "--complete", "--", "help", "").splitlines()
     count = 0
-    for topic in [[]] + [word.split("\t")[:1] for word in words]:
+    for topic in [[]] + [[name] for name in help_pages(at)]:
         script = examples(at.run("raftsim", "help", *topic))
         count += script.count("raftsim ")
         worst = 1 if "lost.json" in script or "a.jsonl" in script else 0
@@ -175,8 +180,10 @@ def check_nodes(at: Installed) -> None:
 
 def check_manual(at: Installed) -> None:
     """A page for each topic, without a warning."""
-    words = at.run("raftsim", "help", "--complete", "--", "help", "").splitlines()
-    topics = {word.split("\t")[0] for word in words} - {"schema", "template"}
+    for file in (HERE.parents[1] / "tools/manual").glob("*.md"):
+        title = file.read_text(encoding="utf-8").splitlines()[0]
+        at.expect(file.name, title, at.run("raftsim", "help", file.name).split("\n")[0])
+    topics = set(help_pages(at)) - {"schema", "template"}
     pages = sorted(at.find("share/man").rglob("raftsim*.[157]"))
     names = {page.stem for page in pages}
     at.expect("man pages", {"raftsim"} | {f"raftsim-{t}" for t in topics}, names)

@@ -119,7 +119,7 @@ static void read_number(struct sim_json *json, const char *name,
     *number = (uint64_t)integer;
 }
 
-/* Of a member that older revisions did not write: "" without it. */
+/* Reads a member that older revisions did not write; returns "" without it. */
 static const char *newer_text_of(struct sim_json *json,
                                  const struct sim_json_value *object,
                                  const char *name)

@@ -24,7 +24,7 @@ struct command {
 
 static const struct option_row rows[] = {
     {.name = "node",
-     .value = "NAME|FILE.so",
+     .value = "RAFT",
      .type = &option_list,
      .offset = offsetof(struct command, nodes),
      .hint = HINT_NODE,
@@ -204,7 +204,7 @@ const struct help_page help_compare = {
     .chapter = '1',
     .purpose = "run the same scenarios on several Raft implementations",
     .run = cmd_compare,
-    .usage = "FILE... --node NAME|FILE.so...",
+    .usage = "FILE... --node RAFT...",
     .options = rows,
     .size = sizeof(struct command),
     .operands = OPERANDS_SCENARIOS,

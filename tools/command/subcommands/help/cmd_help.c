@@ -1,10 +1,14 @@
 /* raftsim without a command, and `raftsim help`. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/subcommands/help/help_checks.h"
+#include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
 static const struct option_row overview_options[] = {
@@ -81,6 +85,29 @@ static void print_pages(const struct help_format *format, bool commands,
     format->lines(lines, out);
 }
 
+static void print_manual(const struct help_format *format, FILE *out)
+{
+    struct arguments names = manual_names();
+    struct sim_text text = {0};
+    sim_text_put(&text, "'raftsim help manual' prints its index, and 'raftsim "
+                        "help PAGE' one of its pages");
+    const char *before = ": ";
+    for (size_t i = 0; i < names.count; i++) {
+        if (strcmp(names.argv[i], "README") != 0) {
+            sim_text_add(&text, "%s%s", before, names.argv[i]);
+            before = ", ";
+        }
+    }
+    sim_text_put(&text, ".");
+    if (names.count > 0) {
+        format->heading("THE MANUAL", out);
+        format->lines(
+            (const struct help_line[]){{NULL, text.bytes}, {NULL, NULL}}, out);
+    }
+    free(text.bytes);
+    arguments_free(&names);
+}
+
 static void print_overview_more(const struct help_format *format, FILE *out)
 {
     static const struct help_line installed[] = {
@@ -96,6 +123,7 @@ static void print_overview_more(const struct help_format *format, FILE *out)
     print_pages(format, true, out);
     format->heading("OTHER PAGES", out);
     print_pages(format, false, out);
+    print_manual(format, out);
     format->heading("FILES", out);
     for (size_t i = 0; i < sizeof installed / sizeof *installed; i++) {
         char *path = self_installed(installed[i].term);
@@ -155,6 +183,12 @@ static const struct option_row options[] = {
 static const struct help_line help_description[] = {
     {NULL, "Prints the page about a command or another topic; without PAGE, "
            "the overview, which lists all pages."},
+    {NULL, "PAGE may also be a page of the manual, such as tutorial or python. "
+           "If a command or a topic has the same name, add the ending: "
+           "native.md. A link in the manual, such as failures.md, can be given "
+           "as it is."},
+    {NULL, "If PAGE is the name of a check, a property or a rule, as a failure "
+           "prints it, raftsim says what that means."},
     {NULL, "'raftsim help schema' prints the JSON Schema of scenario files. "
            "See 'raftsim help scenario' for its use in editors."},
     {NULL, NULL},
@@ -172,12 +206,51 @@ static const struct help_section help_sections[] = {
     {NULL, NULL},
 };
 
+static void complete_manual(const char *begins)
+{
+    struct arguments names = manual_names();
+    for (size_t i = 0; i < names.count; i++) {
+        if (strncmp(names.argv[i], begins, strlen(begins)) == 0) {
+            printf("%s\tpage of the manual\n", names.argv[i]);
+        }
+    }
+    arguments_free(&names);
+}
+
+/* Prints a page of the manual or a check, which have no other format. */
+static enum exit_code print_other(const struct command *command,
+                                  const char *name)
+{
+    /* A link may lead to a heading of the page. */
+    char *page = sim_format("%.*s", (int)strcspn(name, "#"), name);
+    struct output_capture capture;
+    output_capture_begin(&capture);
+    bool is_known = manual_print(page, capture.file) ||
+                    help_describe_check(name, capture.file);
+    char *text = output_capture_end(&capture);
+    bool is_plain = !command->man && !command->markdown;
+    if (!is_known) {
+        help_refuse(name, false);
+    } else if (!is_plain) {
+        fprintf(stderr, "raftsim: '%s' has only one format; leave %s out\n",
+                name, command->man ? "--man" : "--table");
+    } else {
+        fputs(text, stdout);
+    }
+    free(text);
+    free(page);
+    return is_known && is_plain ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+}
+
 static enum exit_code cmd_help(const struct command_line *line)
 {
     const struct command *command = line->values;
     if (command->complete) {
         help_complete(&help_overview, help_pages, line->n_operands,
                       line->operands, stdout);
+        if (line->n_operands == 2 && strcmp(line->operands[0], "help") == 0) {
+            complete_manual(line->operands[1]);
+        }
         return EXIT_AS_EXPECTED;
     }
     const struct help_page *page =
@@ -189,8 +262,7 @@ static enum exit_code cmd_help(const struct command_line *line)
         return EXIT_BAD_INPUT;
     }
     if (page == NULL) {
-        help_refuse(line->operands[0], false);
-        return EXIT_BAD_INPUT;
+        return print_other(command, line->operands[0]);
     }
     if (!command->markdown) {
         help_print(page, command->man ? &help_as_man : &help_as_text, stdout);

@@ -1,6 +1,10 @@
-/* The pages about properties and rules, made from their tables. */
-#include <stdlib.h>
+/* The pages about properties, rules and checks, made from their tables. */
+#include "tools/command/subcommands/help/help_checks.h"
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/check/checks.h"
 #include "sim/rules/rules.h"
 #include "tools/command/cli/help.h"
 
@@ -21,19 +25,25 @@ static const struct help_line about_properties[] = {
     {NULL, "raftsim checks these properties in every run, and the first "
            "violation ends the run. A scenario can expect one: \"expect\": "
            "{\"violation\": NAME}."},
+    {NULL, "A check is one way to violate a property. 'raftsim help NAME' "
+           "describes a check, or lists those of a property."},
     {NULL, NULL},
 };
+
+static void print_property(enum sim_property property,
+                           const struct help_format *format, FILE *out)
+{
+    char *text = sim_format("%s. %s", sim_property_title(property),
+                            sim_property_text(property));
+    format->item(sim_property_name(property), text, out);
+    free(text);
+}
 
 static void print_properties(const struct help_format *format, FILE *out)
 {
     format->heading("Properties", out);
     for (uint32_t i = 0; i < sim_property_count(); i++) {
-        enum sim_property property = (enum sim_property)i;
-        struct sim_text text = {0};
-        sim_text_add(&text, "%s. %s", sim_property_title(property),
-                     sim_property_text(property));
-        format->item(sim_property_name(property), text.bytes, out);
-        free(text.bytes);
+        print_property((enum sim_property)i, format, out);
     }
 }
 
@@ -134,3 +144,116 @@ const struct help_page help_rules = {
     .more = print_rules,
     .markdown = print_table_of_rules,
 };
+
+/* --- one name ------------------------------------------------------------- */
+
+#define CONTRACT "contract"
+
+/* These failures have a name, but are neither a property nor a rule. */
+static const struct help_line other_failures[] = {
+    {CONTRACT, "The node did something that its interface to the simulator "
+               "does not allow. The failure's message says what. See 'raftsim "
+               "help nodes' and 'raftsim help protocol'."},
+    {"died", "The node ended the process in which it ran, as a panic or a "
+             "failed assertion does."},
+    {"not_repeatable", "Two runs with the same seed differed, so the node "
+                       "depends on something that the seed does not decide."},
+};
+
+static const char *property_name_of(enum sim_check check)
+{
+    enum sim_property property = sim_check_property(check);
+    return property == SIM_CONTRACT ? CONTRACT : sim_property_name(property);
+}
+
+/* Prints the check with its headline, in which {a} becomes A, {b} becomes B,
+ * and any other placeholder N. */
+static void print_check(enum sim_check check, FILE *out)
+{
+    struct sim_text text = {0};
+    const char *at = sim_check_headline(check);
+    if (at == NULL) {
+        fprintf(out, "    %s\n", sim_check_name(check));
+        return;
+    }
+    for (const char *open; (open = strchr(at, '{')) != NULL;
+         at = strchr(open, '}') + 1) {
+        sim_text_add(&text, "%.*s%c", (int)(open - at), at,
+                     open[2] == '}' ? open[1] - 'a' + 'A' : 'N');
+    }
+    sim_text_add(&text, "%s.", at);
+    help_as_text.item(sim_check_name(check), text.bytes, out);
+    free(text.bytes);
+}
+
+/* Prints the property or other failure of this name; returns whether there is
+ * one. */
+static bool describe_property(const char *name, FILE *out)
+{
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if (strcmp(name, sim_property_name((enum sim_property)i)) == 0) {
+            fputs("PROPERTY\n", out);
+            print_property((enum sim_property)i, &help_as_text, out);
+            return true;
+        }
+    }
+    for (size_t i = 0; i < sizeof other_failures / sizeof *other_failures;
+         i++) {
+        if (strcmp(name, other_failures[i].term) == 0) {
+            fputs("FAILURE\n", out);
+            help_as_text.item(name, other_failures[i].text, out);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Prints the rules that have this name, or whose breach fails this check.
+ * Returns whether there are any. */
+static bool describe_rules(const char *name, const char *heading, FILE *out)
+{
+    const struct sim_rule_topic *topic;
+    bool any = false;
+    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+        for (const struct sim_rule *rule = topic->rules;
+             rule < topic->rules + topic->count; rule++) {
+            bool fits = strcmp(name, rule->name) == 0;
+            for (size_t i = 0;
+                 i < SIM_RULE_MAX_CHECKS && rule->checks[i].how != NULL; i++) {
+                fits |=
+                    strcmp(name, sim_check_name(rule->checks[i].check)) == 0;
+            }
+            if (fits) {
+                fputs(any ? "" : heading, out);
+                print_rule(rule, &help_as_text, out);
+                any = true;
+            }
+        }
+    }
+    return any;
+}
+
+bool help_describe_check(const char *name, FILE *out)
+{
+    bool is_property = describe_property(name, out);
+    bool any = is_property || describe_rules(name, "RULE\n", out);
+    const char *heading = "\nITS CHECKS\n";
+    for (int i = 0; i < SIM_CHECK_COUNT; i++) {
+        enum sim_check check = (enum sim_check)i;
+        const char *whole = sim_check_name(check);
+        if (is_property && strcmp(name, property_name_of(check)) == 0) {
+            fputs(heading, out);
+            heading = "";
+            print_check(check, out);
+        } else if (strcmp(name, whole) == 0 ||
+                   strcmp(name, strchr(whole, '.') + 1) == 0) {
+            fputs(any ? "\nCHECK\n" : "CHECK\n", out);
+            print_check(check, out);
+            fputc('\n', out);
+            describe_property(property_name_of(check), out);
+            describe_rules(whole, "\nRULES\n", out);
+            any = true;
+        }
+    }
+    return any;
+}

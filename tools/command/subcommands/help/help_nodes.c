@@ -56,8 +56,8 @@ static const struct help_line description[] = {
            "~/.local/state/raftsim, or else raftsim-UID in the temporary "
            "folder); delete that folder to withdraw it."},
     {NULL, "'raftsim help protocol' describes what a program reads and prints, "
-           "and 'raftsim help template' prints one in Python. 'raftsim help' "
-           "says where the guide is installed."},
+           "and 'raftsim help template' prints one in Python. 'raftsim help "
+           "your-raft' helps to choose among these ways."},
     {NULL, NULL},
 };
 
@@ -77,8 +77,7 @@ static const struct help_line writing[] = {
     {"sim/node.h", "the interface, and the contract that the simulator checks"},
     {"sim/answers.h", "helps to put the outputs of a step together, also for "
                       "libraries that wait for their disk"},
-    {NULL, "adapters.md in the manual begins with a toy Raft. "
-           "'raftsim help' says where it is installed."},
+    {NULL, "'raftsim help adapters' begins with a toy Raft."},
     {NULL, NULL},
 };
 
@@ -118,8 +117,10 @@ static const struct help_line errors[] = {
      "entry applied twice, a message to a node that does not exist, a request "
      "without an answer, or timers that never let time advance. The report "
      "names the node, the call and what the node did."},
-    {NULL, "A node that crashes ends the whole process. Use 'raftsim sweep', "
-           "which survives that."},
+    {NULL, "A panic or a failed assertion in an adapter ends its process. "
+           "'raftsim run' then names the node and the step, goes on with the "
+           "next file, and exits with 3. With --seeds it stops at that seed, "
+           "while 'raftsim sweep' goes on."},
     {NULL, "A program that ends, that prints anything but an answer, or that "
            "takes more than 20 seconds for one breaks the contract: exit code "
            "3, with what it printed."},

@@ -11,6 +11,7 @@ command_sources += files(
   'help_template.c',
   'key_tables.c',
   'key_words.c',
+  'manual.c',
   'pages.c',
   'schema_parts.c',
 )

@@ -1,5 +1,7 @@
 #include "tools/command/subcommands/help/pages.h"
 
+#include "tools/command/subcommands/help/manual.h"
+
 /* Each page is defined beside its code, and is known nowhere else. */
 extern const struct help_page help_build_go, help_check, help_check_history,
     help_compare, help_example, help_example_node, help_explain, help_help,
@@ -25,14 +27,19 @@ _Static_assert(sizeof help_pages / sizeof(void *) <= HELP_MAX_PAGES,
 
 void help_refuse(const char *name, bool commands_only)
 {
-    const char *known[HELP_MAX_PAGES];
-    size_t count = 0;
+    struct arguments known = {0};
+    struct arguments manual = manual_names();
     for (size_t i = 0; help_pages[i] != NULL; i++) {
         if (!commands_only || help_pages[i]->run != NULL) {
-            known[count++] = help_pages[i]->name;
+            arguments_add(&known, "%s", help_pages[i]->name);
         }
     }
-    options_unknown(commands_only ? "command" : "help page", name, known,
-                    count);
+    for (size_t i = 0; i < manual.count && !commands_only; i++) {
+        arguments_add(&known, "%s", manual.argv[i]);
+    }
+    arguments_free(&manual);
+    options_unknown(commands_only ? "command" : "help page", name, known.argv,
+                    known.count);
+    arguments_free(&known);
     options_hint(NULL);
 }

@@ -21,8 +21,8 @@ static const struct help_line keys[] = {
            "brackets and braces for the shell."},
     {"300ms, 5, true, leader", "a single value"},
     {"150ms..300ms", "a range, or a uniform distribution"},
-    {"[1,2], {exponential:2ms}", "a list, an object; commas in them part no "
-                                 "values of --vary"},
+    {"[1,2], {exponential:2ms}", "a list or an object; --vary does not split "
+                                 "it at its commas"},
     {"null", "removes the key or the item"},
     {NULL, NULL},
 };

@@ -33,10 +33,11 @@ static const struct help_line description[] = {
      "Changes are tried with a short wait, but stay only if the cluster stalls "
      "for all of 'progress_within'. The result may then have a shorter one."},
     {NULL,
-     "The result is a scenario without randomness: every seed shows the "
-     "failure. Its description says what happens. Of 'expect', only what the "
-     "failure is about stays, beside 'progress_within' and, if they are "
-     "needed, 'keeps_promises' and 'despite_faults'."},
+     "The result is a scenario that fails with any seed, if all randomness "
+     "can be removed. Otherwise it holds a seed that fails, and the last lines "
+     "of the output say so. Its description says what happens. Its 'expect' "
+     "keeps the expectation that failed and 'progress_within', and also "
+     "'keeps_promises' and 'despite_faults' if they are needed."},
     {NULL, "The result records the --node that failed, in 'shrunk_with'. That "
            "is only text: give --node again to run the result."},
     {NULL,
@@ -44,9 +45,6 @@ static const struct help_line description[] = {
      "implementation. The result is then a regression test: it fails for as "
      "long as the bug exists, and passes once the bug is fixed. The last lines "
      "of the output say whether it was checked."},
-    {NULL,
-     "If a run cannot be made deterministic, the result names the seed that "
-     "shows the failure, and the last lines of the output say so."},
     {NULL, "The same failure gives the same result with any number of jobs, "
            "unless the time runs out first."},
     {NULL, NULL},
