@@ -24,6 +24,11 @@ import pages  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
+SECOND_VOTE = """
+  raftsim help example | sed '/and self.voted_for in/d' >my_raft.py
+  raftsim help example-node >my_node.py
+  raftsim test --node my_node.py --runs 3 --no-shrink --html pages"""
+
 CANDIDATE_ASKS = """
   [...document.querySelectorAll('.state')].some((one) => one.textContent === 'candidate')
   && document.querySelectorAll('#cluster .letter').length > 2"""
@@ -52,6 +57,18 @@ def show_failure(page, build, folder):
     page.press("s")
     page.press("v")
     save(page, "timeline.png")
+
+
+def show_guilty_line(page, build, folder):
+    """Saves a picture of the example Raft, without its check of the vote."""
+    subprocess.run(SECOND_VOTE, shell=True, cwd=folder, check=False,
+                   env={**os.environ, "PATH": f"{build / 'tools'}:{os.environ['PATH']}"})
+    [path] = pathlib.Path(folder).glob("pages/churn-*.html")
+    labels.resize(page, 1200, 640)
+    page.open(path.as_uri())
+    page.wait_for("document.querySelector('.guilty') !== null")
+    page.press("s")
+    save(page, "guilty-line.png")
 
 
 def show_tutorial(page, build, folder):
@@ -99,6 +116,8 @@ def main():
             show_failure(page, build, folder)
             show_playground(page, build)
             show_tutorial(page, build, folder)
+        with tempfile.TemporaryDirectory() as folder:
+            show_guilty_line(page, build, folder)
     finally:
         page.close()
 
