@@ -104,6 +104,17 @@ The lines of causes, without the numbers that depend on the swarms.
   floor of 54 runs
   [1]
 
+## No swarm gives a program more nodes than it supports
+
+swarm-joiners needs four nodes or more.
+
+  $ sed -E 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/
+  >   s/^( *)def __init__\(self, (\w+).*/&\n\1    assert \2["nodes"] == 3/' ../tools/nodes/template.py >three.py
+  $ pick -c '== 3$' <three.py
+  1
+  $ check --node "$python three.py" --runs 80 --no-shrink | pick -o '^(PASSED|FAILED|UNDECIDED)'
+  PASSED
+
 ## The first and the last line name the implementation
 
   $ raftsim test -qv --node $tick --runs 58 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'

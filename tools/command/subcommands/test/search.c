@@ -165,7 +165,8 @@ static void add_topics(const struct test *test, struct parts *parts, bool dense)
 
 /* A swarm is left out if it is about a feature that the node lacks: all of
  * these seeds ask for it. Members and limits that the node cannot have are not
- * such features; a run goes without them. */
+ * such features; a run goes without them. A swarm is also left out if all of
+ * these seeds need more nodes than the program supports. */
 #define SAMPLE_SEEDS 16u
 #define SUBJECTS                                                               \
     (SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER | SIM_FEATURE_READS |        \
@@ -176,14 +177,19 @@ static bool is_beyond(const struct test *test, const char *name)
     uint32_t lacks = SUBJECTS & ~test->type->features;
     const struct test_source source = {test_first_place(TEST_SWARMS),
                                        .name = name};
+    uint64_t max_nodes = program_limits(test->type).max_nodes;
+    bool too_large = max_nodes > 0;
     char *path = (char *)test_item(test, &source).path;
-    for (uint64_t seed = 1; seed <= SAMPLE_SEEDS && lacks != 0; seed++) {
+    for (uint64_t seed = 1; seed <= SAMPLE_SEEDS && (lacks != 0 || too_large);
+         seed++) {
         struct sim_scenario *scenario = input_scenario(path, &seed);
         lacks &= scenario != NULL ? sim_scenario_asks(scenario) : 0;
+        too_large =
+            too_large && scenario != NULL && scenario->nodes > max_nodes;
         sim_scenario_free(scenario);
     }
     free(path);
-    return lacks != 0;
+    return lacks != 0 || too_large;
 }
 
 static void add_swarms(const struct test *test, struct parts *parts,
