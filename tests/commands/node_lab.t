@@ -38,6 +38,13 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
     election timeouts of 300ms to 600ms
   $ diff -r "$lab/" 'my lab'
 
+## A service on top of the Raft is not taken for a Raft without its glue
+
+  $ copy mine; mkdir mine/kvraft
+  $ { echo 'package kvraft'; pick -o '"[^"]*labrpc"' <mine/raft/raft.go | sed 's/^/import _ /'; } >mine/kvraft/server.go
+  $ refused raftsim build-go mine/kvraft | without_build_notices | sed "s|$(pwd -P)/||"
+  raftsim: the package in mine/kvraft uses labrpc, but does not have the Raft lab's func Make. raftsim tests only the Raft, not the services on top of it, such as kvraft. Give the folder raft or raft1: see 'raftsim help mit-lab'
+
 ## raftsim test passes it, and finds its planted defects without a hint (long)
 
   $ built

@@ -213,6 +213,9 @@ func (j *job) prepare() error {
 		return errors.New(own.Error.Err)
 	}
 	if !strings.Contains(" "+strings.Join(own.Deps, " ")+" ", " raftsim ") {
+		if err := j.refuseOtherLab(); err != nil {
+			return err
+		}
 		return fmt.Errorf("the package in %s does not import \"raftsim\". Add a file that calls raftsim.Run: "+
 			"see 'raftsim help build-go'", j.dir)
 	}

@@ -64,6 +64,20 @@ func (j *job) findLab() (*lab, error) {
 	return j.labIn(found[0]), nil
 }
 
+// refuseOtherLab returns an error if the folder, which has no solution of the Raft lab, has
+// another package of the course.
+func (j *job) refuseOtherLab() error {
+	own, _ := parseFolder(j.dir)
+	for _, s := range own {
+		if s.importOf("labrpc") != "" {
+			return fmt.Errorf("the package in %s uses labrpc, but does not have the Raft lab's func Make. "+
+				"raftsim tests only the Raft, not the services on top of it, such as kvraft. "+
+				"Give the folder raft or raft1: see 'raftsim help mit-lab'", j.dir)
+		}
+	}
+	return nil
+}
+
 func subfolders(folders []string) (below []string) {
 	for _, folder := range folders {
 		entries, _ := os.ReadDir(folder)
