@@ -5,6 +5,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ slow
   $ lab=../tests/nodes/lab
   $ built() { raftsim build-go "$lab" -o lab 2>/dev/null; }
+  $ fields() { raftsim build-go "$1" -o listed 2>&1; }
   $ copy() { cp -r "$lab/" "$1"; }
   $ finds() { # DEFECT TOPIC FIRST_SEED
   >     raftsim run "test/$2" --portable --seeds "$3..40" --until-failure --node "./lab $1" --failures found --json 2>/dev/null |
@@ -19,7 +20,10 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ copy 'my lab'
   $ passes snapshots 'my lab'
   AS EXPECTED (--node 'my lab')
-  $ sed -n '/^  /p' errors
+  $ grep -c '^  ' errors
+  0
+  [1]
+  $ fields 'my lab' | sed -n '/^  /p'
     log            durable.Tail
     entry-term     Epoch
     vote           durable.Choice
@@ -292,7 +296,7 @@ Make has options, sends on applyCh, and starts a loop that only spins. It votes 
   > END
   $ passes crashes src/raft
   AS EXPECTED (--node src/raft)
-  $ pick '^(vote|granted|note)' <errors
+  $ fields src/raft | pick '^(vote|granted|note)'
   vote durable.Choice
   granted Elect: Refused
 
@@ -385,7 +389,7 @@ for votes also carry the commit index, which is not to be taken for the last ind
   >     $a func (r *Raft) note() { if r.Cut > 0 { r.snapshot = &Image{Cut: r.Cut} } }' src/raft1/raft.go
   $ passes snapshots src/raft1
   AS EXPECTED (--node src/raft1)
-  $ pick '^(snapshot|last)-index' <errors
+  $ fields src/raft1 | pick '^(snapshot|last)-index'
   snapshot-index snapshot.Cut
   last-index Elect: Size
 
@@ -416,7 +420,9 @@ With an empty entry in each heartbeat, the commit index is never that of a comma
   $ copy busy; sed -i 's/^var variant = .*/var variant, _ = "entry-beats", os.Args/' busy/raft/variants.go
   $ passes partitions busy
   AS EXPECTED (--node busy)
-  $ pick '^(commit|note)' <errors
+  $ pick -o '^raftsim: note: cannot tell' <errors
+  raftsim: note: cannot tell
+  $ fields busy | pick '^(commit|note)'
   note: cannot tell which field holds the commit index, so an entry counts as committed only when it is applied; name it with --field commit=NAME
 
 A Raft that ends in the trial run keeps the fields that were found before.

@@ -309,7 +309,7 @@ func (l *lab) build() error {
 	return replace(l.output, bytes.ReplaceAll(program, []byte(room), []byte(layout+room[len(layout):])), 0o777)
 }
 
-// survey runs the program by itself, tells what it has found, and returns that.
+// survey runs the program by itself, keeps a report of what it has found, and returns the layout.
 // A Raft that crashes or hangs there is built with what was found before, so that
 // a run can show how it fails.
 func (l *lab) survey() (layout string, err error) {
@@ -351,6 +351,23 @@ func (l *lab) survey() (layout string, err error) {
 	} else if failure != nil {
 		fmt.Fprintf(&report, "  note: %s, because the Raft failed in a trial run: %v\n", loss, failure)
 	}
-	fmt.Fprintf(os.Stderr, "raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n%s", folder, &report)
-	return layout, nil
+	title := fmt.Sprintf("raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n", folder)
+	return layout, replace(l.surveyPath(), []byte(title+report.String()), 0o666)
+}
+
+// surveyPath is where the cache keeps what the survey of a lab has found.
+func (j *job) surveyPath() string {
+	return filepath.Join(j.home, "survey.txt")
+}
+
+// printSurvey prints all of it, or only the notes on what goes unchecked.
+func (j *job) printSurvey(all bool) {
+	text, _ := os.ReadFile(j.surveyPath()) // Other packages have none.
+	for _, line := range strings.SplitAfter(string(text), "\n") {
+		if all {
+			fmt.Fprint(os.Stderr, line)
+		} else if strings.HasPrefix(line, "  note: ") {
+			fmt.Fprint(os.Stderr, "raftsim:", line[1:])
+		}
+	}
 }

@@ -101,6 +101,7 @@ func (j *job) update() error {
 	}
 	final, began := j.output, time.Now()
 	j.output += ".new"
+	os.Remove(j.surveyPath())
 	if err := j.build(); err != nil {
 		return err
 	}
@@ -126,6 +127,9 @@ func run(sources, cache, folder, output string, fields []string) error {
 	j := tool.newJob(dir, fields)
 	if err := j.update(); err != nil {
 		return err
+	}
+	if j.isNew || output != "" {
+		j.printSurvey(output != "")
 	}
 	if j.substituted != nil && (j.isNew || output != "") {
 		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
