@@ -233,6 +233,8 @@ The control is a command; one that fails as well; one that does not exist.
   raftsim: f/few-3.json is a saved failure, which already holds the seed, what was left out and what was expected; leave --seed out
   $ few 2>/dev/null; pick -o 'Shrunk from .* steps: ' <min.json
   Shrunk from few.json, seed 3: the timer of node 1 expires. The failure, after 4 steps:
+  $ raftsim shrink "$PWD/few.json" --seed 3 --time 10m -o min.json 2>/dev/null; pick -o 'Shrunk from [^:]*' <min.json
+  Shrunk from few.json, seed 3
 
 ## A limit in runs gives the same result with any number of jobs
 

@@ -4,6 +4,7 @@
 #include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
@@ -195,8 +196,10 @@ static char *description(const struct shrink *shrink, const char *file,
 {
     const struct shrunk *result = &shrink->result;
     struct sim_text words = {0};
+    /* Users commit the result, so it has no path of their machine. */
+    const char *name = file[0] == '/' ? strrchr(file, '/') + 1 : file;
     sim_text_add(&words, "%s %s, seed %llu:",
-                 shrink->is_smaller ? "Shrunk from" : "Not shrunk. From", file,
+                 shrink->is_smaller ? "Shrunk from" : "Not shrunk. From", name,
                  seed);
     bool is_told =
         result->form != SHRINK_RANDOM && !has_clients(result->scenario);
