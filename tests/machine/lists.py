@@ -32,6 +32,9 @@ def main():
         job = run(sys.executable, "tests/machine/jobs.py", service)
         if not re.search(r'/install"? --cache', job):
             problems.append(f"the job for {service} does not use tools/install")
+    image = (TOP / "tools/container/Dockerfile").read_text("utf-8")
+    for words in re.findall(r"tools/dependencies install ([\w ]+)", image):
+        run("tools/dependencies", "list", *words.split())  # It refuses unknown ones.
     workflow = (TOP / ".github/workflows/test.yml").read_text("utf-8")
     if re.findall(r"\brun: *(\S+)", workflow) != [".ci/run"]:
         problems.append("the workflow has to run .ci/run, and nothing else")

@@ -1,0 +1,11 @@
+# This image has raftsim with its kits for Python, Go and native servers, and gdb.
+# tools/manual/systems.md says how to build and use it.
+FROM debian:12
+COPY . /src/raftsim
+RUN /src/raftsim/tools/dependencies install go hashicorp python native debugger && \
+    /src/raftsim/tools/install && \
+    rm -rf /var/lib/apt/lists/*
+# A user without an account in the image needs a home too, for caches.
+ENV HOME=/tmp
+WORKDIR /work
+CMD ["bash"]
