@@ -2,11 +2,14 @@
 #include "sim/run/records.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "sim/explain/columns.h"
 #include "sim/explain/exhibits.h"
+#include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "sim/run/questions.h"
+#include "sim/stall/rejections.h"
 
 void sim_simulation_put_part(const struct sim_simulation *simulation,
                              uint64_t from_us, uint64_t to_us,
@@ -81,4 +84,29 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     const struct sim_result *result = &simulation->result;
     sim_why_blame(simulation->cluster->recorder, story,
                   result->violated ? &result->violation : NULL, blame);
+}
+
+uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
+                                     const char *rule)
+{
+    const struct sim_recorder *rec = simulation->cluster->recorder;
+    uint64_t ignored = strcmp(rule, SIM_RULE_OF_REJECTIONS) == 0
+                           ? sim_stall_first_ignored_rejection(rec)
+                           : 0;
+    if (ignored > 0) {
+        return ignored;
+    }
+    for (uint32_t at = 0; at < rec->n_records; at++) {
+        const struct sim_rule *broken = sim_rules_check_record(rec, at, NULL);
+        if (broken != NULL && strcmp(broken->name, rule) == 0) {
+            return sim_rec_get(rec, at)->step;
+        }
+    }
+    for (uint32_t i = 0; i < rec->n_messages; i++) {
+        const struct sim_rule *broken = sim_rules_check_message(rec, i, NULL);
+        if (broken != NULL && strcmp(broken->name, rule) == 0) {
+            return sim_rec_get(rec, rec->messages[i].made)->step;
+        }
+    }
+    return 0;
 }

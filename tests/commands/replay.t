@@ -64,12 +64,12 @@ Saving it again leaves nothing else there.
 
   $ keep
   [1]
-  $ edited 's/least": 999/least": 9/' | pick -A 1 --no-group-separator 'FIXED|^The recorded'
+  $ edited 's/least": 999/least": 9/' --search 0 | pick -A 1 --no-group-separator 'FIXED|^The recorded'
   FIXED: the same steps no longer fail (raftsim's built-in library)
   The run is identical to the recorded one, byte for byte.
   The recorded failure was:
   expectation: /expect/commits_at_least
-  $ edited 's/least": 999/least": 9/' --json | members end state
+  $ edited 's/least": 999/least": 9/' --search 0 --json | members end state
   "end":"fixed"
   "state":"fixed"
   $ edited 's/"commits_at_least": 999/"elections_at_least": 99/' | pick FAILS

@@ -28,6 +28,8 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
   FIXED: the same steps no longer fail (--node ./node)
     The nodes got the same input as in the recording in every step, but behaved
     differently (the hash differs).
+    A search of its scenario did not find the same failure in 5 runs, with the
+    seeds from 2 on.
     The recorded failure was:
       node 1: the program crashed: KeyError
   
@@ -35,6 +37,7 @@ After a change, `raftsim replay FOLDER` says what became of each saved failure. 
   $ replay --json | members exit_code state runs
   "exit_code":0
   "state":"fixed"
+  "runs":5
 
 ## A run that takes another way does not show a fix
 
@@ -97,11 +100,13 @@ Another check is counted, and is not taken for the same.
   $ FAILS=1 raftsim run one.json --seed 4 --node ./node --failures f >/dev/null
   [3]
   $ mkdir f/shrunk; cp one.json f/shrunk
-  $ FAILS=7 replay
+  $ FAILS=7 replay --search 2
   f/one-1.json
   FIXED: the same steps no longer fail (--node ./node)
     The nodes got the same input as in the recording in every step, but behaved
     differently (the hash differs).
+    A search of its scenario did not find the same failure in 2 runs, with the
+    seeds from 2 on.
     The recorded failure was:
       node 1: the program crashed: KeyError
   
@@ -113,7 +118,7 @@ Another check is counted, and is not taken for the same.
   
   2 saved failures: 1 still failing, 1 fixed
   [3]
-  $ FAILS=7 ERROR=TypeError replay | pick '^(FAILS|2 saved)'
+  $ FAILS=7 ERROR=TypeError replay --search 2 | pick '^(FAILS|2 saved)'
   FAILS DIFFERENTLY (--node ./node)
   2 saved failures: 1 failing differently, 1 fixed
   [3]

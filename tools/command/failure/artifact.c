@@ -102,11 +102,11 @@ static char *plain_copy(const char *text, enum terminal_lines lines)
     return copy;
 }
 
-static void read_number(struct sim_json *json, const char *name,
+static void read_number(struct sim_json *json,
+                        const struct sim_json_value *object, const char *name,
                         uint64_t *number)
 {
-    const struct sim_json_value *value =
-        sim_json_member(json, sim_json_top(json), name);
+    const struct sim_json_value *value = sim_json_member(json, object, name);
     int64_t integer = 0;
     if (value == NULL) {
         return;
@@ -144,6 +144,18 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         failure_read_words(&artifact->failure, text);
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
+    }
+}
+
+static void read_guilt(struct sim_json *json, struct guilt *guilt)
+{
+    const struct sim_json_value *object =
+        sim_json_member(json, sim_json_top(json), "guilty");
+    const char *rule = newer_text_of(json, object, "rule");
+    if (object != NULL && rule != NULL) {
+        read_number(json, object, "step", &guilt->step);
+        snprintf(guilt->rule, sizeof guilt->rule, "%s", rule);
+        terminal_make_plain(guilt->rule, TERMINAL_ONE_LINE);
     }
 }
 
@@ -197,15 +209,16 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     }
     artifact->file = file == NULL ? NULL : plain_copy(file, TERMINAL_ONE_LINE);
     read_node(json, artifact);
-    read_number(json, "machine_version", &artifact->machine_version);
+    read_number(json, top, "machine_version", &artifact->machine_version);
     artifact->max_steps = SIM_UNLIMITED;
-    read_number(json, "max_steps", &artifact->max_steps);
-    read_number(json, "max_time_us", &artifact->max_time_us);
-    read_number(json, "steps", &artifact->steps);
+    read_number(json, top, "max_steps", &artifact->max_steps);
+    read_number(json, top, "max_time_us", &artifact->max_time_us);
+    read_number(json, top, "steps", &artifact->steps);
     if (hash != NULL && sim_json_string(hash) != NULL) {
         artifact->hash = strtoull(sim_json_string(hash), NULL, 16);
     }
     read_failure(json, artifact);
+    read_guilt(json, &artifact->guilt);
     read_last_steps(json, artifact);
 }
 

@@ -10,6 +10,7 @@
  *   failure              It has "what", "check", "kind" and "rule" (failure.h),
  *                        and a "text" that describes this one failure.
  *   steps, time_us, hash They describe the whole run.
+ *   guilty               It has "step" and "rule", if they are known (guilt.h).
  *   faults               Its lines say which fault struck when.
  *   last_steps           It has the last lines of the trace.
  *   scenario             It is expanded; see sim/scenario/expand.h.
@@ -24,6 +25,7 @@
 #include "sim/random/recording.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/failure.h"
+#include "tools/command/failure/guilt.h"
 #include "tools/command/runner/runner.h"
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
@@ -31,6 +33,7 @@
 /* It holds a saved failure that was read from its file. */
 struct artifact {
     struct failure failure;
+    struct guilt guilt;
     char *text; /* It tells people what happened. */
     /* It has lines of the trace, each with its newline, or is "". */
     char *last_steps;

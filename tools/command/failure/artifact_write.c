@@ -262,18 +262,19 @@ static void put_scenario(struct sim_json_writer *writer,
 }
 
 /* The run once more, with its decisions and its story; if it does not repeat,
- * for not much longer than it was. */
-static void record(const struct sim_scenario *scenario,
-                   const struct runner_options *options,
-                   const struct sim_result *first,
-                   struct sim_recording *recording, struct witness *witness,
-                   struct sim_result *result)
+ * for not much longer than it was. Returns its guilty step. */
+static struct guilt record(const struct sim_scenario *scenario,
+                           const struct runner_options *options,
+                           const struct sim_result *first,
+                           struct sim_recording *recording,
+                           struct witness *witness, struct sim_result *result)
 {
     struct sim_options again = options->simulation;
     again.recording = recording;
     again.trace = &witness->base;
     again.trace_format = SIM_TRACE_STORY;
     again.trace_from_step = 0;
+    again.explain = guilt_is_affordable(scenario, first);
     if (again.max_steps > first->steps + 1000) {
         again.max_steps = first->steps + 1000;
     }
@@ -286,7 +287,18 @@ static void record(const struct sim_scenario *scenario,
            SIM_VERDICT_RUNNING) {
     }
     *result = *sim_simulation_result(simulation);
+    struct guilt guilt =
+        again.explain ? guilt_find(simulation) : (struct guilt){0};
     sim_simulation_free(simulation);
+    return guilt;
+}
+
+static void put_guilt(struct sim_json_writer *writer, const struct guilt *guilt)
+{
+    sim_json_open_object(writer, "guilty");
+    sim_json_put_number(writer, "step", guilt->step);
+    json_put_if_any(writer, "rule", guilt->rule);
+    sim_json_close_object(writer);
 }
 
 /* More than could be read back is left out: the run is then repeated from its
@@ -317,7 +329,8 @@ char *artifact_keep(const char *directory, const char *file,
     struct sim_json_writer writer = {.text = NULL};
     struct sim_result result;
     struct failure failure;
-    record(scenario, options, &outcome->result, recording, &witness, &result);
+    struct guilt guilt = record(scenario, options, &outcome->result, recording,
+                                &witness, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
@@ -327,6 +340,9 @@ char *artifact_keep(const char *directory, const char *file,
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
     sim_json_put_hash(&writer, "hash", result.hash);
+    if (repeats && guilt.step > 0) {
+        put_guilt(&writer, &guilt);
+    }
     sim_json_open_list(&writer, "faults");
     if (witness.faults.size > 0) {
         sim_json_put_raw(&writer, NULL, witness.faults.text,

@@ -7,6 +7,7 @@ command_sources += files(
   'failed_run.c',
   'failure.c',
   'failure_text.c',
+  'guilt.c',
   'replay.c',
   'replay_state.c',
   'subject.c',

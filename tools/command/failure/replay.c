@@ -35,7 +35,10 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     struct sim_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
     struct sim_recording *followed = twice ? NULL : artifact->recording;
-    *replay = (struct replay){.follows = followed != NULL, .twice = twice};
+    *replay = (struct replay){
+        .follows = followed != NULL, .twice = twice, .guilt = artifact->guilt};
+    options->rule =
+        artifact->guilt.rule[0] != '\0' ? artifact->guilt.rule : NULL;
     artifact_follow(artifact, simulation);
     simulation->recording = followed;
     if (twice) {
@@ -44,6 +47,8 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     } else {
         runner_run(artifact->scenario, options, NULL, outcome);
     }
+    options->rule = NULL;
+    replay->breach_step = outcome->breach_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->same_hash = outcome->result.hash == artifact->hash;
     replay->raftsim_changed =
@@ -65,11 +70,16 @@ static uint64_t diverged_at(const struct sim_parting *parting)
 
 enum replay_state replay_state(const struct replay *replay)
 {
-    return replay_decide(
-        &(struct replay_facts){.end = replay->end,
-                               .follows = replay->follows,
-                               .diverged_at = diverged_at(&replay->parting),
-                               .found_again = replay->search.found});
+    const struct replay_search *search = &replay->search;
+    return replay_decide(&(struct replay_facts){
+        .end = replay->end,
+        .follows = replay->follows,
+        .diverged_at = diverged_at(&replay->parting),
+        .found_again = search->found,
+        .guilty_step = replay->guilt.step,
+        .breaks_rule = replay->breach_step > 0 || search->breaches > 0,
+        .is_search_clean = search->runs > 0 && search->others == 0,
+    });
 }
 
 const struct replay_words replay_words[REPLAY_STATES] = {
@@ -78,6 +88,7 @@ const struct replay_words replay_words[REPLAY_STATES] = {
     [REPLAY_STATE_FIXED] = {"fixed", "fixed"},
     [REPLAY_STATE_DIVERGED] = {"undecided", "undecided"},
     [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
+    [REPLAY_STATE_BREAKS_RULE] = {"undecided", "undecided"},
     [REPLAY_STATE_OUTDATED] = {"undecided", "undecided"},
     [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
 };
@@ -93,13 +104,16 @@ struct attempt {
     struct replay replay;
 };
 
-/* Returns an enum replay_end, which a child process hands back as its code. */
+/* Returns an enum replay_end, which a child process hands back as its code. A
+ * run that breaks the rule counts as the same, so that the parent makes it. */
 static enum exit_code make_attempt(struct died_work *self)
 {
     struct attempt *attempt = (struct attempt *)self;
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
                &attempt->replay);
-    return (enum exit_code)attempt->replay.end;
+    const struct replay *replay = &attempt->replay;
+    return (enum exit_code)(replay->breach_step > 0 ? REPLAY_SAME
+                                                    : replay->end);
 }
 
 /* Makes the attempt in a child process. Returns false if that has settled it,
@@ -147,6 +161,7 @@ static void try_seed(const struct artifact *artifact,
          survives_and_fails(&attempt, directory, search))) {
         make_attempt(&attempt.base);
         search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
+        search->breaches += attempt.replay.breach_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;
             search->type = attempt.replay.failure.type;
@@ -165,10 +180,11 @@ void replay_search(const struct artifact *artifact,
 {
     struct replay_search *search = &replay->search;
     struct progress_bar bar;
-    bool is_same_way = replay->follows && !replay->raftsim_changed &&
-                       diverged_at(&replay->parting) == 0;
+    bool fails_on_same_way = replay->end == REPLAY_OTHER && replay->follows &&
+                             !replay->raftsim_changed &&
+                             diverged_at(&replay->parting) == 0;
     /* A search could only find a hang by hanging. */
-    if (is_same_way || replay->end == REPLAY_SAME ||
+    if (fails_on_same_way || replay->end == REPLAY_SAME ||
         failure_is_hang(&artifact->failure)) {
         return;
     }
@@ -268,11 +284,47 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
         sim_text_add(text, " %" PRIu64 " of them failed differently.",
                      search->others);
     }
+    if (!search->found && search->breaches > 0) {
+        sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
+                     search->breaches, artifact->guilt.rule);
+    }
 }
 
-/* Prints why the run may be another one, and what the search makes of that. */
-static void print_doubt(const struct artifact *artifact,
-                        const struct replay *replay, FILE *out)
+/* Adds what became of the guilty step and its rule in a run without failure. */
+static void add_guilt(struct sim_text *text, const struct replay *replay)
+{
+    const struct guilt *guilt = &replay->guilt;
+    uint64_t diverged = diverged_at(&replay->parting);
+    if (guilt->step == 0 || replay->end != REPLAY_PASSED) {
+        return;
+    }
+    if (replay->breach_step > 0) {
+        sim_text_add(text,
+                     " The run does not fail, but step %" PRIu64
+                     " breaks the rule %s, as step %" PRIu64 " did before.",
+                     replay->breach_step, guilt->rule, guilt->step);
+    } else if (diverged != 0 && diverged <= guilt->step) {
+        sim_text_add(
+            text,
+            " It did not reach the guilty step, which was step %" PRIu64 ".",
+            guilt->step);
+    } else if (guilt->rule[0] != '\0') {
+        sim_text_add(text,
+                     " The replay reached step %" PRIu64
+                     ", which broke the rule %s. That step now keeps the "
+                     "rule, and so does the rest of the run.",
+                     guilt->step, guilt->rule);
+    } else {
+        sim_text_add(text,
+                     " The replay reached step %" PRIu64
+                     ", which led to the failure, and the run now passes.",
+                     guilt->step);
+    }
+}
+
+/* Prints what the answer rests on, and what to do if there is none. */
+static void print_grounds(const struct artifact *artifact,
+                          const struct replay *replay, FILE *out)
 {
     const struct replay_search *search = &replay->search;
     struct sim_text text = {0};
@@ -282,8 +334,12 @@ static void print_doubt(const struct artifact *artifact,
                      "changed: the file is from a version that simulated "
                      "streams, files and clocks in another way.");
     }
+    add_guilt(&text, replay);
     add_search(&text, artifact, search);
-    if (replay_is_undecided(replay_state(replay))) {
+    if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
+        sim_text_put(&text, " So the defect may only have moved. 'raftsim "
+                            "test' shows where the rule is broken.");
+    } else if (replay_is_undecided(replay_state(replay))) {
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",
@@ -301,6 +357,18 @@ static void print_doubt(const struct artifact *artifact,
     }
 }
 
+static const char *how_fixed(const struct replay *replay)
+{
+    if (replay->guilt.rule[0] != '\0') {
+        return "FIXED: the guilty step now keeps the rule";
+    }
+    if (diverged_at(&replay->parting) != 0) {
+        return "FIXED: the run went past the guilty step";
+    }
+    return replay->parting.parted ? "FIXED: the run went past the failing step"
+                                  : "FIXED: the same steps no longer fail";
+}
+
 static void print_state(const struct replay *replay, FILE *out)
 {
     switch (replay_state(replay)) {
@@ -313,10 +381,7 @@ static void print_state(const struct replay *replay, FILE *out)
         terminal_print(out, TERMINAL_BAD, "FAILS DIFFERENTLY");
         break;
     case REPLAY_STATE_FIXED:
-        terminal_print(out, TERMINAL_GOOD,
-                       replay->parting.parted
-                           ? "FIXED: the run went past the failing step"
-                           : "FIXED: the same steps no longer fail");
+        terminal_print(out, TERMINAL_GOOD, how_fixed(replay));
         break;
     case REPLAY_STATE_DIVERGED:
         terminal_print(out, TERMINAL_CAUTION,
@@ -325,6 +390,10 @@ static void print_state(const struct replay *replay, FILE *out)
     case REPLAY_STATE_UNRECORDED:
         terminal_print(out, TERMINAL_CAUTION,
                        "UNDECIDED: the run may have taken another way");
+        break;
+    case REPLAY_STATE_BREAKS_RULE:
+        terminal_print(out, TERMINAL_CAUTION,
+                       "UNDECIDED: the rule is still broken");
         break;
     case REPLAY_STATE_OUTDATED:
         terminal_print(out, TERMINAL_CAUTION, "UNDECIDED: raftsim has changed");
@@ -342,10 +411,13 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     char text[FAILURE_TEXT_SIZE];
     print_state(replay, out);
     fprintf(out, " (%s)\n", implementation);
-    if (!replay->raftsim_changed) {
+    /* After the guilty step, a fixed run is bound to take another way. */
+    bool rests_on_guilt =
+        replay->guilt.step != 0 && replay_state(replay) == REPLAY_STATE_FIXED;
+    if (!replay->raftsim_changed && !rests_on_guilt) {
         print_parting(replay, out);
     }
-    print_doubt(artifact, replay, out);
+    print_grounds(artifact, replay, out);
     if (replay->end != REPLAY_SAME) {
         fputs("  The recorded failure was:\n", out);
         terminal_wrap(out, artifact_words(artifact, text), 4,

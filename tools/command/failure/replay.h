@@ -9,8 +9,9 @@
 
 /* A search tries other seeds for a failure whose run does not repeat. */
 struct replay_search {
-    uint64_t runs;   /* It is 0 if there was no search. */
-    uint64_t others; /* So many runs failed another check. */
+    uint64_t runs;     /* It is 0 if there was no search. */
+    uint64_t others;   /* So many runs failed another check. */
+    uint64_t breaches; /* So many runs broke the guilty step's rule. */
     bool found;
     uint64_t seed;          /* The last run had this seed. */
     enum failure_type type; /* The failure that was found has this type. */
@@ -22,7 +23,9 @@ struct replay {
     struct failure failure; /* This run has failed so, if at all. */
     bool follows;           /* The file has decisions to follow. */
     struct sim_parting parting;
-    bool same_hash; /* It was the very same run. */
+    struct guilt guilt;   /* It is the file's. */
+    uint64_t breach_step; /* It first broke that rule now; 0 means none. */
+    bool same_hash;       /* It was the very same run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
     bool binary_changed; /* The node names another build than the file. */
@@ -39,9 +42,9 @@ struct replay {
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
-/* If the failure did not repeat in a run that may be another one, runs its
- * scenario with up to `max_runs` further seeds, until one fails the same check.
- * That run is saved in `directory`. */
+/* If the failure did not repeat, runs its scenario with up to `max_runs`
+ * further seeds, until one fails the same check. That run is saved in
+ * `directory`. */
 void replay_search(const struct artifact *artifact,
                    const struct runner_options *options, uint64_t max_runs,
                    const char *directory, struct replay *replay);

@@ -3,6 +3,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+static bool has_made_guilty_step(const struct replay_facts *facts)
+{
+    return facts->guilty_step != 0 && facts->guilty_step < facts->diverged_at;
+}
+
 enum replay_state replay_decide(const struct replay_facts *facts)
 {
     switch (facts->found_again ? REPLAY_SAME : facts->end) {
@@ -17,8 +22,13 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     case REPLAY_PASSED:
         break;
     }
+    if (facts->breaks_rule) {
+        return REPLAY_STATE_BREAKS_RULE;
+    }
     if (facts->diverged_at != 0) {
-        return REPLAY_STATE_DIVERGED;
+        return has_made_guilty_step(facts) && facts->is_search_clean
+                   ? REPLAY_STATE_FIXED
+                   : REPLAY_STATE_DIVERGED;
     }
     return facts->follows ? REPLAY_STATE_FIXED : REPLAY_STATE_UNRECORDED;
 }

@@ -24,18 +24,25 @@ struct replay_facts {
     /* This is the first recorded step that the run did not make, or 0. A run
      * that goes on after the end of its recording has not diverged. */
     uint64_t diverged_at;
-    bool found_again; /* A search found the failure with another seed. */
+    bool found_again;     /* A search found the failure with another seed. */
+    uint64_t guilty_step; /* It is 0 if the file names none (guilt.h). */
+    /* The run, or one of the search, broke the rule of the guilty step. */
+    bool breaks_rule;
+    bool is_search_clean; /* There was a search, and none of its runs failed. */
 };
 
-/* The three states after FIXED are undecided: the run did
- * not fail, but it may be another run than the saved one. */
+/* A failure is fixed if nothing fails or breaks the guilty step's rule, and the
+ * run either made each recorded step, or made them through the guilty one and a
+ * search was clean. The states between FIXED and INTERRUPTED are undecided: the
+ * run did not fail, but the defect may still be there. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE,
-    REPLAY_STATE_FIXED,      /* It made each recorded step, and did not fail. */
-    REPLAY_STATE_DIVERGED,   /* It left the recording. */
-    REPLAY_STATE_UNRECORDED, /* The file has no steps to compare it with. */
-    REPLAY_STATE_OUTDATED,   /* raftsim has changed since the file was saved. */
+    REPLAY_STATE_FIXED,
+    REPLAY_STATE_DIVERGED,    /* It left the recording. */
+    REPLAY_STATE_UNRECORDED,  /* The file has no steps to compare it with. */
+    REPLAY_STATE_BREAKS_RULE, /* A step still breaks the rule. */
+    REPLAY_STATE_OUTDATED, /* raftsim has changed since the file was saved. */
     REPLAY_STATE_INTERRUPTED,
     REPLAY_STATES,
 };

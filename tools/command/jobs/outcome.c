@@ -147,7 +147,8 @@ static struct replay_facts read_replay(const cJSON *item)
     struct replay_facts facts = {
         .end = replay_end_named(json_text_or_empty(item, "end")),
         .follows =
-            parted != NULL || cJSON_IsTrue(json_member(item, "followed"))};
+            parted != NULL || cJSON_IsTrue(json_member(item, "followed")),
+        .breaks_rule = json_member(item, "breaks_rule_in_step") != NULL};
     if (json_text(item, "recorded") != NULL) {
         json_number(parted, &facts.diverged_at);
     }

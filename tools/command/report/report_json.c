@@ -258,6 +258,9 @@ static void put_search(struct sim_json_writer *json,
     if (search->others > 0) {
         sim_json_put_number(json, "failed_otherwise", search->others);
     }
+    if (search->breaches > 0) {
+        sim_json_put_number(json, "broke_rule", search->breaches);
+    }
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
     }
@@ -280,6 +283,12 @@ static void put_replay(struct sim_json_writer *json,
     }
     if (replay->binary_changed) {
         sim_json_put_bool(json, "binary_changed", true);
+    }
+    if (replay->guilt.step > 0) {
+        sim_json_put_number(json, "guilty_step", replay->guilt.step);
+    }
+    if (replay->breach_step > 0) {
+        sim_json_put_number(json, "breaks_rule_in_step", replay->breach_step);
     }
     if (replay->search.runs > 0) {
         put_search(json, &replay->search);

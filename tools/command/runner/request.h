@@ -233,8 +233,8 @@ static const struct option_row run_request_rows[] = {
      .offset = offsetof(struct run_request, search),
      .reach = REACH_WORKERS,
      .commands = "replay",
-     .help = "If a failure does not occur because its run took another way, "
-             "try up to N further seeds of its scenario (default: 100)."},
+     .help = "If a failure no longer occurs, look for it with up to N further "
+             "seeds of its scenario (default: 100)."},
     {.name = "strict",
      .type = &option_flag,
      .offset = offsetof(struct run_request, strict),

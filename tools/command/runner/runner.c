@@ -20,9 +20,6 @@
  * take about 0.1 ms, or 0.1 s if the nodes are programs. */
 #define SLICE_STEPS 256u
 
-/* A run is recorded unasked only up to so many steps (about 100 MB). */
-#define MAX_RECORDED_STEPS 200000u
-
 /* A run's mark comes after so many slices: some seconds of virtual time. */
 #define MARK_SLICES 32u
 
@@ -225,6 +222,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     outcome->interrupted = runner_is_interrupted() &&
                            outcome->result.verdict == SIM_VERDICT_RUNNING;
     outcome->trace_error = live->sink.error;
+    outcome->breach_step = 0;
     for (size_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         outcome->obstacles[i][0] = '\0';
     }
@@ -238,6 +236,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
 {
     struct live_run live;
     live_run_begin(&live, options);
+    live.options.explain = live.options.explain || options->rule != NULL;
     struct sim_simulation *simulation =
         sim_simulation_new(scenario, &live.options);
     if (options->is_brief) {
@@ -259,6 +258,10 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
         }
     }
     live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
+    if (options->rule != NULL) {
+        outcome->breach_step =
+            sim_simulation_first_breach(simulation, options->rule);
+    }
     if (options->remarks != NULL &&
         outcome->result.verdict != SIM_VERDICT_RUNNING) {
         sim_simulation_remark(simulation, options->remarks);
@@ -351,7 +354,7 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
     bool lacks_progress =
         first->violated && first->violation.property == SIM_PROGRESS;
     if ((first->n_unmet == 0 && !lacks_progress) ||
-        first->steps > MAX_RECORDED_STEPS) {
+        first->steps > RUNNER_MAX_RECORDED_STEPS) {
         return;
     }
     again.trace = NULL;

@@ -12,6 +12,9 @@
 
 #include <stdio.h>
 
+/* A run is recorded unasked only up to so many steps (about 100 MB). */
+#define RUNNER_MAX_RECORDED_STEPS 200000u
+
 /* A guest looks at a finished run, and at its story if it has one, before the
  * run is freed. Derive from it to add context. */
 struct runner_guest {
@@ -29,7 +32,8 @@ struct runner_options {
     bool tells_death;
     /* The summary lists all coverage points, not their number. */
     bool situations;
-    bool is_brief; /* See sim_simulation_skip_statistics(). */
+    bool is_brief;    /* See sim_simulation_skip_statistics(). */
+    const char *rule; /* Each step is checked against it, unless it is NULL. */
     /* These may be NULL. A finished run fills `remarks` and, except in
      * runner_run_twice(), `samples`. Only runner_explain() calls `guest`. */
     struct sim_remarks *remarks;
@@ -51,6 +55,7 @@ struct runner_outcome {
      * at [SIM_OBSTACLE_TO_PROGRESS]. A text is empty if it was not asked for,
      * or is not known. */
     char obstacles[SIM_MAX_UNMET + 1][SIM_OBSTACLE_SIZE];
+    uint64_t breach_step; /* It first broke the options' rule; 0 means none. */
     struct sim_blame blame; /* Only runner_explain() sets it. */
 };
 

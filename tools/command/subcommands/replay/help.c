@@ -21,20 +21,27 @@ static const struct help_line results[] = {
     {"STILL FAILING", "The same check fails, in the replay or with another "
                       "seed of its scenario."},
     {"FAILS DIFFERENTLY", "The replay fails another check."},
-    {"FIXED", "In each recorded step, the same node got the same kind of input "
-              "at the same time, and the run did not fail."},
-    {"UNDECIDED", "The run did not fail, but it took another way, or the file "
-                  "has no steps to compare it with. A search did not find the "
-                  "failure either."},
+    {"FIXED",
+     "The run reached the guilty step, which is the first one that broke the "
+     "rule behind the failure. Now it keeps that rule in every step and does "
+     "not fail, and neither does any run of the search. A failure is also "
+     "fixed if the run made all recorded steps without failing, and the search "
+     "did not find it."},
+    {"UNDECIDED",
+     "The run did not fail, but it took another way before the guilty step, "
+     "the file names no such step, the rule is still broken, or the search "
+     "was left out or met other failures."},
     {NULL,
-     "A run takes another way after most changes to the messages, writes or "
+     "A run makes a recorded step if the same node gets the same kind of input "
+     "at the same time. It takes another way after most changes to the "
+     "messages, writes or "
      "timers of the nodes. raftsim names the first step that differs. From "
      "there on, the recorded decisions are used as far as they fit, and the "
      "seed draws the rest. A run behind a kit also takes another way if the "
      "file is from a raftsim that simulated streams, files and clocks "
      "differently."},
     {NULL,
-     "If the failure does not occur in such a run, raftsim runs its scenario "
+     "If the failure does not occur, raftsim runs its scenario "
      "with the seeds that follow (see --search). The first run that fails the "
      "same check is saved beside FILE. It does not search for a hang."},
     {NULL,
@@ -44,7 +51,8 @@ static const struct help_line results[] = {
      "about the replay's own run only: \"same\", \"other\", \"fixed\" for any "
      "run that did not fail, or \"outdated\" in its place if "
      "\"raftsim_changed\". It has \"binary_changed\" if the node names another "
-     "build than the file."},
+     "build than the file, \"guilty_step\" if the file names one, and "
+     "\"breaks_rule_in_step\" if the run breaks that step's rule."},
     {NULL, NULL},
 };
 

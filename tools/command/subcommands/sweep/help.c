@@ -44,7 +44,8 @@ static const struct help_line corpus[] = {
      "The run diverged there, because the behaviour of the nodes has changed. "
      "The line says whether it fails; if it does not, that proves little."},
     {"undecided", "It does not fail, but the file has no steps to compare the "
-                  "run with, as after the death of a worker."},
+                  "run with, as after the death of a worker; or it still "
+                  "breaks the rule that led to the failure."},
     {"outdated",
      "It no longer repeats because raftsim has changed, which says nothing "
      "about the defect. It counts as failing until you remove it; 'raftsim "

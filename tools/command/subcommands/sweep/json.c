@@ -119,6 +119,9 @@ static void put_kept(struct sim_json_writer *writer,
     if (kept->replay.diverged_at != 0) {
         sim_json_put_number(writer, "parted_at_step", kept->replay.diverged_at);
     }
+    if (sweep_kept_state(kept) == REPLAY_STATE_BREAKS_RULE) {
+        sim_json_put_bool(writer, "breaks_rule", true);
+    }
     sim_json_put_text(writer, "was", kept->was);
     put_run(writer, &kept->run);
     sim_json_close_object(writer);
@@ -314,6 +317,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
     kept.replay.follows =
         strcmp(json_text_or_empty(item, "state"),
                sweep_kept_words[REPLAY_STATE_UNRECORDED].key) != 0;
+    kept.replay.breaks_rule = cJSON_IsTrue(json_member(item, "breaks_rule"));
     if (file == NULL || was == NULL ||
         sweep_corpus_find(corpus, file) != NULL ||
         !json_hash(json_member(item, "content"), &kept.content) ||

@@ -16,6 +16,7 @@ const struct replay_words sweep_kept_words[REPLAY_STATES] = {
     [REPLAY_STATE_FIXED] = {"fixed", "fixed"},
     [REPLAY_STATE_DIVERGED] = {"parted", "diverged"},
     [REPLAY_STATE_UNRECORDED] = {"undecided", "undecided"},
+    [REPLAY_STATE_BREAKS_RULE] = {"undecided", "undecided"},
     [REPLAY_STATE_OUTDATED] = {"outdated", "outdated"},
     [REPLAY_STATE_INTERRUPTED] = {"interrupted", "interrupted"},
 };
@@ -53,6 +54,10 @@ char *sweep_kept_text(const struct sweep_kept *kept)
     case REPLAY_STATE_UNRECORDED:
         sim_text_put(&text, "undecided: it did not fail, but the file has no "
                             "steps to compare the run with");
+        break;
+    case REPLAY_STATE_BREAKS_RULE:
+        sim_text_put(&text, "undecided: it did not fail, but it still breaks "
+                            "the rule that led to the failure");
         break;
     case REPLAY_STATE_OUTDATED:
         sim_text_put(&text,
@@ -229,6 +234,7 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
             failed_run_join(&one->run, &two->run);
             /* Reports of older releases say "fixed" in place of "undecided". */
             one->replay.follows = one->replay.follows && two->replay.follows;
+            one->replay.breaks_rule |= two->replay.breaks_rule;
         } else {
             sweep_corpus_add(corpus, copy_kept(two));
         }

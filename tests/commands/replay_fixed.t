@@ -1,0 +1,83 @@
+A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from the template.
+
+  $ mend() { raftsim help template | sed "$1" >mine.py; }
+  $ save() { raftsim run "$@" --node mine.py --failures f >/dev/null; }
+  $ replay() { raftsim replay f --node mine.py --search 2 "$@"; }
+  $ answer() { replay "$@" | pick -o '^(STILL|FAILS|FIXED|UNDECIDED)[^(]*[a-zA-Z]'; }
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"},
+  >   "faults": [{"at": "0s", "expire_timer": [1, 2]}, {"at": "100ms", "expire_timer": [1, 2, 3]}]' >rivals.json
+
+`commits WHEN` plants a follower that commits too much while WHEN holds.
+
+  $ commits() { mend "s/min(m\[\"commit\"\], match)/min(m[\"commit\"], len(self.log) if $1 else match)/"; }
+
+## A true fix is fixed, and the answer says what that rests on
+
+  $ mend 's/ and self.vote in (0, sender)$//'; save test/churn --portable --seed 6 --rules
+  [1]
+  $ mend ''; replay --strict | sed -n '2,5p'
+  FIXED: the guilty step now keeps the rule (--node mine.py)
+    The replay reached step 8, which broke the rule one_vote. That step now keeps
+    the rule, and so does the rest of the run. A search of its scenario did not
+    find the same failure in 2 runs, with the seeds from 7 on.
+  $ replay --json | members state guilty_step runs parted_at_step
+  "state":"fixed"
+  "guilty_step":8
+  "runs":2
+  "parted_at_step":12
+
+Without a search, or with a file that names no guilty step, it is undecided.
+
+  $ answer --search 0
+  UNDECIDED: the run took another way
+  $ sed -i '/"guilty"/d' f/*.json; answer
+  UNDECIDED: the run took another way
+
+## A defect that has moved to a later step is not fixed
+
+There are rivals in two elections. After the change, nodes vote twice only in the second one.
+
+  $ votes() { mend "s/self.vote in (0, sender)$/(self.vote in (0, sender) or $1)/"; }
+  $ votes True; save rivals.json
+  [1]
+  $ votes 'self.term > 1'; answer
+  STILL FAILING in the same way
+  [1]
+  $ votes False; answer
+  FIXED: the guilty step now keeps the rule
+
+## A defect that has moved to other seeds is not fixed
+
+  $ commits True; save test/stale-entries --portable --seed 1
+  [1]
+  $ commits 'self.start["seed"] % 2 == 0'; answer --search 10
+  STILL FAILING with another seed
+  [1]
+
+## A rule that is still broken is not fixed, although no run fails
+
+  $ commits True; save test/churn --portable --seed 61 --rules
+  [1]
+  $ sed -i 's/"keeps_rules": true/"keeps_rules": false/' f/*.json
+  $ raftsim replay f --node mine.py --search 0 --strict | sed -n '2,6p'
+  UNDECIDED: the rule is still broken (--node mine.py)
+    The run is identical to the recorded one, byte for byte.
+    The run does not fail, but step 188 breaks the rule commit_within_request, as
+    step 188 did before. So the defect may only have moved. 'raftsim test' shows
+    where the rule is broken.
+  [1]
+  $ raftsim sweep rivals.json --seeds 1..1 -j 1 --node mine.py --corpus f --json report 2>/dev/null | pick -o '^corpus, .*failure;'
+  corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
+  $ raftsim merge report | pick -o '^corpus, .*failure;'
+  corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
+
+## A stall is fixed if the leader now goes back after the first rejection that it ignored
+
+  $ mend 's/else min(len(self.log), before - 1)/else len(self.log)/'
+  $ save test/churn --portable --seed 1 --set expect.progress_within=2s
+  [1]
+  $ mend ''; replay | sed -n '2,5p'
+  FIXED: the guilty step now keeps the rule (--node mine.py)
+    The replay reached step 81, which broke the rule sends_what_is_missing. That
+    step now keeps the rule, and so does the rest of the run. A search of its
+    scenario did not find the same failure in 2 runs, with the seeds from 2 on.

@@ -1,0 +1,45 @@
+#include "tools/command/failure/guilt.h"
+
+#include <stdio.h>
+
+#include "sim/run/records.h"
+#include "sim/stall/rejections.h"
+#include "tools/command/runner/runner.h"
+
+/* The start of a run is busier than the rest, so it counts as this long. */
+#define LEAST_TIME_US 100000u
+
+bool guilt_is_affordable(const struct sim_scenario *scenario,
+                         const struct sim_result *result)
+{
+    uint64_t time_us =
+        result->time_us > LEAST_TIME_US ? result->time_us : LEAST_TIME_US;
+    uint64_t times = scenario->duration_us / time_us + 1;
+    return scenario->expect.keeps_rules ||
+           result->steps <= RUNNER_MAX_RECORDED_STEPS / times;
+}
+
+struct guilt guilt_find(struct sim_simulation *simulation)
+{
+    const struct sim_result *result = sim_simulation_result(simulation);
+    struct sim_blame blame = {.rule = result->rule,
+                              .led_there = result->rule != NULL};
+    struct sim_why_story story;
+    struct guilt guilt = {0};
+    if (sim_simulation_tell_why(simulation, 0, &story)) {
+        sim_simulation_blame(simulation, &story, &blame);
+        sim_why_story_free(&story);
+    }
+    const char *rule = blame.led_there ? blame.rule : NULL;
+    if (!blame.led_there && result->violated &&
+        result->violation.property == SIM_PROGRESS) {
+        rule = SIM_RULE_OF_REJECTIONS;
+    }
+    if (rule != NULL) {
+        guilt.step = sim_simulation_first_breach(simulation, rule);
+        snprintf(guilt.rule, sizeof guilt.rule, "%s", rule);
+    } else if (blame.led_there) {
+        guilt.step = blame.step;
+    }
+    return guilt;
+}

@@ -1,0 +1,23 @@
+/* The guilty step is where a failed run first went wrong. A saved failure names
+ * it, because the code that made it is gone when a fix is checked. */
+#ifndef TOOLS_GUILT_H
+#define TOOLS_GUILT_H
+
+#include "tools/command/failure/failure.h"
+
+struct guilt {
+    uint64_t step; /* It is 0 if no step is to blame. */
+    /* The step was the first to break this rule. It is empty if the failure was
+     * traced back to the step without a rule. */
+    char rule[FAILURE_WHAT_SIZE];
+};
+
+/* Returns whether whole runs of the scenario are short enough to be explained,
+ * going by this one, which a failure may have cut short. */
+bool guilt_is_affordable(const struct sim_scenario *scenario,
+                         const struct sim_result *result);
+
+/* Finds the guilty step of a run with `explain` that has ended. */
+struct guilt guilt_find(struct sim_simulation *simulation);
+
+#endif
