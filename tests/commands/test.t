@@ -598,9 +598,20 @@ That finds a stall which does not repeat.
   pre-vote skipped the node does not declare pre_vote
   $ ls pages; pick -o '^::error title=[a-z_.]*' <err; pick '^#|^FAILED' <summary.md
   churn-1.html
+  index.html
   ::error title=exactly_once.logged_without_request
   ### raftsim test
   FAILED: 1 cause in 2 runs; * topics not reached (--node *) (glob)
+
+## --html replaces its own index, but not the user's
+
+  $ [ -z "$(left_out view)" ] || exit 80
+  $ for runs in 1 2; do raftsim test --runs $runs --html pages >/dev/null 2>&1; done
+  [1]
+  $ pick -o 'UNDECIDED</b>: [0-9]* runs' <pages/index.html
+  UNDECIDED</b>: 2 runs
+  $ echo mine >pages/index.html; refused raftsim test --html pages
+  raftsim: --html pages/index.html would overwrite a file that is not a page of 'raftsim test'; choose another name, or remove the file first
 
 ## Wrong usage
 

@@ -64,8 +64,8 @@ FIND = """(async () => {
     add("a dot", dot, dot.getBoundingClientRect());
   }
   const canvas = document.getElementById("diagram");
-  const { x, y } = canvas.getBoundingClientRect();
-  for (const { text, left, right, top, bottom } of canvas.words ?? []) {
+  for (const { text, left, right, top, bottom } of canvas?.words ?? []) {
+    const { x, y } = canvas.getBoundingClientRect();
     add(text, canvas,
       { left: left + x, right: right + x, top: top + y, bottom: bottom + y });
   }
@@ -83,7 +83,7 @@ FIND = """(async () => {
     }
   }
   const title = document.getElementById("sentence");
-  if (title.scrollWidth > title.clientWidth && title.matches(".wrong") &&
+  if (title?.matches(".wrong") && title.scrollWidth > title.clientWidth &&
       document.querySelector(".card.violation")) {
     faults.push(`the headline is cut: ${title.textContent}`);
   }

@@ -8,6 +8,10 @@ if zlib.found()
     suite: 'view',
     timeout: 300,
   )
+  test('verdict_page', find_program('test_verdict_page.py'), args: raftsim,
+    suite: 'view',
+    timeout: 300,
+  )
   test('causes', find_program('test_causes.py'),
     args: [raftsim, mutants_folder],
     depends: mutant_commands,

@@ -64,6 +64,7 @@ def show_guilty_line(page, build, folder):
     subprocess.run(SECOND_VOTE, shell=True, cwd=folder, check=False,
                    env={**os.environ, "PATH": f"{build / 'tools'}:{os.environ['PATH']}"})
     [path] = pathlib.Path(folder).glob("pages/churn-*.html")
+    page.call("Emulation.setScrollbarsHidden", hidden=True)
     labels.resize(page, 1200, 640)
     page.open(path.as_uri())
     page.wait_for("document.querySelector('.guilty') !== null")

@@ -21,6 +21,7 @@ enum file_kind {
     FILE_MEASURED, /* 'raftsim measure --json' wrote it. */
     FILE_MEASURED_CSV,
     FILE_MEASURED_PAGE,
+    FILE_VERDICT_PAGE,
     FILE_NATIVE, /* It tells the native kit how to run a server. */
 };
 

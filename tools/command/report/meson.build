@@ -4,6 +4,7 @@ command_sources += files(
   'features.c',
   'field_rows.c',
   'files.c',
+  'html.c',
   'implementation.c',
   'junit.c',
   'origin.c',

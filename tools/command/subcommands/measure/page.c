@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/terminal.h"
+#include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/plot.h"
 
@@ -23,19 +23,7 @@ static void put(struct page *page, const char *markup)
 static void put_text(struct page *page, const char *before, const char *text,
                      const char *after)
 {
-    char *plain = sim_format("%s", text);
-    terminal_make_plain(plain, TERMINAL_LINES);
-    put(page, before);
-    for (const char *at = plain; *at != '\0';) {
-        size_t size = strcspn(at, "<>&\"");
-        sim_text_add(&page->html, "%.*s", (int)size, at);
-        at += size;
-        if (*at != '\0') {
-            sim_text_add(&page->html, "&#%d;", *at++);
-        }
-    }
-    put(page, after);
-    free(plain);
+    html_add_text(&page->html, before, text, after);
 }
 
 static void put_taken(struct page *page, const char *before, char *text,
@@ -76,13 +64,7 @@ static void put_figure(struct page *page, struct figure figure)
 static void put_head(struct page *page)
 {
     const struct measurement *measurement = page->measurement;
-    put(page,
-        "<!doctype html>\n<!-- raftsim measure: open it in a browser; it "
-        "loads nothing. -->\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
-        "<meta http-equiv=\"Content-Security-Policy\" "
-        "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
-        "<meta name=\"viewport\" content=\"width=device-width, "
-        "initial-scale=1\">\n");
+    html_add_start(&page->html, "measure");
     put_text(page, "<title>", measurement->operand,
              ": raftsim measure</title>");
     sim_text_add(&page->html, "\n<style>\n%s", measure_page_style);

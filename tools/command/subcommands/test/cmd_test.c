@@ -92,7 +92,8 @@ static const struct option_row options[] = {
      .type = &option_text,
      .offset = offsetof(struct test, pages),
      .hint = HINT_DIRECTORY,
-     .help = "Leave a page for each cause in this directory, as 'raftsim view' "
+     .help = "Write the verdict as a web page, DIR/index.html, also after a "
+             "pass. It links to a page for each cause, as 'raftsim view' "
              "makes it."},
     {.name = "verbose",
      .letter = 'v',
@@ -119,6 +120,29 @@ static bool has_scenarios(const struct test *test)
     return has;
 }
 
+static char *index_path(const struct test *test)
+{
+    return sim_format("%s/index.html", test->pages);
+}
+
+static bool can_write_pages(const struct test *test)
+{
+    char *path = index_path(test);
+    bool can = subcommand_prepare_pages(test->pages) &&
+               output_check("--html", path, FILE_VERDICT_PAGE);
+    free(path);
+    return can;
+}
+
+static bool write_index(const struct test *test)
+{
+    char *path = index_path(test);
+    bool good =
+        output_put(path, test_verdict_page(&test->verdict, test->program));
+    free(path);
+    return good;
+}
+
 /* Returns false, after printing why, if the command line is not valid. */
 static bool check(const struct test *test, const struct command_line *line)
 {
@@ -129,7 +153,7 @@ static bool check(const struct test *test, const struct command_line *line)
     }
     return has_scenarios(test) && artifact_probe(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
-           (test->pages == NULL || subcommand_prepare_pages(test->pages)) &&
+           (test->pages == NULL || can_write_pages(test)) &&
            driver_can_afford(test->plan.n_workers);
 }
 
@@ -263,6 +287,7 @@ static enum exit_code go(struct test *test)
         test_print_short(verdict, program, test->request.quiet, out);
     }
     good = test_publish(verdict, &test->files, program) && good;
+    good = (test->pages == NULL || write_index(test)) && good;
     if (runner_is_interrupted()) {
         return EXIT_INTERRUPTED;
     }

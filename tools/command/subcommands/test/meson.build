@@ -10,6 +10,7 @@ command_sources += files(
   'json.c',
   'junit.c',
   'merge.c',
+  'page.c',
   'probe.c',
   'publish.c',
   'screen.c',
@@ -23,4 +24,10 @@ command_sources += files(
   'stage.c',
   'topics.c',
   'verdict.c',
+)
+command_sources += custom_target('test_page_style',
+  input: 'page.css',
+  output: 'page_style.c',
+  command: [find_program('../../cli/embed.py'), '@INPUT@', 'test_page_style'],
+  capture: true,
 )

@@ -22,6 +22,9 @@ size_t test_end_trial(struct output_capture *trial);
 
 /* --- screen_short.c ------------------------------------------------------- */
 
+/* Returns what the Raft did wrong if that is known, or else the harm. */
+const char *test_title_of(const struct test_finding *cause);
+
 /* Prints the verdict for one screen. If `is_quiet`, it has only the causes that
  * fail the test, the reason for a doubt, and the end. */
 void test_print_short(const struct test_verdict *verdict, const char *program,
@@ -83,13 +86,21 @@ void test_print_topics(const struct test_verdict *verdict, FILE *out);
 /* Returns whether the topic has a line. Those of missing features share one. */
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
 
+/* Appends a topic's runs and causes, or why it has no runs. */
+void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
+                    uint32_t topic);
+
 /* Appends why a topic has no runs. */
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic);
 
 /* --- screen_caveats.c ----------------------------------------------------- */
 
-/* Prints what the runs leave open, however many they are. */
+/* Returns paragraphs on what the runs leave open, however many they are. The
+ * caller frees them. */
+struct arguments test_caveats(const struct test_verdict *verdict);
+
+/* Prints these paragraphs. */
 void test_print_scope(const struct test_verdict *verdict, FILE *out);
 
 /* Prints the same in a few lines, with counts in place of names. */

@@ -1,5 +1,6 @@
 /* Prints what a verdict does not cover, and why it is undecided. */
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "sim/faults/asks.h"
 #include "tools/command/cli/quoting.h"
@@ -42,29 +43,50 @@ static void add_left_out(struct sim_text *text,
     }
 }
 
-void test_print_scope(const struct test_verdict *verdict, FILE *out)
+static void take_caveat(struct arguments *caveats, struct sim_text *text)
 {
+    if (text->size > 0) {
+        arguments_add(caveats, "%s", text->bytes);
+    }
+    free(text->bytes);
+    *text = (struct sim_text){0};
+}
+
+struct arguments test_caveats(const struct test_verdict *verdict)
+{
+    struct arguments caveats = {0};
     struct sim_text text = {0};
     if (scope_tests_state(&verdict->scope)) {
         scope_add_missing(&text, &verdict->scope,
                           verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
     }
-    test_print_paragraph(&text, 0, out);
+    take_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
-    test_print_paragraph(&text, 0, out);
+    take_caveat(&caveats, &text);
     add_unchecked(&text, verdict);
-    test_print_paragraph(&text, 0, out);
+    take_caveat(&caveats, &text);
     scope_add_rules_off(&text, &verdict->scope);
-    test_print_paragraph(&text, 0, out);
+    take_caveat(&caveats, &text);
     add_settings(&text, verdict);
     add_left_out(&text, verdict);
-    test_print_paragraph(&text, 0, out);
+    take_caveat(&caveats, &text);
     if (verdict->election_timeout_us > 0) {
-        fprintf(out,
-                "The node keeps its own election timeout, about %s; all times "
-                "were scaled to it.\n",
-                sim_duration(verdict->election_timeout_us).text);
+        arguments_add(
+            &caveats,
+            "The node keeps its own election timeout, about %s; all times "
+            "were scaled to it.",
+            sim_duration(verdict->election_timeout_us).text);
     }
+    return caveats;
+}
+
+void test_print_scope(const struct test_verdict *verdict, FILE *out)
+{
+    struct arguments caveats = test_caveats(verdict);
+    for (size_t i = 0; i < caveats.count; i++) {
+        terminal_wrap(out, caveats.argv[i], 0, terminal_width(out));
+    }
+    arguments_free(&caveats);
 }
 
 static void add_gap(struct arguments *gaps, uint64_t count, const char *one,

@@ -22,8 +22,7 @@ struct screen {
 
 /* --- causes --------------------------------------------------------------- */
 
-/* Prefers what the Raft did wrong to the harm, which the sentence states. */
-static const char *title_of(const struct test_finding *cause)
+const char *test_title_of(const struct test_finding *cause)
 {
     const struct test_example *example = &cause->example;
     if (cause->is_allowed) {
@@ -42,7 +41,7 @@ static void print_title(const struct test_finding *cause, FILE *out)
         &test_looks[cause->is_allowed ? TEST_ALLOWED : cause->result];
     terminal_print(out, look->style, look->word);
     fputs(": ", out);
-    terminal_hang(out, TERMINAL_TITLE, title_of(cause),
+    terminal_hang(out, TERMINAL_TITLE, test_title_of(cause),
                   (unsigned)strlen(look->word) + 2, terminal_width(out));
 }
 

@@ -128,16 +128,22 @@ bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
             (test_topics[topic].needs & verdict->lacks) == 0);
 }
 
+void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
+                    uint32_t topic)
+{
+    if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
+        test_add_reason(text, verdict, topic);
+    } else {
+        add_runs(text, verdict, topic);
+    }
+}
+
 static void print_topic(const struct test_verdict *verdict, uint32_t topic,
                         FILE *out)
 {
     enum test_result result = test_topic_result(verdict, topic);
     struct sim_text text = {0};
-    if (result == TEST_NOT_TESTED) {
-        test_add_reason(&text, verdict, topic);
-    } else {
-        add_runs(&text, verdict, topic);
-    }
+    test_add_topic(&text, verdict, topic);
     fprintf(out, "%-*s", NAME_WIDTH, test_topics[topic].name);
     terminal_print(out, test_looks[result].style, test_looks[result].word);
     fprintf(out, "%*s", RESULT_WIDTH - (int)strlen(test_looks[result].word),

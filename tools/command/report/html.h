@@ -1,0 +1,17 @@
+/* The parts that the pages of `test` and `measure` share. Such a page is one
+ * file, which runs no script and loads nothing. */
+#ifndef TOOLS_REPORT_HTML_H
+#define TOOLS_REPORT_HTML_H
+
+#include "sim/base/text.h"
+
+/* Appends the lines that come before the title. They name the command, by which
+ * file_kind.h recognizes the page. */
+void html_add_start(struct sim_text *html, const char *command);
+
+/* Appends a text between two pieces of markup. The text is escaped, also for an
+ * attribute in double quotes, so it may come from a user or a node. */
+void html_add_text(struct sim_text *html, const char *before, const char *text,
+                   const char *after);
+
+#endif

@@ -1,0 +1,205 @@
+/* A verdict as one HTML page, which links to the page of each cause. */
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/report/html.h"
+#include "tools/command/report/implementation.h"
+#include "tools/command/subcommands/test/screen.h"
+
+/* It holds page.css. */
+extern const char test_page_style[];
+
+static const char *const classes[] = {
+    [TERMINAL_PLAIN] = "plain", [TERMINAL_GOOD] = "good",
+    [TERMINAL_BAD] = "bad",     [TERMINAL_CAUTION] = "caution",
+    [TERMINAL_TITLE] = "plain",
+};
+
+/* Appends the words between two tags unless there are none, and empties them.
+ */
+static void add_words(struct sim_text *html, const char *before,
+                      struct sim_text *words, const char *after)
+{
+    if (words->size > 0) {
+        html_add_text(html, before, words->bytes, after);
+    }
+    free(words->bytes);
+    *words = (struct sim_text){0};
+}
+
+static void add_look(struct sim_text *html, const struct test_look *look)
+{
+    sim_text_add(html, "<b class=\"%s\">%s</b>", classes[look->style],
+                 look->word);
+}
+
+static void add_shards(struct sim_text *html,
+                       const struct test_verdict *verdict)
+{
+    struct output_capture line;
+    output_capture_begin(&line);
+    test_print_shards(verdict, line.file);
+    if (output_capture_end(&line)[0] != '\0') {
+        html_add_text(html, "<p>", line.text, "</p>\n");
+    }
+    free(line.text);
+}
+
+static void add_head(struct sim_text *html, const struct test_verdict *verdict)
+{
+    struct test_end end = test_end_of(verdict, 0);
+    const struct test_look look = {.word = end.word, .style = end.style};
+    char *whose = implementation_words(verdict->node, &verdict->substituted);
+    struct sim_text words = {0};
+    html_add_start(html, "test");
+    sim_text_add(html, "<title>%s: raftsim test</title>\n<style>\n%s</style>\n",
+                 look.word, test_page_style);
+    sim_text_put(html, "<header>\n<h1>");
+    add_look(html, &look);
+    add_words(html, "", &end.line, "</h1>\n");
+    html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
+    add_words(html, "<p>", &end.above, "</p>\n");
+    add_shards(html, verdict);
+    test_add_doubt(&words, verdict);
+    add_words(html, "<p>", &words, "</p>\n");
+    sim_text_put(html, "</header>\n");
+    test_end_clear(&end);
+    free(whose);
+}
+
+/* --- causes --------------------------------------------------------------- */
+
+/* A long line wraps below its own indentation. */
+static void add_source(struct sim_text *html,
+                       const struct diagnosis_frame *frame)
+{
+    html_add_text(html, "<figure><figcaption>", frame->file, "");
+    sim_text_add(html, ":%" PRIu64, frame->line);
+    html_add_text(html, frame->function[0] != '\0' ? ", in " : "",
+                  frame->function, "</figcaption>\n");
+    for (size_t i = 0; i < frame->n_source; i++) {
+        uint64_t line = frame->source_from + i;
+        size_t indent = strspn(frame->source[i], " ");
+        sim_text_add(html,
+                     "<div%s><i>%" PRIu64
+                     "</i><code style=\"padding-left:min(%zuch,30%%)\">",
+                     line == frame->line ? " class=\"guilty\"" : "", line,
+                     indent);
+        html_add_text(html, "", frame->source[i] + indent, "</code></div>\n");
+    }
+    sim_text_put(html, "</figure>\n");
+}
+
+static void add_place(struct sim_text *html, const struct diagnosis *diagnosis)
+{
+    const struct diagnosis_place *place = diagnosis_first_place(diagnosis);
+    if (place == NULL) {
+        return;
+    }
+    bool is_statement =
+        diagnosis->led_there && diagnosis->statement.place.text != NULL;
+    html_add_text(html, "<p>",
+                  is_statement ? place->text : "A thread is stuck here",
+                  ":</p>\n");
+    add_source(html, place->frames);
+}
+
+/* The link has only the file's name, so that the folder can be moved. */
+static void add_link(struct sim_text *html, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    sim_text_put(html, "<p class=\"picture\"><a href=\"");
+    for (const char *at = slash != NULL ? slash + 1 : path; *at != '\0'; at++) {
+        sim_text_add(html,
+                     isalnum((unsigned char)*at) || strchr("-._", *at) != NULL
+                         ? "%c"
+                         : "%%%02X",
+                     (unsigned char)*at);
+    }
+    sim_text_put(html, "\">See how it happened, step by step</a></p>\n");
+}
+
+static void add_files(struct sim_text *html, const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program)
+{
+    const struct test_example *example = &cause->example;
+    if (example->page != NULL) {
+        add_link(html, example->page);
+    }
+    if (example->run.saved != NULL) {
+        char *command = test_command_for(
+            verdict, example, program,
+            test_is_only_replayed(cause) ? "replay" : "explain");
+        html_add_text(html, "<dl><dt>Saved<dd><code>", example->run.saved,
+                      "</code>\n");
+        html_add_text(html, "<dt>Next<dd><code>", command, "</code></dl>\n");
+        free(command);
+    }
+}
+
+static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
+                      const struct test_finding *cause, const char *program)
+{
+    const struct test_look *look =
+        &test_looks[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    sim_text_add(html, "<article class=\"%s\">\n<p class=\"muted\">[%zu] ",
+                 classes[look->style], test_cause_number(verdict, cause));
+    add_look(html, look);
+    html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
+    html_add_text(html, "<h2>", test_title_of(cause), "</h2>\n");
+    html_add_text(html, "<p>", cause->example.text, "</p>\n");
+    add_place(html, &cause->example.diagnosis);
+    add_files(html, verdict, cause, program);
+    sim_text_put(html, "</article>\n");
+}
+
+/* --- what was tested, and what was not ------------------------------------ */
+
+static void add_topics(struct sim_text *html,
+                       const struct test_verdict *verdict)
+{
+    sim_text_put(html, "<h2>Topics</h2>\n<table>\n");
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        if (test_is_listed(verdict, topic)) {
+            struct sim_text words = {0};
+            sim_text_add(html, "<tr><th>%s<td>", test_topics[topic].name);
+            add_look(html, &test_looks[test_topic_result(verdict, topic)]);
+            test_add_topic(&words, verdict, topic);
+            add_words(html, "<td>", &words, "</tr>\n");
+        }
+    }
+    sim_text_put(html, "</table>\n");
+}
+
+static void add_caveats(struct sim_text *html,
+                        const struct test_verdict *verdict)
+{
+    struct arguments caveats = test_caveats(verdict);
+    if (caveats.count > 0) {
+        sim_text_put(html, "<h2>Limits of this test</h2>\n");
+    }
+    for (size_t i = 0; i < caveats.count; i++) {
+        html_add_text(html, "<p class=\"caveat\">", caveats.argv[i], "</p>\n");
+    }
+    arguments_free(&caveats);
+}
+
+char *test_verdict_page(const struct test_verdict *verdict, const char *program)
+{
+    struct sim_text html = {0};
+    add_head(&html, verdict);
+    sim_text_put(&html, "<main>\n");
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (test_cause_of(verdict, finding) == finding) {
+            add_cause(&html, verdict, finding, program);
+        }
+    }
+    add_topics(&html, verdict);
+    add_caveats(&html, verdict);
+    sim_text_put(&html,
+                 "</main>\n<footer>raftsim " RAFTSIM_VERSION "</footer>\n");
+    return html.bytes;
+}
