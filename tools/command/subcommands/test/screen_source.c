@@ -9,12 +9,14 @@
 
 /* The first cut that fits is taken. The guilty statement always stays. */
 static const struct cut {
-    size_t frames;  /* A place keeps so many of its frames. */
-    size_t context; /* So many lines stay on each side of a statement. */
-    size_t places;  /* So many places or threads stay. */
+    size_t frames;         /* A place keeps so many of its frames. */
+    size_t context;        /* So many lines stay on each side of a statement. */
+    size_t around_callers; /* So many stay on each side of a call. */
+    size_t places;         /* So many places or threads stay. */
 } cuts[] = {
-    {ALL, ALL, ALL}, {2, ALL, ALL}, {2, 4, ALL}, {2, 2, ALL}, {1, 2, ALL},
-    {1, 1, ALL},     {1, 1, 2},     {1, 0, 2},   {1, 1, 1},   {1, 0, 1},
+    {ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL}, {2, ALL, 0, ALL}, {2, 8, 0, ALL},
+    {2, 5, 0, ALL},       {2, 2, 0, ALL},   {1, 2, 0, ALL},   {1, 1, 0, ALL},
+    {1, 1, 0, 2},         {1, 0, 0, 2},     {1, 1, 0, 1},     {1, 0, 0, 1},
 };
 
 static void narrow(struct diagnosis_frame *frame, size_t context)
@@ -42,7 +44,7 @@ static void cut_place(struct diagnosis_place *place, const struct cut *cut)
     place->frames = sim_calloc(place->n_frames + 1, sizeof *place->frames);
     for (size_t i = 0; i < place->n_frames; i++) {
         place->frames[i] = whole[i];
-        narrow(&place->frames[i], cut->context);
+        narrow(&place->frames[i], i == 0 ? cut->context : cut->around_callers);
     }
 }
 
