@@ -31,6 +31,15 @@ struct sim_state_change {
 
 #define SIM_BLAME_MAX_CHANGES 4u
 
+/* A clue is the most telling fact about a stall. */
+struct sim_clue {
+    char text[320]; /* It is a sentence, or empty. */
+    /* Stalls in which the same kind of request keeps failing in the same way
+     * have the same words here, such as "append_request rejected". It is empty
+     * if no request does. */
+    char exchange[48];
+};
+
 /* A zeroed one blames nothing. */
 struct sim_blame {
     const char *rule; /* This literal names the broken rule, or is NULL. */
@@ -67,6 +76,8 @@ struct sim_blame {
     uint64_t last_steps[SIM_MAX_NODES + 1];
     /* A lock that is held since then is not just slow. */
     uint64_t stuck_since_us;
+
+    struct sim_clue clue; /* sim_simulation_blame() sets it. */
 };
 
 /* Returns the word of the protocol of programs, such as "truncate". */

@@ -174,6 +174,16 @@ void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
+size_t why__count_main(const struct sim_diagnosis *diagnosis)
+{
+    size_t n = diagnosis->count > 0 ? 1 : 0;
+    while (n < diagnosis->count &&
+           sentences[diagnosis->causes[n].kind][0] != ';') {
+        n++;
+    }
+    return n;
+}
+
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis)
 {
     const char *rule = NULL;

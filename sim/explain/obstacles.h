@@ -3,6 +3,7 @@
 #define SIM_WHY_OBSTACLES_H
 
 #include "sim/base/text.h"
+#include "sim/explain/blame.h"
 #include "sim/stall/causes.h"
 
 /* Adds all causes, without a full stop. With `in_line` the text follows the
@@ -10,8 +11,17 @@
 void why__add_causes(struct sim_text *text, const struct sim_recorder *rec,
                      const struct sim_diagnosis *diagnosis, bool in_line);
 
+/* Returns how many causes belong to the main one: itself and its details. */
+size_t why__count_main(const struct sim_diagnosis *diagnosis);
+
 /* Returns the rule of the paper or the dissertation behind them, or NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
+
+/* --- clue.c --------------------------------------------------------------- */
+
+/* Returns the main cause of a stall as a sentence of its own. */
+struct sim_clue why__clue(const struct sim_recorder *rec,
+                          const struct sim_diagnosis *diagnosis);
 
 /* --- ballots.c ------------------------------------------------------------ */
 

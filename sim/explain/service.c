@@ -197,10 +197,8 @@ void why__words_of_result(const struct why_walk *walk,
 
 #define WRITES_LAST                                                            \
     "A write that is answered with OK has to last, and every later read has "  \
-    "to see it or a newer value (dissertation, 6.3 and 6.4). "                 \
-    "A " SIM_OPAQUE_NOUN                                                       \
-    " does not show whether the write was lost or the read was stale. If no "  \
-    "read has ever returned a value, check its request."
+    "to see it or a newer value (dissertation, 6.3 and 6.4). If no read has "  \
+    "ever returned a value, check its request."
 #define LEADER_CONFIRMS                                                        \
     "A leader answers a read only after a majority has confirmed that it "     \
     "still leads (dissertation, 6.4). If reads may be stale on purpose, give " \
@@ -230,6 +228,23 @@ static bool is_premature(const struct why_walk *walk,
     return committed == REC_NONE ||
            (committed > find_result(rec, operation) &&
             sim_rec_get(rec, committed)->time_us > last->invoked_us);
+}
+
+/* Returns whether something happened to a node's files between the two. That
+ * explains a missing value better than a lease does. */
+static bool has_harmed_files(const struct sim_recorder *rec,
+                             const struct sim_history_operation *first,
+                             const struct sim_history_operation *last)
+{
+    uint32_t end = sim_rec_count_before(rec, last->returned_us);
+    for (uint32_t at = sim_rec_count_before(rec, first->invoked_us); at < end;
+         at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_EVENT && r->rare->event->kind == SIM_WORLD_FILES) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const char *why__rule_of_service(const struct why_walk *walk,
@@ -267,7 +282,10 @@ const char *why__rule_of_service(const struct why_walk *walk,
     bool is_steady = sim_rec_assumes(walk->rec, last->result.node,
                                      SIM_ASSUMES_STEADY_CLOCKS);
     if (walk->rec->machines[last->result.node].traits.hides_commits) {
-        return is_steady ? WRITES_LAST : WRITES_LAST UNLESS_BY_LEASE;
+        bool is_harmed = has_harmed_files(
+            walk->rec, operation_of(walk, found->window[0]), last);
+        return is_steady || is_harmed ? WRITES_LAST
+                                      : WRITES_LAST UNLESS_BY_LEASE;
     }
     if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {
         return "A follower answers a read only after it has asked the leader "

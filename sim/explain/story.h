@@ -12,6 +12,11 @@ void why__tell(const struct sim_recorder *rec,
                const struct sim_clients *clients, size_t max_lines,
                struct sim_why_story *story);
 
+/* Walks back from the first step that breaks a safety rule. The run has one.
+ */
+void why__tell_first_breach(const struct sim_recorder *rec, size_t max_lines,
+                            struct sim_why_story *story);
+
 void why__add_breach(const struct sim_recorder *rec, bool safety_only,
                      struct sim_why_story *story);
 

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
+#include "sim/run/lost_write.h"
 
 /* The search gives up after this many states of one key: some seconds, and
  * about 100 MB. */
@@ -50,13 +51,11 @@ static uint64_t newer_value(const struct sim_history *history,
     return newer;
 }
 
-/* Shows the operation that ends the contradiction, then the last others. */
-static void show_operations(const struct sim_history *history,
-                            const struct sim_linearizability *found,
-                            struct sim_evidence *evidence)
+/* Returns the operation that ends the contradiction. */
+static const struct sim_history_operation *
+find_last(const struct sim_history *history,
+          const struct sim_linearizability *found)
 {
-    struct sim_linearizability_proof proof =
-        sim_linearizability_prove(history, found, MAX_WORK);
     const struct sim_history_operation *last =
         sim_history_get(history, found->window[0]);
     for (size_t i = 1; i < found->n_window; i++) {
@@ -64,8 +63,58 @@ static void show_operations(const struct sim_history *history,
             sim_history_get(history, found->window[i]);
         last = next->returned > last->returned ? next : last;
     }
+    return last;
+}
+
+static void show_headline(const struct sim_lost_write *lost,
+                          const struct sim_history_operation *read,
+                          uint64_t newer, struct sim_evidence *evidence)
+{
+    if (lost->write != NULL) {
+        sim_show_headline(evidence, "An acknowledged write was lost%s",
+                          lost->is_clear ? "" : ", or a read was stale");
+    } else if (newer != 0) {
+        sim_show_headline(evidence,
+                          "Stale read: client %" PRIu32
+                          " got %s instead of v%" PRIu64,
+                          read->client,
+                          read->result.value == 0
+                              ? "no value"
+                              : sim_words("v%" PRIu64, read->result.value).text,
+                          newer);
+    }
+}
+
+/* Reports the violation. Its evidence is the operation that ends the
+ * contradiction, then the last others. */
+static void report(const struct sim_cluster *cluster,
+                   const struct sim_clients *clients,
+                   const struct sim_linearizability *found,
+                   struct sim_checker *checker)
+{
+    const struct sim_history *history = sim_clients_history(clients);
+    struct sim_clients_words words = sim_clients_words(clients);
+    struct sim_linearizability_proof proof =
+        sim_linearizability_prove(history, found, MAX_WORK);
+    const struct sim_history_operation *last = find_last(history, found);
     uint64_t newer = newer_value(history, &proof, last);
-    sim_show_operation(evidence, newer != 0 ? "stale" : "fits no order", last);
+    struct sim_lost_write lost = {.write = NULL};
+    const char *label = newer != 0 ? "stale" : "fits no order";
+    char room[SIM_VIOLATION_TEXT_SIZE];
+    if (newer != 0) {
+        lost = sim_lost_write_find(cluster, history, last, newer);
+    }
+    if (lost.write != NULL) {
+        struct sim_text text = sim_text_in(room, sizeof room);
+        sim_lost_write_describe(&lost, &words.base, &text);
+        label = "misses the write";
+    } else {
+        sim_linearizability_describe(history, found, &words.base, room,
+                                     sizeof room);
+    }
+    sim_checker_history(checker, found->n_operations, room);
+    struct sim_evidence *evidence = sim_checker_evidence(checker);
+    sim_show_operation(evidence, label, last);
     for (size_t i = proof.n_operations; i > 0; i--) {
         const struct sim_history_operation *other =
             sim_history_get(history, proof.operations[i - 1]);
@@ -73,43 +122,27 @@ static void show_operations(const struct sim_history *history,
             sim_show_operation(evidence, "", other);
         }
     }
-    if (newer != 0) {
-        sim_show_headline(evidence,
-                          "Stale read: client %" PRIu32
-                          " got %s instead of v%" PRIu64,
-                          last->client,
-                          last->result.value == 0
-                              ? "no value"
-                              : sim_words("v%" PRIu64, last->result.value).text,
-                          newer);
-    }
+    show_headline(&lost, last, newer, evidence);
     free(proof.operations);
 }
 
-uint64_t sim_run_check_history(const struct sim_clients *clients,
+uint64_t sim_run_check_history(const struct sim_cluster *cluster,
+                               const struct sim_clients *clients,
                                struct sim_checker *checker)
 {
-    const struct sim_history *history = sim_clients_history(clients);
-    struct sim_clients_words words = sim_clients_words(clients);
     struct sim_linearizability found;
-    char text[SIM_VIOLATION_TEXT_SIZE];
     uint64_t checked = 0;
     if (checker == NULL) {
         return 0;
     }
-    sim_linearizability_check(history, MAX_WORK, &found);
-    bool fails = found.verdict == SIM_NOT_LINEARIZABLE;
-    if (fails) {
-        sim_linearizability_describe(history, &found, &words.base, text,
-                                     sizeof text);
-    }
-    bool is_first = fails && sim_checker_violation(checker) == NULL;
+    sim_linearizability_check(sim_clients_history(clients), MAX_WORK, &found);
     if (found.verdict != SIM_LINEARIZABILITY_UNDECIDED) {
         checked = found.n_operations;
-        sim_checker_history(checker, found.n_operations, fails ? text : NULL);
-    }
-    if (is_first) {
-        show_operations(history, &found, sim_checker_evidence(checker));
+        if (found.verdict != SIM_NOT_LINEARIZABLE) {
+            sim_checker_history(checker, checked, NULL);
+        } else if (sim_checker_violation(checker) == NULL) {
+            report(cluster, clients, &found, checker);
+        }
     }
     sim_linearizability_free(&found);
     return checked;

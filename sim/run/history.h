@@ -5,10 +5,12 @@
 
 #include "sim/check/checker.h"
 #include "sim/clients/clients.h"
+#include "sim/world/cluster.h"
 
 /* Checks the history so far, and reports to the checker unless that is NULL.
  * Returns the number of operations checked, or 0 if the search gave up. */
-uint64_t sim_run_check_history(const struct sim_clients *clients,
+uint64_t sim_run_check_history(const struct sim_cluster *cluster,
+                               const struct sim_clients *clients,
                                struct sim_checker *checker);
 
 #endif

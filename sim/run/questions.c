@@ -131,10 +131,14 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         questions[i] = question_of(simulation, i);
     }
-    why__tell_missed(&simulation->watch, questions, result->n_unmet, max_lines,
-                     story);
-    why__add_breach(simulation->cluster->recorder,
-                    simulation->scenario->expect.keeps_rules, story);
+    if (result->rule != NULL && result->n_unmet == 1) {
+        why__tell_first_breach(simulation->cluster->recorder, max_lines, story);
+    } else {
+        why__tell_missed(&simulation->watch, questions, result->n_unmet,
+                         max_lines, story);
+        why__add_breach(simulation->cluster->recorder,
+                        simulation->scenario->expect.keeps_rules, story);
+    }
     why__blame(simulation->cluster->recorder, max_lines, story);
     return true;
 }

@@ -6,6 +6,7 @@
 
 #include "sim/explain/columns.h"
 #include "sim/explain/exhibits.h"
+#include "sim/explain/obstacles.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "sim/run/questions.h"
@@ -84,6 +85,13 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     const struct sim_result *result = &simulation->result;
     sim_why_blame(simulation->cluster->recorder, story,
                   result->violated ? &result->violation : NULL, blame);
+    if (result->violated && result->violation.property == SIM_PROGRESS) {
+        struct sim_question question;
+        struct sim_diagnosis causes;
+        sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &question,
+                                &causes);
+        blame->clue = why__clue(simulation->cluster->recorder, &causes);
+    }
 }
 
 uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,

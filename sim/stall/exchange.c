@@ -38,6 +38,7 @@ struct series {
     const struct rec_message *last;
     struct sim_interval time;
     uint64_t count, accepted, declined;
+    uint64_t same;   /* So many of the last ones follow the same entry. */
     uint64_t offset; /* the furthest in a snapshot */
 };
 
@@ -83,6 +84,9 @@ static void take_request(struct receiver *receiver,
         series->time.from_us =
             series->count > 0 ? series->time.from_us : now_us;
         series->time.until_us = now_us;
+        bool is_same = series->count > 0 && series->last->message.place.index ==
+                                                got->message.place.index;
+        series->same = is_same ? series->same + 1 : 1;
         series->purpose = purpose;
         series->last = got;
         series->count++;
@@ -224,7 +228,7 @@ static void add_series(struct stall *stall, const struct series *series,
               .count = series->count);
     add_count(stall, SIM_CAUSE_EXCHANGE_EMPTY, series->purpose == FOR_COMMIT);
     if (series->purpose == FOR_ENTRIES) {
-        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES,
+        STALL_ADD(stall, SIM_CAUSE_EXCHANGE_ENTRIES, .count = series->same,
                   .index = last->message.place.index + 1);
     }
     add_count(stall, SIM_CAUSE_EXCHANGE_ACCEPTED, series->accepted);

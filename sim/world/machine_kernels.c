@@ -68,6 +68,7 @@ static bool is_disk_full(void *context, uint32_t node)
 
 static void report(void *context, uint32_t node, const char *words)
 {
+    crashes__add_files(context, node, words);
     sim_cluster_report(
         context, &(struct sim_world_event){
                      .kind = SIM_WORLD_FILES, .node = node, .words = words});

@@ -450,10 +450,11 @@ Its lines may end in CR LF, and an empty one does not end the log.
   durable_before_acknowledged was violated
   "end":"same"
   data in raft-
-  $ examine black_box 'Stale read'
+  $ examine black_box 'An acknowledged write was lost|not synced: data in raft-|by lease'
   linearizability was violated
   "end":"same"
-  Stale read
+  An acknowledged write was lost
+  not synced: data in raft-
 
 ## A failure is shrunk (long)
 

@@ -1,0 +1,82 @@
+/* Puts the main cause of a stall into one sentence, for a test's verdict. */
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "sim/explain/obstacles.h"
+
+/* Returns the detail of that kind, or one that is all zero. */
+static struct sim_cause detail_of(const struct sim_diagnosis *main_cause,
+                                  enum sim_cause_kind kind)
+{
+    for (size_t i = 1; i < main_cause->count; i++) {
+        if (main_cause->causes[i].kind == kind) {
+            return main_cause->causes[i];
+        }
+    }
+    return (struct sim_cause){.kind = SIM_CAUSE_NONE};
+}
+
+/* Returns what became of most requests of an exchange. */
+static const char *fate_of(const struct sim_diagnosis *exchange)
+{
+    uint64_t half = exchange->causes[0].count / 2;
+    if (detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count > half) {
+        return "rejected";
+    }
+    if (detail_of(exchange, SIM_CAUSE_EXCHANGE_UNANSWERED).count > 0) {
+        return "unanswered";
+    }
+    return "without effect";
+}
+
+/* Adds the words for requests of which none was accepted. Returns false if the
+ * exchange is of another kind. */
+static bool add_rejections(struct sim_text *text,
+                           const struct sim_diagnosis *exchange)
+{
+    const struct sim_cause *all = &exchange->causes[0];
+    struct sim_cause entries = detail_of(exchange, SIM_CAUSE_EXCHANGE_ENTRIES);
+    uint64_t rejected = detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count;
+    const char *kind = sim_message_kind_name(all->message);
+    if (rejected <= all->count / 2 ||
+        detail_of(exchange, SIM_CAUSE_EXCHANGE_ACCEPTED).count > 0) {
+        return false;
+    }
+    if (rejected == all->count && entries.count > all->count / 2) {
+        sim_text_add(text,
+                     "node %" PRIu32 " rejected the same %s from node %" PRIu32
+                     ", for the entries from %" PRIu64 " on, %" PRIu64 " times",
+                     all->node, kind, all->other, entries.index, entries.count);
+        return true;
+    }
+    sim_text_add(text,
+                 "node %" PRIu32 " rejected %" PRIu64
+                 " %s messages from node %" PRIu32 ", and accepted none",
+                 all->node, rejected, kind, all->other);
+    return true;
+}
+
+struct sim_clue why__clue(const struct sim_recorder *rec,
+                          const struct sim_diagnosis *diagnosis)
+{
+    struct sim_clue clue = {.text = ""};
+    struct sim_text text = sim_text_in(clue.text, sizeof clue.text);
+    struct sim_diagnosis main_cause = *diagnosis;
+    main_cause.count = why__count_main(diagnosis);
+    if (main_cause.count == 0) {
+        return clue;
+    }
+    bool is_exchange = main_cause.causes[0].kind == SIM_CAUSE_EXCHANGE;
+    if (is_exchange) {
+        snprintf(clue.exchange, sizeof clue.exchange, "%s %s",
+                 sim_message_kind_name(main_cause.causes[0].message),
+                 fate_of(&main_cause));
+    }
+    if (!is_exchange || !add_rejections(&text, &main_cause)) {
+        why__add_causes(&text, rec, &main_cause, false);
+    }
+    sim_text_put(&text, ".");
+    clue.text[0] = (char)toupper((unsigned char)clue.text[0]);
+    return clue;
+}

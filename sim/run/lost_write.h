@@ -1,0 +1,38 @@
+/* Tells a lost write from a stale read, where only clients can see either.
+ *
+ * Both show as a read that misses an acknowledged write. The write counts as
+ * lost if a crash came between them, and no read has returned it since. The
+ * crash has to be that of a majority, or of the node that acknowledged it.
+ */
+#ifndef SIM_RUN_LOST_WRITE_H
+#define SIM_RUN_LOST_WRITE_H
+
+#include "sim/base/text.h"
+#include "sim/clients/clients.h"
+#include "sim/world/cluster.h"
+#include "sim/world/crashes.h"
+
+struct sim_lost_write {
+    /* `write` is NULL if nothing was lost. */
+    const struct sim_history_operation *write, *read;
+    struct sim_set crashed; /* These nodes crashed between the two. */
+    /* This is the first of those crashes that harmed a file, or the first. */
+    const struct sim_crash *crash;
+    /* A majority crashed and a file lost data, or the write was still missing
+     * when the cluster worked again. If not, a node may just have answered
+     * before it had caught up. */
+    bool is_clear;
+};
+
+/* Looks at a read that has missed the newer `value` of its key. */
+struct sim_lost_write
+sim_lost_write_find(const struct sim_cluster *cluster,
+                    const struct sim_history *history,
+                    const struct sim_history_operation *read, uint64_t value);
+
+/* Adds the write, the crash and the read, without a full stop. */
+void sim_lost_write_describe(const struct sim_lost_write *lost,
+                             const struct sim_history_words *words,
+                             struct sim_text *text);
+
+#endif

@@ -1,0 +1,44 @@
+#include "sim/world/crashes.h"
+
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "sim/world/cluster_internal.h"
+
+const struct sim_crashes *sim_cluster_crashes(const struct sim_cluster *cluster)
+{
+    return &world_of(cluster)->crashes;
+}
+
+void crashes__add(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_crashes *crashes = &world_of(cluster)->crashes;
+    if (cluster->traits.hides_commits) {
+        crashes->items = sim_grow(crashes->items, &crashes->capacity,
+                                  crashes->count + 1, sizeof *crashes->items);
+        crashes->items[crashes->count++] =
+            (struct sim_crash){cluster->now_us, node, NULL};
+    }
+}
+
+void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
+                        const char *words)
+{
+    struct sim_crashes *crashes = &world_of(cluster)->crashes;
+    if (crashes->count == 0 || cluster->machines[node].node != NULL) {
+        return;
+    }
+    struct sim_crash *last = &crashes->items[crashes->count - 1];
+    if (last->node == node && last->time_us == cluster->now_us) {
+        free(last->files);
+        last->files = sim_strdup(words);
+    }
+}
+
+void crashes__free(struct sim_crashes *crashes)
+{
+    for (size_t i = 0; i < crashes->count; i++) {
+        free(crashes->items[i].files);
+    }
+    free(crashes->items);
+}

@@ -1,0 +1,36 @@
+/* Nodes that hide their commits show a lost write only in a later read. Their
+ * crashes are kept, so that the check of the history can name them. Those of
+ * other nodes are not. */
+#ifndef SIM_WORLD_CRASHES_H
+#define SIM_WORLD_CRASHES_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct sim_cluster;
+
+struct sim_crash {
+    uint64_t time_us;
+    uint32_t node;
+    char *files; /* It says what the node's files lost, or is NULL. */
+};
+
+/* The crashes are in the order of time. */
+struct sim_crashes {
+    struct sim_crash *items;
+    size_t count, capacity;
+};
+
+const struct sim_crashes *
+sim_cluster_crashes(const struct sim_cluster *cluster);
+
+/* Notes that the node crashes now. */
+void crashes__add(struct sim_cluster *cluster, uint32_t node);
+
+/* Notes what has happened to the node's files, if it is crashing now. */
+void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
+                        const char *words);
+
+void crashes__free(struct sim_crashes *crashes);
+
+#endif
