@@ -35,6 +35,13 @@ struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct watched_steps *watched)
 {
     struct diagnosis diagnosis = {.node = SIM_NONE};
+    if (blame->clue.text[0] != '\0') {
+        diagnosis.clue = diagnosis__copy(&diagnosis.memory, blame->clue.text);
+    }
+    if (blame->clue.exchange[0] != '\0') {
+        diagnosis.exchange =
+            diagnosis__copy(&diagnosis.memory, blame->clue.exchange);
+    }
     if (!diagnosis__find_crash(&diagnosis, watched)) {
         diagnosis__find_statement(&diagnosis, blame, watched);
         diagnosis__find_threads(&diagnosis, blame, watched);

@@ -62,6 +62,8 @@ struct diagnosis {
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;
+    /* These describe a stall as struct sim_clue does, or are NULL. */
+    const char *clue, *exchange;
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* The most suspect ones come first. */
     size_t n_threads;
@@ -98,7 +100,8 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 /* Prints the guilty statement with the lines around it, and its callers. */
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 
-/* Prints the suspect threads; with `all`, also where the others wait. */
+/* Prints the suspect threads, but only one of those that wait for the same
+ * holder of a lock. With `all`, it also prints where the others wait. */
 void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
                              FILE *out);
 

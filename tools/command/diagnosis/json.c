@@ -103,12 +103,15 @@ static void put_thread(struct sim_json_writer *json,
 void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis)
 {
-    if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0) {
+    if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0 &&
+        diagnosis->clue == NULL) {
         return;
     }
     sim_json_open_object(json, "diagnosis");
     json_put_if_any(json, "headline", diagnosis->headline);
     json_put_if_any(json, "rule", diagnosis->rule);
+    json_put_if_any(json, "clue", diagnosis->clue);
+    json_put_if_any(json, "exchange", diagnosis->exchange);
     if (diagnosis->node != SIM_NONE) {
         sim_json_put_bool(json, "led_there", diagnosis->led_there);
         sim_json_put_number(json, "node", diagnosis->node);
@@ -235,6 +238,8 @@ struct diagnosis diagnosis_read(const cJSON *object)
     struct diagnosis_memory *memory = &diagnosis.memory;
     diagnosis.rule = diagnosis__copy(memory, json_text(object, "rule"));
     diagnosis.headline = diagnosis__copy(memory, json_text(object, "headline"));
+    diagnosis.clue = diagnosis__copy(memory, json_text(object, "clue"));
+    diagnosis.exchange = diagnosis__copy(memory, json_text(object, "exchange"));
     diagnosis.statement =
         read_statement(memory, json_member(object, "statement"));
     diagnosis.threads = diagnosis__new(

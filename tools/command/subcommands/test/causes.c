@@ -21,6 +21,15 @@ static bool is_same_rule(const struct test_finding *a,
            strcmp(a->example.rule, b->example.rule) == 0;
 }
 
+/* Returns whether both stall while the same kind of request keeps failing. */
+static bool is_same_exchange(const struct test_finding *a,
+                             const struct test_finding *b)
+{
+    const char *first = a->example.diagnosis.exchange;
+    const char *second = b->example.diagnosis.exchange;
+    return first != NULL && second != NULL && strcmp(first, second) == 0;
+}
+
 /* Returns the finding's place in the source, or else the first one that is
  * known for its rule; or NULL. */
 static const struct diagnosis_place *
@@ -46,7 +55,8 @@ static bool is_same_cause(const struct test_verdict *verdict,
     const struct diagnosis_place *a = place_of(verdict, first);
     const struct diagnosis_place *b = place_of(verdict, later);
     if (b == NULL) {
-        return is_same_rule(first, later);
+        return later->example.rule != NULL ? is_same_rule(first, later)
+                                           : is_same_exchange(first, later);
     }
     return a != NULL && diagnosis_is_same_line(a, b, 0) &&
            (first->example.rule == NULL || later->example.rule == NULL ||

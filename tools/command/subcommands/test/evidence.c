@@ -189,6 +189,10 @@ static void explain(struct test *test, struct test_finding *finding)
     if (deviates) {
         take_breach(example);
     }
+    if (example->diagnosis.clue != NULL) {
+        failed_run_set(&example->text, sim_format("%s %s", example->text,
+                                                  example->diagnosis.clue));
+    }
     const char *rule = example->diagnosis.rule;
     if (example->rule == NULL && rule != NULL && example->diagnosis.led_there) {
         example->rule = sim_strdup(rule);
