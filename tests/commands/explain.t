@@ -16,15 +16,13 @@
   1 becomes leader of term 1 with an empty log, elected
   -- isolate: 1 (4 links) (/faults/1): the network is
   already leads term 2
-  $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$|Broken in)' <out
+  $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$)' <out
   What was violated, in step 3114
   Linearizability (dissertation, 6.3 and 6.4) was violated (checked at
-  The property says
-  The results that clients got fit one order of all operations, in which each
   The rule
   A lease lasts no longer than other servers certainly refuse to elect another
-  Broken in
-  Step 1010, node 1: answers the lease read of client 12 as leader in term 1
+  $ unwrap <out | pick -o 'Node . breaks it in step [0-9]+'
+  Node 1 breaks it in step 1010
   $ tr -d '\n -~' <out | wc -c
   0
   $ lease --all | pick -o 'becomes leader of term 2|left out'
@@ -41,6 +39,38 @@
   > print(blamed["rule"], [step["step"] for step in steps if step["breach"]][-1] == blamed["step"],
   >       any(step.get("message") == "append_request" for step in steps))'
   no_match_is_deleted True True
+
+## A broken rule is explained by what came before it, and is stated once
+
+  $ raftsim help template | sed 's/min(m\["commit"\], match)/min(m["commit"], len(self.log))/' >commits.py
+  $ raftsim explain test/churn --seed 61 --portable --rules --node commits.py | unwrap |
+  >   pick -o 'Cause: Node|sends entries to node 2[^[]*commit index 2|cover at most 1|What was expected|breaks it in step'
+  Cause: Node
+  sends entries to node 2 in term 4: 1..1, after no entry, commit index 2
+  cover at most 1
+  breaks it in step
+  [1]
+
+## The logging of a Raft is left to `run`
+
+  $ raftsim help template | sed 's/^import sys$/&; print("chatter", file=sys.stderr, flush=True)/' >loud.py
+  $ scenario '"nodes": 1, "workload": {"clients": 0}' >calm.json
+  $ for command in run explain; do raftsim $command calm.json --node loud.py 2>&1 | pick -o 'chatter|^Nothing' | uniq; done
+  chatter
+  Nothing
+  [1]
+
+## A stall has a clue
+
+  $ raftsim help template | sed 's/else min(len(self.log), before - 1)/else len(self.log)/' >stalls.py
+  $ scenario '"workload": {"clients": 0, "sessions": false}, "expect": {"progress_within": "1s"}, "faults": [
+  >   {"at": "0s", "expire_timer": 1}, {"at": "50ms", "isolate": 1, "for": "300ms"},
+  >   {"at": "60ms", "propose": {"to": 1, "key": "a"}}, {"at": "60ms", "propose": {"to": 1, "key": "b"}},
+  >   {"at": "70ms", "expire_timer": 2}, {"at": "150ms", "crash": 2, "for": "10ms"},
+  >   {"at": "170ms", "expire_timer": 2}]' >behind.json
+  $ raftsim explain behind.json --node stalls.py --json | members clue exchange | sed -E 's/[0-9]+/N/g'
+  "clue":"Node N rejected the same append_request from node N, for the entries from N on, N times."
+  "exchange":"append_request rejected"
 
 ## A vote that arrives twice is shown twice
 

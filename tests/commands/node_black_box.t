@@ -76,14 +76,27 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
 ## A lost write is found, although the workload never reads
 
-  $ run power.json never-syncs | pick -o '^FAILED: [a-z]+'
-  FAILED: linearizability
+  $ run power.json never-syncs >out
   [1]
+  $ says 'An acknowledged write was lost|Nodes 1, 2, 3 crashed|no later read returned|FAILED: [a-z]+|[Ss]tale|--trace' <out
+  An acknowledged write was lost
+  Nodes 1, 2, 3 crashed
+  no later read returned
+  FAILED: linearizability
   $ raftsim explain power.json --node "$box never-syncs" >story
-  $ says 'answers the read of client [0-9]+ with no value|A black box does not show whether the write was lost' <story
+  $ says 'answers the read of client [0-9]+ with no value|A write that is answered with OK has to last' <story
   answers the read of client 3 with no value
-  A black box does not show whether the write was lost
+  A write that is answered with OK has to last
   $ grep -E "$state" story
+  [1]
+
+## A stale read stays one, although its node has crashed since the write
+
+  $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 4, "keys": 1, "rate": "300/s",
+  >   "timeout": "100ms", "operations": {"set": 1, "read": 9}},
+  >   "faults": [{"at": "600ms", "crash": "all", "for": "1ms"}]' >restart.json
+  $ run restart.json stale-reads --seeds 1..20 --until-failure --json | pick -o '"headline":"[A-Za-z ]*'
+  "headline":"Stale read
   [1]
 
 ## The last reads do not change with the checks, and do not wait long for a node that is down
@@ -97,8 +110,8 @@ A black box shows nothing but the results of its service. complete.py is one wit
 
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "disk": {"loses_unsynced": true, "unfinished_writes": "lost"},
   >   "faults": [{"at": "500ms", "propose": {"to": 1, "key": "k"}}, {"at": "600ms", "crash": 1}]' >alone.json
-  $ raftsim explain alone.json --node "$box never-syncs" | pick -o '^Stale read'
-  Stale read
+  $ raftsim explain alone.json --node "$box never-syncs" | pick '^An ack'
+  An acknowledged write was lost
 
 ## A stall is judged by answers alone, and quotes why calls failed
 

@@ -25,10 +25,11 @@ cannot be read. Both are the template with a few lines changed.
 
   $ sed -e 's/if self.term_at(index) == self.term:/if True:/' -e 's/m\["kind"\]/m["name"]/' \
   >     -e 's/"kind": kind/"kind": "other", "name": kind/' sound.py >opaque.py
-  $ raftsim explain ../scenarios/figure-8.json --node 'python3 opaque.py' | unwrap | pick -o 'elected by [^)]*\)|Broken in.*leads term 4\.'
+  $ raftsim explain ../scenarios/figure-8.json --node 'python3 opaque.py' | unwrap | pick -o 'elected by [^)]*\)|commits up to[^[]*leads term 4|Node 1 breaks it in step 25'
   elected by 1, 2, 3 (3 of 5 voters)
+  commits up to entry 2 of term 2, acknowledged by 1, 2, 3 (3 of 5 voters), though it leads term 4
   elected by 3, 4, 5 (3 of 5 voters)
-  Broken in Step 25, node 1: commits up to entry 2 of term 2, acknowledged by 1, 2, 3 (3 of 5 voters), though it leads term 4.
+  Node 1 breaks it in step 25
 
 ## A term that is lost in a crash is told with the crash
 
@@ -37,5 +38,4 @@ cannot be read. Both are the template with a few lines changed.
   $ raftsim explain crash.json --node 'python3 forgets.py' | pick -o 'crashes as leader|restarts from its disk|becomes follower in term 0'
   crashes as leader
   restarts from its disk
-  becomes follower in term 0
   becomes follower in term 0

@@ -30,7 +30,7 @@ This is the template, but a follower always replaces what it has.
   > unwrap >out
   $ grep -c 'dropped committed entry 16 ' out
   1
-  $ grep -c ' Broken in Step [0-9]*, node [0-9]: deletes entry 16 ' out
+  $ grep -c ' deletes entry 16 .* Node [0-9] breaks it in step ' out
   1
 
 ## A sweep runs its seeds one by one, because a run takes seconds

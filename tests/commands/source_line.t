@@ -13,12 +13,13 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
     In the source
       In step N, node 2 sets its commit index to 2:
         threaded_raft.py:N, in Raft.advance_commit
-           for index in range(len(self.log), self.commit, -1):
-               if self.term_at(index) != self.term and DEFECT != "figure_8":
-                   break
-               if self.is_majority(1 + sum(match >= index for match in self.match.values())):
-        >         self.commit = index
-                   break
+           def advance_commit(self):
+               for index in range(len(self.log), self.commit, -1):
+                   if self.term_at(index) != self.term and DEFECT != "figure_8":
+                       break
+                   if self.is_majority(1 + sum(match >= index for match in self.match.values())):
+        >             self.commit = index
+                       break
         called from threaded_raft.py:N, in Raft.take_reply
                return
            if reply["ok"]:
@@ -152,7 +153,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
 ## A deadlock shows the thread that holds the lock
 
   $ raft 's/^        self.vote = request.*/&; threading.Event().wait()/'; quiet
-  $ found quiet.json | sed -n '1,10p'
+  $ found quiet.json
     The threads at the end
       On nodes 1, 2, a thread is stuck: it waits for a lock:
         threaded_raft.py:N, in Raft.watch_leader
@@ -161,8 +162,9 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
         threaded_raft.py:N, in Raft.on_vote
         > self.vote = request["from"]; threading.Event().wait()
         called from threaded_raft.py:N, in Raft.answer
-      On nodes 1, 2, a thread is stuck: it waits for a lock:
-        threaded_raft.py:N, in Raft.answer
+  $ found quiet.json --all | pick -o 'in Raft.answer$|waits in accept' | sort -u
+  in Raft.answer
+  waits in accept
 
 Node 3 campaigns on, and shows each new term a step before its role.
 
@@ -274,6 +276,15 @@ Clients that wait because there is no leader show nothing new either. Those that
   $ causes "[stall('not_recovered_in_time', 5, $no_leader), stall('clients_not_served', 1)]"
   FAILED: 2 cause
   $ causes "[stall('not_recovered_in_time', 5, 'a'), stall('clients_not_served', 1, 'b')]"
+  FAILED: 2 cause
+
+Stalls in which the same kind of request keeps failing have one cause.
+
+  $ exchanges() { causes "[stall('no_takeover', 1) | {'stall': kind, 'diagnosis': {'clue': 'x', 'exchange': exchange}}
+  >   for kind, exchange in (('no_leader', '$1'), ('no_commit', '$2'))]"; }
+  $ exchanges 'append_request rejected' 'append_request rejected'
+  FAILED: 1 cause
+  $ exchanges 'append_request rejected' 'vote_request rejected'
   FAILED: 2 cause
 
 A known headline gives the kind of a stall, because reports of earlier releases have no `stall`.

@@ -96,7 +96,7 @@ what it misses there.
   $ says() {
   >   seed=$(raftsim-$1 run $swarm --seeds 1..400 --until-failure | sed -n '1s/.*, seed \([0-9]*\):.*/\1/p')
   >   raftsim-$1 explain $swarm --seed "$seed" 2>&1 | unwrap >story
-  >   for words in 'Broken in' "${@:2}"; do grep -qF -e "$words" story || echo "missing: $words"; done
+  >   for words in 'breaks it in step' "${@:2}"; do grep -qF -e "$words" story || echo "missing: $words"; done
   > }
   $ says vote-twice 'at most one candidate in a term'
   $ says vote-outlives-term 'has not voted in it yet' ', and keeps its old vote for '

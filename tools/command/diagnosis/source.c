@@ -9,7 +9,7 @@
 #include "tools/command/diagnosis/internal.h"
 
 #define MAX_FRAMES 5u
-#define MAX_LINES 16u
+#define MAX_LINES 24u
 #define MAX_COLUMNS 160u
 #define TAB_COLUMNS 4u
 
@@ -64,8 +64,18 @@ static bool is_blank(const char *line)
     return line[strspn(line, " ")] == '\0';
 }
 
-/* Keeps the lines around the frame's own as far as no blank one comes between,
- * without the indentation that they share. */
+/* Returns whether a function of Python or Go begins in the line. */
+static bool begins_function(const char *line)
+{
+    const char *word = line + strspn(line, " ");
+    return strncmp(word, "def ", 4) == 0 ||
+           strncmp(word, "async def ", 10) == 0 ||
+           strncmp(line, "func ", 5) == 0;
+}
+
+/* Keeps the lines before the frame's own as far as they belong to its function,
+ * and those after it up to a blank one, without the indentation that they
+ * share. */
 static void keep_lines(struct diagnosis_memory *memory,
                        struct diagnosis_frame *frame, char *const *lines,
                        size_t count, size_t own)
@@ -73,21 +83,24 @@ static void keep_lines(struct diagnosis_memory *memory,
     size_t from = own;
     size_t end = own + 1;
     size_t indent = SIZE_MAX;
-    while (from > 0 && !is_blank(lines[from - 1])) {
+    while (from > 0 && !begins_function(lines[from])) {
         from--;
+    }
+    while (from < own && is_blank(lines[from])) {
+        from++;
     }
     while (end < count && !is_blank(lines[end])) {
         end++;
     }
     for (size_t i = from; i < end; i++) {
         size_t spaces = strspn(lines[i], " ");
-        indent = spaces < indent ? spaces : indent;
+        indent = spaces < indent && !is_blank(lines[i]) ? spaces : indent;
     }
     frame->source_from = frame->line - (own - from);
     frame->source = diagnosis__new(memory, end - from, sizeof *frame->source);
     for (size_t i = from; i < end; i++) {
-        frame->source[frame->n_source++] =
-            diagnosis__copy(memory, lines[i] + indent);
+        frame->source[frame->n_source++] = diagnosis__copy(
+            memory, is_blank(lines[i]) ? "" : lines[i] + indent);
     }
 }
 

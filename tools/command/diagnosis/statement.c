@@ -9,6 +9,7 @@
 
 /* The lines before a statement often hold the condition that led to it. */
 #define LINES_BEFORE 4u
+#define LINES_BEFORE_GUILTY 16u
 #define LINES_AFTER 2u
 
 /* The guard that should have said no may be well above the return. */
@@ -110,7 +111,10 @@ static void set_statement(struct diagnosis *diagnosis,
                  found->step.node);
     add_change(&text, change, found);
     sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
-    struct diagnosis_place place = place_of(diagnosis, found, text.bytes);
+    struct diagnosis_place place =
+        diagnosis__place(&diagnosis->memory, found, text.bytes,
+                         LINES_BEFORE_GUILTY, LINES_AFTER);
+    free(text.bytes);
     /* A function such as become_leader() leaves the condition to its caller. */
     if (place.n_frames > 1) {
         diagnosis__read_source(&diagnosis->memory, &place.frames[1],

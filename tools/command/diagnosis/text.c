@@ -95,21 +95,25 @@ static bool is_same_place(const struct diagnosis_place *a,
            strcmp(a->text, b->text) == 0;
 }
 
-/* Prints the holder, unless an earlier thread has waited for the same one. */
-static void print_holder(const struct diagnosis *diagnosis,
-                         const struct diagnosis_thread *thread, FILE *out)
+/* Returns whether an earlier thread waits for the same holder of a lock. */
+static bool is_queued(const struct diagnosis *diagnosis,
+                      const struct diagnosis_thread *thread)
 {
-    const struct diagnosis_thread *first = diagnosis->threads;
-    while (!shows_holder(first) ||
-           !is_same_place(&first->holder, &thread->holder)) {
-        first++;
+    for (const struct diagnosis_thread *at = diagnosis->threads;
+         at < thread && shows_holder(thread); at++) {
+        if (shows_holder(at) && is_same_place(&at->holder, &thread->holder)) {
+            return true;
+        }
     }
-    if (first == thread) {
-        print_place(thread->holder.text[0] != '\0'
-                        ? "The thread that holds the lock "
-                        : "The thread that holds the lock is here",
-                    &thread->holder, true, out);
-    }
+    return false;
+}
+
+static void print_holder(const struct diagnosis_thread *thread, FILE *out)
+{
+    print_place(thread->holder.text[0] != '\0'
+                    ? "The thread that holds the lock "
+                    : "The thread that holds the lock is here",
+                &thread->holder, true, out);
 }
 
 static void print_thread(const struct diagnosis_thread *thread, FILE *out)
@@ -136,10 +140,12 @@ void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
 {
     for (size_t i = 0; i < diagnosis->n_threads; i++) {
         const struct diagnosis_thread *thread = &diagnosis->threads[i];
-        if ((all || thread->is_suspect) && !is_holder(diagnosis, thread)) {
+        bool queues = is_queued(diagnosis, thread);
+        if ((all || (thread->is_suspect && !queues)) &&
+            !is_holder(diagnosis, thread)) {
             print_thread(thread, out);
-            if (shows_holder(thread)) {
-                print_holder(diagnosis, thread, out);
+            if (shows_holder(thread) && !queues) {
+                print_holder(thread, out);
             }
         }
     }

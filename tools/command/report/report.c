@@ -169,16 +169,11 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
     const struct sim_violation *violation = &outcome->result.violation;
     fputs("\n  ", out);
     terminal_print(out, TERMINAL_BAD, outcome->result.headline);
-    fprintf(out, "\n  A property was violated in step %" PRIu64,
-            violation->step);
-    for (uint32_t i = 0; i < violation->n_nodes; i++) {
-        if (i == 0) {
-            fputs(violation->n_nodes == 1 ? ", node" : ", nodes", out);
-        }
-        fprintf(out, "%s %u", i > 0 ? "," : "", (unsigned)violation->nodes[i]);
-    }
-    fputs(":\n", out);
-    terminal_wrap(out, violation->text, 4, terminal_width(out));
+    fputc('\n', out);
+    char *text =
+        sim_format("Step %" PRIu64 ": %s", violation->step, violation->text);
+    terminal_wrap(out, text, 4, terminal_width(out));
+    free(text);
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
 }
 
@@ -208,14 +203,8 @@ static void print_story(FILE *out, const struct report *report)
                       "something besides the scenario and the seed.",
                       2, terminal_width(out));
     }
-    if (is_of_history(report)) {
-        fputc('\n', out);
-        terminal_wrap(out,
-                      "Client histories are checked at the end of a run. The "
-                      "cause lies near the times above: rerun with --trace "
-                      "FILE and look there.",
-                      2, terminal_width(out));
-    } else if (report->last_steps != NULL && !report->is_quiet) {
+    if (report->last_steps != NULL && !report->is_quiet &&
+        !is_of_history(report)) {
         bool led = report->outcome->result.violation.property != SIM_PROGRESS;
         fprintf(out, "\n  The last steps %s:\n\n%s",
                 led ? "that led there" : "before that", report->last_steps);

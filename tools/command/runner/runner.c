@@ -196,7 +196,9 @@ static void live_run_begin(struct live_run *live,
         death_watch(options->simulation.seed,
                     options->tells_death && !death_is_noted(), &live->sink.end);
     }
-    program_show_errors(true);
+    /* The logging of a Raft would push an explanation out of sight. */
+    program_show_errors(!options->simulation.explain || options->verbose ||
+                        getenv("RAFTSIM_PRINTS") != NULL);
 }
 
 static bool live_run_goes_on(const struct live_run *live,

@@ -71,7 +71,7 @@ static const struct option_row options[] = {
      .type = &option_flag,
      .offset = offsetof(struct explanation, all),
      .help = "Print every step found on the way to the violation, not only the "
-             "nearest ones."},
+             "nearest ones, and every thread that waits."},
     {.name = "when",
      .type = &option_flag,
      .offset = offsetof(struct explanation, when),
@@ -162,34 +162,59 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
     print_paragraph("The rule", words, out);
 }
 
-/* Prints which node broke which rule, and how. */
-static void print_breach(const struct sim_why_story *story, bool is_violated,
-                         FILE *out)
+/* Prints the rule, and which step breaks it. The step's own line says how. */
+static void print_rule(const struct sim_why_story *story, bool is_violated,
+                       FILE *out)
 {
     const struct sim_why_line *breach = &story->breach;
-    char text[SIM_WHY_LINE_SIZE + 128];
-    print_paragraph("The rule", story->rule, out);
-    if (!story->has_breach) {
-        return;
+    struct sim_text text = {0};
+    sim_text_put(&text, story->rule);
+    if (story->has_breach) {
+        sim_text_add(&text, " Node %" PRIu32 " breaks it in step %" PRIu64,
+                     breach->node, breach->step);
+        if (is_violated && !story->breach_on_path) {
+            sim_text_put(&text, ", which was not traced to the violation");
+        }
+        if (!story->told) {
+            sim_text_add(&text, ": it %s", breach->text);
+        }
+        sim_text_put(&text, ".");
     }
-    snprintf(text, sizeof text, "Step %" PRIu64 ", node %" PRIu32 ": %s.",
-             breach->step, breach->node, breach->text);
-    print_paragraph(
-        story->breach_on_path || !is_violated
-            ? "Broken in"
-            : "Broken in a step that was not traced to the violation",
-        text, out);
+    print_paragraph("The rule", text.bytes, out);
+    free(text.bytes);
 }
 
-static void print_violation(const struct runner_outcome *outcome, FILE *out)
+/* Prints what the Raft did wrong, or else the harm. A harm to the whole cluster
+ * is a fact of its own, so it stands in any case. */
+static void print_headline(const struct explanation *explanation, FILE *out)
+{
+    const struct sim_result *result = &explanation->outcome.result;
+    const struct diagnosis *diagnosis = &explanation->diagnosis;
+    bool has_cause = diagnosis->headline != NULL && diagnosis->led_there;
+    if (result->violated || has_cause) {
+        fputc('\n', out);
+    }
+    if (result->violated && (!has_cause || result->violation.n_nodes == 0)) {
+        fputs("  ", out);
+        terminal_print(out, TERMINAL_BAD, result->headline);
+        fputc('\n', out);
+    }
+    diagnosis_print_cause(diagnosis, 2, out);
+}
+
+/* Prints the property too, unless a rule says what should have happened. */
+static void print_violation(const struct runner_outcome *outcome,
+                            const struct sim_why_story *story, FILE *out)
 {
     const struct sim_violation *violation = &outcome->result.violation;
     struct sim_words title =
         sim_words("What was violated, in step %" PRIu64, violation->step);
     print_paragraph(title.text, violation->text, out);
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
-    print_paragraph("The property says", sim_property_text(violation->property),
-                    out);
+    if (story->rule == NULL || (story->has_breach && !story->breach_on_path)) {
+        print_paragraph("The property says",
+                        sim_property_text(violation->property), out);
+    }
 }
 
 /* Prints the last steps, if no causal chain was found. */
@@ -209,17 +234,19 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     free(story);
 }
 
-/* Returns whether the violation came before this expectation was due. */
-static bool is_cut_short(const struct sim_result *result, uint32_t number)
+/* Returns whether the expectation needs no words: the violation came before it
+ * was due, or it is the last one and only repeats the broken rule. */
+static bool is_left_out(const struct sim_result *result, uint32_t number)
 {
-    return result->violated &&
-           result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT;
+    return result->violated
+               ? result->unmet_kinds[number] == SIM_UNMET_CUT_SHORT
+               : result->rule != NULL && number + 1 == result->n_unmet;
 }
 
 static bool has_unmet(const struct sim_result *result)
 {
     uint32_t n = 0;
-    while (n < result->n_unmet && is_cut_short(result, n)) {
+    while (n < result->n_unmet && is_left_out(result, n)) {
         n++;
     }
     return n < result->n_unmet;
@@ -236,7 +263,7 @@ static void print_unmet(const struct runner_outcome *outcome, FILE *out)
     for (uint32_t i = 0; i < result->n_unmet; i++) {
         const struct sim_unmet *unmet = &result->unmet[order[i]];
         char text[sizeof unmet->pointer + sizeof unmet->text + 4];
-        if (is_cut_short(result, order[i])) {
+        if (is_left_out(result, order[i])) {
             continue;
         }
         snprintf(text, sizeof text, "%s: %s", unmet->pointer, unmet->text);
@@ -248,12 +275,17 @@ static void print_unmet(const struct runner_outcome *outcome, FILE *out)
 static void print_missed(const struct explanation *explanation,
                          const struct sim_why_story *story, FILE *out)
 {
+    if (explanation->outcome.result.rule != NULL) {
+        print_headline(explanation, out);
+    }
     if (story->told) {
         print_path(story, out);
     }
-    print_unmet(&explanation->outcome, out);
+    if (has_unmet(&explanation->outcome.result)) {
+        print_unmet(&explanation->outcome, out);
+    }
     if (story->rule != NULL) {
-        print_breach(story, false, out);
+        print_rule(story, false, out);
     }
 }
 
@@ -266,10 +298,7 @@ static void print_story(const struct explanation *explanation,
         return;
     }
     if (result->violated) {
-        fputs("\n  ", out);
-        terminal_print(out, TERMINAL_BAD, result->headline);
-        fputc('\n', out);
-        diagnosis_print_cause(&explanation->diagnosis, 2, out);
+        print_headline(explanation, out);
     }
     if (story->told) {
         print_path(story, out);
@@ -277,7 +306,7 @@ static void print_story(const struct explanation *explanation,
         print_last_steps(explanation, out);
     }
     if (result->violated) {
-        print_violation(&explanation->outcome, out);
+        print_violation(&explanation->outcome, story, out);
     } else {
         print_paragraph(failure_is_behind_snapshot(result)
                             ? "What went wrong"
@@ -288,13 +317,13 @@ static void print_story(const struct explanation *explanation,
         print_unmet(&explanation->outcome, out);
     }
     if (story->has_breach || (result->violated && story->rule != NULL)) {
-        print_breach(story, result->violated, out);
+        print_rule(story, result->violated, out);
     } else if (result->violated) {
         print_no_breach(explanation, out);
     }
 }
 
-static void print_source(const struct diagnosis *diagnosis, FILE *out)
+static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
 {
     if (diagnosis->statement.place.text != NULL) {
         fputs("\n  ", out);
@@ -304,7 +333,8 @@ static void print_source(const struct diagnosis *diagnosis, FILE *out)
     if (diagnosis->n_threads > 0) {
         fputs("\n  ", out);
         terminal_print(out, TERMINAL_TITLE, "The threads at the end\n");
-        diagnosis_print_threads(diagnosis, true, out);
+        diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
+                                out);
     }
 }
 
@@ -408,7 +438,7 @@ static void explain_as_text(const struct explanation *explanation,
         return;
     }
     print_story(explanation, story, out);
-    print_source(&explanation->diagnosis, out);
+    print_source(&explanation->diagnosis, explanation->all, out);
     if (explanation->when) {
         print_decided(&explanation->decided, out);
     }

@@ -18,11 +18,12 @@ static const struct help_line description[] = {
      "the order in which they happened. Heartbeats and everything else that "
      "changed nothing are left out."},
     {NULL,
-     "Then it says what was violated, what that property promises, and which "
-     "rule of the paper or the dissertation was broken, if a single step can "
-     "be seen to break one: the first rule on the way to the violation, or "
-     "else the first in the run. The step to blame is the last one listed "
-     "that breaks this rule."},
+     "Then it says what was violated, and which rule of the paper or the "
+     "dissertation was broken, if a single step can be seen to break one: the "
+     "first rule on the way to the violation, or else the first in the run. "
+     "The step to blame is the last one listed that breaks this rule. If a "
+     "broken rule is the only failure (--rules), the walk begins at that "
+     "step."},
     {NULL,
      "If expectations of the scenario were missed instead, or the cluster made "
      "no progress, there is no step to walk back from. Then it prints what "
@@ -43,6 +44,8 @@ static const struct help_line description[] = {
      "it. After a stall, the output shows where the threads wait, which of "
      "them holds a lock, and the exceptions that they keep catching. If the "
      "statement is not known, none is shown."},
+    {NULL, "What a program prints on standard error is left out, unless "
+           "RAFTSIM_PRINTS is set."},
     {NULL, NULL},
 };
 
@@ -94,6 +97,8 @@ static const struct help_line json[] = {
      "what 'raftsim test' and 'raftsim view' show too; any key may be missing. "
      "The \"step\" and \"node\" to blame, the \"rule\", a \"headline\", and "
      "whether the failure was traced back to it (\"led_there\"). "
+     "A stall has its \"clue\" as a sentence, and an \"exchange\" if one "
+     "kind of request keeps failing. "
      "\"statement\" is a place, and says \"what\" it did, as the protocol of "
      "programs names that, also as a \"text\", in which \"step\" it ran, and "
      "whether that was \"lost\"; perhaps with the places of the "
