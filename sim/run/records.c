@@ -94,6 +94,18 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     }
 }
 
+/* Returns the step that began what the record shows. A kit shows a change only
+ * when the thread that made it has finished waiting for the disk. */
+static uint64_t first_step_of(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_record *r = sim_rec_get(rec, record);
+    while (rec->machines[r->node].traits.makes_calls && r->kind == REC_STEP &&
+           r->input == SIM_INPUT_WRITTEN) {
+        r = sim_rec_get(rec, r->before);
+    }
+    return r->step;
+}
+
 uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
                                      const char *rule)
 {
@@ -107,13 +119,13 @@ uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct sim_rule *broken = sim_rules_check_record(rec, at, NULL);
         if (broken != NULL && strcmp(broken->name, rule) == 0) {
-            return sim_rec_get(rec, at)->step;
+            return first_step_of(rec, at);
         }
     }
     for (uint32_t i = 0; i < rec->n_messages; i++) {
         const struct sim_rule *broken = sim_rules_check_message(rec, i, NULL);
         if (broken != NULL && strcmp(broken->name, rule) == 0) {
-            return sim_rec_get(rec, rec->messages[i].made)->step;
+            return first_step_of(rec, rec->messages[i].made);
         }
     }
     return 0;

@@ -17,9 +17,9 @@ A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from 
   [1]
   $ mend ''; replay --strict | sed -n '2,5p'
   FIXED: the guilty step now keeps the rule (--node mine.py)
-    The replay reached step 8, which broke the rule one_vote. That step now keeps
-    the rule, and so does the rest of the run. A search of its scenario did not
-    find the same failure in 2 runs, with the seeds from 7 on.
+    The replay reached step 8, which first broke the rule one_vote. That step now
+    keeps the rule, and so does the rest of the run. A search of its scenario did
+    not find the same failure in 2 runs, with the seeds from 7 on.
   $ replay --json | members state guilty_step runs parted_at_step
   "state":"fixed"
   "guilty_step":8
@@ -78,6 +78,15 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   [1]
   $ mend ''; replay | sed -n '2,5p'
   FIXED: the guilty step now keeps the rule (--node mine.py)
-    The replay reached step 81, which broke the rule sends_what_is_missing. That
-    step now keeps the rule, and so does the rest of the run. A search of its
+    The replay reached step 81, which first broke the rule sends_what_is_missing.
+    That step now keeps the rule, and so does the rest of the run. A search of its
     scenario did not find the same failure in 2 runs, with the seeds from 2 on.
+
+## A Raft with threads is fixed, although its vote showed only after an fsync
+
+  $ raftsim help example-node >mine.py
+  $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
+  $ save test/churn --portable --seed 3 --rules
+  [1]
+  $ raftsim help example >my_raft.py; answer
+  FIXED: the guilty step now keeps the rule

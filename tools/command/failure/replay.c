@@ -311,7 +311,7 @@ static void add_guilt(struct sim_text *text, const struct replay *replay)
     } else if (guilt->rule[0] != '\0') {
         sim_text_add(text,
                      " The replay reached step %" PRIu64
-                     ", which broke the rule %s. That step now keeps the "
+                     ", which first broke the rule %s. That step now keeps the "
                      "rule, and so does the rest of the run.",
                      guilt->step, guilt->rule);
     } else {
