@@ -3,6 +3,7 @@
 
 #include "sim/base/bisect.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/kernel/file_system_internal.h"
 
 /* Beyond one of these, the older half of the changes is written back. That
@@ -33,9 +34,10 @@ static void clear(struct sim_fs_content *content)
     *content = (struct sim_fs_content){0};
 }
 
-struct sim_fs *sim_fs_new(void)
+struct sim_fs *sim_fs_new(bool keeps_names)
 {
     struct sim_fs *fs = sim_calloc(1, sizeof *fs);
+    fs->keeps_names = keeps_names;
     struct sim_inode *root = new_inode(fs, true);
     root->parent = root;
     root->n_links = root->n_holds = 1;
@@ -142,11 +144,34 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
 
 void fs__resize(struct sim_fs_content *content, size_t size)
 {
-    if (size > content->size) {
-        content->bytes = sim_grow(content->bytes, &content->capacity, size, 1);
-        memset(content->bytes + content->size, 0, size - content->size);
-    }
     content->size = size;
+    content->n_stored = (size_t)sim_lesser(content->n_stored, size);
+}
+
+void fs__store(struct sim_fs_content *content, size_t offset,
+               const uint8_t *bytes, size_t size)
+{
+    size_t end = offset + size;
+    assert(size > 0);
+    assert(end <= content->size);
+    if (end > content->n_stored) {
+        content->bytes = sim_grow(content->bytes, &content->capacity, end, 1);
+        memset(content->bytes + content->n_stored, 0, end - content->n_stored);
+        content->n_stored = end;
+    }
+    memcpy(content->bytes + offset, bytes, size);
+}
+
+void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
+                 size_t size)
+{
+    const struct sim_fs_content *live = &file->live;
+    assert(size == 0 || offset + size <= live->size);
+    memset(bytes, 0, size);
+    if (offset < live->n_stored) {
+        memcpy(bytes, live->bytes + offset,
+               (size_t)sim_lesser(size, live->n_stored - offset));
+    }
 }
 
 void fs__apply(const struct fs_change *change, bool is_live)
@@ -166,7 +191,7 @@ void fs__apply(const struct fs_change *change, bool is_live)
         if (change->offset + change->size > content->size) {
             fs__resize(content, change->offset + change->size);
         }
-        memcpy(content->bytes + change->offset, change->bytes, change->size);
+        fs__store(content, change->offset, change->bytes, change->size);
     }
 }
 
@@ -193,6 +218,7 @@ static void make_name(struct sim_fs *fs, struct sim_inode *folder,
     make(fs,
          (struct fs_change){.kind = FS_NAME,
                             .is_joined = is_joined,
+                            .is_own_name = is_joined,
                             .inode = folder,
                             .target = inode,
                             .size = strlen(name) + 1},
@@ -211,6 +237,7 @@ struct sim_inode *sim_fs_create(struct sim_fs *fs, struct sim_inode *folder,
     assert(sim_fs_look_up(folder, name) == NULL);
     struct sim_inode *inode = new_inode(fs, is_folder);
     sim_fs_link(fs, folder, name, inode);
+    fs->changes[fs->n_changes - 1].is_own_name = true;
     return inode;
 }
 
@@ -315,6 +342,14 @@ static void write_back(struct sim_fs *fs, struct sim_inode *inode,
     for (size_t i = 0; i < count; i++) {
         struct fs_change *change = &fs->changes[i];
         change->is_chosen = change->inode == NULL || change->inode->is_marked;
+    }
+    if (fs->keeps_names && inode != NULL) {
+        fs->n_syncs++;
+        inode->implied_by_sync = 0;
+        fs__choose_implied(fs, inode, count);
+    }
+    for (size_t i = 0; inode == NULL && i < fs->n_inodes; i++) {
+        fs->inodes[i]->implied_by_sync = 0;
     }
     fs__make_chosen_durable(fs);
 }

@@ -6,6 +6,11 @@
  * changes of its names (fsync(2)). A rename is atomic. Once very many changes
  * wait, the oldest become durable by themselves, as by the kernel's write-back.
  *
+ * That is all that POSIX promises. A file system that `keeps_names` does what
+ * ext4, XFS and btrfs all do: the sync of a file or folder also covers its own
+ * creation or rename, that of each folder above it, and an earlier change that
+ * freed one of these names. It covers no other name and no further hard link.
+ *
  * A power failure leaves this of the waiting changes (enum sim_unfinished):
  *   lost, kept  none, all;
  *   random      a prefix;
@@ -34,7 +39,8 @@ struct sim_fs_name {
 /* A file has bytes, and a folder has sorted names. */
 struct sim_fs_content {
     uint8_t *bytes;
-    size_t size, capacity;
+    size_t size;
+    size_t n_stored, capacity; /* All later bytes are 0, and take no memory. */
     struct sim_fs_name *names;
     size_t n_names, names_capacity;
 };
@@ -57,12 +63,15 @@ struct sim_inode {
     bool is_stale;
     bool is_marked;
     uint32_t n_waiting, n_seen; /* A power failure counts its changes here. */
+    /* The sync of this number was the first to keep a name in this folder since
+     * the folder's own. It is 0 if none has. */
+    uint64_t implied_by_sync;
 };
 
 struct sim_fs;
 
 /* Returns a file system with an empty root. */
-struct sim_fs *sim_fs_new(void);
+struct sim_fs *sim_fs_new(bool keeps_names);
 void sim_fs_free(struct sim_fs *fs); /* It accepts NULL. */
 
 struct sim_inode *sim_fs_root(const struct sim_fs *fs);
@@ -70,6 +79,13 @@ struct sim_inode *sim_fs_root(const struct sim_fs *fs);
 /* Returns what has this name in a folder, or NULL. */
 struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
                                  const char *name);
+
+/* Copies `size` bytes of a file that has them. */
+void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
+                 size_t size);
+
+/* Adds the absolute path of a folder that has a name. */
+void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder);
 
 /* An inode keeps its content while it is held. Both accept NULL. */
 void sim_fs_hold(struct sim_inode *inode);
@@ -121,6 +137,10 @@ void sim_fs_settle(struct sim_fs *fs);
  * one to take back. sim_fs_restart() has to follow. */
 bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
                       struct sim_text *words);
+
+/* Returns a folder with a name that is durable only through `keeps_names`, and
+ * that later syncs have left so, or NULL. */
+const struct sim_inode *sim_fs_unsynced_folder(const struct sim_fs *fs);
 
 /* Lets the power fail. sim_fs_restart() has to follow. */
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,

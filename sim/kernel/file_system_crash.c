@@ -146,8 +146,8 @@ static void scatter(const struct outage *outage, const struct fs_change *change)
         size_t next = (sector + 1) * SIM_FS_SECTOR_SIZE;
         next = next < end ? next : end;
         if (is_written(outage, file, sector)) {
-            memcpy(content->bytes + at, change->bytes + (at - change->offset),
-                   next - at);
+            fs__store(content, at, change->bytes + (at - change->offset),
+                      next - at);
         }
         at = next;
     }
@@ -206,20 +206,33 @@ static void add_lost_names(struct sim_text *words, uint32_t *count,
     }
 }
 
+static uint8_t byte_at(const struct sim_fs_content *content, size_t at)
+{
+    return at < content->n_stored ? content->bytes[at] : 0;
+}
+
+static bool are_equal(const struct sim_fs_content *one,
+                      const struct sim_fs_content *other)
+{
+    for (size_t at = 0; at < one->n_stored || at < other->n_stored; at++) {
+        if (byte_at(one, at) != byte_at(other, at)) {
+            return false;
+        }
+    }
+    return one->size == other->size;
+}
+
 static void add_losses(struct sim_text *words, const struct sim_fs *fs)
 {
     uint32_t count = 0;
     for (size_t i = 0; i < fs->n_inodes; i++) {
         const struct sim_inode *inode = fs->inodes[i];
-        const struct sim_fs_content *live = &inode->live;
         if (!inode->is_stale || inode->n_links == 0) {
             continue;
         }
         if (inode->is_folder) {
             add_lost_names(words, &count, inode);
-        } else if (live->size != inode->durable.size ||
-                   (live->size > 0 && memcmp(live->bytes, inode->durable.bytes,
-                                             live->size) != 0)) {
+        } else if (!are_equal(&inode->live, &inode->durable)) {
             add_loss(words, &count, "data in", label_of(inode));
         }
     }
@@ -282,9 +295,10 @@ static void copy_durable(struct sim_inode *inode)
         fs__set_name(inode, true, durable->names[i].text,
                      durable->names[i].inode);
     }
+    fs__resize(live, 0);
     fs__resize(live, durable->size);
-    if (durable->size > 0) {
-        memcpy(live->bytes, durable->bytes, durable->size);
+    if (durable->n_stored > 0) {
+        fs__store(live, 0, durable->bytes, durable->n_stored);
     }
 }
 

@@ -1,6 +1,7 @@
-/* The two files of a file system share what is declared here:
+/* The files of a file system share what is declared here:
  *
  *   file_system.c        inodes, changes and syncs
+ *   file_system_names.c  the names that a sync keeps beyond POSIX
  *   file_system_crash.c  what the end of a process, or of the power, leaves
  */
 #ifndef SIM_FILE_SYSTEM_INTERNAL_H
@@ -21,9 +22,10 @@ enum fs_change_kind {
 /* A change waits until it is durable, and holds its inodes meanwhile. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool is_joined; /* It is the first half of a rename. */
-    bool continues; /* No kill falls just before it. */
-    bool is_chosen; /* It is about to leave the list. */
+    bool is_joined;   /* It is the first half of a rename. */
+    bool is_own_name; /* It creates or renames its target. */
+    bool continues;   /* No kill falls just before it. */
+    bool is_chosen;   /* It is about to leave the list. */
     uint64_t moment;
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
     /* FS_NAME names it, or removes the name for NULL. */
@@ -41,9 +43,15 @@ struct sim_fs {
     size_t n_bytes; /* The changes hold so many bytes. */
     uint64_t moment;
     uint64_t settled; /* No change before this moment can be taken back. */
+    bool keeps_names;
+    uint64_t n_syncs;
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);
+
+/* Copies bytes into a content that is large enough. */
+void fs__store(struct sim_fs_content *content, size_t offset,
+               const uint8_t *bytes, size_t size);
 
 /* Makes a change to the live or the durable content of its inode. */
 void fs__apply(const struct fs_change *change, bool is_live);
@@ -55,6 +63,11 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
 /* Returns what has the name in this content, or NULL. */
 struct sim_inode *fs__look_up(const struct sim_fs_content *content,
                               const char *name);
+
+/* Also chooses the changes of names that a sync of the inode keeps, among the
+ * first `count`. */
+void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
+                        size_t count);
 
 /* Both remove the chosen changes from the list. Only the first applies them. */
 void fs__make_chosen_durable(struct sim_fs *fs);

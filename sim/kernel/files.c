@@ -166,9 +166,11 @@ static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
         file->inode == NULL ? 0 : (int64_t)file->inode->live.size - offset;
     left = left > 0 ? left : 0;
     size = size < left ? size : left;
-    kernel__give_bytes(kernel,
-                       size > 0 ? file->inode->live.bytes + offset : NULL,
-                       (size_t)size);
+    uint8_t *bytes = kernel__buffer(kernel->all, (size_t)size);
+    if (size > 0) {
+        sim_fs_read(file->inode, (size_t)offset, bytes, (size_t)size);
+    }
+    kernel__give_bytes(kernel, bytes, (size_t)size);
     return size;
 }
 

@@ -243,6 +243,7 @@ struct sim_kernels {
     size_t n_ends, ends_capacity;
     uint8_t *buffer; /* It holds the data that the current call gives. */
     size_t buffer_capacity;
+    struct sim_text unsynced_folder; /* kernel.h explains it. */
 };
 
 /* Every call has this signature. sim_kernel_call() has checked a descriptor

@@ -148,6 +148,20 @@ static void report(const struct sim_kernel *kernel, const char *before,
     words->size = 0;
 }
 
+static void note_unsynced_folder(const struct sim_kernel *kernel)
+{
+    const struct sim_inode *folder = sim_fs_unsynced_folder(kernel->fs);
+    if (folder != NULL && kernel->all->unsynced_folder.size == 0) {
+        sim_fs_add_path(&kernel->all->unsynced_folder, folder);
+    }
+}
+
+const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels)
+{
+    const struct sim_text *path = &kernels->unsynced_folder;
+    return path->size > 0 ? path->bytes : "";
+}
+
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng)
 {
@@ -171,6 +185,7 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
     end_process(kernel);
     if (lost_power) {
         kernel->has_power = false;
+        note_unsynced_folder(kernel);
         sim_fs_lose_power(kernel->fs, unfinished, prng, &words);
         report(kernel, "the power failure loses what was not synced: ", &words);
     }
@@ -227,6 +242,7 @@ void sim_kernels_free(struct sim_kernels *kernels)
     }
     free(kernels->ends);
     free(kernels->buffer);
+    free(kernels->unsynced_folder.bytes);
     free(kernels->of);
     free(kernels);
 }

@@ -99,6 +99,7 @@ struct sim_kernel_world {
     uint64_t retry_us;  /* A lost packet is first sent again after this time. */
     uint64_t second_us; /* A second of the programs' clocks takes so long. */
     bool has_scratch_files; /* Each life begins without files. */
+    bool fsync_keeps_names; /* file_system.h explains this. */
 
     uint64_t (*now_us)(void *context);
     /* Sends a packet, and returns any number for it. Later, the packet is given
@@ -144,6 +145,10 @@ bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen);
  * `lost_power`, the machine is silent until its next start. */
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng);
+
+/* Returns the path of the first folder in which a power failure has left a name
+ * only because of `fsync_keeps_names`, or "". */
+const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels);
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel);
 

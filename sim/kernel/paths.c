@@ -150,7 +150,7 @@ int64_t files__provide(struct sim_kernel *kernel,
 void files__format(struct sim_kernel *kernel)
 {
     sim_fs_free(kernel->fs);
-    kernel->fs = sim_fs_new();
+    kernel->fs = sim_fs_new(kernel->all->world.fsync_keeps_names);
     struct sim_inode *root = sim_fs_root(kernel->fs);
     sim_fs_create(kernel->fs, root, "cwd", true);
     sim_fs_create(kernel->fs, root, "tmp", true);

@@ -97,6 +97,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
                             RETRIES_PER_TIMEOUT,
         .second_us = second_us(cluster),
         .has_scratch_files = cluster->traits.has_scratch_files,
+        .fsync_keeps_names = cluster->scenario->fsync_keeps_names,
         .now_us = now_us,
         .post = post,
         .is_linked = is_linked,
@@ -191,4 +192,10 @@ void cluster__report_kernel_syncs(struct sim_cluster *cluster, uint32_t node)
         input.written.write_id = world_of(cluster)->last_ticket;
         cluster__step(cluster, node, &input);
     }
+}
+
+const char *sim_cluster_unsynced_folder(const struct sim_cluster *cluster)
+{
+    const struct sim_kernels *kernels = world_of(cluster)->kernels;
+    return kernels != NULL ? sim_kernels_unsynced_folder(kernels) : "";
 }

@@ -70,12 +70,18 @@ static struct sim_kernel *kernel_of(const struct pair *pair, uint32_t node)
 
 struct pair *pair_new(uint64_t seed)
 {
+    return pair_with_names(seed, false);
+}
+
+struct pair *pair_with_names(uint64_t seed, bool fsync_keeps_names)
+{
     struct pair *pair = sim_calloc(1, sizeof *pair);
     pair->prng = sim_prng_stream(seed, SIM_STREAM_LINK, 0, 0);
     pair->kernels = sim_kernels_new(
         2, &(struct sim_kernel_world){.context = pair,
                                       .retry_us = 20000,
                                       .second_us = SECOND_US,
+                                      .fsync_keeps_names = fsync_keeps_names,
                                       .now_us = now_us,
                                       .post = post,
                                       .is_linked = is_linked,

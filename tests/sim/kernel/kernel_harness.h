@@ -44,6 +44,7 @@ struct pair {
 
 /* Starts both machines, and begins their second steps. */
 struct pair *pair_new(uint64_t seed);
+struct pair *pair_with_names(uint64_t seed, bool fsync_keeps_names);
 void pair_free(struct pair *pair);
 
 /* Makes a call with int for each number, and a C string for each string. */

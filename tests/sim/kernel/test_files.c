@@ -352,3 +352,17 @@ Test(kernel_files, old_changes_are_written_back_by_themselves)
     cr_expect(size >= 20000 - 1024 && size <= 20000 - 500);
     pair_free(pair);
 }
+
+Test(kernel_files, bytes_that_were_cut_off_do_not_return_in_a_hole)
+{
+    struct pair *pair = pair_new(1);
+    int log = durable(pair, "log", "abcd");
+    call(pair, 1, "truncate", log, 1);
+    call(pair, 1, "allocate", log, 200 << 20);
+    call(pair, 1, "pwrite", log, "x", 2);
+    sync_file(pair, log, false);
+    cut_power(pair, SIM_UNFINISHED_LOST);
+    cr_assert_eq(call(pair, 1, "read", open_file(pair, "log", 0), 5), 5);
+    cr_expect_arr_eq(pair->reply.values[0].bytes, "a\0x\0", 5);
+    pair_free(pair);
+}

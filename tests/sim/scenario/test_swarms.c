@@ -36,6 +36,7 @@ static const struct excuse {
     {"disk.fsync_lies", BEYOND_RAFT},
     {"disk.loses_unsynced",
      "It is a topic of its own, or it would hide all else in most programs."},
+    {"disk.fsync_keeps_names", "It matters only with loses_unsynced."},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.crash=minority without leader",
