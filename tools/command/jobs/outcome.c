@@ -53,6 +53,7 @@ void outcome_clear(struct outcome *outcome)
 /* No row is required, because workers of older releases write fewer members. */
 static const struct field outcome_fields[] = {
     {"hash", FIELD_CHARS, AT(hash)},
+    {"unsynced_folder", FIELD_CHARS, AT(unsynced_folder)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(is_without)},
     {0},

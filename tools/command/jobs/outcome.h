@@ -36,6 +36,7 @@ struct outcome {
     uint32_t lacks, is_without;
     /* These SIM_OFF_... may leave out what the node's type already tells. */
     uint32_t rules_off;
+    char unsynced_folder[64]; /* struct sim_result explains it. */
     uint64_t counts[RUN_COUNTS];
     struct outcome_figures figures;
     struct replay_facts replay; /* It is interrupted if the line has none. */

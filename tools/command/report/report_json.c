@@ -184,6 +184,10 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
     const struct sim_node_type *type = report->options->simulation.node_type;
     struct scope scope = scope_of_run(type, &report->outcome->result);
     bool is_brief = report->options->is_brief;
+    const char *folder = report->outcome->result.unsynced_folder;
+    if (folder[0] != '\0') {
+        sim_json_put_text(json, "unsynced_folder", folder);
+    }
     if (!is_brief) {
         scope_put_untested(json, &scope);
     }

@@ -97,8 +97,8 @@ static bool save(struct test *test, struct test_finding *finding)
         if (!failure_is_hang(&finding->id)) {
             plan_run(&saver.plan);
         }
-        run->saved = artifact_path(directory, item.path, &text, run->seed,
-                                   finding->id.what);
+        run->saved =
+            artifact_path(directory, item.path, &text, run->seed, run->id.what);
         if (finding->id.type == FAILURE_DIED || access(run->saved, F_OK) != 0) {
             failed_run_set(&run->problem, sim_strdup(example->text));
             free(run->saved);

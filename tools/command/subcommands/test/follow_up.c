@@ -175,10 +175,8 @@ static bool make_scratch(struct test *test)
     return test->scratch != NULL;
 }
 
-/* Returns the path of a new file with this text, which lives as long as the
- * test; NULL, after printing why, if it cannot be written. */
-static const char *write_scratch(struct test *test, const char *name,
-                                 const char *text)
+const char *test_write_scratch(struct test *test, const char *name,
+                               const char *text)
 {
     struct arguments *files = &test->scratch_files;
     if (test->scratch == NULL && !make_scratch(test)) {
@@ -203,10 +201,8 @@ void test_end_follow_ups(struct test *test)
     free(test->broken_rules);
 }
 
-/* Returns the text of a scenario as the test runs it, to be freed; NULL after
- * printing why not. */
-static char *read_adapted(const struct test *test,
-                          const struct test_source *source, bool with_set)
+char *test_read_adapted(const struct test *test,
+                        const struct test_source *source, bool with_set)
 {
     struct plan_item item = test_item(test, source);
     size_t size;
@@ -227,13 +223,13 @@ static bool add_grafts_of(struct attack_series *series,
     struct test *test = series->stage.test;
     struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                  .name = attack->name};
-    char *plan = read_adapted(test, &source, false);
+    char *plan = test_read_adapted(test, &source, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
         char *text =
             test_attack_graft(base, origin->seed, &origin->breach, plan, rival);
         source.file =
-            text != NULL ? write_scratch(test, attack->name, text) : NULL;
+            text != NULL ? test_write_scratch(test, attack->name, text) : NULL;
         good = text == NULL || source.file != NULL;
         if (source.file != NULL) {
             test_stage_add(&series->stage, source, origin->seed, 1);
@@ -251,7 +247,7 @@ static void add_grafts(struct attack_series *series,
 {
     struct test *test = series->stage.test;
     const struct test_source source = {origin->place, .name = origin->name};
-    char *base = read_adapted(test, &source, true);
+    char *base = test_read_adapted(test, &source, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
@@ -362,4 +358,5 @@ void test_follow_up(struct test *test)
         }
     }
     mark_findings(test);
+    test_try_posix(test);
 }

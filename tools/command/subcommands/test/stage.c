@@ -103,6 +103,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     uint32_t *repeats = &test->repeats[source->place];
     if (outcome->failure == NULL) {
         *repeats = 0;
+        test_note_reliance(test, source, outcome);
         return;
     }
     const struct failure *id = &outcome->failure->id;

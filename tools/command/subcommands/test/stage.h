@@ -65,6 +65,20 @@ bool test_is_worn_out(const struct test *test, uint64_t place);
 void test_note_breaches(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
+/* Notes a run that passed while it relied on names that POSIX does not keep. */
+void test_note_reliance(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome);
+
+/* Returns the text of a scenario as the test runs it, to be freed; NULL after
+ * printing why not. */
+char *test_read_adapted(const struct test *test,
+                        const struct test_source *source, bool with_set);
+
+/* Returns the path of a new file with this text, which lives as long as the
+ * test; NULL, after printing why, if it cannot be written. */
+const char *test_write_scratch(struct test *test, const char *name,
+                               const char *text);
+
 /* Returns what is left of the test's time by the wall clock; UINT64_MAX without
  * a limit. The second function counts `grace_us` beyond the limit too. */
 uint64_t test_left_us(const struct test *test);

@@ -7,6 +7,14 @@
 #include "tools/command/jobs/progress.h"
 #include "tools/command/subcommands/test/verdict.h"
 
+#define TEST_MAX_RELIANCES 3u
+
+/* This run passed while a name in the folder was not synced (posix.c). */
+struct test_reliance {
+    uint64_t place, seed;
+    char name[64], folder[64];
+};
+
 struct test {
     /* The options. */
     struct run_request request; /* with a node and a directory of failures */
@@ -27,6 +35,8 @@ struct test {
     struct arguments scratch_files;
     struct test_broken_rule *broken_rules; /* see follow_up.c */
     size_t n_broken_rules, broken_rules_capacity;
+    struct test_reliance reliances[TEST_MAX_RELIANCES];
+    uint32_t n_reliances, n_reliances_tried;
     struct progress progress;
     struct progress_bar bar; /* started with the test */
     enum driver_end end;
@@ -72,6 +82,11 @@ void test_follow_up(struct test *test);
 
 /* Frees what this has kept, and removes the scenarios that it has written. */
 void test_end_follow_ups(struct test *test);
+
+/* --- posix.c -------------------------------------------------------------- */
+
+/* Repeats the runs that relied on more than POSIX promises, without that. */
+void test_try_posix(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 

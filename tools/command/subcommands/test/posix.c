@@ -1,0 +1,112 @@
+/* The test judges by what ext4, XFS and btrfs keep in a power failure. If a run
+ * passed while it relied on that, it is made again with only what POSIX
+ * promises. A failure of that second run is a deviation. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/subcommands/test/stage.h"
+
+#define RULE "folder_synced"
+
+struct posix_stage {
+    struct test_stage stage;
+    const struct test_reliance *reliance;
+    bool has_failed;
+};
+
+void test_note_reliance(struct test *test, const struct test_source *source,
+                        const struct outcome *outcome)
+{
+    if (outcome->unsynced_folder[0] == '\0' || source->file != NULL ||
+        test->n_reliances == TEST_MAX_RELIANCES) {
+        return;
+    }
+    struct test_reliance *reliance = &test->reliances[test->n_reliances++];
+    *reliance = (struct test_reliance){source->place, .seed = outcome->seed};
+    snprintf(reliance->name, sizeof reliance->name, "%s", source->name);
+    snprintf(reliance->folder, sizeof reliance->folder, "%s",
+             outcome->unsynced_folder);
+}
+
+static bool take(struct test_stage *self, const struct test_source *source,
+                 const struct outcome *outcome)
+{
+    struct posix_stage *posix = (struct posix_stage *)self;
+    struct test *test = self->test;
+    test->verdict.runs[TEST_FOLLOW_UP]++;
+    if (outcome->failure == NULL) {
+        return true;
+    }
+    struct test_finding finding = {
+        .result = TEST_DEVIATES,
+        .follow_up.is_over = true,
+        .example = {
+            .run = failed_run_copy(outcome->failure),
+            .place = source->place,
+            .scenario = sim_strdup(source->name),
+            .rule = sim_strdup(RULE),
+            .file = source->file,
+            .text = sim_format(
+                "The node syncs a new file or folder in %s, but not that "
+                "folder itself. ext4, XFS and btrfs keep the name anyway. With "
+                "only what POSIX promises, a power failure loses it, and this "
+                "run fails %s.",
+                posix->reliance->folder,
+                failure_check_name(&outcome->failure->id))}};
+    failed_run_set(
+        &finding.example.run.headline,
+        sim_format("The folder %s is not synced", posix->reliance->folder));
+    failure_read(&finding.id, "expectation", "", "/expect/keeps_rules", RULE);
+    finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
+    finding.runs[TEST_FOLLOW_UP] = 1;
+    test->progress.n_failed += test_finding_fails(&test->verdict, &finding);
+    test_verdict_add(&test->verdict, finding);
+    posix->has_failed = true;
+    return true;
+}
+
+/* Returns the path of the run's scenario with POSIX's files, or NULL after
+ * printing why not. */
+static const char *write_scenario(struct test *test,
+                                  const struct test_source *source)
+{
+    char *text = test_read_adapted(test, source, true);
+    cJSON *tree = cJSON_Parse(text);
+    const char *path = NULL;
+    if (tree != NULL) {
+        cJSON_DeleteItemFromObjectCaseSensitive(json_member(tree, "disk"),
+                                                "fsync_keeps_names");
+        char *changed = json_print(tree);
+        path = test_write_scratch(test, "/posix", changed);
+        free(changed);
+    }
+    cJSON_Delete(tree);
+    free(text);
+    return path;
+}
+
+void test_try_posix(struct test *test)
+{
+    while (test->n_reliances_tried < test->n_reliances &&
+           test->end == DRIVER_DONE) {
+        const struct test_reliance *reliance =
+            &test->reliances[test->n_reliances_tried++];
+        struct test_source source = {reliance->place, .name = reliance->name};
+        source.file = write_scenario(test, &source);
+        if (source.file == NULL) {
+            test->end = DRIVER_GIVEN_UP;
+            return;
+        }
+        source.place = test_first_place(TEST_FOLLOW_UP);
+        struct posix_stage posix = {test_stage_new(test, true), reliance,
+                                    false};
+        posix.stage.take = take;
+        test_stage_add(&posix.stage, source, reliance->seed, 1);
+        test_stage_run(&posix.stage);
+        if (posix.has_failed) { /* One example is enough. */
+            test->n_reliances = test->n_reliances_tried = TEST_MAX_RELIANCES;
+        }
+    }
+}
