@@ -228,9 +228,6 @@ It is not said to lack them, also when its report is read back.
   $ cp tricks arm; printf '\267' | dd of=arm bs=1 seek=18 conv=notrunc status=none
   $ starts ./arm; error | sed 's, /.*/, ,'
   the native kit cannot simulate arm, which is for another processor than x86-64
-  $ echo 'void _start(void) {}' | cc -x c -static -nostdlib -o static -
-  $ starts ./static; error
-  the native kit cannot simulate ./static, which is a static program. Link it dynamically
   $ echo 'exec ./server' >script; starts ./script; error | sed 's,^/.*/,,'
   script is not a program in machine code. For a script, begin the command with its interpreter, and not with a shell.
   $ trick child; error

@@ -8,7 +8,7 @@ ACCUSATION, MISS, REFUSAL = "accusation", "miss", "refusal"
 PYTHON, GO, NATIVE = ("python",), ("go",), ("native",)
 ALL = PYTHON + GO + NATIVE
 REFUSED = "refused"
-LARGE_FILES = ("A file cannot grow beyond 256 MiB: `EFBIG`. Even its holes take "
+LARGE_FILES = ("A file cannot grow beyond 256 MiB: `EFBIG`. A hole before data takes "
                "raftsim's memory.")
 HEAD = """\
 [Probes](../../tests/probes/table.txt) compare each kit with Linux. The last column says
@@ -61,8 +61,12 @@ DIFFERENCES = [
                "error, all statements fail."),
     Difference(PYTHON, ACCUSATION, "Before Python 3.13, `shelve` uses `dbm.dumb`, which "
                "a kill can corrupt."),
-    Difference(ALL, REFUSAL, "There are no symbolic links.",
+    Difference(PYTHON + GO, REFUSAL, "There are no symbolic links.",
                {"symbolic_links": REFUSED}),
+    Difference(NATIVE, ACCUSATION, "Making a symbolic link gives `EPERM`, and a program "
+               "in Go that starts a child process gets `EAGAIN`.",
+               {"symbolic_links": "EPERM, ENOENT"}),
+    Difference(ALL, MISS, "`fdatasync` keeps as much as `fsync`, even a rename."),
     Difference(NATIVE, MISS, "`msync` syncs the whole file, a map has no `SIGBUS` past "
                "the end, and `fcntl`'s locks always succeed.",
                {"ranges_are_locked": "[True, True]"}),
@@ -96,7 +100,7 @@ DIFFERENCES = [
                 "duplicate_replaces_a_descriptor": REFUSED,
                 "packets_with_control_messages": REFUSED}),
     Difference(NATIVE, ACCUSATION, "IPv6 reaches only `::1` and addresses of IPv4. "
-               "There is no netlink, so `getifaddrs` fails.",
+               "There is no netlink, so `getifaddrs` fails, and Go finds no interfaces.",
                {"interfaces_are_listed": "'EAFNOSUPPORT'"}),
     Difference(NATIVE, ACCUSATION, "If a port is bound at several addresses, the first "
                "socket gets everything. `SO_RCVLOWAT` has no effect.",

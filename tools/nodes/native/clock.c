@@ -69,10 +69,17 @@ uint64_t clock_after_ms(int timeout_ms)
 
 /* --- calls ---------------------------------------------------------------- */
 
+struct timespec clock_read_in_place(int clock)
+{
+    life.now_ns += READING_NS;
+    return clock_span_of(life.now_ns +
+                         (clock_is_of_day(clock) ? life.day_ns : 0));
+}
+
 static struct timespec read_clock(int clock)
 {
-    uint64_t now_ns = clock_read_ns();
-    return clock_span_of(now_ns + (clock_is_of_day(clock) ? life.day_ns : 0));
+    threads_poll();
+    return clock_read_in_place(clock);
 }
 
 HANDLER(call_clock_gettime, int clock, struct timespec *time)

@@ -27,4 +27,7 @@ uint64_t clock_after_ns(const struct timespec *span);
 uint64_t clock_at_ns(const struct timespec *time, bool is_of_day);
 uint64_t clock_after_ms(int timeout_ms); /* negative: NEVER */
 
+/* Reads a clock without letting another thread run. */
+struct timespec clock_read_in_place(int clock);
+
 #endif

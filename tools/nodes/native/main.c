@@ -183,6 +183,22 @@ static char *formed_disks(void)
     return disks;
 }
 
+static void set_up(const cJSON *start)
+{
+    int status = 0;
+    pid_t child = fork();
+    if (child == 0) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        step_set_up(start);
+    }
+    if (child < 0 || waitpid(child, &status, 0) < 0) {
+        kit_fail("a node cannot be started: %s", strerror(errno));
+    }
+    if (status != 0) { /* The child has said why. */
+        _exit(2);
+    }
+}
+
 /* Returns when raftsim has stopped the node. If the program ends, this process
  * ends in the same way. */
 static void live(const cJSON *start, bool *was_stopped)
@@ -191,6 +207,10 @@ static void live(const cJSON *start, bool *was_stopped)
     life.node = (uint32_t)settings_member(start, "node")->valueint;
     life.nodes = (uint32_t)settings_member(start, "nodes")->valueint;
     char *disks = formed_disks();
+    if (settings.setup != NULL && disks == NULL &&
+        settings_member(start, "life")->valueint == 1) {
+        set_up(start);
+    }
     *was_stopped = false;
     pid_t child = fork();
     if (child == 0) {

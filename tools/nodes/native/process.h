@@ -22,9 +22,13 @@ const char *process_last_line(void);
 /* Returns the line with which the first thread has panicked, or NULL. */
 const char *process_first_panic(void);
 
-/* Returns the line with which a thread has panicked since the last call, or
- * NULL. The caller frees it. */
-char *process_take_panic(void);
+/* Returns minus the error, for a call that needs something that the machine
+ * lacks. The first such call gets a warning. */
+long process_lack(const char *what, int error);
+
+/* Returns the first panic or lack since the last call, or NULL. The caller
+ * frees it. */
+char *process_take_warning(void);
 
 /* Passes on the program's last words, and ends as it would have. `place` is
  * where its own code has faulted, or 0. */

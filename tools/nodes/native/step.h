@@ -9,4 +9,7 @@
  * the folder of forming_disks(), or NULL. */
 void step_live(const cJSON *start, const char *disks);
 
+/* Runs the command that sets the node's disk up, and ends this process. */
+_Noreturn void step_set_up(const cJSON *start);
+
 #endif

@@ -49,7 +49,11 @@ static const struct help_line keys[] = {
      "`true` if the server reads by lease. Tests then do not let the nodes' "
      "monotonic clocks drift apart."},
     {"client.protocol",
-     "`redis`, `http`, or `lines` for one line in each direction."},
+     "`redis`, `http`, `lines` for one line in each direction, or `raw` for "
+     "any other text, which is sent as it stands."},
+    {"client.until",
+     "For `raw`: a list of shell patterns. A reply is whole as soon as one of "
+     "them matches all that has come (default: when the server hangs up)."},
     {"client.port", "A string with the port for clients (default: that of the "
                     "first address)."},
     {"client.pipelines",
@@ -61,7 +65,7 @@ static const struct help_line keys[] = {
      "to any node (default for Redis: `SET {key} {value}`)."},
     {"client.read",
      "The request that reads, with `{key}` (default for Redis: `GET {key}`). "
-     "The value may stand anywhere in the reply, but must not be encoded."},
+     "The value may stand anywhere in the reply."},
     {"form.first",
      "For a cluster whose nodes have to join it: what node 1 does in its "
      "turn. raftsim forms the cluster once, without faults, by giving each "
@@ -70,14 +74,20 @@ static const struct help_line keys[] = {
     {"form.others", "What each other node does in its turn."},
     {"form.turn_ms", "The length of a turn (default: four of the longest "
                      "election timeouts)."},
+    {"setup.others",
+     "A command that prepares the disk of a node, and then exits with 0. It "
+     "runs in the simulator, once before the node's first start."},
+    {"setup.first", "Such a command for node 1, if that differs."},
+    {"package", "What to install if the program is not on the `PATH`. raftsim "
+                "prints it in the error."},
     {"comment", "Any text."},
     {NULL, NULL},
 };
 
 static const struct help_line request[] = {
     {"request",
-     "The command for Redis, the method and path for HTTP, or the line for "
-     "`lines`."},
+     "The command for Redis, the method and path for HTTP, or the text for "
+     "`lines` and `raw`."},
     {"headers", "For HTTP: a list of headers, such as `Host: kv.example`. "
                 "They replace raftsim's, except for `Content-Length`."},
     {"body",
@@ -95,6 +105,8 @@ static const struct help_line request[] = {
     {"missing",
      "A pattern that matches the reply to a read of a key without a value "
      "(default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
+    {"encoding",
+     "For a read: `base64` or `hex`, if the reply has the value in that form."},
     {"refused",
      "A list of patterns for replies which mean that a write certainly has "
      "no effect."},
@@ -130,6 +142,10 @@ static const struct help_line placeholders[] = {
     {"{peers(,)TEXT}", "The same for each other node."},
     {"{key}", "In a client's request: the key."},
     {"{value}", "In a write: the value, a word of letters and digits."},
+    {"{id}", "In a client's request: a number that no other request has."},
+    {"{base64:TEXT}", "`TEXT` in base64, as in `{base64:{key}}`. `{hex:TEXT}` "
+                      "gives hexadecimal digits."},
+    {"{length:TEXT}", "The number of bytes in `TEXT`."},
     {"{literal:node}",
      "The text `{node}` itself. This works for any text that has to stay in "
      "braces."},
