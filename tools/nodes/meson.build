@@ -64,6 +64,13 @@ has_native = get_option('native').require(host_machine.system() == 'linux' and
   error_message: native_missing).allowed()
 if has_native
   subdir('native')
+  run_command('ln', '-sfn', meson.current_source_dir() / 'servers',
+    meson.current_build_dir() / 'servers', check: true)
+  install_subdir('servers',
+    install_dir: node_directory,
+    exclude_files: ['README.md'],
+    install_tag: 'runtime',
+  )
 endif
 
 subdir('python')

@@ -34,6 +34,16 @@ static bool is_shipped(const char *name, const char *suffix)
     return path != NULL;
 }
 
+/* Returns the path of the shipped file for a server of this name, or NULL. */
+static char *server_file(const char *word)
+{
+    char *name = sim_format("servers/%s", word);
+    char *path =
+        strchr(word, '/') == NULL ? adapters_file(name, ".json") : NULL;
+    free(name);
+    return path;
+}
+
 /* Some file systems let every file be run, and a program may have any name. */
 static bool begins_as_program(const char *path)
 {
@@ -57,6 +67,11 @@ enum launch_kind launch_kind_of(const char *word)
         return LAUNCH_KIT;
     }
     if (stat(word, &file) != 0) {
+        char *server = server_file(word);
+        free(server);
+        if (server != NULL) {
+            return LAUNCH_NATIVE;
+        }
         return strpbrk(word, " \t\n") != NULL ? LAUNCH_COMMAND : LAUNCH_NONE;
     }
     if (S_ISDIR(file.st_mode)) {
@@ -294,7 +309,9 @@ struct arguments launch_words(const char *word, enum launch_kind kind)
     } else if (kind == LAUNCH_KIT || kind == LAUNCH_FOLDER) {
         words = kind == LAUNCH_KIT ? ask_kit(word, NULL) : ask_kit("go", word);
     } else if (kind == LAUNCH_NATIVE) {
-        words = native_words(word);
+        char *server = server_file(word);
+        words = native_words(server != NULL ? server : word);
+        free(server);
     } else {
         if (kind == LAUNCH_PYTHON) {
             arguments_add(&words, "python3");
