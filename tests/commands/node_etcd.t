@@ -40,7 +40,7 @@ is held against it. What it does wrong is.
   at once, though no majority has answered
   [1]
   $ raftsim explain ../scenarios/etcd/removed-leader-votes.json --node etcd |
-  > pick -o '1 of 2 voters; these are the members' | uniq
+  > unwrap | pick -o '1 of 2 voters; these are the members' | uniq
   1 of 2 voters; these are the members
 
 ## It does what was found in it

@@ -169,11 +169,8 @@ static void print_violation(FILE *out, const struct runner_outcome *outcome)
     const struct sim_violation *violation = &outcome->result.violation;
     fputs("\n  ", out);
     terminal_print(out, TERMINAL_BAD, outcome->result.headline);
-    fputc('\n', out);
-    char *text =
-        sim_format("Step %" PRIu64 ": %s", violation->step, violation->text);
-    terminal_wrap(out, text, 4, terminal_width(out));
-    free(text);
+    fprintf(out, "\n  In step %" PRIu64 ":\n", violation->step);
+    terminal_wrap(out, violation->text, 4, terminal_width(out));
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
 }
 
