@@ -1,5 +1,8 @@
 #include "sim/stall/rejections.h"
 
+/* A correct leader may repeat a rejected request now and then. */
+#define FEWEST_REPETITIONS 4u
+
 static bool is_request_like(const struct rec_message *sent,
                             const struct rec_message *request)
 {
@@ -84,6 +87,7 @@ uint64_t sim_stall_first_ignored_rejection(const struct sim_recorder *rec)
 {
     uint32_t repeated = REC_NONE;
     uint32_t dropped = REC_NONE;
+    uint32_t n_repeated = 0;
     bool retries_at_once = false;
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_message *request = rejected_in(rec, at);
@@ -95,11 +99,12 @@ uint64_t sim_stall_first_ignored_rejection(const struct sim_recorder *rec)
             dropped = dropped == REC_NONE ? at : dropped;
         } else if (repeats(next, request)) {
             repeated = repeated == REC_NONE ? at : repeated;
+            n_repeated++;
         } else if (next->made == at) {
             retries_at_once = true;
         }
     }
     /* A leader that waits for its next heartbeat may be deposed before it. */
     uint32_t first = retries_at_once && dropped < repeated ? dropped : repeated;
-    return first != REC_NONE ? sim_rec_get(rec, first)->step : 0;
+    return n_repeated >= FEWEST_REPETITIONS ? sim_rec_get(rec, first)->step : 0;
 }

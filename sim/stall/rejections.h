@@ -9,7 +9,8 @@
 #define SIM_RULE_OF_REJECTIONS "sends_what_is_missing"
 
 /* Returns the first step in which a leader got a rejection of its latest
- * request and did not go further back, or 0 if there is none. */
+ * request and did not go further back, or 0 unless leaders have repeated
+ * several rejected requests in the run. */
 uint64_t sim_stall_first_ignored_rejection(const struct sim_recorder *rec);
 
 #endif

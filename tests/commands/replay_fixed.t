@@ -90,3 +90,19 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   [1]
   $ raftsim help example >my_raft.py; answer
   FIXED: the guilty step now keeps the rule
+
+## A commit of an old term's entry is fixed in a Raft with TCP
+
+  $ node='python3 ../tests/python/threaded.py'
+  $ DEFECT=figure_8 raftsim run test/figure-8 --portable --rules --node "$node" --failures f >/dev/null
+  [1]
+  $ raftsim replay f --node "$node" --search 1 | pick -o '^FIXED: [a-z ]*rule'
+  FIXED: the guilty step now keeps the rule
+
+## A correct leader that repeats a rejected request is not guilty of a stall
+
+  $ raftsim run test/back-pressure --seed 7 --set expect.progress_within=1us --failures f >/dev/null
+  [1]
+  $ grep -c '"guilty"' f/*.json
+  0
+  [1]
