@@ -122,7 +122,7 @@ static void list_gaps(struct arguments *gaps,
         }
     }
     if (!scope_tests_state(scope)) {
-        arguments_add(gaps, "the roles, terms, votes and logs that a black box "
+        arguments_add(gaps, "the roles, terms, votes and logs that the server "
                             "hides");
         if ((scope->untested & SCOPE_READS) != 0) {
             arguments_add(gaps, "whether writes last");
