@@ -86,7 +86,9 @@ class Verdict(unittest.TestCase):
             source = source.replace(old, new)
         (self.folder / "threaded_raft.py").write_text(source)
         shutil.copy(PYTHON / "threaded.py", self.folder / f"{EVIL}.py")
-        report = self.open("--runs", "1", "--node", f"{sys.executable} '{EVIL}.py'")
+        # With --time, shrinking is limited, and the checks hold whether it ends or not.
+        report = self.open("--runs", "1", "--time", "10m",
+                           "--node", f"{sys.executable} '{EVIL}.py'")
         self.assertEqual(self.texts("h1"), ["FAILED: 1 cause in 1 run"])
         self.assertIn(EVIL, self.texts("header p")[0])
         self.assertIn(report["findings"][0]["text"], self.texts("article p"))
