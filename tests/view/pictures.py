@@ -14,13 +14,10 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "docs"))
 
 # pylint: disable=wrong-import-position
 import browser  # noqa: E402
-import check_readme  # noqa: E402
 import labels  # noqa: E402
-import pages  # noqa: E402
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 
@@ -72,25 +69,6 @@ def show_guilty_line(page, build, folder):
     save(page, "guilty-line.png")
 
 
-def show_tutorial(page, build, folder):
-    """Shows the failure of the tutorial, by its own commands up to `raftsim view`."""
-    text = (TOP / check_readme.TUTORIAL).read_text("utf-8")
-    os.environ["PATH"] = f"{build / 'tools'}:{os.environ['PATH']}"
-    os.environ["XDG_STATE_HOME"] = folder
-    for example in pages.examples(text):
-        if example.language == "diff":
-            check_readme.save(example, pathlib.Path(folder, example.file))
-        for command, _ in pages.commands(example):
-            check_readme.run(command, folder)
-        if "$ raftsim view" in example.text:
-            break
-    page.open(pathlib.Path(folder, "churn-2.html").as_uri())
-    page.wait_for("document.querySelector('.card') !== null")
-    page.press("s")
-    labels.resize(page, 1100, 480)
-    save(page, "../manual/tutorial.png")
-
-
 def show_playground(page, build):
     """Shows an election after a crash of the leader."""
     page.open((build / "tools/command/view/playground/playground.html").as_uri())
@@ -116,7 +94,6 @@ def main():
             labels.resize(page, 1240, 800)
             show_failure(page, build, folder)
             show_playground(page, build)
-            show_tutorial(page, build, folder)
         with tempfile.TemporaryDirectory() as folder:
             show_guilty_line(page, build, folder)
     finally:
