@@ -18,6 +18,7 @@
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/process/child.h"
 
@@ -231,7 +232,11 @@ static bool can_be_parsed(const char *path)
                 file_kind_name(kind), file_kind_name(FILE_NATIVE),
                 file_kind_use(kind));
     }
-    bool good = text != NULL && !is_other && input_is_json(path, text, size);
+    /* Released versions took line breaks, tabs and Latin-1 within strings. */
+    cJSON *tree = text != NULL ? json_parse(text, size) : NULL;
+    bool good = text != NULL && !is_other &&
+                (tree != NULL || input_is_json(path, text, size));
+    cJSON_Delete(tree);
     free(text);
     return good;
 }
