@@ -26,9 +26,11 @@ A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from 
   "runs":2
   "parted_at_step":12
 
-Without a search, or with a file that names no guilty step, it is undecided.
+It is undecided without a search, with a rule that cannot be checked, or with a file that names no guilty step.
 
   $ answer --search 0
+  UNDECIDED: the run took another way
+  $ sed -i '/"guilty"/s/one_vote/of_a_later_release/' f/*.json; answer
   UNDECIDED: the run took another way
   $ sed -i '/"guilty"/d' f/*.json; answer
   UNDECIDED: the run took another way

@@ -1,7 +1,10 @@
 #include "tools/command/failure/guilt.h"
 
 #include <stdio.h>
+#include <string.h>
 
+#include "sim/rules/off.h"
+#include "sim/rules/rules.h"
 #include "sim/run/records.h"
 #include "sim/stall/rejections.h"
 #include "tools/command/runner/runner.h"
@@ -38,8 +41,20 @@ struct guilt guilt_find(struct sim_simulation *simulation)
     if (rule != NULL) {
         guilt.step = sim_simulation_first_breach(simulation, rule);
         snprintf(guilt.rule, sizeof guilt.rule, "%s", rule);
-    } else if (blame.led_there) {
-        guilt.step = blame.step;
     }
     return guilt;
+}
+
+bool guilt_is_checked(const struct guilt *guilt,
+                      const struct sim_result *result)
+{
+    const struct sim_rule_topic *topic;
+    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+        for (size_t k = 0; k < topic->count; k++) {
+            if (strcmp(topic->rules[k].name, guilt->rule) == 0) {
+                return sim_off_why(&topic->rules[k], result->rules_off) == NULL;
+            }
+        }
+    }
+    return false;
 }

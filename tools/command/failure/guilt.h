@@ -6,10 +6,8 @@
 #include "tools/command/failure/failure.h"
 
 struct guilt {
-    uint64_t step; /* It is 0 if no step is to blame. */
-    /* The step was the first to break this rule. It is empty if the failure was
-     * traced back to the step without a rule. */
-    char rule[FAILURE_WHAT_SIZE];
+    uint64_t step;                /* It is 0 if no step is to blame. */
+    char rule[FAILURE_WHAT_SIZE]; /* The step was the first to break it. */
 };
 
 /* Returns whether whole runs of the scenario are short enough to be explained,
@@ -19,5 +17,10 @@ bool guilt_is_affordable(const struct sim_scenario *scenario,
 
 /* Finds the guilty step of a run with `explain` that has ended. */
 struct guilt guilt_find(struct sim_simulation *simulation);
+
+/* Returns whether the rule was checked in a later run. If it was off, that run
+ * cannot show that the step keeps it. */
+bool guilt_is_checked(const struct guilt *guilt,
+                      const struct sim_result *result);
 
 #endif

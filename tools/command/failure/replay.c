@@ -48,6 +48,9 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         runner_run(artifact->scenario, options, NULL, outcome);
     }
     options->rule = NULL;
+    if (!guilt_is_checked(&replay->guilt, &outcome->result)) {
+        replay->guilt = (struct guilt){0};
+    }
     replay->breach_step = outcome->breach_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->same_hash = outcome->result.hash == artifact->hash;
@@ -308,17 +311,12 @@ static void add_guilt(struct sim_text *text, const struct replay *replay)
             text,
             " It did not reach the guilty step, which was step %" PRIu64 ".",
             guilt->step);
-    } else if (guilt->rule[0] != '\0') {
+    } else {
         sim_text_add(text,
                      " The replay reached step %" PRIu64
                      ", which first broke the rule %s. That step now keeps the "
                      "rule, and so does the rest of the run.",
                      guilt->step, guilt->rule);
-    } else {
-        sim_text_add(text,
-                     " The replay reached step %" PRIu64
-                     ", which led to the failure, and the run now passes.",
-                     guilt->step);
     }
 }
 
@@ -361,9 +359,6 @@ static const char *how_fixed(const struct replay *replay)
 {
     if (replay->guilt.rule[0] != '\0') {
         return "FIXED: the guilty step now keeps the rule";
-    }
-    if (diverged_at(&replay->parting) != 0) {
-        return "FIXED: the run went past the guilty step";
     }
     return replay->parting.parted ? "FIXED: the run went past the failing step"
                                   : "FIXED: the same steps no longer fail";
