@@ -4,11 +4,16 @@
 
 #include "sim/kernel/file_system_internal.h"
 
+/* A power failure may leave a folder inside itself, so a walk has to end. */
+#define MAX_DEPTH 256u
+
 /* Returns whether `above` is the inode, or a folder on the way to it. */
 static bool leads_to(const struct sim_inode *above,
                      const struct sim_inode *inode)
 {
-    while (inode != above && inode->parent != inode && inode->n_links > 0) {
+    for (size_t depth = 0; depth < MAX_DEPTH && inode != above &&
+                           inode->parent != inode && inode->n_links > 0;
+         depth++) {
         inode = inode->parent;
     }
     return inode == above;
@@ -84,8 +89,8 @@ static const char *name_of(const struct sim_inode *inode)
 void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder)
 {
     size_t depth = 0;
-    for (const struct sim_inode *at = folder; at->parent != at;
-         at = at->parent) {
+    for (const struct sim_inode *at = folder;
+         at->parent != at && depth < MAX_DEPTH; at = at->parent) {
         depth++;
     }
     sim_text_put(path, depth == 0 ? "/" : "");

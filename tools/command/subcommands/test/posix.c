@@ -1,14 +1,15 @@
 /* The test judges by what ext4, XFS and btrfs keep in a power failure. If a run
  * passed while it relied on that, it is made again with only what POSIX
  * promises. A failure of that second run is a deviation. */
-#include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/test/stage.h"
 
 #define RULE "folder_synced"
+#define TRIES_PER_FOLDER 3u
 
 struct posix_stage {
     struct test_stage stage;
@@ -23,6 +24,14 @@ void test_note_reliance(struct test *test, const struct test_source *source,
         test->n_reliances == TEST_MAX_RELIANCES) {
         return;
     }
+    uint32_t n_alike = 0;
+    for (uint32_t i = 0; i < test->n_reliances; i++) {
+        n_alike +=
+            strcmp(test->reliances[i].folder, outcome->unsynced_folder) == 0;
+    }
+    if (n_alike == TRIES_PER_FOLDER) {
+        return;
+    }
     struct test_reliance *reliance = &test->reliances[test->n_reliances++];
     *reliance = (struct test_reliance){source->place, .seed = outcome->seed};
     snprintf(reliance->name, sizeof reliance->name, "%s", source->name);
@@ -35,10 +44,11 @@ static bool take(struct test_stage *self, const struct test_source *source,
 {
     struct posix_stage *posix = (struct posix_stage *)self;
     struct test *test = self->test;
-    test->verdict.runs[TEST_FOLLOW_UP]++;
-    if (outcome->failure == NULL) {
+    if (outcome->failure == NULL || outcome_type(outcome) == FAILURE_DIED) {
+        test_take_run(test, source, outcome);
         return true;
     }
+    test->verdict.runs[TEST_FOLLOW_UP]++;
     struct test_finding finding = {
         .result = TEST_DEVIATES,
         .follow_up.is_over = true,
@@ -51,8 +61,7 @@ static bool take(struct test_stage *self, const struct test_source *source,
             .text = sim_format(
                 "The node syncs a new file or folder in %s, but not that "
                 "folder itself. ext4, XFS and btrfs keep the name anyway. With "
-                "only what POSIX promises, a power failure loses it, and this "
-                "run fails %s.",
+                "only what POSIX promises, the same scenario and seed fail %s.",
                 posix->reliance->folder,
                 failure_check_name(&outcome->failure->id))}};
     failed_run_set(

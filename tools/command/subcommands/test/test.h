@@ -7,7 +7,7 @@
 #include "tools/command/jobs/progress.h"
 #include "tools/command/subcommands/test/verdict.h"
 
-#define TEST_MAX_RELIANCES 3u
+#define TEST_MAX_RELIANCES 12u
 
 /* This run passed while a name in the folder was not synced (posix.c). */
 struct test_reliance {
