@@ -319,7 +319,7 @@ It is a violation if the log stays like that.
   $ wrong '/"addresses"/d'
   /addresses is missing. Write where a node listens, such as ["127.0.0.1:{7000+node}"].
   $ wrong 's/"body"/"data"/'
-  /client/write/data: there is no such key. Here there are: request, headers, body, ok, missing, refused.
+  /client/write/data: there is no such key. Here there are: request, headers, body, ok, missing, refused, encoding.
   $ wrong 's/150, 300/300, 150/'
   /election_timeout_ms: write [least, most], with whole numbers from 1 on
   $ wrong 's/150, 300/0.15, 0.3/'
@@ -329,11 +329,11 @@ It is a violation if the log stays like that.
   $ wrong 's/{8000+node}/http/' short.json
   /client/port: http is not a port
   $ wrong 's/"http"/"grpc"/'
-  /client/protocol: write "redis", "http" or "lines"
+  /client/protocol: write "redis", "http", "lines" or "raw"
   $ wrong 's/"{value}"/"1"/'
   /client/write: the request lacks {value}
   $ wrong 's/{nodes}/{count}/'
-  there is no placeholder {count} here. There are sums such as {node}, {nodes} and {7000+node}, {all(,)TEXT}, {peers(,)TEXT}, and in a request {key} and {value}. To keep the braces, write {literal:count}.
+  there is no placeholder {count} here. There are sums such as {node}, {nodes} and {7000+node}, {all(,)TEXT}, {peers(,)TEXT}, and in a request {key}, {value} and {id}. To keep the braces, write {literal:count}.
   $ wrong 's/{nodes}/{peers(,){node}/'
   a list has no end: ,){node}. Write such as {all(,)n{node}}.
   $ wrong "s/{nodes}/'&/"

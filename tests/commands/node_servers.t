@@ -75,9 +75,9 @@ What packaged servers need of the native kit.
 
 ## Placeholders encode and measure a text
 
-  $ starts "sh -c 'echo {base64:a} {base64:ab} {base64:ab{node}} {hex:n{node}} {length:{all(,)n{node}}}; read line'"
+  $ starts "sh -c 'echo {base64:a} {base64:ab} {base64:ab{node}} {hex:n{node}} {length:{all(,)n{node}}} {all(,){hex:{node}}} {hex: a}; read line'"
   $ prints
-  node 1: YQ== YWI= YWIx 6e31 2
+  node 1: YQ== YWI= YWIx 6e31 2 31 {hex: a}
 
 ## A value that a reply has encoded is checked
 
