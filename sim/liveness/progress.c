@@ -8,6 +8,10 @@
 /* The probe asks again at most this often because leaders changed. */
 #define MAX_REPEATS 10u
 
+/* A program that exits so often in one wait, and has not stayed up since, does
+ * not recover. */
+#define ENDLESS_EXITS 3u
+
 static struct sim_trace_moment moment(const struct sim_progress *progress)
 {
     return (struct sim_trace_moment){progress->cluster->step,
@@ -27,6 +31,9 @@ static void begin(struct sim_progress *progress)
     progress->number++;
     progress->committed = false;
     progress->turn = sim_turn_take(cluster);
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        cluster->machines[node].exits = 0;
+    }
     struct sim_client_action action;
     sim_clients_probe_start(progress->clients, cluster->now_us, &action);
     sim_cluster_carry_out(cluster, &action);
@@ -54,17 +61,38 @@ static void call_off(struct sim_progress *progress)
                        progress->number);
 }
 
-/* Returns the first member that has not applied enough, or SIM_NONE. */
-static uint32_t find_straggler(const struct sim_progress *progress)
+static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
 {
     const struct sim_cluster *cluster = progress->cluster;
     struct sim_set members = sim_configuration_members(cluster->members);
     const struct sim_tolerance *tolerance = &progress->tolerance;
+    return sim_set_has(&members, node) && !cluster->machines[node].refused &&
+           (!tolerance->is_demanded ||
+            sim_set_has(&tolerance->following, node));
+}
+
+/* Returns the first member that has not applied enough, or SIM_NONE. */
+static uint32_t find_straggler(const struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        if (sim_set_has(&members, node) && !cluster->machines[node].refused &&
-            (!tolerance->is_demanded ||
-             sim_set_has(&tolerance->following, node)) &&
-            cluster->machines[node].last_applied < progress->needs_index) {
+        if (cluster->machines[node].last_applied < progress->needs_index &&
+            has_to_follow(progress, node)) {
+            return node;
+        }
+    }
+    return SIM_NONE;
+}
+
+/* Returns the first member that has not stayed up since its last exit, and has
+ * exited at least so often in this wait, or SIM_NONE. */
+static uint32_t find_exited(const struct sim_progress *progress, uint32_t least)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        const struct sim_machine *machine = &cluster->machines[node];
+        if (cluster->now_us < machine->on_trial_until_us &&
+            machine->exits >= least && has_to_follow(progress, node)) {
             return node;
         }
     }
@@ -100,7 +128,8 @@ static uint64_t index_to_reach(const struct sim_cluster *cluster)
     return index;
 }
 
-static void look_for_end(struct sim_progress *progress)
+/* A node holds the end up if it has exited `exits` times or more. */
+static void look_for_end(struct sim_progress *progress, uint32_t exits)
 {
     struct sim_cluster *cluster = progress->cluster;
     if (!progress->committed && sim_clients_probe_done(progress->clients)) {
@@ -111,7 +140,8 @@ static void look_for_end(struct sim_progress *progress)
     bool awaits_hosts =
         cluster->errors_ended && cluster->now_us < cluster->late_until_us;
     if (progress->committed && !awaits_hosts && !sim_has_no_leader(cluster) &&
-        find_straggler(progress) == SIM_NONE && unsettled(progress) == NULL) {
+        find_straggler(progress) == SIM_NONE && unsettled(progress) == NULL &&
+        find_exited(progress, exits) == SIM_NONE) {
         reach(progress);
     }
 }
@@ -231,7 +261,7 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
         if (progress->cluster->now_us >= progress->next_look_us) {
             look_at_time(progress);
         }
-        look_for_end(progress);
+        look_for_end(progress, 0);
     }
 }
 
@@ -268,7 +298,15 @@ static void find_missing(const struct sim_progress *progress,
 {
     const struct sim_cluster *cluster = progress->cluster;
     uint32_t straggler = find_straggler(progress);
-    if (!progress->committed && sim_has_no_leader(cluster)) {
+    uint32_t exited = find_exited(progress, ENDLESS_EXITS);
+    if (exited != SIM_NONE) {
+        question->topic = SIM_TOPIC_STRAGGLER;
+        question->node = exited;
+        sim_text_add(text,
+                     "node %" PRIu32 " has exited %" PRIu32
+                     " times, and still does not stay up",
+                     exited, cluster->machines[exited].exits);
+    } else if (!progress->committed && sim_has_no_leader(cluster)) {
         question->topic = SIM_TOPIC_FEW_ELECTIONS;
         sim_text_put(text, "there is no leader");
     } else if (!progress->committed) {
@@ -401,8 +439,11 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         call_off(progress);
         begin(progress);
     }
-    if (is_waiting(progress, number) && progress->tolerance.is_demanded) {
-        look_for_end(progress); /* Fewer nodes may have to follow now. */
+    /* Fewer nodes may have to follow now, and a late exit does not count. */
+    if (is_waiting(progress, number) &&
+        (progress->tolerance.is_demanded ||
+         find_exited(progress, 0) != SIM_NONE)) {
+        look_for_end(progress, ENDLESS_EXITS);
     }
     if (is_waiting(progress, number) &&
         (is_overloaded(progress) || is_catching_up(progress))) {

@@ -138,6 +138,10 @@ struct sim_program_end {
     char crash[SIM_CAUSE_SIZE];
     bool has_ended; /* The program has crashed, or its process has ended. */
     bool is_silent; /* The program did not answer in time. */
+    /* It has exited on purpose, with this code. It still takes steps, in which
+     * it does nothing, until the simulator restarts it. */
+    bool has_exited;
+    uint8_t exit_code;
 };
 
 struct sim_program {

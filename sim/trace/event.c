@@ -245,6 +245,8 @@ static void add_words(struct sim_text *text,
                      sim_seconds(number).text,
                      kind == SIM_WORLD_SLOW_APPLY ? "apply entries"
                                                   : "restore a snapshot");
+    } else if (kind == SIM_WORLD_EXIT) {
+        sim_text_add(text, "node %u exits with code %llu", node, number);
     } else if (kind == SIM_WORLD_WRITE_FAILED) {
         sim_text_add(text, "disk of node %u: write %llu failed", node, number);
     } else if (kind == SIM_WORLD_WRITES_LOST) {

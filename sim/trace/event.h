@@ -16,6 +16,7 @@ enum sim_world_event_kind {
     SIM_WORLD_CRASH,        /* It has `role`, `term` and what is unfinished. */
     SIM_WORLD_STOP,         /* It has `role` and `term`. */
     SIM_WORLD_STOP_PUT_OFF, /* The node transfers its leadership first. */
+    SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
     SIM_WORLD_RESTART,
     SIM_WORLD_OTHER_SETTINGS, /* They apply after the node's restart. */
     SIM_WORLD_SLOW_APPLY,     /* It takes `number` microseconds. */

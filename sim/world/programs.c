@@ -80,6 +80,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .longest_wait_us = &cluster->counts.longest_wait_us,
         .applies = &cluster->counts.applies};
     struct sim_image found;
+    machine->has_exited = false;
     if (machine->kernel != NULL) {
         cluster__tell_day(cluster, node);
     }
@@ -98,6 +99,48 @@ void cluster__note_program_end(struct sim_cluster *cluster, uint32_t node)
     const struct sim_program *program = cluster->type->program;
     if (program != NULL && cluster->contract[0] == '\0') {
         cluster->program_end = program->end(cluster->machines[node].node);
+    }
+}
+
+/* --- an exit on purpose --------------------------------------------------- */
+
+/* A program is back once it has stayed up for so many election timeouts. */
+#define TRIAL_TIMEOUTS 4u
+
+/* The node counts as up meanwhile, so that its exits excuse no stall. */
+static void await_restart(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
+    machine->on_trial_until_us =
+        cluster->now_us + (1 + TRIAL_TIMEOUTS) * timeout_us;
+    sim_event_queue_push(cluster->queue, cluster->now_us + timeout_us,
+                         SIM_QUEUE_EXITED, node, machine->lives);
+}
+
+void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
+{
+    struct sim_machine *machine = &cluster->machines[node];
+    struct sim_program_end end = cluster->type->program->end(machine->node);
+    if (end.has_exited && !machine->has_exited) {
+        machine->has_exited = true;
+        machine->exits++;
+        sim_cluster_report(cluster,
+                           &(struct sim_world_event){.kind = SIM_WORLD_EXIT,
+                                                     .node = node,
+                                                     .number = end.exit_code});
+        await_restart(cluster, node);
+    }
+}
+
+void sim_cluster_restart_exited(struct sim_cluster *cluster, uint32_t node,
+                                uint64_t life)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    if (machine->lives == life && machine->paused) {
+        await_restart(cluster, node);
+    } else if (machine->lives == life && sim_cluster_stop(cluster, node)) {
+        sim_cluster_start(cluster, node);
     }
 }
 

@@ -27,6 +27,11 @@ native_programs += executable('tricks', 'tricks.cc',
 
 native_programs += executable('contained', 'contained.c')
 
+native_programs += executable('ends', 'ends.c',
+  dependencies: dependency('threads'),
+  override_options: ['b_coverage=false', 'b_lto=false', 'optimization=0', 'debug=true'],
+)
+
 native_programs += executable('replies', 'replies.c',
   include_directories: top,
   dependencies: dependency('threads'),

@@ -67,6 +67,9 @@ const struct help_line program_answer_keys[] = {
     {"warning", "String: an error that the Raft has survived, such as \"a "
                 "thread ended with OSError\". Traces and the explanation of a "
                 "stall show it."},
+    {"exited",
+     "Number, with `calls`: the code with which the server has exited "
+     "on purpose. raftsim restarts it after an election timeout."},
     {"watched",
      "For an input with `watch`, also beside the next two keys: list of what "
      "statements did, in order. Each has `what`, a `value`, and a `stack` of "
@@ -360,6 +363,16 @@ static void take_warning(const struct program_answer *answer)
     }
 }
 
+static void take_exit(const struct program_answer *answer)
+{
+    struct sim_program_end *end = &answer->node->child.end;
+    if (member(answer, "exited") != NULL) {
+        end->has_exited = true;
+        end->exit_code =
+            (uint8_t)program__number(answer->json, answer->top, "exited");
+    }
+}
+
 /* --- all of it ------------------------------------------------------------ */
 
 static void take_object(const struct program_answer *answer)
@@ -378,6 +391,7 @@ static void take_object(const struct program_answer *answer)
     take_late_answers(answer);
     program__take_results(answer);
     take_warning(answer);
+    take_exit(answer);
     take_deadline(answer);
     take_longest_wait(answer);
 }

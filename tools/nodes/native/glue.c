@@ -192,7 +192,8 @@ static char *ask(uint64_t from, size_t line_bytes)
     static const char verb[] = "state ";
     /* An answer that came late may be older than what the node has done since.
      */
-    if (glue.socket == NULL || (glue.is_asked && !take_answer())) {
+    if (glue.socket == NULL || life.has_exited ||
+        (glue.is_asked && !take_answer())) {
         return NULL;
     }
     glue.is_asked = true;

@@ -78,6 +78,11 @@ static const struct help_line keys[] = {
      "A command that prepares the disk of a node, and then exits with 0. It "
      "runs in the simulator, once before the node's first start."},
     {"setup.first", "Such a command for node 1, if that differs."},
+    {"restart_on_exit",
+     "A list of exit codes with which the server ends on purpose. raftsim then "
+     "restarts it after an election timeout. A panic or an uncaught exception "
+     "still fails the run, and so does a member that keeps exiting once the "
+     "faults are over."},
     {"package", "What to install if the program is not on the `PATH`. raftsim "
                 "prints it in the error."},
     {"comment", "Any text."},
