@@ -31,6 +31,13 @@ static bool restart(struct sim_injector *injector,
     return sim_cluster_start(injector->cluster, node) || was_up;
 }
 
+static bool upgrade(struct sim_injector *injector,
+                    const struct sim_action *action, uint32_t node)
+{
+    bool was_old = sim_cluster_upgrade(injector->cluster, node);
+    return injector__stop(injector, action, node) || was_old;
+}
+
 static bool pause_node(struct sim_injector *injector,
                        const struct sim_action *action, uint32_t node)
 {
@@ -301,6 +308,7 @@ static bool ask(struct sim_injector *injector, const struct sim_action *action,
 static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_CRASH] = {crash, start_again, .is_silent = true},
     [SIM_ACTION_STOP] = {injector__stop, start_again, .is_silent = true},
+    [SIM_ACTION_UPGRADE] = {upgrade, start_again, .is_silent = true},
     [SIM_ACTION_RESTART] = {restart, .is_silent = true},
     [SIM_ACTION_PAUSE] = {pause_node, end_pause, .is_silent = true},
     [SIM_ACTION_RESUME] = {resume, .is_silent = true},

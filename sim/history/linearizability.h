@@ -73,6 +73,7 @@ struct sim_history_result {
     bool saw_value; /* COMPARE_AND_SET: the answer told the value before it */
     bool by_service; /* the server's own code answered, so `way` only tells
                         whether it was a follower. Only for words */
+    bool is_excused; /* READ: it may be stale, so it is not judged */
     uint64_t value; /* READ: the value; COMPARE_AND_SET: if `saw_value` */
     uint32_t node;  /* the server that answered; 0: not known. Only for words */
     enum sim_history_way way; /* if that is known */

@@ -109,7 +109,8 @@ struct sim_service_counts {
 /* What a life begins with, beside the options and the image of create(). */
 struct sim_program_start {
     uint64_t now_us;
-    uint32_t life; /* The first life is 1. */
+    uint32_t life;    /* The first life is 1. */
+    bool is_upgraded; /* The node has to run its new version. */
     const struct sim_configuration *first_members;
     /* These are the options of /raft, without its exceptions. */
     const struct sim_node_options *usual;
@@ -149,7 +150,7 @@ struct sim_program {
     /* These are the traits of the same names in sim/node/traits.h. */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
     bool makes_calls, has_scratch_files;
-    bool serves_writes, serves_reads;
+    bool serves_writes, serves_reads, has_stale_reads;
     uint64_t timeouts_us;
     bool takes_initial; /* It can be started from /initial. */
 

@@ -44,6 +44,7 @@ enum sim_eligible {
     SIM_ELIGIBLE_RUNNING, /* up, and not paused */
     SIM_ELIGIBLE_PAUSED,
     SIM_ELIGIBLE_DOWN, /* "all" then means only these as well */
+    SIM_ELIGIBLE_OLD,  /* up, and not upgraded */
 };
 
 struct sim_action_type {

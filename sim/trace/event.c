@@ -198,6 +198,8 @@ static const struct {
                                 " transfers its leadership first"},
     [SIM_WORLD_RESTART] = {"restart: node ", ""},
     [SIM_WORLD_OTHER_SETTINGS] = {"node ", " has other settings now"},
+    [SIM_WORLD_NEW_VERSION] = {"upgrade: node ",
+                               " runs the new version from now on"},
     [SIM_WORLD_PAUSE] = {"pause: node ", ""},
     [SIM_WORLD_RESUME] = {"resume: node ", ""},
     [SIM_WORLD_DOWN_BY_WRITE] = {"node ", " is down: a write failed"},

@@ -19,6 +19,7 @@ enum sim_world_event_kind {
     SIM_WORLD_EXIT,         /* A program exits with the code `number`. */
     SIM_WORLD_RESTART,
     SIM_WORLD_OTHER_SETTINGS, /* They apply after the node's restart. */
+    SIM_WORLD_NEW_VERSION,    /* The node is about to start with it. */
     SIM_WORLD_SLOW_APPLY,     /* It takes `number` microseconds. */
     SIM_WORLD_SLOW_RESTORE,   /* It takes `number` microseconds. */
     SIM_WORLD_PAUSE,

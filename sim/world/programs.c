@@ -68,6 +68,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .now_us =
             sim_clock_local_from_virtual(&machine->clock, cluster->now_us),
         .life = machine->lives + 1,
+        .is_upgraded = machine->runs_new_version,
         .first_members = &cluster->initial,
         .usual = &cluster->scenario->raft,
         .snapshot_every = cluster->scenario->snapshots.every,

@@ -66,9 +66,12 @@ static void answer(Raft &raft, Connection &client)
 
 int main(int argc, char **argv)
 {
-    if (argc != 3) {
-        fputs("usage: server NODE NODES\n", stderr);
+    if (argc != 3 && argc != 4) {
+        fputs("usage: server NODE NODES [DEFECT]\n", stderr);
         return 2;
+    }
+    if (argc == 4) {
+        setenv("DEFECT", argv[3], 1);
     }
     int node = std::stoi(argv[1]);
     Raft raft(node, std::stoi(argv[2]));

@@ -42,6 +42,7 @@ static const struct excuse {
     {"faults.crash=minority without leader",
      "It is for scripts; \"minority\" draws the same nodes."},
     {"faults.clock.only_time_of_day", "raft/ does not read the time of day."},
+    {"faults.upgrade", "raft/ has one version in a run; it is a topic."},
     {"faults.lost_writes", BEYOND_RAFT},
     {"faults.beyond", BEYOND_RAFT},
     {"faults.after", SCRIPTED},

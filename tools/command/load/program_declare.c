@@ -59,6 +59,9 @@ const struct help_line program_declaration_keys[] = {
      "with /disk/loses_unsynced, which the topic `unsynced` sets."},
     {"calls", "Boolean: it makes system calls. That needs its own `storage`, "
               "which then applies to its files too."},
+    {"upgrades",
+     "Boolean: it has a new version, which it runs if `start` has `upgraded`. "
+     "It then gets the action and the topic `upgrade`."},
     {"scratch_files", "Boolean: each life begins without files, and their "
                       "syncs take no time."},
     {"takes_initial",
@@ -163,7 +166,8 @@ static uint32_t read_flags(struct sim_json *json,
 
 uint32_t program_declarable(const struct sim_node_type *type)
 {
-    uint32_t sum = SIM_FEATURE_FILES | SIM_FEATURE_INITIAL_LOGS;
+    uint32_t sum =
+        SIM_FEATURE_FILES | SIM_FEATURE_INITIAL_LOGS | SIM_FEATURE_UPGRADE;
     for (const struct flag *flag = features; flag->word != NULL; flag++) {
         sum |= flag->bit;
     }
@@ -297,6 +301,18 @@ static void take_calls(struct program *program, struct sim_json *json,
     }
 }
 
+/* A kit that declares `false` still offers upgrades to its users. */
+static void take_upgrades(struct program *program, struct sim_json *json,
+                          const struct sim_json_value *object)
+{
+    if (program__member(json, object, "upgrades") != NULL) {
+        program->not_offered &= ~(uint32_t)SIM_FEATURE_UPGRADE;
+    }
+    if (program__is_true(json, object, "upgrades")) {
+        program->type.features |= SIM_FEATURE_UPGRADE;
+    }
+}
+
 static void take_timeouts(struct program *program, struct sim_json *json,
                           const struct sim_json_value *object)
 {
@@ -424,6 +440,7 @@ static void take_object(struct program *program, struct sim_json *json,
         sim_json_refuse(json, program__member(json, object, "shows_variables"),
                         "it needs a \"storage\", and \"commit\" in \"shows\"");
     }
+    take_upgrades(program, json, object);
     take_timeouts(program, json, object);
     take_name(program, json, object);
     take_substituted(program, json, object);

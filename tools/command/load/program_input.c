@@ -132,6 +132,9 @@ static void put_declared(struct program_node *node,
 {
     struct sim_json_writer *line = &node->line;
     sim_json_put_number(line, "life", start->life);
+    if (start->is_upgraded) {
+        sim_json_put_bool(line, "upgraded", true);
+    }
     put_members(line, start->first_members);
     sim_json_put_bool(line, "catch_up", node->options.catch_up);
     sim_json_put_bool(line, "lease_reads", node->options.lease_reads);

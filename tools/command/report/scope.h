@@ -19,6 +19,7 @@ enum {
     SCOPE_STATE_MACHINE = 4,
     SCOPE_APPLY_ORDER = 8, /* Only a run can tell this. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
+    SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
 };
 
 struct scope {

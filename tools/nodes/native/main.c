@@ -85,7 +85,20 @@ static void hash_file(struct sim_hash *hash, const char *path)
     close(file);
 }
 
-/* Names the program by its bytes, and by those of the files in its command. */
+/* Adds a command's program and files, and returns the program's name. */
+static const char *hash_command(struct sim_hash *hash, const char *command)
+{
+    char **words = settings_words(command);
+    char *program = loader_find(words[0]);
+    hash_file(hash, program);
+    for (char **word = words + 1; *word != NULL; word++) {
+        hash_file(hash, *word);
+    }
+    free(program);
+    return basename(words[0]);
+}
+
+/* Names the program by the bytes of its versions, and of their files. */
 static const char *fingerprint(void)
 {
     static char *text;
@@ -93,16 +106,12 @@ static const char *fingerprint(void)
         const struct life own = life;
         struct sim_hash hash = {0};
         life.node = life.nodes = 1;
-        char **words = settings_words(settings.command);
-        char *program = loader_find(words[0]);
-        hash_file(&hash, program);
-        for (char **word = words + 1; *word != NULL; word++) {
-            hash_file(&hash, *word);
+        const char *name = hash_command(&hash, settings.command);
+        if (settings.upgrade != NULL) {
+            hash_command(&hash, settings.upgrade);
         }
-        text = sim_format("%s %016" PRIx64, basename(words[0]),
-                          sim_hash_value(&hash));
+        text = sim_format("%s %016" PRIx64, name, sim_hash_value(&hash));
         life = own;
-        free(program);
     }
     return text;
 }
@@ -140,6 +149,7 @@ static void declare(struct sim_json_writer *line)
     answer_put_text(line, "binary", fingerprint());
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
+    sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
@@ -206,6 +216,7 @@ static void live(const cJSON *start, bool *was_stopped)
     int status = 0;
     life.node = (uint32_t)settings_member(start, "node")->valueint;
     life.nodes = (uint32_t)settings_member(start, "nodes")->valueint;
+    life.is_upgraded = settings_member(start, "upgraded") != NULL;
     char *disks = formed_disks();
     if (settings.setup != NULL && disks == NULL &&
         settings_member(start, "life")->valueint == 1) {

@@ -17,6 +17,10 @@ static const struct help_line keys[] = {
      "runs it; it is split at spaces outside of quotes. Paths are relative "
      "to the folder of the JSON file, and a program without a `/` is looked "
      "for on the `PATH`."},
+    {"upgrade",
+     "The command of a new version. A node runs it once a scenario's action "
+     "`upgrade` has stopped that node, also after later crashes. A test then "
+     "has the topic `upgrade`, and runs `command` in all other topics."},
     {"election_timeout_ms",
      "Required: the server's election timeouts, as `[shortest, longest]`. "
      "raftsim scales the timing of its faults to them."},

@@ -77,6 +77,7 @@ static const struct help_line start[] = {
                  "`members` and `data`. `log` begins after it."},
     {"data", "Object, with a `storage`: for each stored key, a list of the "
              "value that was set and those that were added."},
+    {"upgraded", "`true`, with `upgrades`: this life runs the new version."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
                "fault has changed it."},

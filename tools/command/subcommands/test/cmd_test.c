@@ -214,6 +214,8 @@ static void begin(struct test *test)
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->lacks |= test_topics[topic].needs & ~features;
     }
+    /* A node with only one version lacks nothing. */
+    verdict->lacks &= ~(uint32_t)SIM_FEATURE_UPGRADE;
     verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;
     verdict->settings = hash_settings(test);

@@ -44,6 +44,13 @@ static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
     return false;
 }
 
+/* Returns whether the topic is about a new version, and the node has none. */
+static bool lacks_version(const struct test_verdict *verdict, uint32_t topic)
+{
+    return (test_topics[topic].needs & SIM_FEATURE_UPGRADE) != 0 &&
+           verdict->floor[topic] == 0 && !has_misfit(verdict, topic);
+}
+
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
@@ -51,6 +58,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     bool is_by_answers = !scope_tests_state(&verdict->scope);
     if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
+    } else if (lacks_version(verdict, topic)) {
+        sim_text_put(text, "the node has no new version");
     } else if (is_by_answers && topic < TEST_FOLLOW_UP &&
                (lacks & SIM_FEATURE_FILES) == 0 &&
                whole_floor(verdict, topic) == 0) {
@@ -124,7 +133,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
-           (topic != TEST_FOLLOW_UP &&
+           (topic != TEST_FOLLOW_UP && !lacks_version(verdict, topic) &&
             (test_topics[topic].needs & verdict->lacks) == 0);
 }
 

@@ -109,6 +109,10 @@ const struct test_topic test_topics[] = {
                    {.name = "acknowledged-unsynced", EARLY, BY_ANSWERS}},
      .note = "In this run, the power failed, which loses what was written "
              "without fsync, and closes no connection."},
+    {.name = "upgrade",
+     .needs = SIM_FEATURE_UPGRADE,
+     .scenarios = {{.name = "upgrade", EARLY},
+                   {.name = "upgrade-half-way", EARLY}}},
     {.name = "follow-up"},
     {.name = "swarms"},
 };
