@@ -136,8 +136,7 @@ The holder of a lock is shown once, however many threads wait for it.
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/; batch.Settled < end {/; false {/' wrong/raft/replication.go
   $ raftsim build-go wrong -o lab 2>/dev/null
-  $ mkdir found; : >found/shrunk # so that no time is spent on shrinking
-  $ raftsim test --node './lab figure-8' --runs 10 -j 1 -qv --failures found |
+  $ raftsim test --node './lab figure-8' --runs 10 -j 1 -qv --no-shrink |
   >     sed -En 's/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
   UNSAFE
   r.settled = index

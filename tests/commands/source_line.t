@@ -245,7 +245,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   > at = lambda line: {"led_there": True, "statement": {"file": "a.py", "line": line, "text": "x"}}
   > stall = lambda check, runs, headline="x": dict(what="progress", first_rule="",
   >     check="progress." + check, kind="progress." + check, topics={"churn": runs}, headline=headline)
-  > first = report["findings"][0]
+  > first = report["findings"][0]; del first["rule"], first["diagnosis"]
   > report["findings"] = [first | changes for changes in eval(sys.argv[1])]
   > print(json.dumps(report, indent=2))' "$1" >more.json
   >   grep -o '^FAILED: [0-9]* cause' <(raftsim merge more.json)

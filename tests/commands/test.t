@@ -220,23 +220,26 @@ This Raft declares transfers, and refuses each.
   shrink raftsim shrink raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
   [1]
 
-## A Raft stalls, and one defect does not hide another
+## A stall is traced to its rule without shrinking
 
-  $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink | causes
-  [1] STALLS: progress.not_recovered_in_time
-  [2] deviates from the paper: higher_term_wins
-  FAILED: 1 cause in 150 runs; 1 deviation from the paper
+  $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink >out
   [1]
+  $ causes <out; pick -o '^With the same cause: .*|^The rule [a-z_]*' <out
+  [1] STALLS: progress.not_recovered_in_time
+  FAILED: 1 cause in 150 runs
+  The rule higher_term_wins
+  With the same cause: higher_term_wins
 
 ## Stalls of different kinds are different causes
 
-The report's stall is repeated, once as it is and once with the headline of another kind.
+The report's stall is repeated without its explanation, once as it is and once with the headline of another kind.
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
   >     pick '^A .* in time'
   A leader committed nothing in time
   [1]
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
+  > del stall["rule"], stall["diagnosis"]
   > report["findings"] = [stall, stall, dict(stall, headline="No leader was elected in time")]
   > print(json.dumps(report, separators=",:"))' >both.json
   $ raftsim merge -v both.json | pick -o '^\[.\] STALLS.*'
@@ -290,9 +293,9 @@ This one saves no vote while it is the only voter.
   $ sed 's/start\["term"\], start\["vote"\]/start["term"], 0/' ../tools/nodes/template.py >forgets.py
   $ check --node "$python forgets.py" --runs 2 --no-shrink >out
   [1]
-  $ pick -o '^\[[^,]*|^follow-up [A-Z]*|^FAILED: 1 cause in 2 runs' <out; unwrap <out | pick -o 'An attack[^:]*'
+  $ pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*|^FAILED: 1 cause in 2 runs' <out; unwrap <out | pick -o 'An attack[^:]*'
   [1] UNSAFE: one_vote_per_term.second_vote_in_term
-  [2] deviates from the paper: one_vote
+  With the same cause: one_vote
   follow-up UNSAFE
   FAILED: 1 cause in 2 runs
   An attack on the runs that broke one_vote did harm
@@ -326,19 +329,20 @@ This one counts entries of older terms too. Long before, it clears its vote once
 
   $ slow; sed 's/if self.term_at(index) == self.term:  # 5.4.2/if True:/; s/"stays_alive": True/&, "max_nodes": 3/
   >   s/^            self.apply(min(m\["commit"\], match))/&; self.vote *= self.term_at(len(self.log)) != self.term/' ../tools/nodes/template.py >both.py
-  $ check --node "$python both.py" --runs 54 --set nemeses=null --no-shrink --stop-after 1 | pick -o '^\[[^,]*|^follow-up [A-Z]*'
+  $ check --node "$python both.py" --runs 54 --set nemeses=null --no-shrink --stop-after 1 |
+  >   pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*'
   [1] UNSAFE: leader_completeness.new_leader_lacks_entry
+  With the same cause: own_term_commits
   [2] deviates from the paper: one_vote
-  [3] deviates from the paper: own_term_commits
   follow-up UNSAFE
   [1]
 
 ## A read that an earlier round confirms is followed up (long)
 
   $ slow; sed 's/round <= sure/& + 1/; s/read\[1\] > sure/& + 1/' ../tests/nodes/complete.py >early.py
-  $ check --node "$python early.py" --runs 1 --no-shrink | pick -o '^\[[^,]*|^follow-up [A-Z]*'
+  $ check --node "$python early.py" --runs 1 --no-shrink | pick -o '^\[[^,]*|^With the same cause.*|^follow-up [A-Z]*'
   [1] UNSAFE: linearizability.no_valid_order
-  [2] deviates from the paper: read_confirmed
+  With the same cause: read_confirmed
   follow-up UNSAFE
   [1]
 

@@ -78,7 +78,8 @@ It stays that short with many findings and long names, and its last line keeps t
   [1]
   $ changed r.json 'first = findings[0]
   > findings.append(first | dict(what="progress", check="progress.not_recovered_in_time", rule="", first_rule="",
-  >     kind="progress.not_recovered_in_time", headline="No leader was elected in time", text="This is its clue."))
+  >     kind="progress.not_recovered_in_time", headline="No leader was elected in time", text="This is its clue.",
+  >     diagnosis={}))
   > first["diagnosis"] = dict(led_there=True, statement=dict(at(10), decision=at(100), reply=at(200)))' >two.json
   $ raftsim merge two.json >out
   [1]

@@ -32,9 +32,9 @@ static const struct option_row options[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct test, time_us),
-     .help = "Take this much wall-clock time, shrinking included (default: 1m, "
-             "or as long as the floor and the explanations need; "
-             "with --runs, no limit)."},
+     .help = "Search and shrink for this much wall-clock time (default: 1m, or "
+             "as long as the floor needs; with --runs, no limit). The few "
+             "replays that explain a failure are made even if the time is up."},
     {.name = "runs",
      .value = "N",
      .type = &option_count,
@@ -61,8 +61,7 @@ static const struct option_row options[] = {
     {.name = "no-shrink",
      .type = &option_flag,
      .offset = offsetof(struct test, no_shrink),
-     .help = "Only save the failures: neither trace them back to a broken rule "
-             "and a statement, nor shrink them."},
+     .help = "Save and explain the failures, but do not shrink them."},
     {.name = "failures",
      .letter = 'f',
      .value = "DIR",

@@ -1,5 +1,8 @@
 /* The evidence of a test's findings. Workers make all of it, because each part
- * runs the node again, which may die or hang. */
+ * runs the node again, which may die or hang.
+ *
+ * Only shrinking depends on the time that is left. Saving, explaining and
+ * drawing take at most two runs each, and the verdict needs them. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -19,17 +22,19 @@
 #include "tools/command/subcommands/test/causes.h"
 #include "tools/command/subcommands/test/stage.h"
 
-/* Saved files and pages get this much more time, even if the time is up. */
+/* Shrinking gets this much more time to write its result. */
 #define GRACE_US UINT64_C(2000000)
 
 /* With a budget of time, shrinking one cause takes at most this long. */
 #define MAX_SHRINK_US UINT64_C(30000000)
 
 /* With a budget of runs alone, it gets so many runs, so that its result does
- * not depend on the machine. The time then only ends a node that hangs. */
+ * not depend on the machine. */
 #define SHRINK_RUNS_OF_PROGRAM 300u
 #define SHRINK_RUNS_OF_LIBRARY 30000u
-#define HUNG_SHRINK_US UINT64_C(600000000)
+
+/* A command that is bounded by runs has hung if it takes this long. */
+#define HUNG_US UINT64_C(600000000)
 
 /* Shrinking is not begun with less time than this. */
 #define MIN_SHRINK_US UINT64_C(100000)
@@ -63,16 +68,13 @@ static void take_again(struct plan *self, const struct plan_batch *batch,
 
 static void watch_saver(struct plan *self, struct driver *driver)
 {
-    struct test *test = ((struct saver *)self)->test;
-    show_progress(test, "saving failures");
-    if (test_left_with_grace_us(test, GRACE_US) == 0) {
-        driver_stop(driver);
-    }
+    (void)driver;
+    show_progress(((struct saver *)self)->test, "saving failures");
 }
 
-/* Has a worker run the example again and save it. If that dies, hangs, is too
- * slow or does not fail again, this saves what is known. Returns false if the
- * file cannot be written. */
+/* Has a worker run the example again and save it. If that dies, hangs or does
+ * not fail again, this saves what is known. Returns false if the file cannot be
+ * written. */
 static bool save(struct test *test, struct test_finding *finding)
 {
     struct test_example *example = &finding->example;
@@ -124,17 +126,12 @@ static void watch_subcommand(struct pool_client *client)
     show_progress(self->test, self->doing);
 }
 
-static uint64_t longest_us(const struct test *test)
-{
-    return test->time_us > 0 ? MAX_SHRINK_US : HUNG_SHRINK_US;
-}
-
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
  * Returns its output, to be freed; NULL if it ended worse than with `worst`. */
 static char *ask(struct test *test, const char *const *words, const char *saved,
                  enum exit_code worst, uint64_t limit_us, const char *doing)
 {
-    uint64_t timeout_us = node_patience_us(test->type) + longest_us(test);
+    uint64_t timeout_us = node_patience_us(test->type) + HUNG_US;
     struct watched_subcommand command = {
         {.client.turn = watch_subcommand,
          .plan = &test->plan,
@@ -142,7 +139,7 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
         test,
         doing};
     struct arguments argv = {0};
-    if (limit_us == 0 || saved == NULL || runner_is_interrupted()) {
+    if (saved == NULL || runner_is_interrupted()) {
         return NULL;
     }
     for (; *words != NULL; words++) {
@@ -182,8 +179,7 @@ static void explain(struct test *test, struct test_finding *finding)
     uint64_t began_us = wall_clock_us();
     char *output = ask(test, words, example->run.saved,
                        deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
-                       test->has_budget ? test_left_us(test) / 2 : UINT64_MAX,
-                       "explaining failures");
+                       UINT64_MAX, "explaining failures");
     cJSON *explanation = cJSON_Parse(output);
     example->diagnosis = diagnosis_read(explanation);
     if (deviates) {
@@ -219,7 +215,8 @@ static void shrink(struct test *test, struct test_example *example,
 {
     char *folder = sim_format("%s/shrunk", test->request.failures);
     char jobs[32];
-    time_us = time_us < longest_us(test) ? time_us : longest_us(test);
+    uint64_t longest_us = test->time_us > 0 ? MAX_SHRINK_US : HUNG_US;
+    time_us = time_us < longest_us ? time_us : longest_us;
     const struct sim_words runs = sim_words(
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
                                                  : SHRINK_RUNS_OF_LIBRARY);
@@ -255,9 +252,8 @@ static void draw(struct test *test, struct test_example *example)
     const char *words[] = {"view", "--output", path, NULL};
     const char *file =
         example->shrunk != NULL ? example->shrunk : example->run.saved;
-    char *output =
-        ask(test, words, file, EXIT_AS_EXPECTED,
-            test_left_with_grace_us(test, GRACE_US), "drawing failures");
+    char *output = ask(test, words, file, EXIT_AS_EXPECTED, UINT64_MAX,
+                       "drawing failures");
     example->page = output != NULL ? sim_strdup(path) : NULL;
     free(output);
     free(path);
@@ -305,7 +301,7 @@ bool test_gather_evidence(struct test *test)
     for (size_t i = 0; i < count && good; i++) {
         good = findings[i].is_allowed || save(test, &findings[i]);
     }
-    for (size_t i = 0; i < count && !test->no_shrink; i++) {
+    for (size_t i = 0; i < count; i++) {
         if (is_to_explain(test, &findings[i])) {
             explain(test, &findings[i]);
         }

@@ -179,19 +179,13 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
 
 /* --- time ----------------------------------------------------------------- */
 
-uint64_t test_left_with_grace_us(const struct test *test, uint64_t grace_us)
+uint64_t test_left_us(const struct test *test)
 {
     if (test->time_us == 0) {
         return UINT64_MAX;
     }
     uint64_t gone_us = wall_clock_us() - test->bar.started_us;
-    uint64_t end_us = test->time_us + grace_us;
-    return gone_us < end_us ? end_us - gone_us : 0;
-}
-
-uint64_t test_left_us(const struct test *test)
-{
-    return test_left_with_grace_us(test, 0);
+    return gone_us < test->time_us ? test->time_us - gone_us : 0;
 }
 
 static uint64_t reserve_us(const struct test *test, bool for_follow_ups)

@@ -80,9 +80,8 @@ const char *test_write_scratch(struct test *test, const char *name,
                                const char *text);
 
 /* Returns what is left of the test's time by the wall clock; UINT64_MAX without
- * a limit. The second function counts `grace_us` beyond the limit too. */
+ * a limit. */
 uint64_t test_left_us(const struct test *test);
-uint64_t test_left_with_grace_us(const struct test *test, uint64_t grace_us);
 
 /* Returns how much of the time is kept for following up on the findings so far,
  * and for their evidence. */

@@ -90,8 +90,8 @@ void test_try_posix(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 
-/* Saves, explains, shrinks and draws the examples, as far as the time allows.
- * Returns false, after printing why, if a file could not be written. */
+/* Saves, explains and draws the examples, and shrinks them as far as the time
+ * allows. Returns false, after printing why, if a file could not be written. */
 bool test_gather_evidence(struct test *test);
 
 #endif
