@@ -23,9 +23,6 @@
 /* A key gets this note once a write to it is answered with OK. */
 #define WRITTEN 0u
 
-/* This client reads back. No script has its name. */
-#define READER UINT32_MAX
-
 void sim_clients_use_service(struct sim_clients *clients, bool reads)
 {
     clients->service_writes = true;
@@ -151,6 +148,10 @@ void sim_clients_note_answer(struct sim_clients *clients,
             result.value = sim_intern_add(clients->values, reply->value,
                                           reply->value_size);
         }
+        result.is_excused =
+            !call.is_write && clients->has_stale_reads &&
+            clients__excuse_read(clients, &clients->items[number],
+                                 call.operation, result.value);
         sim_history_return(clients->history, call.operation, now_us, &result);
         action->ended = call.operation;
         break;
@@ -174,7 +175,8 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
     /* The new client takes this timeout. */
     clients->workload.timeout_us = PROBE_TIMEOUT_US;
     do {
-        if (++*key > sim_intern_count(clients->keys)) {
+        if (clients->has_lost_write ||
+            ++*key > sim_intern_count(clients->keys)) {
             return false;
         }
     } while (*sim_intern_note(clients->keys, *key) != WRITTEN);

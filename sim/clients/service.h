@@ -9,6 +9,11 @@
  * before the clients start. */
 void sim_clients_use_service(struct sim_clients *clients, bool reads);
 
+/* Lets the service's reads return old values. The last reads ask again until
+ * they get a new one, for `patience_us`. Call it before the clients start. */
+void sim_clients_allow_stale_reads(struct sim_clients *clients,
+                                   uint64_t patience_us);
+
 /* Puts a service's answer into the history, and does not tell the client. This
  * is for an answer that is lost on its way: sim_clients_answer() does the same
  * for one that arrives. Any other answer has no effect. */
@@ -18,7 +23,7 @@ void sim_clients_note_answer(struct sim_clients *clients,
 
 /* Stops the workload, and lets a client read the first key after number `*key`
  * that has had a write answered with OK. Sets `*key` to it, or returns false if
- * there is none. */
+ * there is none, or if waiting for a stale read has already been in vain. */
 bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
                            uint64_t *key, struct sim_client_action *action);
 

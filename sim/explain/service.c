@@ -279,6 +279,11 @@ const char *why__rule_of_service(const struct why_walk *walk,
     if (rule != NULL || record == REC_NONE || !is_read(last)) {
         return rule;
     }
+    if (walk->rec->machines[last->result.node].traits.has_stale_reads) {
+        return "A read that may be stale still returns only what was written. "
+               "A write that is answered with OK has to last, so a cluster "
+               "that works has to return it in the end, or a newer value.";
+    }
     bool is_steady = sim_rec_assumes(walk->rec, last->result.node,
                                      SIM_ASSUMES_STEADY_CLOCKS);
     if (walk->rec->machines[last->result.node].traits.hides_commits) {

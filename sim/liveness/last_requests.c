@@ -4,7 +4,8 @@
  * If the nodes hide their commits, a lost write is seen only if a client asks
  * for it. So after the last wait for progress, the workload stops, and a client
  * reads each key that has had a write answered with OK. These reads are part of
- * the run and of its history, which is checked next.
+ * the run and of its history, which is checked next. The same holds if reads
+ * may be stale, because no other read then shows a lost write.
  *
  * The last requests are a check of the audit. The probe asks for a session, a
  * write and a read in it, and the other reads that the nodes offer. While older
@@ -67,6 +68,10 @@ static bool read_next(struct sim_audit *audit)
     audit->reader = action.client;
     sim_cluster_carry_out(audit->cluster, &action);
     set_deadline(audit);
+    if (audit->cluster->traits.has_stale_reads) {
+        /* Until the first deadline, an old value only makes it ask again. */
+        audit->deadline_us += audit->deadline_us - audit->began_us;
+    }
     return true;
 }
 
@@ -74,7 +79,8 @@ static bool read_next(struct sim_audit *audit)
 bool sim_audit_reads_back(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
-    if (audit->has_read_back || !cluster->traits.hides_commits ||
+    if (audit->has_read_back ||
+        !(cluster->traits.hides_commits || cluster->traits.has_stale_reads) ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED) {
         return false;
     }

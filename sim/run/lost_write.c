@@ -93,8 +93,16 @@ sim_lost_write_find(const struct sim_cluster *cluster,
         find_crashes(sim_cluster_crashes(cluster), &lost);
     }
     bool is_majority = 2 * sim_set_count(&lost.crashed) > cluster->n;
-    if (lost.crash == NULL ||
-        !(is_majority || sim_set_has(&lost.crashed, lost.write->result.node))) {
+    if (lost.crash != NULL && !is_majority &&
+        !sim_set_has(&lost.crashed, lost.write->result.node)) {
+        lost.crash = NULL;
+    }
+    if (lost.write != NULL && cluster->traits.has_stale_reads) {
+        lost.is_clear = true;
+        lost.waited_us = cluster->scenario->expect.progress_within_us;
+        return lost;
+    }
+    if (lost.crash == NULL) {
         return (struct sim_lost_write){.write = NULL};
     }
     lost.is_clear = (is_majority && lost.crash->files != NULL) ||
@@ -111,19 +119,11 @@ static void add_value(struct sim_text *text,
                            : words->value(words, value, room, sizeof room));
 }
 
-void sim_lost_write_describe(const struct sim_lost_write *lost,
-                             const struct sim_history_words *words,
-                             struct sim_text *text)
+static void add_crashes(struct sim_text *text,
+                        const struct sim_lost_write *lost)
 {
-    char room[WORDS_SIZE];
-    const struct sim_history_operation *write = lost->write;
-    sim_text_add(text, "node %" PRIu32 " acknowledged the write of ",
-                 write->result.node);
-    add_value(text, words, write->request.value);
-    sim_text_add(text, " to key %s at %s. %s ",
-                 words->key(words, write->request.key, room, sizeof room),
-                 sim_seconds(write->returned_us).text,
-                 sim_set_count(&lost->crashed) == 1 ? "Node" : "Nodes");
+    sim_text_put(text,
+                 sim_set_count(&lost->crashed) == 1 ? ". Node " : ". Nodes ");
     sim_rec_add_set(text, &lost->crashed);
     sim_text_put(text, " crashed");
     if (sim_set_count(&lost->crashed) > 1) {
@@ -133,9 +133,32 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
     if (lost->crash->files != NULL) {
         sim_text_add(text, " (%s)", lost->crash->files);
     }
+}
+
+void sim_lost_write_describe(const struct sim_lost_write *lost,
+                             const struct sim_history_words *words,
+                             struct sim_text *text)
+{
+    char room[WORDS_SIZE];
+    const struct sim_history_operation *write = lost->write;
+    sim_text_add(text, "node %" PRIu32 " acknowledged the write of ",
+                 write->result.node);
+    add_value(text, words, write->request.value);
+    sim_text_add(text, " to key %s at %s",
+                 words->key(words, write->request.key, room, sizeof room),
+                 sim_seconds(write->returned_us).text);
+    if (lost->crash != NULL) {
+        add_crashes(text, lost);
+    }
     sim_text_add(text, ". At %s, client %" PRIu32 " read ",
                  sim_seconds(lost->read->returned_us).text, lost->read->client);
     add_value(text, words, lost->read->result.value);
     sim_text_put(text, ", and no later read returned ");
     add_value(text, words, write->request.value);
+    if (lost->waited_us > 0) {
+        sim_text_add(text,
+                     ". Reads may be stale, but the client had been asking one "
+                     "node after the other for %s",
+                     sim_seconds(lost->waited_us).text);
+    }
 }

@@ -3,6 +3,7 @@
  * Both show as a read that misses an acknowledged write. The write counts as
  * lost if a crash came between them, and no read has returned it since. The
  * crash has to be that of a majority, or of the node that acknowledged it.
+ * If reads may be stale, only a lost write fails, and it needs no crash.
  */
 #ifndef SIM_RUN_LOST_WRITE_H
 #define SIM_RUN_LOST_WRITE_H
@@ -22,6 +23,7 @@ struct sim_lost_write {
      * when the cluster worked again. If not, a node may just have answered
      * before it had caught up. */
     bool is_clear;
+    uint64_t waited_us; /* Stale reads were repeated for so long, if at all. */
 };
 
 /* Looks at a read that has missed the newer `value` of its key. */

@@ -24,6 +24,9 @@ const struct help_line program_declaration_keys[] = {
                  "only the inputs and topics of those that it names."},
     {"service", "`[\"write\"]` or `[\"write\", \"read\"]`: the calls that [its "
                 "own service](#a-service-of-its-own) answers."},
+    {"stale_reads",
+     "Boolean, with `read` in `service`: a read may return any value that its "
+     "key has had. An acknowledged write still has to be read in the end."},
     {"offers", "For a kit: the list of features that its users can declare. "
                "Reports do not suggest the others."},
     {"assumes",
@@ -253,6 +256,12 @@ static void take_service(struct program *program, struct sim_json *json,
     uint32_t served = read_flags(json, object, "service", calls);
     program->traits.serves_writes = (served & WRITE) != 0;
     program->traits.serves_reads = (served & READ) != 0;
+    program->traits.has_stale_reads =
+        program__is_true(json, object, "stale_reads");
+    if (program->traits.has_stale_reads && !program->traits.serves_reads) {
+        sim_json_refuse(json, program__member(json, object, "stale_reads"),
+                        "it needs \"read\" in \"service\"");
+    }
     /* Its results leave at once, and would not wait for raftsim's storing. */
     if (served != 0 && program->traits.storage == SIM_STORAGE_LENT) {
         sim_json_refuse(json, program__member(json, object, "service"),

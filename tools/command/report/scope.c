@@ -19,6 +19,7 @@ static const struct {
     {SCOPE_STATE_MACHINE, "state_machine", "its state machine"},
     {SCOPE_APPLY_ORDER, "apply_order", "the order in which it applies entries"},
     {SCOPE_STATE, "state", "its state"},
+    {SCOPE_FRESH_READS, "fresh_reads", "whether its reads are up to date"},
 };
 
 #define N_PARTS (sizeof parts / sizeof *parts)
@@ -47,9 +48,11 @@ struct scope scope_of(const struct sim_node_type *type)
 {
     uint32_t replaced = replaced_parts(type);
     return (struct scope){
-        .untested = replaced |
-                    (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
-                    (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
+        .untested =
+            replaced |
+            (sim_traits_of(type).has_stale_reads ? SCOPE_FRESH_READS : 0u) |
+            (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
+            (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
         .declarable =
             program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
@@ -92,6 +95,9 @@ const char *scope_limit(enum sim_property property,
     if (property == SIM_EXACTLY_ONCE &&
         !has_feature(type, SIM_FEATURE_SESSIONS)) {
         return "for its log; raftsim drops repeated commands";
+    }
+    if (property == SIM_LINEARIZABILITY && traits.has_stale_reads) {
+        return "for its writes; its reads may be stale";
     }
     if (property == SIM_LINEARIZABILITY && traits.serves_writes) {
         return traits.serves_reads ? NULL : "for its writes; raftsim reads";
@@ -155,6 +161,10 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
             "suggests, and those that wait for a kind of message never strike.",
             (left & SCOPE_READS) != 0
                 ? ". No client read, so lost writes were not looked for"
+            : (left & SCOPE_FRESH_READS) != 0
+                ? ": that each value was written, and that acknowledged writes "
+                  "last on some node. Its reads may be stale, so "
+                  "linearizability was not checked"
                 : ": that they are linearizable, and that acknowledged writes "
                   "last");
         return;

@@ -162,6 +162,9 @@ static void declare(struct sim_json_writer *line)
                                                              : "");
     put_words(line, "service",
               settings.client != NULL && !forms ? "write read" : "");
+    sim_json_put_bool(line, "stale_reads",
+                      !forms && cJSON_IsTrue(settings_member(
+                                    settings.client, "stale_reads")) != 0);
     put_words(line, "shows", shows ? shown : "");
     sim_json_open_list(line, "election_timeout_us");
     sim_json_put_number(line, NULL, settings.timeouts_ms[0] * 1000);

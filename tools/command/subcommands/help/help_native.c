@@ -70,6 +70,10 @@ static const struct help_line keys[] = {
     {"client.read",
      "The request that reads, with `{key}` (default for Redis: `GET {key}`). "
      "The value may stand anywhere in the reply."},
+    {"client.stale_reads",
+     "`true` if a read may return an old value. Linearizability is then not "
+     "checked. A read still fails with a value that was never written, and so "
+     "does an acknowledged write that no node returns at the end of a run."},
     {"form.first",
      "For a cluster whose nodes have to join it: what node 1 does in its "
      "turn. raftsim forms the cluster once, without faults, by giving each "

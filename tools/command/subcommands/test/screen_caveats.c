@@ -127,6 +127,9 @@ static void list_gaps(struct arguments *gaps,
         if ((scope->untested & SCOPE_READS) != 0) {
             arguments_add(gaps, "whether writes last");
         }
+        if ((scope->untested & SCOPE_FRESH_READS) != 0) {
+            arguments_add(gaps, "whether its reads are up to date");
+        }
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
