@@ -232,6 +232,15 @@ static void add_refusal(struct sim_text *text,
     }
 }
 
+static void add_slowness(struct sim_text *text,
+                         const struct sim_world_event *event)
+{
+    sim_text_add(text, "node %" PRIu32 " takes %s to %s", event->node,
+                 sim_seconds(event->number).text,
+                 event->kind == SIM_WORLD_SLOW_APPLY ? "apply entries"
+                                                     : "restore a snapshot");
+}
+
 static void add_words(struct sim_text *text,
                       const struct sim_world_event *event, bool briefly)
 {
@@ -243,10 +252,7 @@ static void add_words(struct sim_text *text,
     } else if (kind == SIM_WORLD_CRASH || kind == SIM_WORLD_STOP) {
         add_departure(text, kind == SIM_WORLD_CRASH ? "crash" : "stop", event);
     } else if (kind == SIM_WORLD_SLOW_APPLY || kind == SIM_WORLD_SLOW_RESTORE) {
-        sim_text_add(text, "node %u takes %s to %s", node,
-                     sim_seconds(number).text,
-                     kind == SIM_WORLD_SLOW_APPLY ? "apply entries"
-                                                  : "restore a snapshot");
+        add_slowness(text, event);
     } else if (kind == SIM_WORLD_EXIT) {
         sim_text_add(text, "node %u exits with code %llu", node, number);
     } else if (kind == SIM_WORLD_WRITE_FAILED) {

@@ -246,7 +246,7 @@ The same holds in a sweep, which saves no failure.
 ## A loop without calls is refused (long)
 
   $ trick loop; error
-  the native kit cannot simulate a thread that runs for * s without a system call. If it waits for another one, let it sleep or yield (glob)
+  the native kit cannot simulate a thread that runs for * s without a system call. If it waits for another one, let it sleep or yield.* (glob)
 
 ## A thread may poll under a lock, or wait in the middle of a compaction
 

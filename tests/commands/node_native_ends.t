@@ -16,6 +16,8 @@ and node 2 ends.
   >   "expect": {"progress_within": "3s"}' >calm.json
   $ run() { raftsim run calm.json --node mine.json "$@" 2>&1; }
   $ verdict() { run | unnamed | pick '^(FAILED|AS EXPECTED|node 2: the program)'; }
+  $ explain() { raftsim explain calm.json --node mine.json | sed -E 's,/[^ ]*/,,; s/(step |[a-z]:)[0-9]+/\1N/; s/^ *> +[0-9]+/at/'; }
+  $ needs_places() { command -v addr2line >/dev/null && /sbin/ldconfig -p | grep libdw.so.1 >/dev/null || exit 80; }
 
 ## A server that exits on purpose is restarted, and keeps what it wrote before
 
@@ -59,3 +61,92 @@ Glue is not asked after the exit.
   node 2 has exited * times, and still does not stay up (glob)
   FAILED: progress was violated
   [1]
+
+## A crash has its place in the source, and the node's last lines
+
+  $ needs_places
+  $ settings './ends library'; explain | sed -n '/In the source/,$p' | pick -v '^ ?[0-9]+ |^$|^To see'
+  In the source
+  In step N, node 2 gets the signal 11 (Segmentation fault):
+  ends.c:N, in end
+  at puts(nothing); /* the call */
+  called from ends.c:N, in main
+  The last lines
+  Node 2 printed last:
+  node 2 is up
+  $ place() { settings "./ends $1"; explain | pick 'In step|^at'; }
+  $ place abort; place always; place handler
+  In step N, node 2 aborts:
+  at abort();
+  In step N, node 2 exits with code 1:
+  at exit(1);
+  In step N, node 2 gets a signal, and exits with code 11:
+  at *nothing = 1; /* the store */
+
+## The verdict of a test has them too
+
+  $ needs_places
+  $ settings './ends abort'
+  $ raftsim test --node mine.json --runs 1 -j 1 --json report.json 2>&1 |
+  >   pick -o 'program_crashed: abort|[0-9] abort\(.*|printed last:' | sed 's/^[0-9] //' | sort -u
+  abort();
+  printed last:
+  program_crashed: abort
+  [3]
+  $ raftsim merge report.json | pick -o 'Node 2 printed last'
+  Node 2 printed last
+  [3]
+
+## Without addr2line, the last lines remain
+
+  $ settings './ends null'
+  $ PATH=/nowhere $(command -v raftsim) explain calm.json --node mine.json | pick 'In the source|printed last'
+  Node 2 printed last:
+
+## The threads of a deadlock are shown, each with the holder of its lock
+
+  $ needs_places
+  $ settings './ends deadlock'; explain | pick 'stuck|holds the|^at' | sed -n 1,4p
+  On node 1, a thread is stuck: it waits for a lock:
+  at pthread_mutex_lock(&second); /* the main thread's wait */
+  The thread that holds the lock waits for a lock:
+  at pthread_mutex_lock(&first); /* the other thread's wait */
+
+## A function of a header is named with that header
+
+  $ needs_places
+  $ printf 'static void fail(void)\n{\n    *(volatile int *)0 = 1;\n}\n' >fail.h
+  $ printf '#include "fail.h"\nint puts(const char *text)\n{\n    fail();\n    return *text;\n}\n' >fail.c
+  $ cc -g -shared -fPIC fail.c -o fail.so
+  $ settings './ends library' '"environment": {"LD_PRELOAD": "'$PWD'/fail.so"},'; explain | pick ', in '
+  fail.h:N, in fail
+  called from fail.c:N, in puts
+  called from ends.c:N, in end
+  called from ends.c:N, in main
+
+## A panic in Rust has its message and its place, also in a thread
+
+  $ needs_places; command -v rustc >/dev/null || exit 80
+  $ rustc -g ../tests/nodes/native/rust/panics.rs
+  $ panic() { settings "$1"; explain | unwrap | pick -o '(node .|a thread) panics: [^,]*, in [a-z:.]*' | sed 's/node ./node/'; }
+  $ panic ./panics; panic './panics thread'
+  node panics: index out of bounds: the len is 0 but the index is 1: panics.rs:N, in panics::work
+  a thread panics: index out of bounds: the len is 0 but the index is 2: panics.rs:N, in panics::work
+
+## A panic in Go has them, even in a stripped program, and its exit code is not excused
+
+  $ command -v go >/dev/null || exit 80
+  $ go build -ldflags=-s ../tests/nodes/native/panics.go
+  $ settings ./panics '"restart_on_exit": [2],'
+  $ run | unwrap | pick -o 'the program crashed: panic: [^:]*: [^:]*:[0-9]+'
+  the program crashed: panic: runtime error: index out of range [1] with length 0 at panics.go:12
+  [3]
+  $ explain | pick '^at|, in '
+  panics.go:N, in main.work
+  at println(log[len(os.Args)])
+
+## An endless loop is refused with its place (long)
+
+  $ needs_places
+  $ settings './ends loop'; refused run | sed 's,/[^ ]*/,,g; s/:[0-9][0-9]*/:N/g' | pick -o 'It is at.*'
+  It is at ends.c:N, in end, called from ends.c:N, in main.

@@ -47,7 +47,7 @@ native_programs += executable('single', 'single.c',
 native_programs += executable('kit', native_sources,
   c_args: native_arguments + ['-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'],
   link_args: '-Wl,-z,now',
-  dependencies: [sim, cjson],
+  dependencies: [sim, cjson, dl],
   override_options: ['optimization=1', 'werror=false'],
   pie: true,
 )

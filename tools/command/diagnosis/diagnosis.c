@@ -46,6 +46,7 @@ struct diagnosis diagnosis__find(const struct sim_blame *blame,
         diagnosis__find_statement(&diagnosis, blame, watched);
         diagnosis__find_threads(&diagnosis, blame, watched);
     }
+    diagnosis__find_printed(&diagnosis, watched);
     return diagnosis;
 }
 

@@ -44,8 +44,16 @@ struct diagnosis_thread {
     struct sim_set nodes;
     uint64_t count;  /* There were so many waits, or exceptions. */
     bool catches;    /* They keep catching an exception, and do not wait. */
+    bool panics;     /* They have panicked, and the program has gone on. */
     bool is_stuck;   /* They have waited for a lock for too long. */
     bool is_suspect; /* They are stuck, or the error is not the network's. */
+};
+
+/* These are the last lines that a node has printed. */
+struct diagnosis_printed {
+    uint32_t node;
+    const char **lines;
+    size_t n_lines;
 };
 
 /* These blocks of memory are freed together. */
@@ -67,6 +75,8 @@ struct diagnosis {
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* The most suspect ones come first. */
     size_t n_threads;
+    struct diagnosis_printed *printed; /* A crash has only its node's. */
+    size_t n_printed;
     struct diagnosis_memory memory; /* It owns all that the fields point to. */
 };
 
@@ -103,6 +113,10 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out);
 /* Prints the suspect threads, but only one of those that wait for the same
  * holder of a lock. With `all`, it also prints where the others wait. */
 void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
+                             FILE *out);
+
+/* Prints up to so many of each node's last lines. */
+void diagnosis_print_printed(const struct diagnosis *diagnosis, size_t most,
                              FILE *out);
 
 /* Frees what it owns, and leaves it empty. */

@@ -45,7 +45,7 @@ diagnosis__find_read(const struct search *search,
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct watched_steps *watched);
 
-/* These three are its parts. The first returns whether it found a crash. */
+/* These are its parts. The first returns whether it found a crash. */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
                            const struct watched_steps *watched);
 void diagnosis__find_statement(struct diagnosis *diagnosis,
@@ -53,6 +53,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
                                const struct watched_steps *watched);
 void diagnosis__find_threads(struct diagnosis *diagnosis,
                              const struct sim_blame *blame,
+                             const struct watched_steps *watched);
+void diagnosis__find_printed(struct diagnosis *diagnosis,
                              const struct watched_steps *watched);
 
 #endif

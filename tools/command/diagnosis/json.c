@@ -85,7 +85,8 @@ static void put_thread(struct sim_json_writer *json,
                        const struct diagnosis_thread *thread)
 {
     sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "what", thread->catches ? "catch" : "wait");
+    const char *what = thread->catches ? "catch" : "wait";
+    sim_json_put_text(json, "what", thread->panics ? "panic" : what);
     sim_json_put_text(json, "text", thread->place.text);
     sim_json_open_list(json, "nodes");
     SIM_SET_FOR_EACH (node, &thread->nodes) {
@@ -100,11 +101,24 @@ static void put_thread(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
+static void put_printed(struct sim_json_writer *json,
+                        const struct diagnosis_printed *printed)
+{
+    sim_json_open_object(json, NULL);
+    sim_json_put_number(json, "node", printed->node);
+    sim_json_open_list(json, "lines");
+    for (size_t i = 0; i < printed->n_lines; i++) {
+        sim_json_put_text(json, NULL, printed->lines[i]);
+    }
+    sim_json_close_list(json);
+    sim_json_close_object(json);
+}
+
 void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis)
 {
     if (diagnosis->node == SIM_NONE && diagnosis->n_threads == 0 &&
-        diagnosis->clue == NULL) {
+        diagnosis->n_printed == 0 && diagnosis->clue == NULL) {
         return;
     }
     sim_json_open_object(json, "diagnosis");
@@ -124,6 +138,13 @@ void diagnosis_put(struct sim_json_writer *json,
         sim_json_open_list(json, "threads");
         for (size_t i = 0; i < diagnosis->n_threads; i++) {
             put_thread(json, &diagnosis->threads[i]);
+        }
+        sim_json_close_list(json);
+    }
+    if (diagnosis->n_printed > 0) {
+        sim_json_open_list(json, "printed");
+        for (size_t i = 0; i < diagnosis->n_printed; i++) {
+            put_printed(json, &diagnosis->printed[i]);
         }
         sim_json_close_list(json);
     }
@@ -215,6 +236,7 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
         .holder = read_place(memory, json_member(object, "holder")),
         .count = number_of(object, "count"),
         .catches = strcmp(json_text_or_empty(object, "what"), "catch") == 0,
+        .panics = strcmp(json_text_or_empty(object, "what"), "panic") == 0,
         .is_stuck = cJSON_IsTrue(json_member(object, "stuck")),
         .is_suspect = cJSON_IsTrue(json_member(object, "suspect"))};
     cJSON_ArrayForEach(node, json_member(object, "nodes"))
@@ -224,6 +246,30 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
         }
     }
     return thread;
+}
+
+static void read_printed(struct diagnosis *diagnosis, const cJSON *list)
+{
+    struct diagnosis_memory *memory = &diagnosis->memory;
+    const cJSON *object;
+    diagnosis->printed = diagnosis__new(
+        memory, (size_t)cJSON_GetArraySize(list), sizeof *diagnosis->printed);
+    cJSON_ArrayForEach(object, list)
+    {
+        const cJSON *lines = json_member(object, "lines");
+        const cJSON *line;
+        struct diagnosis_printed printed = {
+            node_of(json_member(object, "node")),
+            diagnosis__new(memory, (size_t)cJSON_GetArraySize(lines),
+                           sizeof *printed.lines),
+            0};
+        cJSON_ArrayForEach(line, lines)
+        {
+            printed.lines[printed.n_lines++] = diagnosis__copy(
+                memory, cJSON_IsString(line) ? line->valuestring : "");
+        }
+        diagnosis->printed[diagnosis->n_printed++] = printed;
+    }
 }
 
 struct diagnosis diagnosis_read(const cJSON *object)
@@ -248,5 +294,6 @@ struct diagnosis diagnosis_read(const cJSON *object)
     {
         diagnosis.threads[diagnosis.n_threads++] = read_thread(memory, thread);
     }
+    read_printed(&diagnosis, json_member(object, "printed"));
     return diagnosis;
 }

@@ -1,6 +1,7 @@
 command_sources += files(
   'diagnosis.c',
   'json.c',
+  'printed.c',
   'renames.c',
   'source.c',
   'statement.c',

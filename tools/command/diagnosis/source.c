@@ -83,7 +83,8 @@ static void keep_lines(struct diagnosis_memory *memory,
     size_t from = own;
     size_t end = own + 1;
     size_t indent = SIZE_MAX;
-    while (from > 0 && !begins_function(lines[from])) {
+    while (from > 0 && !begins_function(lines[from]) &&
+           lines[from - 1][0] != '}') {
         from--;
     }
     while (from < own && is_blank(lines[from])) {

@@ -94,7 +94,8 @@ static void add_change(struct sim_text *text,
     } else if (change->kind == SIM_STATE_CHANGE_SEND) {
         sim_text_put(text, "sends that message");
     } else if (change->kind == SIM_STATE_CHANGE_RAISE) {
-        sim_text_add(text, "raises %s", item->place.text);
+        sim_text_add(text, "%s%s", value == 1 ? "" : "raises ",
+                     item->place.text);
     } else {
         sim_text_add(text, "%s %" PRIu64, words[change->kind], value);
     }

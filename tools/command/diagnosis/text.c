@@ -131,7 +131,7 @@ static void print_thread(const struct diagnosis_thread *thread, FILE *out)
         sim_text_put(&words, "is stuck: it ");
     }
     print_place(words.bytes, &thread->place,
-                thread->catches || thread->is_stuck, out);
+                thread->catches || thread->is_suspect, out);
     free(words.bytes);
 }
 
@@ -147,6 +147,20 @@ void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,
             if (shows_holder(thread) && !queues) {
                 print_holder(thread, out);
             }
+        }
+    }
+}
+
+void diagnosis_print_printed(const struct diagnosis *diagnosis, size_t most,
+                             FILE *out)
+{
+    for (size_t i = 0; i < diagnosis->n_printed && most > 0; i++) {
+        const struct diagnosis_printed *printed = &diagnosis->printed[i];
+        fprintf(out, "%*sNode %" PRIu32 " printed last:\n", INDENT, "",
+                printed->node);
+        for (size_t k = printed->n_lines > most ? printed->n_lines - most : 0;
+             k < printed->n_lines; k++) {
+            fprintf(out, "%*s%s\n", INDENT + 2, "", printed->lines[k]);
         }
     }
 }

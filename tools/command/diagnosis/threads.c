@@ -47,8 +47,10 @@ static void add_item(struct groups *groups, const struct watched_item *item,
     groups->items[i].item = item;
     thread->count++;
     thread->catches = item->what == WATCHED_CATCH;
+    thread->panics = item->what == WATCHED_PANIC;
     /* A correct Raft keeps catching network errors while a node is down. */
-    thread->is_suspect = is_stuck || (thread->catches && item->value != 1);
+    thread->is_suspect =
+        is_stuck || thread->panics || (thread->catches && item->value != 1);
     sim_set_add(&thread->nodes, item->step.node);
 }
 
@@ -104,9 +106,11 @@ static struct groups find_groups(const struct sim_blame *blame,
             at->place.n_frames == 0) {
             continue;
         }
-        if (at->what == WATCHED_CATCH) {
+        bool is_last = at > last_step[at->step.node];
+        if (at->what == WATCHED_CATCH ||
+            (at->what == WATCHED_PANIC && is_last)) {
             add_item(&groups, at, false);
-        } else if (at->what == WATCHED_WAIT && at > last_step[at->step.node]) {
+        } else if (at->what == WATCHED_WAIT && is_last) {
             add_item(&groups, at, is_stuck(watched, blame->stuck_since_us, at));
         }
     }

@@ -9,11 +9,15 @@
 /* The replay looks for an interruption after so many steps. */
 #define SLICE_STEPS 256u
 
+/* Each node that is up takes one of so many last steps of a run. */
+#define ENDING_STEPS 512u
+
 struct replay {
     struct program_watcher base;
     const struct sim_blame *blame;
     struct sim_simulation *simulation; /* It is NULL while it is being made. */
     struct watched_steps watched;
+    uint64_t last_step; /* It is UINT64_MAX unless the ending is watched. */
 };
 
 static struct sim_whereabouts now_of(const struct replay *replay)
@@ -28,7 +32,8 @@ static bool wants(struct program_watcher *self, uint32_t node)
     const struct replay *replay = (struct replay *)self;
     const struct sim_blame *blame = replay->blame;
     uint64_t step = now_of(replay).step;
-    return (blame->last_steps[node] > 0 && step >= blame->last_steps[node]) ||
+    return step + ENDING_STEPS >= replay->last_step ||
+           (blame->last_steps[node] > 0 && step >= blame->last_steps[node]) ||
            (blame->n_changes > 0 && node == blame->node &&
             step >= blame->from_step && step <= blame->until_step) ||
            (blame->voted.vote != SIM_NONE && node == blame->node &&
@@ -45,7 +50,8 @@ static unsigned what_named(const char *name)
         [WATCHED_READ] = "read",   [WATCHED_RENAME] = "rename",
         [WATCHED_LINK] = "link",   [WATCHED_DECIDE] = "decide",
         [WATCHED_CATCH] = "catch", [WATCHED_WAIT] = "wait",
-        [WATCHED_HOLDS] = "holds",
+        [WATCHED_HOLDS] = "holds", [WATCHED_PANIC] = "panic",
+        [WATCHED_PRINT] = "print",
     };
     unsigned what = sim_state_change_named(name);
     while (what >= SIM_STATE_CHANGE_KINDS && what < WATCHED_OTHER &&
@@ -128,8 +134,12 @@ struct watched_steps watch_replay(const struct sim_scenario *scenario,
     const struct sim_result *first = &outcome->result;
     struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
     struct sim_options again = options->simulation;
-    if (!program_watches(again.node_type) || first->is_silent ||
-        !has_steps_to_watch(&outcome->blame)) {
+    bool has_ending = program_watches_ends(again.node_type) &&
+                      first->verdict != SIM_VERDICT_AS_EXPECTED;
+    replay.last_step = has_ending ? first->steps : UINT64_MAX;
+    if (first->is_silent ||
+        !(has_ending || (program_watches(again.node_type) &&
+                         has_steps_to_watch(&outcome->blame)))) {
         return replay.watched;
     }
     again.trace = NULL;

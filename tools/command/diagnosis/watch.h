@@ -16,6 +16,8 @@ enum {
     WATCHED_CATCH,
     WATCHED_WAIT,
     WATCHED_HOLDS,
+    WATCHED_PANIC,
+    WATCHED_PRINT,
     WATCHED_OTHER,
     WATCHED_STEP, /* It stands before the items of each step. */
 };

@@ -243,7 +243,7 @@ void program_show_errors(bool shows)
 
 void program_set_watcher(struct program_watcher *watcher)
 {
-    latest->watcher = latest->watches ? watcher : NULL;
+    latest->watcher = latest->watches || latest->watches_ends ? watcher : NULL;
 }
 
 void program_set_stop(struct program_stop *stop)
@@ -281,6 +281,12 @@ bool program_stays_alive(const struct sim_node_type *type)
 bool program_watches(const struct sim_node_type *type)
 {
     return program_is_type(type) && ((const struct program *)type)->watches;
+}
+
+bool program_watches_ends(const struct sim_node_type *type)
+{
+    return program_is_type(type) &&
+           ((const struct program *)type)->watches_ends;
 }
 
 struct program_limits program_limits(const struct sim_node_type *type)

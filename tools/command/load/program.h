@@ -71,8 +71,9 @@ struct program_watcher {
                  const char *answer);
 };
 
-/* Returns whether it is a program that declares `watches`. */
+/* These return whether it is a program that declares the key of that name. */
 bool program_watches(const struct sim_node_type *type);
+bool program_watches_ends(const struct sim_node_type *type);
 
 /* Sets the watcher of all such programs. NULL removes it. */
 void program_set_watcher(struct program_watcher *watcher);

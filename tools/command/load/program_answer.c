@@ -83,7 +83,9 @@ const struct help_line program_answer_keys[] = {
      "(a crash), `catch` (value 1: a network error) and `wait` have a `text`. "
      "A "
      "`wait` is a thread that is blocked after the step, with the value 1 at a "
-     "lock, whose holder may follow as `holds`."},
+     "lock, whose holder may follow as `holds`. The text of a `raise` with the "
+     "value 1, and of a `panic` that the program has survived, says what it "
+     "does, as in \"aborts\". Each `print` is one of its last lines."},
     {"crashed",
      "String, as the only key: the error with which the Raft has crashed."},
     {"invalid", "String, as the only key: a state of the Raft that no answer "

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <inttypes.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -211,6 +212,8 @@ static bool fail_by_end(struct program_child *child)
     end_line(child);
     if (child->states_error) {
         note_crash(child, child->last_line, child->place);
+    } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
+        note_crash(child, "abort", "");
     }
     return program_child_fail(child, "%s%s%s", words,
                               child->last_line[0] == '\0' ? "" : ": ",

@@ -55,7 +55,7 @@ struct program {
     bool declares;
     bool stays_alive;
     bool shows_variables;
-    bool watches;
+    bool watches, watches_ends;
     struct program_watcher *watcher; /* It is NULL if no input is watched. */
     bool debugs;
     struct program_stop *stop; /* It is NULL without a debugger. */

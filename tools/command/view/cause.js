@@ -12,7 +12,7 @@ import { barsOf, factsOf } from "view/exhibits";
 import { logGrid } from "view/grid";
 import { sentenceOf, unmetOf } from "view/opening";
 import { showSequence } from "view/sequence";
-import { statementOf, threadsOf } from "view/source";
+import { printedOf, statementOf, threadsOf } from "view/source";
 import { troublesIn } from "view/spans";
 import { trafficOf } from "view/traffic";
 import { wordsOfInput } from "view/words";
@@ -312,7 +312,7 @@ export function showCause(scene, found, choose) {
   const source = cause === null ? statementOf(scene.diagnosis) : "";
   cards.replaceChildren(
     cause === null ? source && make("section.card.cause", source) : causeCard(scene, cause, width),
-    failureCard(scene, evidence, failed, width), threadsOf(scene.diagnosis),
+    failureCard(scene, evidence, failed, width), threadsOf(scene.diagnosis), printedOf(scene.diagnosis),
   );
   showSequence(get("sequence"), scene, rows, choose);
 }

@@ -21,6 +21,7 @@ import { make } from "view/dom";
  * @typedef {Object} Diagnosis
  * @property {Decided & {reply?: Decided, write?: Place, read?: Place}} [statement]
  * @property {Thread[]} [threads]
+ * @property {{node: number, lines: string[]}[]} [printed]
  */
 
 /** @param {Frame} frame */
@@ -131,4 +132,17 @@ export function threadsOf(diagnosis) {
     "section.card", make("h2", "The threads at the end"), ...groupsOf(suspects),
     others.length > 0 ? make("details", title, ...others.map((thread) => threadOf(thread, false))) : "",
   );
+}
+
+/**
+ * Returns the last lines that the nodes have printed, or nothing.
+ *
+ * @param {Diagnosis} [diagnosis]
+ */
+export function printedOf(diagnosis) {
+  const places = (diagnosis?.printed ?? []).map(({ node, lines }) => make(
+    "div.place", make("p", `Node ${node} printed last:`),
+    make("div.lines", ...lines.map((line) => make("div", make("code", line)))),
+  ));
+  return places.length === 0 ? "" : make("section.card", make("h2", "The last lines"), ...places);
 }

@@ -6,6 +6,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/machine.h"
+#include "tools/nodes/native/watch.h"
 
 static struct {
     struct sim_json_writer writer;
@@ -60,11 +61,16 @@ void answer_send(void)
     machine_send(writer);
 }
 
-void answer_only(const char *name, const char *text)
+struct sim_json_writer *answer_anew(void)
 {
     sim_json_rewind(&answer.writer);
     answer.doubt_about = NULL;
-    answer_put_text(answer_object(), name, text);
+    return answer_object();
+}
+
+void answer_only(const char *name, const char *text)
+{
+    answer_put_text(answer_anew(), name, text);
     answer_send();
 }
 
@@ -77,6 +83,7 @@ void answer_invalid(const char *format, ...)
     va_end(list);
     sim_json_rewind(&answer.writer);
     answer_put_text(answer_object(), "invalid", text.bytes);
+    watch_report(answer_object());
     answer_send();
     _Exit(2);
 }

@@ -20,6 +20,9 @@ answer_doubt(const char *about, const char *format, ...);
 /* Sends the answer, and begins the next one. */
 void answer_send(void);
 
+/* Drops the step's answer, and returns an empty one. */
+struct sim_json_writer *answer_anew(void);
+
 /* Sends an answer that has only this member, in place of the step's. */
 void answer_only(const char *name, const char *text);
 

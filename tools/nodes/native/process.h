@@ -1,9 +1,10 @@
-/* The program as a process: what it learns of itself and of the machine, what
- * it prints, and how it ends. */
+/* The program as a process: what it learns of itself and of the machine, and
+ * how it ends. */
 #ifndef NATIVE_PROCESS_H
 #define NATIVE_PROCESS_H
 
 #include "tools/nodes/native/kit.h"
+#include "tools/nodes/native/output.h"
 
 #define PROCESS_STACK_BYTES ((size_t)8 << 20)
 #define PROCESS_MAX_DESCRIPTORS 4096
@@ -11,16 +12,12 @@
 
 extern const struct call process_calls[];
 
-/* Opens the three standard streams. Input never comes. */
 void process_begin(void);
 
 void process_draw(void *bytes, size_t size);
 
-/* Returns the last line that the program has printed, or "". */
-const char *process_last_line(void);
-
-/* Returns the line with which the first thread has panicked, or NULL. */
-const char *process_first_panic(void);
+/* Takes over the words. Only the first warning of a step is reported. */
+void process_warn(char *words);
 
 /* Returns minus the error, for a call that needs something that the machine
  * lacks. The first such call gets a warning. */

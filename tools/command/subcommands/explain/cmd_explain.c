@@ -336,6 +336,11 @@ static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
         diagnosis_print_threads(diagnosis, all || !diagnosis->threads->is_stuck,
                                 out);
     }
+    if (diagnosis->n_printed > 0) {
+        fputs("\n  ", out);
+        terminal_print(out, TERMINAL_TITLE, "The last lines\n");
+        diagnosis_print_printed(diagnosis, SIZE_MAX, out);
+    }
 }
 
 static void print_decided(const struct decided *decided, FILE *out)

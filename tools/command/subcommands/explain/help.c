@@ -104,12 +104,14 @@ static const struct help_line json[] = {
      "whether that was \"lost\"; perhaps with the places of the "
      "\"decision\", the \"write\", the \"read\" and the \"reply\" that it "
      "has miscounted, which may have a \"decision\" too. "
-     "Each of \"threads\" is a place with \"what\" (\"wait\" or \"catch\"), "
+     "Each of \"threads\" is a place with \"what\" (\"wait\", \"catch\" or "
+     "\"panic\"), "
      "\"text\", \"nodes\", \"count\", \"stuck\", \"suspect\" (stuck, or an "
      "exception that is no error of the network) and the place of a lock's "
      "\"holder\". A place has \"file\", \"line\" and \"function\", the same "
      "for its \"callers\", and lines of \"source\" from \"source_from\" on, "
-     "which the first caller of \"statement\" has too"},
+     "which the first caller of \"statement\" has too. Each of \"printed\" has "
+     "a \"node\" and its last \"lines\""},
     {"remarks", "as for 'raftsim run'; of a scenario only"},
     {"repeat", "the command that repeats the run"},
     {NULL, "If the run is as expected, the fields from \"traced\" to "

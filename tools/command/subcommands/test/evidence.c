@@ -185,6 +185,9 @@ static void explain(struct test *test, struct test_finding *finding)
     if (deviates) {
         take_breach(example);
     }
+    if (finding->result == TEST_UNSAFE) { /* They came long after its cause. */
+        example->diagnosis.n_printed = 0;
+    }
     if (example->diagnosis.clue != NULL) {
         failed_run_set(&example->text, sim_format("%s %s", example->text,
                                                   example->diagnosis.clue));

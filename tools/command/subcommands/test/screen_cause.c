@@ -175,6 +175,7 @@ void test_print_cause(const struct test_verdict *verdict,
         diagnosis_print_statement(diagnosis, out);
     }
     diagnosis_print_threads(diagnosis, false, out);
+    diagnosis_print_printed(diagnosis, SIZE_MAX, out);
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *other = &verdict->findings[i];
         if (other != cause && test_cause_of(verdict, other) == cause) {

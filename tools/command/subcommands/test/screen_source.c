@@ -13,10 +13,13 @@ static const struct cut {
     size_t context;        /* So many lines stay on each side of a statement. */
     size_t around_callers; /* So many stay on each side of a call. */
     size_t places;         /* So many places or threads stay. */
+    size_t lines;          /* So many of each node's last lines stay. */
 } cuts[] = {
-    {ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL}, {2, ALL, 0, ALL}, {2, 8, 0, ALL},
-    {2, 5, 0, ALL},       {2, 2, 0, ALL},   {1, 2, 0, ALL},   {1, 1, 0, ALL},
-    {1, 1, 0, 2},         {1, 0, 0, 2},     {1, 1, 0, 1},     {1, 0, 0, 1},
+    {ALL, ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL, 3}, {2, ALL, 0, ALL, 3},
+    {2, 8, 0, ALL, 3},         {2, 5, 0, ALL, 3},   {2, 2, 0, ALL, 2},
+    {1, 2, 0, ALL, 2},         {1, 1, 0, ALL, 1},   {1, 1, 0, ALL, 0},
+    {1, 1, 0, 2, 0},           {1, 0, 0, 2, 0},     {1, 1, 0, 1, 0},
+    {1, 0, 0, 1, 0},
 };
 
 static void narrow(struct diagnosis_frame *frame, size_t context)
@@ -96,6 +99,7 @@ static void print_cut(const struct diagnosis *diagnosis, const struct cut *cut,
         print_statement(*diagnosis, cut, out);
     }
     print_threads(*diagnosis, cut, out);
+    diagnosis_print_printed(diagnosis, cut->lines, out);
 }
 
 void test_print_source(const struct diagnosis *diagnosis, size_t rows,

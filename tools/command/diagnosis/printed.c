@@ -1,0 +1,55 @@
+/* This file finds the last lines that the nodes have printed. */
+#include "tools/command/diagnosis/internal.h"
+
+/* Returns the first line in the node's last step that has any, or NULL. */
+static const struct watched_item *
+find_lines(const struct watched_steps *watched, uint32_t node)
+{
+    const struct watched_item *found = NULL;
+    for (const struct watched_item *at = watched->items; at != watched->end;
+         at++) {
+        if (at->step.node == node && at->what == WATCHED_PRINT &&
+            at[-1].what != WATCHED_PRINT) {
+            found = at;
+        }
+    }
+    return found;
+}
+
+/* Returns the node that has ended the run by a crash, or SIM_NONE. */
+static uint32_t find_crashed(const struct watched_steps *watched)
+{
+    for (const struct watched_item *at = watched->items; at != watched->end;
+         at++) {
+        if (at->what == SIM_STATE_CHANGE_RAISE &&
+            at->step.number == watched->end[-1].step.number) {
+            return at->step.node;
+        }
+    }
+    return SIM_NONE;
+}
+
+void diagnosis__find_printed(struct diagnosis *diagnosis,
+                             const struct watched_steps *watched)
+{
+    struct diagnosis_memory *memory = &diagnosis->memory;
+    uint32_t crashed = find_crashed(watched);
+    diagnosis->printed =
+        diagnosis__new(memory, SIM_MAX_NODES, sizeof *diagnosis->printed);
+    for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
+        const struct watched_item *first = find_lines(watched, node);
+        if (first == NULL || (crashed != SIM_NONE && node != crashed)) {
+            continue;
+        }
+        struct diagnosis_printed printed = {.node = node};
+        while (first[printed.n_lines].what == WATCHED_PRINT) {
+            printed.n_lines++;
+        }
+        printed.lines =
+            diagnosis__new(memory, printed.n_lines, sizeof *printed.lines);
+        for (size_t i = 0; i < printed.n_lines; i++) {
+            printed.lines[i] = diagnosis__copy(memory, first[i].place.text);
+        }
+        diagnosis->printed[diagnosis->n_printed++] = printed;
+    }
+}

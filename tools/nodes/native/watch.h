@@ -1,0 +1,26 @@
+/* When raftsim replays a failure, it watches some steps. Their answers then
+ * have the program's last lines, where its threads wait, and where it ends. */
+#ifndef NATIVE_WATCH_H
+#define NATIVE_WATCH_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
+#include "tools/nodes/native/stacks.h"
+
+void watch_take_input(const cJSON *input);
+
+/* Keeps the stack of the current thread, which has begun to panic. */
+void watch_note_panic(void);
+
+/* Adds "watched" to the answer if this step is watched. */
+void watch_report(struct sim_json_writer *answer);
+
+/* Returns where the program comes to its end in the current thread. */
+struct places watch_last_places(bool is_by_panic);
+
+/* If this step is watched, answers that the program ends, and ends this
+ * process. `deed` follows "node 1", as in "exits with code 3". */
+void watch_end(const char *deed, bool is_by_panic);
+
+#endif
