@@ -262,6 +262,9 @@ const char *sim_property_hidden(enum sim_property property,
         property == SIM_LINEARIZABILITY || property == SIM_PROGRESS;
     bool is_of_roles =
         property == SIM_ELECTION_SAFETY || property == SIM_MONOTONIC_TERM;
+    if (property == SIM_ELECTION_SAFETY && traits.claims_term) {
+        return NULL;
+    }
     if (is_of_roles ? traits.hides_role
                     : traits.hides_commits && !is_of_answers) {
         return "it is a " SIM_OPAQUE_NOUN;

@@ -33,6 +33,10 @@ static void explain_election_safety(struct why_walk *walk, uint32_t record,
 {
     const struct sim_recorder *rec = walk->rec;
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
+    if (rec->machines[first].traits.hides_role) {
+        why__find_claims(walk, second);
+        return;
+    }
     why__rest_on(walk, 0, REC_OF_ROLE, sim_rec_led(rec, first, term, record));
     why__rest_on(walk, 0, REC_OF_ROLE, sim_rec_led(rec, second, term, record));
 }

@@ -100,10 +100,32 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
 /* The reason of a call that raftsim has kept from its node. */
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
+/* The orders that a node which hides its state can be given. */
+enum sim_order {
+    SIM_ORDER_SNAPSHOT,
+    SIM_ORDER_TRANSFER,
+    SIM_ORDER_ADD,
+    SIM_ORDER_REMOVE,
+    SIM_ORDER_COUNT
+};
+
+/* What a node that hides its state has said of itself in a step. */
+struct sim_claim {
+    bool leads, follows; /* Both are false if it has no news of that. */
+    uint64_t term;       /* It leads this term, or 0 if it does not say. */
+    uint32_t done;       /* Each sim_order that it has carried out has a bit. */
+};
+
 /* The nodes' own service has answered so much in a run. */
 struct sim_service_counts {
     uint64_t writes; /* These writes were answered with OK. */
     uint64_t values; /* Reads returned these values. */
+    /* These nodes have claimed the latest lead: that of `term`, or without
+     * terms, in close succession. */
+    struct sim_set leaders;
+    uint64_t term;
+    uint32_t done;          /* It is the sum of those of all claims. */
+    struct sim_set removed; /* Orders have asked to remove these nodes. */
 };
 
 /* What a life begins with, beside the options and the image of create(). */
@@ -149,6 +171,7 @@ struct sim_program {
     enum sim_storage storage;
     /* These are the traits of the same names in sim/node/traits.h. */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
+    bool claims_lead, claims_term;
     bool makes_calls, has_scratch_files;
     bool serves_writes, serves_reads, has_stale_reads;
     uint64_t timeouts_us;
@@ -161,6 +184,7 @@ struct sim_program {
     /* Return the effects of the last step, which are valid until the next. */
     struct sim_data_changes (*changes)(const struct sim_node *node);
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
+    struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
 };
 

@@ -25,6 +25,8 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .hides_log = program->hides_log,
         .hides_commits = program->hides_commits,
         .hides_role = program->hides_role,
+        .claims_lead = program->claims_lead,
+        .claims_term = program->claims_term,
         .borrows_storage = program->storage == SIM_STORAGE_LENT,
         .has_files = program->storage == SIM_STORAGE_FILES,
         .makes_calls = program->makes_calls,

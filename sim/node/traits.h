@@ -57,6 +57,11 @@ struct sim_traits {
     /* It hides its role and its term as well as its commits, so no node ever
      * seems to lead. Faults aim at a leader that is guessed. */
     bool hides_role;
+    /* Although it hides its role, it says when it leads, perhaps late. Faults
+     * then aim at the node that has said so. */
+    bool claims_lead;
+    /* It also says in which term, and Election Safety is checked by that. */
+    bool claims_term;
 
     /* --- how the world treats it --- */
 

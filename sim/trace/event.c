@@ -241,6 +241,16 @@ static void add_slowness(struct sim_text *text,
                                                      : "restore a snapshot");
 }
 
+static void add_claim(struct sim_text *text,
+                      const struct sim_world_event *event)
+{
+    sim_text_add(text, "node %" PRIu32 " says that it %s", event->node,
+                 event->words != NULL ? event->words : "leads");
+    if (event->term > 0) {
+        sim_text_add(text, " term %" PRIu64, event->term);
+    }
+}
+
 static void add_words(struct sim_text *text,
                       const struct sim_world_event *event, bool briefly)
 {
@@ -266,6 +276,8 @@ static void add_words(struct sim_text *text,
     } else if (kind == SIM_WORLD_FILES) {
         sim_text_add(text, "files of node %u: %s", node,
                      event->words != NULL ? event->words : "changed");
+    } else if (kind == SIM_WORLD_CLAIM || kind == SIM_WORLD_ORDER_DONE) {
+        add_claim(text, event);
     } else if (kind == SIM_WORLD_TORN_RECORD) {
         sim_text_add(text, "node %u drops the torn record of entry %llu", node,
                      number);

@@ -29,6 +29,8 @@ enum sim_world_event_kind {
     /* The node is left with `term` and `number` entries. */
     SIM_WORLD_WRITES_LOST,
     SIM_WORLD_FILES, /* `words` say what has happened to the node's files. */
+    SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
+    SIM_WORLD_ORDER_DONE,        /* `words` say what the node has done. */
     SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */

@@ -4,6 +4,7 @@
  * exchanges messages with a majority, and with more nodes than any other. Among
  * equals, it is the latest to have begun sending on its own timer. A wrong
  * guess only makes a fault hit another node. No check and no report may use it.
+ * If the nodes say when they lead, claims.c names the leader instead.
  *
  * Scripts get stand-ins for the events that they wait for: a new guess is an
  * election, a write that is answered with OK is a commit, and a sync or a
@@ -115,15 +116,24 @@ void cluster__guess_from_step(struct sim_cluster *cluster,
     } else if (cluster->n > 1) {
         return;
     }
-    if (seems_to_take_over(cluster, node)) {
-        guess->former_leader =
-            guess->leader != node ? guess->leader : guess->former_leader;
-        guess->leader = node;
-        guess->leader_life = cluster->machines[node].lives;
-        cluster__note(cluster,
-                      &(struct sim_happening){.kind = SIM_EVENT_LEADER_ELECTED,
-                                              .node = node});
+    if (!cluster->traits.claims_lead && seems_to_take_over(cluster, node)) {
+        cluster__aim_at(cluster, node);
     }
+}
+
+void cluster__aim_at(struct sim_cluster *cluster, uint32_t node)
+{
+    struct guess *guess = world_of(cluster)->guess;
+    if (node == SIM_NONE) {
+        guess->leader_life = 0;
+        return;
+    }
+    guess->former_leader =
+        guess->leader != node ? guess->leader : guess->former_leader;
+    guess->leader = node;
+    guess->leader_life = cluster->machines[node].lives;
+    cluster__note(cluster, &(struct sim_happening){
+                               .kind = SIM_EVENT_LEADER_ELECTED, .node = node});
 }
 
 void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)

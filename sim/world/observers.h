@@ -29,6 +29,10 @@ void observers__drop_step(struct sim_cluster *cluster);
 void observers__excuse(struct sim_cluster *cluster, uint32_t node,
                        enum sim_excuse excuse);
 
+/* Reports that the node said at that time that it leads the term. */
+void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
+                      uint64_t time_us);
+
 /* Reports the votes that a program may have given in its step. */
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
                               struct sim_unshown_votes votes);

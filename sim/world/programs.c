@@ -178,6 +178,10 @@ void cluster__take_data(struct sim_cluster *cluster,
                                           changes.sync, &completes_us)) {
         cluster__await_batch(cluster, node, completes_us);
     }
+    if (cluster->traits.hides_role && cluster->type->program->claim != NULL) {
+        cluster__take_claim(cluster, node,
+                            cluster->type->program->claim(machine->node));
+    }
     if (cluster->type->program->unshown_votes != NULL) {
         observers__unshown_votes(
             cluster, node,

@@ -1,6 +1,7 @@
 #include "tests/nodes/native/raft.h"
 
 #include <algorithm>
+#include <iostream>
 #include <sstream>
 #include <thread>
 
@@ -154,6 +155,9 @@ void Raft::count_vote(int voter)
     votes.insert(voter);
     if (role == CANDIDATE && is_majority(votes.size())) {
         role = LEADER;
+        if (std::getenv("VERBOSE") != nullptr) {
+            std::cerr << "elected in term " << term << '\n';
+        }
         for (int peer : peers) {
             next[peer] = log.size() + 1;
             match[peer] = 0;
@@ -276,6 +280,12 @@ std::optional<Raft::Position> Raft::submit(const std::string &command)
     advance_commit();
     changed.notify_all();
     return at(log.size());
+}
+
+std::string Raft::status()
+{
+    Lock lock(mutex);
+    return (role == LEADER ? "leads " : "follows ") + std::to_string(term);
 }
 
 bool Raft::await(Position position)

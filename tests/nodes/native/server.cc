@@ -1,6 +1,6 @@
 // server NODE NODES: a key-value service on the Raft, over HTTP at the port
 // 8000 + NODE. It has PUT /keys/KEY and GET /keys/KEY. Both go through the log,
-// and a key's value is that of its last PUT there.
+// and a key's value is that of its last PUT there. GET /status tells the role.
 #include <sstream>
 #include <thread>
 
@@ -25,6 +25,9 @@ static Response carry_out(Raft &raft, const std::string &method,
                           const std::string &path, const std::string &body)
 {
     bool reads = method == "GET";
+    if (path == "/status") {
+        return {"200 OK", raft.status()};
+    }
     if ((!reads && method != "PUT") || body.find('\n') != std::string::npos) {
         return {"400 Bad Request", ""};
     }

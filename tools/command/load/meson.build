@@ -8,6 +8,7 @@ command_sources += files(
   'program_apply.c',
   'program_calls.c',
   'program_child.c',
+  'program_claims.c',
   'program_commands.c',
   'program_debug.c',
   'program_declare.c',

@@ -152,6 +152,7 @@ void program__take_input(struct program_node *node,
     sim_answers_begin(&node->answers);
     node->n_changes = node->view.unshown.count = 0;
     node->sync = 0;
+    node->claim = (struct sim_claim){0};
     if (input->kind == SIM_INPUT_WRITTEN && node->answers.waits) {
         sim_answers_written(&node->answers, input->written.write_id);
     } else if (((waits_for_vote(node) && !program__is_call(input)) ||
@@ -224,6 +225,11 @@ static struct sim_data_changes changes(const struct sim_node *base)
 static struct sim_unshown_votes unshown_votes(const struct sim_node *base)
 {
     return ((const struct program_node *)base)->view.unshown;
+}
+
+static struct sim_claim claim(const struct sim_node *base)
+{
+    return ((const struct program_node *)base)->claim;
 }
 
 static const char *reason(const struct sim_node *base)
@@ -345,6 +351,7 @@ const struct sim_node_type *program_type(const char *word,
                                            .begin = begin,
                                            .changes = changes,
                                            .unshown_votes = unshown_votes,
+                                           .claim = claim,
                                            .end = end},
                                 .word = sim_strdup(word),
                                 .words = argv,

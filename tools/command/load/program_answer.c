@@ -58,6 +58,10 @@ const struct help_line program_answer_keys[] = {
      "is true if the call did not fit the server, such as a closed port or an "
      "unknown command; if only that happens, raftsim exits with 2. "
      "`pipelined` is true if calls shared a connection."},
+    {"claim",
+     "With `claims`: object with the boolean `leads`, when the node has said "
+     "something new about that. If it is true, the object has the `term`, if "
+     "that is declared. Otherwise an error may quote the string `text`."},
     {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
                  "or installed, and optionally `keep_from` and any `data`."},
     {"store", "List of changes of its own data."},
@@ -384,6 +388,8 @@ static void take_object(const struct program_answer *answer)
     const struct program *program = answer->node->program;
     if (!program->traits.hides_role) {
         program__take_view(answer);
+    } else {
+        program__take_claims(answer);
     }
     take_messages(answer);
     if (!program->traits.hides_commits && !program->shows_variables) {

@@ -46,6 +46,9 @@ const struct help_line program_declaration_keys[] = {
      "the first three). A property that needs more is not evaluated. `[]` "
      "declares a black box, which needs a `service` that writes and reads. Its "
      "answers have no state, and it is held to its `results` alone."},
+    {"claims", "For a black box: `[\"leader\"]` if its answers have a `claim`, "
+               "or `[\"leader\", \"term\"]`. Faults then hit the node that "
+               "claims to lead, and Election Safety is checked by the terms."},
     {"shows_variables",
      "Boolean, with a `storage`: its answers have the Raft's variables as they "
      "are, also in the middle of a change. They need `commit`, up to which "
@@ -250,6 +253,21 @@ static void take_shown(struct program *program, struct sim_json *json,
     }
 }
 
+static void take_claims(struct program *program, struct sim_json *json,
+                        const struct sim_json_value *object)
+{
+    enum { LEADER = 1, TERM = 2 };
+    static const struct flag words[] = {
+        {"leader", LEADER}, {"term", TERM}, {NULL, 0}};
+    uint32_t claims = read_flags(json, object, "claims", words);
+    program->traits.claims_lead = claims != 0;
+    program->traits.claims_term = (claims & TERM) != 0;
+    if (claims != 0 && !program->traits.hides_role) {
+        sim_json_refuse(json, program__member(json, object, "claims"),
+                        "this is for a black box, which has \"shows\": []");
+    }
+}
+
 static void take_service(struct program *program, struct sim_json *json,
                          const struct sim_json_value *object)
 {
@@ -445,6 +463,7 @@ static void take_object(struct program *program, struct sim_json *json,
     take_service(program, json, object);
     take_calls(program, json, object);
     take_shown(program, json, object);
+    take_claims(program, json, object);
     program->shows_variables =
         program__is_true(json, object, "shows_variables");
     if (program->shows_variables &&

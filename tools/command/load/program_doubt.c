@@ -39,14 +39,22 @@
  * now and then. */
 #define PROVING_READS 16u
 
+/* A wrong pattern of the leader has shown by the time of so many writes. */
+#define PROVING_WRITES 8u
+
 static const char *const part_names[PROGRAM_PARTS] = {
     [PROGRAM_PROPOSALS] = "commands",
     [PROGRAM_WRITES] = "writes",
     [PROGRAM_READS] = "reads",
+    [PROGRAM_LEADER] = "leader",
     [PROGRAM_SNAPSHOTS] = "snapshots",
+    [PROGRAM_TRANSFER] = "transfer",
+    [PROGRAM_ADD] = "add",
+    [PROGRAM_REMOVE] = "remove",
 };
 
-/* Snapshots count as working only once a whole trial has had no doubt. */
+/* Snapshots that a node shows count as working only once a whole trial has had
+ * no doubt. */
 static bool has_worked_in_run(const struct program_node *node,
                               enum program_part part)
 {
@@ -59,7 +67,15 @@ static bool has_worked_in_run(const struct program_node *node,
     case PROGRAM_READS:
         return node->served->values >=
                (program__trial_bytes() > 0 ? 1 : PROVING_READS);
+    case PROGRAM_LEADER:
+        return node->program->is_on_trial &&
+               sim_set_count(&node->served->leaders) == 1 &&
+               node->served->writes >= PROVING_WRITES;
     case PROGRAM_SNAPSHOTS:
+    case PROGRAM_TRANSFER:
+    case PROGRAM_ADD:
+    case PROGRAM_REMOVE:
+        return (node->served->done >> (part - PROGRAM_SNAPSHOTS) & 1u) != 0;
     case PROGRAM_PARTS:
         break;
     }
@@ -217,7 +233,7 @@ void program__doubt(struct program_node *node, enum program_part part,
                    ? run_trial(program, part, n_nodes, 0, 0)
                    : -1;
     if (code == EXIT_HAS_WORKED ||
-        (part == PROGRAM_SNAPSHOTS && code >= 0 && code != EXIT_BAD_INPUT)) {
+        (part >= PROGRAM_LEADER && code >= 0 && code != EXIT_BAD_INPUT)) {
         sim_set_add(&program->proved_sizes[part], n_nodes);
         return;
     }

@@ -41,7 +41,11 @@ enum program_part {
     PROGRAM_PROPOSALS,
     PROGRAM_WRITES,
     PROGRAM_READS,
-    PROGRAM_SNAPSHOTS,
+    PROGRAM_LEADER,
+    PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_order. */
+    PROGRAM_TRANSFER,
+    PROGRAM_ADD,
+    PROGRAM_REMOVE,
     PROGRAM_PARTS,
 };
 
@@ -66,6 +70,7 @@ struct program {
     struct arguments substituted;
     char *binary;     /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
+    uint32_t n_failed_orders; /* So many have failed in that trial. */
     /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
     struct program *before;
@@ -203,7 +208,10 @@ struct program_node {
     const struct sim_service_counts *served; /* They count for the whole run. */
     struct program_doubt failed_writes, failed_reads, empty_reads;
     struct program_doubt misfits[2]; /* One is for writes, and one for reads. */
-    uint64_t n_written; /* It has answered so many writes with OK. */
+    uint64_t n_written;     /* It has answered so many writes with OK. */
+    struct sim_claim claim; /* It has said this in the current step. */
+    char status[160];       /* It last said this in place of that it leads. */
+    uint64_t unled_us; /* Writes have worked since then without any claim. */
 
     struct sim_kernel *kernel; /* It is NULL if the program makes no calls. */
     /* The program's clock has this time at the current input. */
@@ -308,6 +316,11 @@ void program__take_input(struct program_node *node,
 bool program__ask_declaration(struct program *program);
 
 bool program__check_start(struct program *program);
+
+/* --- program_claims.c ----------------------------------------------------- */
+
+/* Takes what a node that hides its state says of its lead and its orders. */
+void program__take_claims(const struct program_answer *answer);
 
 /* --- program_commands.c --------------------------------------------------- */
 

@@ -56,6 +56,8 @@ struct scope scope_of(const struct sim_node_type *type)
         .rules_off = sim_off_for_type(type),
         .declarable =
             program_is_type(type) ? program_declarable(type) : SIM_FEATURES_ALL,
+        .claims_lead = sim_traits_of(type).claims_lead,
+        .claims_term = sim_traits_of(type).claims_term,
         .has_own_leases = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0};
 }
 
@@ -89,6 +91,9 @@ const char *scope_limit(enum sim_property property,
     uint32_t untested = scope_of_run(type, result).untested;
     bool is_inferred = (untested & SCOPE_APPLY_ORDER) != 0;
     struct sim_traits traits = sim_traits_of(type);
+    if (property == SIM_ELECTION_SAFETY && traits.claims_term) {
+        return "for the terms that nodes say they lead";
+    }
     if (property == SIM_STATE_MACHINE_SAFETY && result->applies_inferred) {
         return "for its log; raftsim applies the entries";
     }
@@ -148,25 +153,38 @@ const char *scope_untested_part(const struct scope *scope, size_t number)
     return NULL;
 }
 
+static void add_black_box(struct sim_text *text, const struct scope *scope)
+{
+    sim_text_add(
+        text, "This is a black box, so only its answers were checked%s. ",
+        (scope->untested & SCOPE_READS) != 0
+            ? ". No client read, so lost writes were not looked for"
+        : (scope->untested & SCOPE_FRESH_READS) != 0
+            ? ": that each value was written, and that acknowledged writes "
+              "last on some node. Its reads may be stale, so "
+              "linearizability was not checked"
+            : ": that they are linearizable, and that acknowledged writes "
+              "last");
+    sim_text_put(text, scope->claims_term
+                           ? "Of Election Safety, it was checked that no two "
+                             "nodes say that they lead the same term. "
+                             "Otherwise it hides"
+                           : "It hides");
+    sim_text_add(
+        text,
+        " its roles, terms, votes and logs. A defect in those is found only if "
+        "a client sees it, and a node that stays behind is not noticed. Faults "
+        "that aim at the leader hit the node that %s, and those that wait for "
+        "a kind of message never strike.",
+        scope->claims_lead ? "has last said that it leads"
+                           : "the traffic suggests");
+}
+
 void scope_add_untested(struct sim_text *text, const struct scope *scope)
 {
     uint32_t left = scope->untested;
     if (!scope_tests_state(scope)) {
-        sim_text_add(
-            text,
-            "This is a black box, so only its answers were checked%s. It hides "
-            "its roles, terms, votes and logs. A defect in those is found only "
-            "if a client sees it, and a node that stays behind is not noticed. "
-            "Faults that aim at the leader hit the node that the traffic "
-            "suggests, and those that wait for a kind of message never strike.",
-            (left & SCOPE_READS) != 0
-                ? ". No client read, so lost writes were not looked for"
-            : (left & SCOPE_FRESH_READS) != 0
-                ? ": that each value was written, and that acknowledged writes "
-                  "last on some node. Its reads may be stale, so "
-                  "linearizability was not checked"
-                : ": that they are linearizable, and that acknowledged writes "
-                  "last");
+        add_black_box(text, scope);
         return;
     }
     for (size_t i = 0; i < N_PARTS; i++) {
@@ -294,6 +312,12 @@ void scope_put(struct sim_json_writer *json, const struct scope *scope)
     if (scope->has_own_leases) {
         sim_json_put_bool(json, "own_leases", true);
     }
+    if (scope->claims_lead) {
+        sim_json_put_bool(json, "claims_lead", true);
+    }
+    if (scope->claims_term) {
+        sim_json_put_bool(json, "claims_term", true);
+    }
 }
 
 struct scope scope_read(const cJSON *object)
@@ -303,6 +327,8 @@ struct scope scope_read(const cJSON *object)
                                             ? features_read(declarable)
                                             : UINT32_MAX};
     scope.has_own_leases = cJSON_IsTrue(json_member(object, "own_leases")) != 0;
+    scope.claims_lead = cJSON_IsTrue(json_member(object, "claims_lead")) != 0;
+    scope.claims_term = cJSON_IsTrue(json_member(object, "claims_term")) != 0;
     const cJSON *untested = json_member(object, "not_tested");
     for (size_t i = 0; i < N_PARTS; i++) {
         scope.untested |=

@@ -27,6 +27,7 @@ struct scope {
     uint32_t rules_off;  /* The reasons are a sum of SIM_OFF_... */
     uint32_t declarable; /* Such a node can have these features. */
     bool has_own_leases; /* The node reads by lease whatever a scenario says. */
+    bool claims_lead, claims_term; /* These are the traits of the same names. */
 };
 
 /* Returns what holds for every run of the type. */
@@ -78,7 +79,8 @@ void scope_put_untested(struct sim_json_writer *json,
 void scope_put_rules_off(struct sim_json_writer *json,
                          const struct scope *scope);
 
-/* Writes both, "declarable", a list of features, and "own_leases" if true. */
+/* Writes both, "declarable", a list of features, and those of "own_leases",
+ * "claims_lead" and "claims_term" that are true. */
 void scope_put(struct sim_json_writer *json, const struct scope *scope);
 
 /* Reads them back from that object. Unknown names are left out. Without these

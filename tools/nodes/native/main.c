@@ -23,6 +23,7 @@
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/forming.h"
 #include "tools/nodes/native/kit.h"
+#include "tools/nodes/native/leader.h"
 #include "tools/nodes/native/loader.h"
 #include "tools/nodes/native/machine.h"
 #include "tools/nodes/native/process.h"
@@ -167,6 +168,7 @@ static void declare(struct sim_json_writer *line)
                       !forms && cJSON_IsTrue(settings_member(
                                     settings.client, "stale_reads")) != 0);
     put_words(line, "shows", shows ? shown : "");
+    put_words(line, "claims", leader_claims());
     sim_json_open_list(line, "election_timeout_us");
     sim_json_put_number(line, NULL, settings.timeouts_ms[0] * 1000);
     sim_json_put_number(line, NULL, settings.timeouts_ms[1] * 1000);
@@ -260,6 +262,7 @@ int main(int argc, char **argv)
     settings_read(argv[1]);
     if (settings.client != NULL) {
         clients_check();
+        leader_check();
     }
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);

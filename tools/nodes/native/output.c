@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "tools/nodes/native/bytes.h"
 #include "tools/nodes/native/descriptors.h"
+#include "tools/nodes/native/leader.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/watch.h"
 
@@ -108,10 +109,10 @@ static bool is_traceback(const void *data, size_t size)
 static long print(struct description *stream, const void *data, size_t size)
 {
     struct sim_text *text = &output.text;
-    (void)stream;
     if (size == 0) {
         return 0;
     }
+    leader_take_output(stream, data, size);
     if (output.is_shown) {
         show(data, size);
     }

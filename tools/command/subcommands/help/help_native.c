@@ -74,6 +74,16 @@ static const struct help_line keys[] = {
      "`true` if a read may return an old value. Linearizability is then not "
      "checked. A read still fails with a value that was never written, and so "
      "does an acknowledged write that no node returns at the end of a run."},
+    {"leader.line",
+     "Without `state`: a shell pattern for the whole line that a node prints "
+     "when it has become the leader, such as `*became leader at term {term}`. "
+     "Faults then hit that node. With `{term}`, which matches a number, "
+     "Election Safety is checked too. If the server has several Raft groups, "
+     "match the lines of only one."},
+    {"leader.status",
+     "In place of that: a request that each node gets twice in an election "
+     "timeout. Its `ok` matches only the reply of a leader, and may have "
+     "`{term}`."},
     {"form.first",
      "For a cluster whose nodes have to join it: what node 1 does in its "
      "turn. raftsim forms the cluster once, without faults, by giving each "

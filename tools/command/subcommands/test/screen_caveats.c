@@ -122,8 +122,8 @@ static void list_gaps(struct arguments *gaps,
         }
     }
     if (!scope_tests_state(scope)) {
-        arguments_add(gaps, "the roles, terms, votes and logs that the server "
-                            "hides");
+        arguments_add(gaps, "the %svotes and logs that the server hides",
+                      scope->claims_term ? "" : "roles, terms, ");
         if ((scope->untested & SCOPE_READS) != 0) {
             arguments_add(gaps, "whether writes last");
         }

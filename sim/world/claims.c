@@ -1,0 +1,113 @@
+/* Takes what nodes that hide their state say of themselves.
+ *
+ * A claim to lead may come at any time after the election, and the node may
+ * have been deposed meanwhile. That does not matter to Election Safety, which
+ * is about all leaders that a term has ever had. Faults aim at the node with
+ * the highest term, or without terms, at the one that has claimed last. */
+#include "sim/base/memory.h"
+#include "sim/world/cluster_internal.h"
+
+struct claimant {
+    uint32_t life; /* The other fields are about this life. */
+    bool leads;    /* It has not taken back its last claim. */
+    bool is_unchecked;
+    uint64_t term, time_us;
+};
+
+struct claims {
+    uint64_t last_us;        /* The last claim to lead came then. */
+    struct claimant nodes[]; /* The index is the node, from 1. */
+};
+
+void cluster__add_claims(struct sim_cluster *cluster)
+{
+    if (cluster->traits.hides_role) {
+        world_of(cluster)->claims =
+            sim_calloc(1, sizeof(struct claims) +
+                              (cluster->n + 1) * sizeof(struct claimant));
+    }
+}
+
+/* --- the leader ----------------------------------------------------------- */
+
+static void check(struct sim_cluster *cluster, uint32_t node)
+{
+    struct claimant *own = &world_of(cluster)->claims->nodes[node];
+    if (own->is_unchecked) {
+        own->is_unchecked = false;
+        observers__claim(cluster, node, own->term, own->time_us);
+    }
+}
+
+static void count(struct sim_cluster *cluster, uint32_t node, uint64_t term)
+{
+    struct claims *claims = world_of(cluster)->claims;
+    struct sim_service_counts *served = &cluster->counts.served;
+    if (term != served->term ||
+        (term == 0 && cluster->now_us - claims->last_us >=
+                          cluster->scenario->raft.election_timeout_min_us)) {
+        served->leaders = (struct sim_set){{0}};
+    }
+    sim_set_add(&served->leaders, node);
+    served->term = term;
+    claims->last_us = cluster->now_us;
+}
+
+static void take_lead(struct sim_cluster *cluster, uint32_t node, uint64_t term)
+{
+    struct claimant *nodes = world_of(cluster)->claims->nodes;
+    uint32_t leader = sim_cluster_aim(cluster).leader;
+    check(cluster, node);
+    sim_cluster_report(cluster, &(struct sim_world_event){
+                                    .kind = SIM_WORLD_CLAIM,
+                                    .node = node,
+                                    .term = term,
+                                });
+    nodes[node].leads = true;
+    nodes[node].is_unchecked = term > 0;
+    nodes[node].term = term;
+    nodes[node].time_us = cluster->now_us;
+    count(cluster, node, term);
+    if (leader == SIM_NONE || term >= nodes[leader].term) {
+        cluster__aim_at(cluster, node);
+    }
+}
+
+/* A stale claim may have drawn the aim away from a node that still leads. */
+static void take_back(struct sim_cluster *cluster, uint32_t node)
+{
+    struct claimant *nodes = world_of(cluster)->claims->nodes;
+    uint32_t next = SIM_NONE;
+    nodes[node].leads = false;
+    if (sim_cluster_aim(cluster).leader != node) {
+        return;
+    }
+    for (uint32_t other = 1; other <= cluster->n; other++) {
+        if (nodes[other].leads && nodes[other].term >= nodes[node].term &&
+            nodes[other].life == cluster->machines[other].lives &&
+            sim_cluster_is_up(cluster, other)) {
+            next = other;
+        }
+    }
+    cluster__aim_at(cluster, next);
+}
+
+void cluster__take_claim(struct sim_cluster *cluster, uint32_t node,
+                         struct sim_claim claim)
+{
+    const struct sim_machine *machine = &cluster->machines[node];
+    struct claimant *own = &world_of(cluster)->claims->nodes[node];
+    if (own->life != machine->lives) {
+        *own = (struct claimant){.life = machine->lives};
+    }
+    if (claim.leads) {
+        take_lead(cluster, node, claim.term);
+    } else if (claim.follows) {
+        take_back(cluster, node);
+    }
+    /* A correct Raft may say that it leads while it still stores its own vote.
+     * If it crashes then, another node may win that term. */
+    if (!sim_disk_has_unfinished(machine->disk)) {
+        check(cluster, node);
+    }
+}

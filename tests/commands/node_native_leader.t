@@ -1,0 +1,64 @@
+A black box of the native kit says when it leads: in a line that it prints, or in its reply to a status request.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ native=../build/tests/nodes/native
+  $ ln -s $native/server .
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ settings() { # LEADER
+  >   sed -e "1a\"leader\": {$1}, \"environment\": {\"VERBOSE\": \"1\", \"DEFECT\": \"$defect\"}," \
+  >     $native/black_box.json >mine.json
+  > }
+  $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
+  $ line='"line": "elected in term {term}"'
+  $ status='"status": {"request": "GET /status", "ok": "200 leads {term}"}'
+  $ writes='"workload": {"clients": 2, "rate": "10/s", "sessions": false, "operations": {"set": 1}}'
+  $ scenario '"nodes": 4, "faults": [{"at": "0s", "partition": [[1, 2], [3, 4]]}], '"$writes" >halves.json
+  $ scenario "$writes" | sed 's/"duration": "[^"]*"/"duration": "3s"/' >calm.json
+
+## Two leaders in a term violate Election Safety, and the correct server passes
+
+  $ for leader in "$line" "$status"; do
+  >   defect=even_majority settings "$leader"; run halves.json | unwrap | pick -o 'node . said that it leads term 1, but node . said the same'
+  >   settings "$leader"; run halves.json | pick -o '^partly +Election Safety|^AS EXPECTED' | tr -s ' '
+  > done
+  node 2 said that it leads term 1, but node 4 said the same
+  partly Election Safety
+  AS EXPECTED
+  node 2 said that it leads term 1, but node 4 said the same
+  partly Election Safety
+  AS EXPECTED
+  $ defect=even_majority settings "$line"; raftsim explain halves.json --node mine.json 2>&1 | pick -o 'node . says that it leads term 1' | sort -u
+  node 2 says that it leads term 1
+  node 4 says that it leads term 1
+
+## Without a term, the verdict does not claim that check
+
+  $ settings '"line": "elected *"'; run halves.json >out; pick 'Election Safety' <out | tr -s ' '
+  ? Election Safety (paper, Figure 3) not evaluated: it is a black box
+  $ unwrap <out | pick -o 'hit the node that [a-z ]*'
+  hit the node that has last said that it leads
+
+## Faults hit the node that has said so
+
+  $ for leader in "$line" "$status"; do
+  >   settings "$leader"; run calm.json --set 'nemeses=[{"crash": "leader", "every": "700ms", "for": "400ms"}]' --trace - |
+  >     pick -o 'node . says that it leads|crash: node .' | tr -dc '0-9\n' | paste -sd' '
+  > done
+  2 2 3 3 2 2 1 1 3
+  2 2 3 3 1 1 2 2 3
+
+## A pattern that fits no node, or every node, is a mistake in the file
+
+  $ settings '"line": "elected"'; refused run calm.json | unwrap
+  raftsim: --node 'mine.json': writes work, but no node has said that it leads. Check that the pattern matches a whole line that RAFTSIM_PRINTS=1 shows, and that the server flushes its output.
+  $ settings "${status/leads/leader}"; refused run calm.json | unwrap
+  raftsim: --node 'mine.json': writes work, but no node has said that it leads. Check the status request and its pattern. The last reply was: 200 leads 1
+  $ settings "${status/leads/*}"; refused run calm.json | unwrap
+  raftsim: --node 'mine.json': without any fault, 2 of 3 nodes say that they lead at once. Let the pattern match only what the leader of one Raft group says of itself. If it does, the server elects several leaders.
+  $ for leader in '' "$line, $status" '"status": {"request": "GET /status"}' '"line": "{term} {term}"'; do
+  >   settings "$leader"; refused run calm.json
+  > done
+  raftsim: --node 'mine.json': /leader: give either "line" or "status"
+  raftsim: --node 'mine.json': /leader: give either "line" or "status"
+  raftsim: --node 'mine.json': /leader/status: give the "request", and in "ok" a pattern that matches only the reply of a leader
+  raftsim: --node 'mine.json': /leader: a pattern can have {term} only once

@@ -1,0 +1,32 @@
+#include "tools/nodes/native/captures.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+char *captures_match(const char *pattern, const char *gap, const char *letters,
+                     const char *text)
+{
+    const char *at = strstr(pattern, gap);
+    if (at == NULL) {
+        return fnmatch(pattern, text, 0) == 0 ? sim_strdup("") : NULL;
+    }
+    char *before = sim_format("%.*s", (int)(at - pattern), pattern);
+    char *head = sim_strdup(text);
+    char *found = NULL;
+    for (size_t i = 0; found == NULL && text[i] != '\0'; i++) {
+        size_t size = strspn(text + i, letters);
+        head[i] = '\0';
+        if (size > 0 && fnmatch(at + strlen(gap), text + i + size, 0) == 0 &&
+            fnmatch(before, head, 0) == 0) {
+            found = sim_format("%.*s", (int)size, text + i);
+        }
+        head[i] = text[i];
+    }
+    free(head);
+    free(before);
+    return found;
+}

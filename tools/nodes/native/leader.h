@@ -1,0 +1,23 @@
+/* Learns from a server without glue when it leads: from a line that it prints,
+ * or from its replies to a status request. */
+#ifndef NATIVE_LEADER_H
+#define NATIVE_LEADER_H
+
+#include "sim/base/json_write.h"
+
+/* Fails if the settings of the leader cannot work. */
+void leader_check(void);
+
+/* Returns the words for "claims" in the declaration, separated by spaces. */
+const char *leader_claims(void);
+
+/* Begins to send status requests, if the settings have one. */
+void leader_begin(void);
+
+/* Takes bytes that the current thread prints to one of the two streams. */
+void leader_take_output(const void *stream, const char *data, size_t size);
+
+/* Adds to an answer what the node has said since the last one. */
+void leader_report(struct sim_json_writer *answer);
+
+#endif
