@@ -199,10 +199,13 @@ void why__words_of_result(const struct why_walk *walk,
     "A write that is answered with OK has to last, and every later read has "  \
     "to see it or a newer value (dissertation, 6.3 and 6.4). If no read has "  \
     "ever returned a value, check its request."
+#define UNLESS_STALE " If reads may be stale on purpose, "
+#define UNLESS_ONLY_WRITES                                                     \
+    UNLESS_STALE                                                               \
+    "give raftsim only the write, or set `stale_reads` in a JSON file."
 #define LEADER_CONFIRMS                                                        \
     "A leader answers a read only after a majority has confirmed that it "     \
-    "still leads (dissertation, 6.4). If reads may be stale on purpose, give " \
-    "raftsim only the write."
+    "still leads (dissertation, 6.4)." UNLESS_ONLY_WRITES
 #define LEASE_ENDS_FIRST                                                       \
     "A lease has to end before another node can be elected (dissertation, "    \
     "6.4.1). It counts from when the heartbeats were sent, and voters have "   \
@@ -289,13 +292,17 @@ const char *why__rule_of_service(const struct why_walk *walk,
     if (walk->rec->machines[last->result.node].traits.hides_commits) {
         bool is_harmed = has_harmed_files(
             walk->rec, operation_of(walk, found->window[0]), last);
-        return is_steady || is_harmed ? WRITES_LAST
-                                      : WRITES_LAST UNLESS_BY_LEASE;
+        if (is_harmed) {
+            return WRITES_LAST;
+        }
+        return is_steady ? WRITES_LAST UNLESS_STALE "set `stale_reads`."
+                         : WRITES_LAST UNLESS_STALE
+                   "set `stale_reads`." UNLESS_BY_LEASE;
     }
     if (sim_rec_get(walk->rec, record)->view.role != SIM_LEADER) {
         return "A follower answers a read only after it has asked the leader "
-               "how far it has to apply the log for that (dissertation, 6.4). "
-               "If reads may be stale on purpose, give raftsim only the write.";
+               "how far it has to apply the log for that (dissertation, "
+               "6.4)." UNLESS_ONLY_WRITES;
     }
     if (find_successor(walk->rec, record) != REC_NONE) {
         return is_steady ? LEASE_ENDS_FIRST : LEADER_CONFIRMS UNLESS_BY_LEASE;

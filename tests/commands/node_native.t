@@ -329,7 +329,7 @@ It is a violation if the log stays like that.
   $ wrong 's/{8000+node}/http/' short.json
   /client/port: http is not a port
   $ wrong 's/"http"/"grpc"/'
-  /client/protocol: write "redis", "http", "lines" or "raw"
+  /client/protocol: write "redis", "http", "lines", "raw" or "glue"
   $ wrong 's/"{value}"/"1"/'
   /client/write: the request lacks {value}
   $ wrong 's/{nodes}/{count}/'

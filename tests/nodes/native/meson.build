@@ -20,6 +20,13 @@ native_server = executable('server',
 )
 native_programs += native_server
 
+native_programs += executable('service', 'service.cc',
+  objects: native_server.extract_objects('connection.cc', 'glue.cc', 'raft.cc', 'storage.cc'),
+  include_directories: top,
+  dependencies: dependency('threads'),
+  override_options: native_options,
+)
+
 native_programs += executable('tricks', 'tricks.cc',
   dependencies: dependency('threads'),
   override_options: native_options,

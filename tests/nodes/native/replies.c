@@ -5,11 +5,14 @@
  *   @v  the value           @n  its size
  *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
  *   @o  the latest value of any key
+ *   @0  a zero byte         @b  one byte that has the value's size
  *   @p  a short pause       @w  a wait of WAIT_S seconds    @c  a close
  *
  * A request has "key=KEY;", and a write also a value. The store loses a write
  * to the key "lost", and then answers with LOST. It prints its arguments, and
- * its first request. With the variable GLUE, it also shows the state of a
+ * its first request, with '~' for a zero.
+ *
+ * With the variable GLUE, it also shows the state of a
  * leader whose log has the writes that it has kept. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -74,6 +77,10 @@ static bool reply(int client, const char *form, const char *value)
         case 'x':
             dprintf(client, "%zX", strlen(value) - HEAD_SIZE);
             break;
+        case '0':
+        case 'b':
+            dprintf(client, "%c", form[1] == 'b' ? (int)strlen(value) : 0);
+            break;
         case 'p':
             usleep(100);
             break;
@@ -131,8 +138,11 @@ static void *serve(void *argument)
     int client = *(int *)argument;
     for (bool is_open = true; is_open;) {
         char request[2048] = "";
-        is_open = read(client, request, sizeof request - 1) > 0 &&
-                  answer(client, request);
+        ssize_t size = read(client, request, sizeof request - 1);
+        for (ssize_t i = 0; i < size; i++) {
+            request[i] = (char)(request[i] != '\0' ? request[i] : '~');
+        }
+        is_open = size > 0 && answer(client, request);
     }
     close(client);
     return NULL;

@@ -21,13 +21,14 @@ const struct encoding *encoding_named(const char *name, size_t size)
 }
 
 void encoding_add(const struct encoding *encoding, struct sim_text *result,
-                  const char *text)
+                  const char *text, size_t size)
 {
+    const char *end = text + size;
     size_t begin = result->size;
     unsigned held = 0;
     unsigned n_held = 0;
-    while (*text != '\0' || n_held > 0) {
-        if (n_held < encoding->bits && *text != '\0') {
+    while (text < end || n_held > 0) {
+        if (n_held < encoding->bits && text < end) {
             held = held << 8 | (unsigned char)*text++;
             n_held += 8;
         } else if (n_held < encoding->bits) {

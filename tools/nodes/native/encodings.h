@@ -16,7 +16,7 @@ struct encoding {
 const struct encoding *encoding_named(const char *name, size_t size);
 
 void encoding_add(const struct encoding *encoding, struct sim_text *result,
-                  const char *text);
+                  const char *text, size_t size);
 
 /* Adds what each run of digits in the text stands for, after a space. */
 void encoding_add_decoded(const struct encoding *encoding,

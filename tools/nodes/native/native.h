@@ -3,10 +3,15 @@
  *
  * Define a function that shows the state, and call raftsim_serve() once. This
  * header is all that it takes; link with -pthread. Outside raftsim,
- * raftsim_serve() does nothing, so the program stays the one that you ship. */
+ * raftsim_serve() does nothing, so the program stays the one that you ship.
+ *
+ * If no "client" of the JSON file can speak the server's protocol, define a
+ * write and a read, and call raftsim_serve_clients() once, with or without
+ * raftsim_serve(). */
 #ifndef RAFTSIM_NATIVE_H
 #define RAFTSIM_NATIVE_H
 
+#include <errno.h>
 #include <inttypes.h>
 #include <netinet/in.h>
 #include <pthread.h>
@@ -97,11 +102,61 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
     fputc('\n', view->out);
 }
 
+enum raftsim_outcome {
+    RAFTSIM_UNKNOWN, /* A write may still take effect. */
+    RAFTSIM_OK,
+    RAFTSIM_REFUSED /* A write certainly has no effect. */
+};
+
+/* Where the value of a read goes. It is valid during one call of `read`. */
+struct raftsim_reply {
+    char *line;
+};
+
+/* These are for the protocol "glue". Each does what a client's request to this
+ * node would do, waits for the answer, and returns a raftsim_outcome. Each call
+ * has its own thread, and its words are valid until it returns. */
+struct raftsim_service {
+    void *server; /* is passed to each function */
+
+    /* The value is a word of letters and digits, which it may wrap. */
+    int (*write)(void *server, const char *key, const char *value);
+
+    /* Calls raftsim_value(), unless the key has none. */
+    int (*read)(void *server, const char *key, struct raftsim_reply *reply);
+};
+
+/* The value is looked for in the bytes. If there are none, the key has none. */
+static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
+                                 size_t size)
+{
+    const char *text = (const char *)bytes;
+    free(reply->line);
+    reply->line = NULL;
+    if (size == 0) {
+        return;
+    }
+    reply->line = (char *)malloc(size + sizeof "ok \n");
+    if (reply->line == NULL) {
+        abort();
+    }
+    memcpy(reply->line, "ok ", sizeof "ok ");
+    for (size_t at = 0; at < size; at++) {
+        reply->line[3 + at] = text[at];
+        if (text[at] < ' ' || text[at] > '~') {
+            reply->line[3 + at] = '?';
+        }
+    }
+    memcpy(reply->line + 3 + size, "\n", sizeof "\n");
+}
+
 /* The rest of this file up to raftsim_serve() is not for callers. */
 
 struct raftsim__work {
     struct raftsim_glue glue;
     char *line; /* It belongs to the thread that has this. */
+    struct raftsim_service service;
+    int stream; /* It listens for clients, or leads to one. */
 };
 
 static inline int raftsim__start(void *(*function)(void *),
@@ -152,14 +207,20 @@ static inline char *raftsim__read_line(FILE *in)
     }
 }
 
+static inline struct sockaddr_in raftsim__address(uint16_t port)
+{
+    struct sockaddr_in address;
+    memset(&address, 0, sizeof address);
+    address.sin_family = AF_INET;
+    address.sin_port = htons(port);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    return address;
+}
+
 static inline void *raftsim__listen(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
-    struct sockaddr_in kit;
-    memset(&kit, 0, sizeof kit);
-    kit.sin_family = AF_INET;
-    kit.sin_port = htons(1);
-    kit.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    struct sockaddr_in kit = raftsim__address(1);
     int stream = socket(AF_INET, SOCK_STREAM, 0);
     FILE *in = connect(stream, (struct sockaddr *)(void *)&kit, sizeof kit) == 0
                    ? fdopen(stream, "r")
@@ -180,14 +241,84 @@ static inline void *raftsim__listen(void *argument)
     return NULL;
 }
 
+/* Carries out a client's line, and returns the answer. */
+static inline const char *raftsim__call(const struct raftsim_service *service,
+                                        char *line, struct raftsim_reply *reply)
+{
+    int outcome = RAFTSIM_UNKNOWN;
+    const char *ok = "ok\n";
+    char *last = strrchr(line, ' ');
+    if (strncmp(line, "write ", 6) == 0 && last > line + 6) {
+        *last = '\0';
+        outcome = service->write(service->server, line + 6, last + 1);
+    } else if (strncmp(line, "read ", 5) == 0) {
+        outcome = service->read(service->server, line + 5, reply);
+        ok = reply->line != NULL ? reply->line : "missing\n";
+    }
+    if (outcome == RAFTSIM_OK) {
+        return ok;
+    }
+    return outcome == RAFTSIM_REFUSED ? "refused\n" : "unknown\n";
+}
+
+static inline void *raftsim__answer(void *argument)
+{
+    struct raftsim__work *work = (struct raftsim__work *)argument;
+    struct raftsim_reply reply = {NULL};
+    FILE *in = fdopen(work->stream, "r");
+    char *line = in != NULL ? raftsim__read_line(in) : NULL;
+    if (line != NULL) {
+        const char *answer = raftsim__call(&work->service, line, &reply);
+        send(work->stream, answer, strlen(answer), MSG_NOSIGNAL);
+    }
+    if (in != NULL) {
+        fclose(in);
+    }
+    free(reply.line);
+    free(line);
+    free(work);
+    return NULL;
+}
+
+static inline void *raftsim__accept(void *argument)
+{
+    struct raftsim__work *work = (struct raftsim__work *)argument;
+    int listener = work->stream;
+    while ((work->stream = accept(listener, NULL, NULL)) >= 0 ||
+           errno != EBADF) {
+        if (work->stream >= 0 && raftsim__start(raftsim__answer, work) != 0) {
+            close(work->stream);
+        }
+    }
+    free(work);
+    return NULL;
+}
+
 /* Under raftsim, starts a thread that serves the kit for as long as the process
  * lives. Returns 0, or -1 if no thread can be started. */
 static inline int raftsim_serve(struct raftsim_glue glue)
 {
-    struct raftsim__work work = {glue, NULL};
+    struct raftsim__work work = {glue, NULL, {NULL, NULL, NULL}, -1};
     return getenv("RAFTSIM_NODE") != NULL
                ? raftsim__start(raftsim__listen, &work)
                : 0;
+}
+
+/* Does the same for raftsim's clients. Call it when the server is ready for
+ * them. Returns 0, or -1 if it cannot listen. */
+static inline int raftsim_serve_clients(struct raftsim_service service)
+{
+    struct raftsim__work work = {{NULL, NULL, NULL, NULL}, NULL, service, -1};
+    struct sockaddr_in own = raftsim__address(2);
+    if (getenv("RAFTSIM_NODE") == NULL) {
+        return 0;
+    }
+    work.stream = socket(AF_INET, SOCK_STREAM, 0);
+    if (bind(work.stream, (struct sockaddr *)(void *)&own, sizeof own) != 0 ||
+        listen(work.stream, SOMAXCONN) != 0) {
+        return -1;
+    }
+    return raftsim__start(raftsim__accept, &work);
 }
 
 #endif

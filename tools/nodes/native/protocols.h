@@ -10,7 +10,8 @@ struct protocol {
     bool keeps_connections;
 
     /* What holds unless the settings say otherwise; NULL where they have to. */
-    const char *write, *read;
+    const char *port;
+    const char *write, *read, *refused;
     const char *write_ok, *read_ok;
     const char *missing[4]; /* Any of these counts, and NULL ends the list. */
 

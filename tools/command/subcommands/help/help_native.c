@@ -53,11 +53,24 @@ static const struct help_line keys[] = {
      "`true` if the server reads by lease. Tests then do not let the nodes' "
      "monotonic clocks drift apart."},
     {"client.protocol",
-     "`redis`, `http`, `lines` for one line in each direction, or `raw` for "
-     "any other text, which is sent as it stands."},
+     "`redis`, `http`, `lines` for one line in each direction, `raw` for "
+     "any other bytes, which are sent as they stand, or `glue` if glue in the "
+     "server takes the writes and reads. `glue` needs no other key."},
     {"client.until",
      "For `raw`: a list of shell patterns. A reply is whole as soon as one of "
-     "them matches all that has come (default: when the server hangs up)."},
+     "them matches all that has come (default: when the server hangs up, or "
+     "after one frame)."},
+    {"client.frame.length",
+     "For `raw`, if a reply comes in frames that begin with their length: the "
+     "form of that number, such as `be32`. Patterns then see the frames "
+     "without their lengths, and with `%00` to `%FF` for `%` and each byte "
+     "that is not printable ASCII."},
+    {"client.frame.before",
+     "The number of bytes before the length (default: none)."},
+    {"client.frame.extra", "The number of bytes after the length that it does "
+                           "not count (default: none)."},
+    {"client.frame.counts_itself",
+     "`true` if the length also counts its own bytes."},
     {"client.port", "A string with the port for clients (default: that of the "
                     "first address)."},
     {"client.pipelines",
@@ -169,6 +182,12 @@ static const struct help_line placeholders[] = {
     {"{base64:TEXT}", "`TEXT` in base64, as in `{base64:{key}}`. `{hex:TEXT}` "
                       "gives hexadecimal digits."},
     {"{length:TEXT}", "The number of bytes in `TEXT`."},
+    {"{be32:NUMBER}",
+     "In a `raw` request: the number as four big-endian bytes, as in "
+     "`{be32:{length:TEXT}}TEXT`. There are also `u8`, `be16` and `be64`, and "
+     "`le16`, `le32` and `le64` for little-endian."},
+    {"{bytes:DIGITS}", "In a `raw` request: the bytes that hexadecimal digits "
+                       "stand for, as in `{bytes:00ff}`."},
     {"{literal:node}",
      "The text `{node}` itself. This works for any text that has to stay in "
      "braces."},
@@ -191,6 +210,18 @@ static const struct help_line glue[] = {
     {NULL, NULL},
 };
 
+static const struct help_line service[] = {
+    {"write KEY WORD",
+     "Do what a client's write to this node would do, and wait for the "
+     "result. Answer with the line `ok`, `refused` if the write certainly has "
+     "no effect, or `unknown`. Each request has a connection of its own, and "
+     "several may wait at once."},
+    {"read KEY",
+     "Do the same for a read. Answer `ok TEXT`, where `TEXT` is anything that "
+     "contains the word, `missing` if the key has no value, or `unknown`."},
+    {NULL, NULL},
+};
+
 static const struct key_rows tables[] = {
     {"keys", "KEYS", "key | value", keys},
     {"request", "KEYS OF A REQUEST", "key of a request | value", request},
@@ -199,6 +230,8 @@ static const struct key_rows tables[] = {
      placeholders},
     {"glue", "LINES THAT THE GLUE READS FROM 127.0.0.1:1", "line | what to do",
      glue},
+    {"service", "LINES THAT THE PROTOCOL glue SENDS TO 127.0.0.1:2",
+     "line | what to do", service},
     {NULL, NULL, NULL, NULL},
 };
 

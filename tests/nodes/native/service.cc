@@ -1,0 +1,42 @@
+// service NODE NODES: a key-value service on the Raft, which raftsim's clients
+// reach through the protocol "glue". Writes and reads go through the log.
+#include <raftsim/native.h>
+
+#include "tests/nodes/native/defect.h"
+#include "tests/nodes/native/raft.h"
+
+static int write_key(void *context, const char *key, const char *value)
+{
+    Raft &raft = *static_cast<Raft *>(context);
+    auto position = raft.submit(std::string(key) + "=" + value);
+    if (!position) {
+        return RAFTSIM_REFUSED;
+    }
+    return has_defect("early_reply") || raft.await(*position) ? RAFTSIM_OK
+                                                              : RAFTSIM_UNKNOWN;
+}
+
+static int read_key(void *context, const char *key, raftsim_reply *reply)
+{
+    Raft &raft = *static_cast<Raft *>(context);
+    auto position = raft.submit("read");
+    if (!position || !raft.await(*position)) {
+        return RAFTSIM_UNKNOWN;
+    }
+    if (auto command = raft.find(std::string(key) + "=", position->index)) {
+        raftsim_value(reply, command->data(), command->size());
+    }
+    return RAFTSIM_OK;
+}
+
+int main(int argc, char **argv)
+{
+    if (argc != 3) {
+        fputs("usage: service NODE NODES\n", stderr);
+        return 2;
+    }
+    Raft raft(std::stoi(argv[1]), std::stoi(argv[2]));
+    show_to_raftsim(raft);
+    raftsim_serve_clients({&raft, write_key, read_key});
+    raft.run();
+}
