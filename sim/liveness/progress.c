@@ -31,9 +31,7 @@ static void begin(struct sim_progress *progress)
     progress->number++;
     progress->committed = false;
     progress->turn = sim_turn_take(cluster);
-    for (uint32_t node = 1; node <= cluster->n; node++) {
-        cluster->machines[node].exits = 0;
-    }
+    sim_cluster_forget_exits(cluster);
     struct sim_client_action action;
     sim_clients_probe_start(progress->clients, cluster->now_us, &action);
     sim_cluster_carry_out(cluster, &action);

@@ -134,6 +134,13 @@ void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
     }
 }
 
+void sim_cluster_forget_exits(struct sim_cluster *cluster)
+{
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        cluster->machines[node].exits = 0;
+    }
+}
+
 void sim_cluster_restart_exited(struct sim_cluster *cluster, uint32_t node,
                                 uint64_t life)
 {

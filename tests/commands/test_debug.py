@@ -195,6 +195,45 @@ class Gdb(Folder):
         self.assertIn("steps, as recorded:", gdb.type("continue"))
 
 
+@unittest.skipIf(shutil.which("gdb") is None or not Path(NODES, "native/ends").exists(),
+                 "there is no gdb, or no native kit")
+class NativeGdb(Folder):
+    def setUp(self):
+        """Node 2 aborts."""
+        super().setUp()
+        (self.folder / "n.json").write_text(json.dumps({
+            "command": f"{NODES}/native/ends abort", "election_timeout_ms": [150, 300],
+            "addresses": ["127.0.0.1:{7000+node}"], "client": {"protocol": "redis"}}))
+        self.save("n.json", duration="1s", **QUIET)
+
+    def debug(self, *words):
+        session = super().debug("--node", "n.json", *words)
+        if "ptrace: " in session.said:
+            self.skipTest("gdb may not attach itself here")
+        return session
+
+    def test_it_stops_at_the_line_of_a_crash(self):
+        gdb = self.debug()
+        self.assertRegex(gdb.said, r"in end \(\) at .*ends.c:\d+\n\d+\s+abort\(\);")
+        self.assertIn('"abort"', gdb.type("print how"))
+        gdb.type("set confirm off")
+        self.assertIn("as recorded", gdb.type("quit"))
+        self.assertEqual(gdb.process.wait(), 3)
+
+    def test_breakpoints_and_steps_work_from_an_earlier_step_on(self):
+        told = json.loads(
+            self.raftsim("explain", "f/s-1.json", "--node", "n.json", "--json").stdout)
+        gdb = self.debug("--step", str(told["diagnosis"]["step"]))
+        self.assertIn("Node 2 is stopped", gdb.said)
+        gdb.type("break end")
+        self.assertRegex(gdb.type("continue"), r"Breakpoint 2, end \(\)")
+        self.assertIn('is("null")', gdb.type("next"))
+        gdb.type("continue")
+        self.assertRegex(gdb.type("backtrace"), r" in end \(\) at ")
+        gdb.type("set confirm off")
+        self.assertIn("as recorded", gdb.type("quit"))
+
+
 class Refusals(Folder):
     def test_each_says_what_is_missing(self):
         self.save("builtin", duration="1s", expect={"commits_at_least": 9999})

@@ -8,6 +8,7 @@
 
 #include "sim/node.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/process/child.h"
 
 /* Returns the type of nodes that run `argv`, which it takes over. The program
  * is started once, to ask what it declares. The type lasts until the process
@@ -89,6 +90,8 @@ struct program_stop {
     uint64_t steps_made;
     bool is_sent;        /* A node has got the stop. */
     uint64_t stopped_in; /* It last stopped in this step, or never if 0. */
+    struct child gdb;    /* It runs if the program has asked for it. */
+    FILE *script;        /* gdb reads this. */
 };
 
 /* Returns whether it is a program that declares `debugs`. */

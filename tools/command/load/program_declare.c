@@ -98,7 +98,8 @@ const struct help_line program_declaration_keys[] = {
      "may name the `function` and `line` of a `watched` statement to stop at. "
      "For the rest of that life, the program may print `[\"debugger\", TEXT]` "
      "before an answer: raftsim shows TEXT and sends `[LINE]`, which the user "
-     "has typed. `[\"debugger\"]` quits raftsim."},
+     "has typed. `[\"debugger\"]` quits raftsim. For `[\"gdb\", SCRIPT]`, "
+     "raftsim runs gdb with that script, and sends `[PID]`."},
     {"binary",
      "String that names the build, such as by a hash. A saved failure "
      "records it, and `replay` says if it has changed."},

@@ -371,7 +371,7 @@ void program__put_debug(struct program_node *node);
 bool program__serve_debugger(struct program_node *node, const char *line);
 
 /* Call this function when the node's life ends. */
-void program__end_debug(const struct program_node *node);
+void program__end_debug(struct program_node *node);
 
 /* --- program_answer.c ----------------------------------------------------- */
 

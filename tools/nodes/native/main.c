@@ -151,6 +151,7 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
     sim_json_put_bool(line, "watches_ends", true);
+    sim_json_put_bool(line, "debugs", true);
     sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);

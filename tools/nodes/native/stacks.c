@@ -297,9 +297,9 @@ static void add_place(struct places *places, const char *function,
         char *file = sim_format("%.*s", (int)(colon - where), where);
         char *real = realpath(file, NULL);
         free(real != NULL ? file : NULL);
-        places->items[places->count++] =
-            (struct place){real != NULL ? real : file,
-                           sim_format("%.*s", size, function), line, address};
+        places->items[places->count++] = (struct source_place){
+            real != NULL ? real : file, sim_format("%.*s", size, function),
+            line, address};
     }
 }
 
@@ -427,7 +427,7 @@ const char *stacks_sentence(void)
     struct call_stack stack = stacks_of(current);
     struct places places = stacks_places(&stack);
     for (size_t i = 0; i < lesser(places.count, PLACES_IN_SENTENCE); i++) {
-        const struct place *place = &places.items[i];
+        const struct source_place *place = &places.items[i];
         sim_text_add(&text, "%s %s:%lu, in %s",
                      i == 0 ? " It is at" : ", called from", place->file,
                      place->line, place->function);

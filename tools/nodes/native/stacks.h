@@ -18,14 +18,14 @@ struct call_stack {
 };
 
 /* The texts live as long as the process. */
-struct place {
+struct source_place {
     const char *file, *function;
     unsigned long line;
     uintptr_t address; /* It is 0 if that is not known. */
 };
 
 struct places {
-    struct place items[STACK_MAX_PLACES];
+    struct source_place items[STACK_MAX_PLACES];
     size_t count;
 };
 

@@ -117,7 +117,8 @@ static const char *obstacle(const struct program_stop *stop,
 {
     if (program_is_type(type) && !program_debugs(type)) {
         return "this program has no debugger; there is pdb for a Raft behind "
-               "the Python kit, and gdb for an adapter or the built-in library";
+               "the Python kit, and gdb for a native server, an adapter or the "
+               "built-in library";
     }
     if (artifact->failure.type == FAILURE_NOT_REPEATABLE) {
         return "this run is not reproducible, so it has no step to stop at";

@@ -73,6 +73,12 @@ static const struct help_line debugging[] = {
      "For an adapter or the built-in library. It stops in the node's step(); "
      "build that with -g -O0, or it may stop in the first function that step() "
      "calls. 'run' repeats the replay up to there. The exit status is gdb's."},
+    {"gdb, native",
+     "For a server in the native kit, built with -g. gdb attaches itself to "
+     "the node where that crashes, or else before the step, so that you can "
+     "set breakpoints. It sees only the thread that runs, and not its "
+     "thread-local variables. It also stops at rdtsc, as SIGSEGV; continue "
+     "there."},
     {NULL, NULL},
 };
 
