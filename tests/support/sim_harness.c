@@ -231,6 +231,9 @@ void rig_step(struct rig *rig)
     case SIM_QUEUE_WAKE:
         handle_client(rig, &event);
         break;
+    case SIM_QUEUE_EXITED:
+        sim_cluster_restart_exited(rig->cluster, event.a, event.b);
+        break;
     case SIM_QUEUE_OPERATOR:
         sim_operator_due(rig->op, event.b);
         break;
