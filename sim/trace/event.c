@@ -244,8 +244,9 @@ static void add_slowness(struct sim_text *text,
 static void add_claim(struct sim_text *text,
                       const struct sim_world_event *event)
 {
+    const char *done = event->words != NULL ? event->words : "is done";
     sim_text_add(text, "node %" PRIu32 " says that it %s", event->node,
-                 event->words != NULL ? event->words : "leads");
+                 event->kind == SIM_WORLD_CLAIM ? "leads" : done);
     if (event->term > 0) {
         sim_text_add(text, " term %" PRIu64, event->term);
     }
