@@ -125,7 +125,7 @@ DIFFERENCES = [
                 "missing_robust_mutex": "'EBUSY'",
                 "missing_frames_below_a_handler": "False"}),
     Difference(NATIVE, REFUSAL, "There is no priority inheritance or `FUTEX_WAKE_OP`, "
-               "and most bad pointers in calls do not give `EFAULT`.",
+               "and a bad pointer gives `EFAULT` only at the start of a buffer.",
                {"missing_inheritance_of_priorities": REFUSED,
                 "missing_operation_in_a_wake": REFUSED,
                 "missing_error_for_unmapped_memory": REFUSED}),

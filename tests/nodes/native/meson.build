@@ -39,6 +39,11 @@ native_programs += executable('ends', 'ends.c',
   override_options: ['b_coverage=false', 'b_lto=false', 'optimization=0', 'debug=true'],
 )
 
+native_programs += executable('needs', 'needs.c',
+  dependencies: dependency('threads'),
+  override_options: 'b_coverage=false',
+)
+
 native_programs += executable('replies', 'replies.c',
   include_directories: top,
   dependencies: dependency('threads'),

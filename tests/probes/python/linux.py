@@ -396,6 +396,8 @@ def blocked_sigpipe_is_taken() -> object:
 
 @probe
 def signal_to_another_thread() -> object:
+    """A signal that is ignored would work, so this one gets a harmless handler."""
+    LIBC.signal(signal.SIGWINCH, LIBC.getpid)
     return signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGWINCH)
 
 
@@ -734,7 +736,7 @@ def missing_operation_in_a_wake() -> object:
 
 @probe
 def missing_error_for_unmapped_memory() -> object:
-    return call("write", new_file("from_nowhere", b""), ctypes.c_void_p(2 * PAGE), 1)
+    return call("fstat", new_file("from_nowhere", b""), ctypes.c_void_p(2 * PAGE))
 
 
 @probe

@@ -27,6 +27,7 @@
 #include "tools/nodes/native/loader.h"
 #include "tools/nodes/native/machine.h"
 #include "tools/nodes/native/process.h"
+#include "tools/nodes/native/sanitizers.h"
 #include "tools/nodes/native/step.h"
 
 /* Many short runs find more than a few long ones. */
@@ -91,6 +92,7 @@ static const char *hash_command(struct sim_hash *hash, const char *command)
 {
     char **words = settings_words(command);
     char *program = loader_find(words[0]);
+    sanitizers_refuse(program);
     hash_file(hash, program);
     for (char **word = words + 1; *word != NULL; word++) {
         hash_file(hash, *word);

@@ -10,8 +10,8 @@
 
 extern const struct call memory_calls[];
 
-/* Returns false for a buffer that cannot be in any program's memory: one at
- * NULL, or with a size such as -1. The rest of memory is not looked at. */
+/* Returns false for a buffer whose first byte cannot be read, or that has a
+ * size such as -1. Its other bytes are not looked at. */
 bool memory_could_hold(const void *data, size_t size);
 
 /* Returns addresses that nothing has had before. */

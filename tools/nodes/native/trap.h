@@ -12,6 +12,9 @@ void trap_begin(void);
 /* Carries out a system call, as if the current thread had made it. */
 long trap_call(int number, const union argument *a);
 
+/* Returns whether there is a byte at the address. */
+bool trap_can_read(const void *address);
+
 /* Delivers a signal to the current thread. */
 void trap_raise(int signal);
 

@@ -1,0 +1,66 @@
+What packaged servers need of the native kit at their start. Linux is the judge, as in tests/probes, whose
+programs run in an interpreter.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ sources=$PWD/../tests/nodes/native
+  $ cp ../build/tests/nodes/native/needs .
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ ! grep -q vsyscall /proc/self/maps || variables='"HAS_VSYSCALL": "1"'
+  $ scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}' >idle.json
+  $ run() { # COMMAND [OPTION...]
+  >   cat >mine.json <<END
+  > {"command": "$1", "election_timeout_ms": [150, 300], "addresses": ["127.0.0.1:{7000+node}"], "nodes": [1, 1],
+  >  "client": {"protocol": "redis"}, "environment": {$variables}}
+  > END
+  >   RAFTSIM_PRINTS=1 raftsim run idle.json --set nodes=1 --node mine.json "${@:2}" 2>&1
+  > }
+  $ prints() { run "$1" | sed -n 's/^node 1: //p'; }
+  $ compare() { mkdir real; (cd real; "../$1") >linux; prints "./$1" | diff linux -; }
+  $ repeats() { prints "$1" >first; prints "$1" | diff first -; }
+
+## Sparse files, large maps, signals, the vsyscall page and bad buffers are as on Linux
+
+  $ compare needs; tail -n 3 linux
+  read from a file: Bad address
+  write to a pipe: Bad address
+  bind: works
+
+## So they are in a static program
+
+  $ cc -static -pthread "$sources/needs.c" -o static 2>/dev/null || exit 80
+  $ compare static
+  $ repeats './static facts'
+
+## No clock, and no file of /proc or /dev, tells of the real machine
+
+  $ repeats './needs facts'; pick '^/dev/urandom|^clock 0' <first
+  /dev/urandom: works
+  clock 0: 17000000* (glob)
+
+## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning
+
+  $ command -v go >/dev/null || exit 80
+  $ CGO_ENABLED=0 go build -o static "$sources/needs.go"
+  $ repeats ./static; pick -v '^same' <first
+  time: 17000000* (glob)
+  lacks: interfaces [] <nil>
+  lacks: addresses [] <nil>
+  lacks: symlink a b: operation not permitted
+  lacks: fork/exec /bin/true: resource temporarily unavailable
+  $ diff <(./static | grep '^same') <(grep '^same' first)
+  $ run ./static -v | pick -o 'warns: [^,]*'
+  warns: the simulated machine has no symbolic links
+  warns: the simulated machine has no child processes
+
+## A sanitizer is refused by name, unless it can run
+
+  $ sanitize() { cc -fsanitize=$1 -pthread "$sources/needs.c" -o sanitized 2>/dev/null; }
+  $ sanitize address || exit 80
+  $ refused run ./sanitized
+  raftsim: --node 'mine.json': the native kit cannot simulate a program that is built with AddressSanitizer. Build it without that; only -fsanitize=undefined works
+  $ sanitize thread || exit 80
+  $ refused run ./sanitized | pick -o '[A-Za-z]*Sanitizer'
+  ThreadSanitizer
+  $ sanitize undefined || exit 80
+  $ run ./sanitized | unnamed | pick '^AS EXPECTED'
+  AS EXPECTED

@@ -1,0 +1,181 @@
+/* This program does what packaged servers do at their start, and prints the
+ * results. They have to be the same on Linux and in the native kit, whether it
+ * is linked statically or not. With an argument, it prints what would differ
+ * between two runs if it came from the real machine. */
+#define _GNU_SOURCE
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
+#include <time.h>
+#include <unistd.h>
+
+#define MIB ((off_t)1 << 20)
+#define PAGE 4096
+#define VSYSCALL_PAGE "ffffffffff600000"
+
+static char own_stack[1 << 16];
+
+static void tell(const char *name, long result)
+{
+    printf("%s: %s\n", name, result < 0 ? strerror(errno) : "works");
+}
+
+static void use_sparse_file(void)
+{
+    struct stat status;
+    char byte = 1;
+    int file = open("sparse", O_RDWR | O_CREAT | O_TRUNC, 0600);
+    tell("truncate", ftruncate(file, 64 * MIB));
+    tell("write", pwrite(file, "x", 1, PAGE));
+    tell("allocate", fallocate(file, 0, 64 * MIB, PAGE));
+    tell("reserve", fallocate(file, FALLOC_FL_KEEP_SIZE, 64 * MIB, MIB));
+    tell("sync", fsync(file));
+    tell("read", pread(file, &byte, 1, 32 * MIB));
+    fstat(file, &status);
+    printf("a hole has %d, and the file %ld bytes\n", byte, status.st_size);
+}
+
+static void use_large_map(void)
+{
+    char byte = 0;
+    int file = open("mapped", O_RDWR | O_CREAT | O_TRUNC, 0600);
+    tell("write", write(file, "a", 1));
+    char *map = mmap(NULL, (size_t)(10240 * MIB), PROT_READ | PROT_WRITE,
+                     MAP_SHARED | MAP_POPULATE, file, 0);
+    tell("map", map == MAP_FAILED ? -1 : 0);
+    tell("grow", ftruncate(file, 16 * MIB));
+    tell("write", pwrite(file, "b", 1, PAGE));
+    map[MIB] = 'c';
+    tell("read", pread(file, &byte, 1, MIB));
+    printf("the map has %c, %c and %d, and the file %c\n", map[0], map[PAGE],
+           map[8 * MIB], byte);
+    tell("unmap", munmap(map, (size_t)(10240 * MIB)));
+}
+
+/* Go checks that a handler runs on the stack that it is told of. */
+static void tell_of_stack(int signal)
+{
+    stack_t now;
+    sigaltstack(NULL, &now);
+    uintptr_t depth = (uintptr_t)&now - (uintptr_t)now.ss_sp;
+    printf("signal %d: flags %d, on that stack %d, has %d\n", signal,
+           now.ss_flags, depth < now.ss_size,
+           signal == 0 && now.ss_sp == own_stack);
+}
+
+static void use_signal_stack(void)
+{
+    const struct sigaction action = {.sa_handler = tell_of_stack,
+                                     .sa_flags = SA_ONSTACK};
+    sigaction(SIGPIPE, &action, NULL);
+    raise(SIGPIPE);
+    tell("small stack", sigaltstack(&(stack_t){own_stack, 0, 1}, NULL));
+    sigaltstack(&(stack_t){own_stack, 0, sizeof own_stack}, NULL);
+    raise(SIGPIPE);
+    tell_of_stack(0);
+    sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+    tell_of_stack(0);
+}
+
+static void *sleep_on(void *unused)
+{
+    pause();
+    return unused;
+}
+
+static void send_ignored_signals(void)
+{
+    pthread_t other;
+    pthread_create(&other, NULL, sleep_on, NULL);
+    usleep(1000);
+    signal(SIGUSR1, SIG_IGN);
+    printf("ignored signals: %d, %d\n", pthread_kill(other, SIGURG),
+           pthread_kill(other, SIGUSR1));
+}
+
+/* Go up to 1.13 calls this page, which not every Linux has. */
+static void read_old_clock(void)
+{
+    int (*read_day)(struct timeval * day, void *zone);
+    const uintptr_t address = strtoul(VSYSCALL_PAGE, NULL, 16);
+    struct timeval day = {time(NULL), 0};
+    memcpy(&read_day, &address, sizeof address);
+    if (getenv("HAS_VSYSCALL") != NULL) {
+        read_day(&day, NULL);
+    }
+    printf("the clocks agree: %d\n", labs(day.tv_sec - time(NULL)) < 3600);
+}
+
+static void pass_bad_buffers(void)
+{
+    char *gone = mmap(NULL, PAGE, 0, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    int file = open("mapped", O_RDWR);
+    int ends[2];
+    tell("pipe", pipe(ends));
+    tell("write to a file", write(file, gone, 1));
+    tell("read from a file", read(file, gone, 1));
+    tell("write to a pipe", write(ends[1], gone, 1));
+}
+
+static void bind_without_name(void)
+{
+    const struct sockaddr none = {.sa_family = AF_UNIX};
+    tell("bind", bind(socket(AF_UNIX, SOCK_DGRAM, 0), &none, sizeof(short)));
+}
+
+static void print_facts(void)
+{
+    static const char *const paths[] = {
+        "/proc/uptime",    "/proc/stat",         "/proc/sys/kernel/random/uuid",
+        "/proc/self/stat", "/proc/net/tcp",      "/proc/self/maps",
+        "/dev/urandom",    "/dev/random",        "/proc/loadavg",
+        "/proc/meminfo",   "/sys/../proc/uptime"};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        uint64_t start[4] = {0};
+        tell(paths[i], read(open(paths[i], O_RDONLY), start, sizeof start));
+        printf("%lx\n", start[0] ^ start[1] ^ start[2] ^ start[3]);
+    }
+    for (clockid_t clock = 0; clock <= CLOCK_TAI; clock++) {
+        struct timespec now = {0};
+        clock_gettime(clock, &now);
+        printf("clock %d: %ld.%ld\n", clock, now.tv_sec, now.tv_nsec);
+    }
+    printf("%d %ld %p %lx\n", getpid(), syscall(SYS_gettid), (void *)own_stack,
+           getauxval(AT_RANDOM));
+}
+
+int main(int argc, char **argv)
+{
+    const struct sockaddr_in own = {.sin_family = AF_INET};
+    (void)argv;
+    setvbuf(stdout, NULL, _IOLBF, 0);
+    if (argc > 1) {
+        print_facts();
+    } else {
+        use_sparse_file();
+        use_large_map();
+        use_signal_stack();
+        send_ignored_signals();
+        read_old_clock();
+        pass_bad_buffers();
+        bind_without_name();
+    }
+    if (getenv("RAFTSIM_NODE") != NULL &&
+        bind(socket(AF_INET, SOCK_DGRAM, 0), (const struct sockaddr *)&own,
+             sizeof own) == 0) {
+        pause();
+    }
+}
