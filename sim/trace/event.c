@@ -252,6 +252,12 @@ static void add_claim(struct sim_text *text,
     }
 }
 
+static const char *words_or(const struct sim_world_event *event,
+                            const char *otherwise)
+{
+    return event->words != NULL ? event->words : otherwise;
+}
+
 static void add_words(struct sim_text *text,
                       const struct sim_world_event *event, bool briefly)
 {
@@ -276,7 +282,7 @@ static void add_words(struct sim_text *text,
                      node, event->term, number);
     } else if (kind == SIM_WORLD_FILES) {
         sim_text_add(text, "files of node %u: %s", node,
-                     event->words != NULL ? event->words : "changed");
+                     words_or(event, "changed"));
     } else if (kind == SIM_WORLD_CLAIM || kind == SIM_WORLD_ORDER_DONE) {
         add_claim(text, event);
     } else if (kind == SIM_WORLD_TORN_RECORD) {
@@ -292,13 +298,12 @@ static void add_words(struct sim_text *text,
                      number);
     } else if (kind == SIM_WORLD_LIVENESS_CHECK) {
         sim_text_add(text, "audit: node %u has to %s", node,
-                     event->words != NULL ? event->words : "go on");
+                     words_or(event, "go on"));
     } else if (node != SIM_NONE) {
         sim_text_add(text, "%s%u%s", plain[kind].before, node,
                      plain[kind].after);
     } else {
-        sim_text_add(text, "%s%s", plain[kind].before,
-                     event->words != NULL ? event->words : "");
+        sim_text_add(text, "%s%s", plain[kind].before, words_or(event, ""));
     }
 }
 

@@ -136,7 +136,7 @@ Glue is not asked after the exit.
 ## A panic in Go has them, even in a stripped program, and its exit code is not excused
 
   $ command -v go >/dev/null || exit 80
-  $ go build -ldflags=-s ../tests/nodes/native/panics.go
+  $ go build -ldflags=-s ../tests/nodes/native/go/panics/panics.go
   $ settings ./panics '"restart_on_exit": [2],'
   $ run | unwrap | pick -o 'the program crashed: panic: [^:]*: [^:]*:[0-9]+'
   the program crashed: panic: runtime error: index out of range [1] with length 0 at panics.go:12

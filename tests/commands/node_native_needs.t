@@ -40,7 +40,7 @@ programs run in an interpreter.
 ## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning
 
   $ command -v go >/dev/null || exit 80
-  $ CGO_ENABLED=0 go build -o static "$sources/needs.go"
+  $ CGO_ENABLED=0 go build -o static "$sources/go/needs/needs.go"
   $ repeats ./static; pick -v '^same' <first
   time: 17000000* (glob)
   lacks: interfaces [] <nil>
