@@ -60,6 +60,7 @@ The lines of causes, without the numbers that depend on the swarms.
   >   [ "$sizes" = 'nodes:3 nodes:4 nodes:5' ] || echo "${topic##*/} $sizes"
   > done
   absent-for-every-leader.json nodes:3
+  acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
   commands-while-deposed.json nodes:3
   figure-8-on-five.json nodes:5
   followers-down-long.json nodes:3
@@ -74,6 +75,7 @@ The lines of causes, without the numbers that depend on the swarms.
   transfer-interrupted.json nodes:3
   transfer-to-absent.json nodes:3
   trial.json nodes:3
+  unsynced.json nodes:3 nodes:1 nodes:5
   $ slow; raftsim run ../scenarios/test ../scenarios/test/attacks --seeds 1..15 --strict -q
   * runs as expected (*) (glob)
 

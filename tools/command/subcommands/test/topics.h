@@ -33,9 +33,9 @@ enum test_sight {
 };
 
 /* The shipped scenario test/NAME.json. The floor has its seeds 1 to 3, which
- * draw 3, 4 and 5 nodes; 1 to 6 if it is dense; or seed 1 alone if it has a
- * fixed size. The floor must not grow, because scripts name its size in --runs.
- * So a new scenario takes the place of another one's seed. */
+ * draw three sizes of cluster; 1 to 6 if it is dense; or seed 1 alone if it has
+ * a fixed size. The floor must not grow, because scripts name its size in
+ * --runs. So a new scenario takes the place of another one's seed. */
 struct test_scenario {
     const char *name;
     uint32_t needs;     /* It needs these SIM_FEATURE_... beyond its topic's. */
