@@ -334,6 +334,19 @@ def map_sees_what_is_appended() -> object:
 
 
 @probe
+def map_is_made_writable_later() -> object:
+    file = new_file("protected_map", b"abcd")
+    function = ctypes.CDLL(None).mmap
+    function.restype = ctypes.c_void_p
+    start = function(None, 4, mmap.PROT_READ, mmap.MAP_SHARED, file, 0)
+    address = ctypes.c_void_p(start)
+    os.pwrite(file, b"1", 0)
+    result = call("mprotect", address, 4, mmap.PROT_READ | mmap.PROT_WRITE)
+    ctypes.memmove(start + 1, b"2", 1)
+    return result, ctypes.string_at(address, 4), os.pread(file, 9, 0)
+
+
+@probe
 def map_needs_access() -> object:
     new_file("forbidden_map", b"a")
     return [attempt(lambda: mmap.mmap(os.open("forbidden_map", flags), 1)[:])

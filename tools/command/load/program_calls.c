@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/base/hex.h"
 #include "sim/base/memory.h"
-#include "sim/base/numbers.h"
 #include "tools/command/load/program_internal.h"
 
 /* Time stands still within a step, so a program that makes more calls than this
@@ -46,11 +46,8 @@ static const char *read_bytes(const char *at, uint8_t *bytes, size_t *size)
     if (*at++ != '"') {
         return NULL;
     }
-    for (int high;
-         (high = sim_hex_digit(at[0])) >= 0 && sim_hex_digit(at[1]) >= 0;
-         at += 2) {
-        bytes[(*size)++] = (uint8_t)(high * 16 + sim_hex_digit(at[1]));
-    }
+    *size = sim_hex_read(at, bytes);
+    at += 2 * *size;
     return *at == '"' ? at + 1 : NULL;
 }
 

@@ -308,7 +308,9 @@ bool program_child_ask(struct program_child *child, const char *text,
 {
     child->states_error = false;
     child->place[0] = '\0';
-    read_answer(child);
+    if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
+        read_answer(child);
+    }
     if (child->size > child->answered) {
         char *stray = child->text + child->answered;
         child->text[child->size] = '\0';

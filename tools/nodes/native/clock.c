@@ -154,8 +154,13 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
     return 0;
 }
 
+/* In Go, only the runtime sleeps by this call. */
 HANDLER(call_nanosleep, const struct timespec *span)
 {
+    if (life.is_go && !clock_is_wrong(span) && clock_ns_of(span) < NS_PER_MS) {
+        threads_nap(clock_after_ns(span));
+        return 0;
+    }
     return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);
 }
 

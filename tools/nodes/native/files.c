@@ -62,7 +62,7 @@ static long write_file(struct description *file, const void *data, size_t size)
     }
     long result = machine_call("write", "ib", file->number, data, size);
     if (result > 0) {
-        memory_note_change(file, -1, (size_t)result);
+        memory_note_change(file, -1, data, (size_t)result);
     }
     return result;
 }
@@ -266,7 +266,7 @@ static long write_at(struct description *file, const void *data, size_t size,
     file->n_references++;
     result = machine_call("pwrite", "ibn", file->number, data, size, offset);
     if (result > 0) {
-        memory_note_change(file, offset, (size_t)result);
+        memory_note_change(file, offset, data, (size_t)result);
     }
     description_release(file);
     return result;
@@ -330,7 +330,7 @@ long files_truncate(struct description *file, long size)
     memory_write_back();
     long error = machine_call("truncate", "in", file->number, size);
     if (error == 0) {
-        memory_note_change(file, size, 0);
+        memory_note_change(file, size, NULL, 0);
     }
     return error;
 }
@@ -366,7 +366,7 @@ HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
     memory_write_back();
     long error = machine_call("allocate", "in", file->number, offset + size);
     if (error == 0 && files_stat(file->number, "", &status) == 0) {
-        memory_note_change(file, status.st_size, 0);
+        memory_note_change(file, status.st_size, NULL, 0);
     }
     return error;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/hex.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/descriptors.h"
@@ -108,25 +109,15 @@ long reply_next_int(void)
     return take_int();
 }
 
-static int digit_of(char digit)
-{
-    int value = digit <= '9' ? digit - '0' : digit - 'a' + 10;
-    assert(value >= 0);
-    assert(value < 16);
-    return value;
-}
-
 const char *machine_data(size_t *size)
 {
     char *data = machine.rest;
     skip(',');
     skip('"');
-    char *at = machine.rest;
-    for (*size = 0; *at != '"'; at += 2) {
-        data[(*size)++] = (char)(digit_of(at[0]) << 4 | digit_of(at[1]));
-    }
+    *size = sim_hex_read(machine.rest, (uint8_t *)data);
+    machine.rest += 2 * *size;
+    skip('"');
     data[*size] = '\0';
-    machine.rest = at + 1;
     return data;
 }
 

@@ -24,6 +24,6 @@ void memory_write_back(void);
 /* Brings the maps of a file up to date after a write. An `offset` of -1 is just
  * before its position. A `size` of 0 means that it was truncated there. */
 void memory_note_change(const struct description *file, long offset,
-                        size_t size);
+                        const void *data, size_t size);
 
 #endif

@@ -35,7 +35,7 @@ static const struct help_line keys[] = {
     {"environment",
      "An object with environment variables. From your own environment, the "
      "program gets only `LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the node's "
-     "number."},
+     "number, and `GOGC` is 400 unless you set it."},
     {"files",
      "An object with the path and the text of each file, such as a "
      "configuration. These files are on each node's disk before its first "
