@@ -31,6 +31,7 @@ const char *sim_state_change_name(enum sim_state_change_kind kind)
         [SIM_STATE_CHANGE_APPLY] = "apply",
         [SIM_STATE_CHANGE_SEND] = "send",
         [SIM_STATE_CHANGE_RAISE] = "raise",
+        [SIM_STATE_CHANGE_ANSWER] = "answer",
     };
     return names[kind];
 }
@@ -99,6 +100,7 @@ static bool did(const struct sim_recorder *rec, uint32_t record,
         return change->value > 0;
     case SIM_STATE_CHANGE_SEND:
     case SIM_STATE_CHANGE_RAISE:
+    case SIM_STATE_CHANGE_ANSWER:
     case SIM_STATE_CHANGE_KINDS:
         break;
     }
@@ -483,5 +485,59 @@ void sim_why_blame(const struct sim_recorder *rec,
             ? violation->property == SIM_PROGRESS
             : rec->check != SIM_CHECK_COUNT || !blame->led_there) {
         add_last_steps(rec, blame);
+    }
+}
+
+/* --- the harm ------------------------------------------------------------- */
+
+static void blame_change(const struct sim_recorder *rec, uint32_t record,
+                         struct sim_state_change change,
+                         struct sim_blame *blame)
+{
+    *blame = (struct sim_blame){.led_there = true,
+                                .node = sim_rec_get(rec, record)->node,
+                                .step = sim_rec_get(rec, record)->step,
+                                .changes = {change},
+                                .n_changes = 1};
+    place_changes(rec, record, blame);
+}
+
+static void blame_answer(const struct sim_recorder *rec,
+                         const struct rec_result *result,
+                         struct sim_blame *blame)
+{
+    const struct rec_result *first = result;
+    while (first > rec->results && first[-1].record == result->record) {
+        first--;
+    }
+    blame_change(rec, result->record,
+                 (struct sim_state_change){SIM_STATE_CHANGE_ANSWER,
+                                           (uint64_t)(result - first)},
+                 blame);
+    blame->from_step = blame->step;
+    blame->client = result->client;
+    blame->is_read = result->is_read;
+}
+
+void sim_why_blame_harm(const struct sim_recorder *rec,
+                        const struct sim_evidence *evidence,
+                        const struct sim_clients *clients,
+                        struct sim_blame *blame)
+{
+    if (!blame->led_there && rec->failed != REC_NONE &&
+        (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER ||
+         rec->check == SIM_CHECK_RESTORED_OUT_OF_RANGE)) {
+        /* Both checks show the wrong index, and then the last right one. */
+        uint64_t index = evidence->exhibits[0].position.index;
+        blame_change(rec, rec->failed,
+                     (struct sim_state_change){SIM_STATE_CHANGE_APPLY, index},
+                     blame);
+        blame->is_early = index > evidence->exhibits[1].position.index;
+    } else if (blame->node == SIM_NONE &&
+               rec->check == SIM_CHECK_NO_VALID_ORDER) {
+        const struct rec_result *result = why__find_wrong_answer(rec, clients);
+        if (result != NULL) {
+            blame_answer(rec, result, blame);
+        }
     }
 }

@@ -18,12 +18,15 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_APPLY,
     SIM_STATE_CHANGE_SEND,
     SIM_STATE_CHANGE_RAISE,
+    /* A wrong answer only shows a failure. Its statement may be right. */
+    SIM_STATE_CHANGE_ANSWER,
     SIM_STATE_CHANGE_KINDS
 };
 
 /* A state change is something that a node did. The value is the new term, vote,
  * role, commit index or snapshot index; the first index that it appended,
- * deleted or applied; or the position of a message among those of its step. */
+ * deleted or applied; or the position of a message, or of a service's answer,
+ * among those of its step. */
 struct sim_state_change {
     enum sim_state_change_kind kind;
     uint64_t value;
@@ -56,6 +59,11 @@ struct sim_blame {
     uint64_t until_step;  /* A save that they began may take until this step. */
     bool was_lost;   /* They were right, but the restart in `step` lost them. */
     bool kept_files; /* That crash has lost nothing that was written. */
+    /* The node applied an index too early, so if it did that twice, the first
+     * statement counts, and not the last one. */
+    bool is_early;
+    uint32_t client; /* This client got the answer, */
+    bool is_read;    /* to a read or to a write. */
 
     /* If the node has counted a majority that it did not have, and its last
      * message was an unreadable one from a node that is not part of it: where
@@ -92,5 +100,12 @@ void sim_why_blame(const struct sim_recorder *rec,
                    const struct sim_why_story *story,
                    const struct sim_violation *violation,
                    struct sim_blame *blame);
+
+/* If that has traced the violation to no step, takes the step that did the
+ * harm: it applied out of order, or its service gave the wrong answer. */
+void sim_why_blame_harm(const struct sim_recorder *rec,
+                        const struct sim_evidence *evidence,
+                        const struct sim_clients *clients,
+                        struct sim_blame *blame);
 
 #endif

@@ -85,6 +85,11 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
     const struct sim_result *result = &simulation->result;
     sim_why_blame(simulation->cluster->recorder, story,
                   result->violated ? &result->violation : NULL, blame);
+    if (result->violated) {
+        sim_why_blame_harm(simulation->cluster->recorder,
+                           sim_checker_evidence(simulation->cluster->checker),
+                           simulation->clients, blame);
+    }
     if (result->violated && result->violation.property == SIM_PROGRESS) {
         struct sim_question question;
         struct sim_diagnosis causes;

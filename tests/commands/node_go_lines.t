@@ -113,6 +113,11 @@ A follower obeys a deposed leader. It installs an older snapshot, and the idle t
   $ wrong replication.go 's/installsOld && image.Cut >= r.Cut/image.Cut < r.Cut/'; blamed snapshots
   r.Cut, r.CutEpoch, r.image = index, epoch, image
 
+Each entry gets a goroutine of its own, so they overtake each other on applyCh.
+
+  $ wrong raft.go 's/^\t\tif applyCh <- message; /\t\tgo func() { applyCh <- message }()\n\t\tif /'; blamed churn
+  go func() { applyCh <- message }()
+
 A follower clears its vote whenever it hears from the leader.
 
   $ wrong replication.go 's/^\tr.role, r.heard = .*/&\n\tr.Choice = nobody/'; blamed churn

@@ -7,10 +7,11 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   $ cp ../tests/python/*_raft.py ../tests/python/store.py ../tests/python/compacting.py .
   $ run() { raftsim run "$@" --node "${node:-./store.py}" 2>&1 | unnamed; }
   $ explain() {
-  >   raftsim explain "${1:-deposed.json}" "${@:2}" --node "${node:-./store.py}" 2>&1 | unwrap >story
+  >   raftsim explain "${1:-deposed.json}" "${@:2}" --node "${node:-./store.py}" 2>&1 | tee told | unwrap >story
   >   pick -o 'The rule [^.(]*' <story
   > }
   $ says() { pick -o "$1" <story | sed 's/[0-9][0-9]*/N/g' | sort -u; }
+  $ places() { says 'answers the [a-z]* of client [0-9]+\. [^:]*'; sed -En 's/^ +> +[0-9]+ +//p' told; }
   $ mistake() { # SED...
   >   sed -i "$@" store.py; refused run "${scenario:-calm.json}" | sed -n "s/^raftsim: --node '[^']*': //p"
   > }
@@ -38,6 +39,10 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   The rule A leader answers a read only after a majority has confirmed that it still leads
   $ says 'answers the read of client [0-9]+ with [a-z0-9 ]*, as leader [^;]*, though [0-9] has won term [0-9]' | sed 's/no value/vN/'
   answers the read of client N with vN, as leader in term N (committed N), though N has won term N
+  $ places
+  answers the read of client N. The defect may be elsewhere, but its code last wrote to a local socket here
+  with connection, connection.makefile("rwb") as file:
+  return {"value": self.look_up(key)}
 
 ## A server that reads by lease says so, and its clocks then stay together
 
@@ -73,10 +78,15 @@ A lease that lasts too long is still found.
   $ DEFECT=long_lease node=./leasing.py explain
   The rule A lease has to end before another node can be elected
 
-## A read at a follower
+## A read at a follower, which the glue calls directly
 
+  $ sed -i 's/Client(self.clients).call(\[key\])/self.raft.execute(key)/' store.py
   $ DEFECT=follower_read explain
   The rule A follower answers a read only after it has asked the leader how far it has to apply the log for that
+  $ places; grep -B1 '^ *> ' told | pick -o 'follower_read'
+  answers the read of client N. The defect may be elsewhere, but its code last returned here
+  return {"value": self.look_up(key)}
+  follower_read
 
 ## A dirty read
 
@@ -91,6 +101,9 @@ A lease that lasts too long is still found.
   The rule A server answers a write with OK only after its entry is committed
   $ says 'answers the write of client [0-9]+ with OK[^;]*; [^,]*, which is never committed'
   answers the write of client N with OK, as leader in term N (committed N); vN is entry N of term N, which is never committed
+  $ places | sed 2d
+  answers the write of client N. The defect may be elsewhere, but its code last wrote to a local socket here
+  return {"ok": True} if is_done else {"error": "failed"}
 
 ## Without read(), reads may be stale, and a lost write is still found
 
@@ -295,9 +308,9 @@ After many right values, that is the server's defect.
   $ mkdir store; cp ../tests/nodes/go/go.mod ../tests/nodes/go/raft/*.go store
   $ cat >store/store.go <<'END'
   > package raft
-  > import ("errors"; "os"; "raftsim"; "strings"; "time")
+  > import ("errors"; "os"; "strings"; "time")
   > func (s *Server) commitCommand(command string) error {
-  >     if !s.Submit(command) { return raftsim.ErrRefused }
+  >     if !s.Submit(command) { return errRefused }
   >     index, term := len(s.log)-1, s.term
   >     for i := 0; i < 30 && s.commit < index; i++ { time.Sleep(10 * time.Millisecond) }
   >     if s.commit < index || s.term != term { return errors.New("failed") }
@@ -317,10 +330,13 @@ After many right values, that is the server's defect.
   > END
   $ sed -i -e 's/Propose: s.Submit/Put: s.put, Get: s.get/; s/s.log\[i\].Command/valueOf(&)/' \
   >   -e 's/uint64(index), command)/uint64(index), valueOf(command))/' \
-  >   -e 's/Options{/&Features: []string{"put", "get"}, /' store/raftsim.go
+  >   -e '$a var errRefused = raftsim.ErrRefused' -e 's/Options{/&Features: []string{"put", "get"}, /' store/raftsim.go
   $ raftsim build-go store -o go-store 2>&1 | without_build_notices
   $ node=./go-store run deposed.json | pick -o 'by its service|^AS EXP.*'
   by its service
   AS EXPECTED
   $ node='./go-store stale' explain
   The rule A leader answers a read only after a majority has confirmed that it still leads
+  $ places
+  answers the read of client N. The defect may be elsewhere, but its code last returned here
+  if strings.HasPrefix(s.log[i].Command, key+"=") { return valueOf(s.log[i].Command), nil }

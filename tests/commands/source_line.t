@@ -257,6 +257,12 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ causes '[{}, dict(first_rule="own_term_commits", diagnosis=at(1))]'
   FAILED: 1 cause
 
+The place of an answer does not join findings, because any defect may show there.
+
+  $ answered='{"led_there": True, "statement": dict(at(1)["statement"], what="answer")}'
+  $ causes "[dict(diagnosis=at(1)), dict(stall('no_takeover', 1), diagnosis=$answered)]"
+  FAILED: 2 cause
+
 A Raft that stalls as often without a lasting fault has shown no lack of fault tolerance.
 
   $ causes '[stall("not_recovered_in_time", 5), stall("minority_not_tolerated", 3)]'

@@ -69,6 +69,7 @@ static char *describe(const struct diagnosis *diagnosis)
         add_place(&text, sim_state_change_name(statement->kind),
                   &statement->place);
     }
+    add_place(&text, "earlier", &statement->earlier);
     add_place(&text, "decision", &statement->decision);
     add_place(&text, "reply", &statement->reply);
     add_place(&text, "decision", &statement->reply_decision);
@@ -217,6 +218,59 @@ Test(diagnosis, the_statement_is_the_one_that_made_the_change)
          {{4, .items = TELLS("raise", "KeyError", 0, 11)},
           {5, .items = DID("vote", 2, 10)}},
          "vote 10"},
+    };
+    EXPECT_ROWS(rows);
+}
+
+Test(diagnosis, an_apply_out_of_order)
+{
+    static const struct sim_blame late = {
+        BLAMES(1, {SIM_STATE_CHANGE_APPLY, 5})};
+    static const struct sim_blame early = {
+        BLAMES(1, {SIM_STATE_CHANGE_APPLY, 5}), .is_early = true};
+    static const struct row rows[] = {
+        {"another line has overtaken it",
+         &late,
+         {{4, .items = DID("apply", 5, 10) DID("apply", 9, 20)},
+          {5, .items = DID("apply", 5, 11)}},
+         "apply 11, earlier 20"},
+        {"one line does both",
+         &late,
+         {{5, .items = DID("apply", 9, 10) DID("apply", 5, 10)}},
+         "apply 10"},
+        {"it comes too early, and again in its turn",
+         &early,
+         {{5, .items =
+                  DID("apply", 5, 20) DID("apply", 4, 10) DID("apply", 5, 10)}},
+         "apply 20"},
+    };
+    EXPECT_ROWS(rows);
+}
+
+Test(diagnosis, the_answer_of_a_service)
+{
+    static const struct sim_blame read = {
+        BLAMES(1, {SIM_STATE_CHANGE_ANSWER, 0})};
+#define ANSWERS DID("answer", 0, 10)
+#define REPLIES DID("return", 0, 30) DID("send", 1, 20)
+    static const struct row rows[] = {
+        {"a call has returned it", &read, {{5, .items = ANSWERS}}, "answer 10"},
+        {"a server has replied",
+         &read,
+         {{5, .items = DID("send", 1, 19) REPLIES ANSWERS DID("send", 1, 21)}},
+         "answer 20, earlier 30"},
+        {"the reply may be that of another answer",
+         &read,
+         {{5, .items = REPLIES ANSWERS DID("answer", 1, 11)}},
+         "answer 10"},
+        {"a send to another node",
+         &read,
+         {{5, .items = DID("send", 2, 20) ANSWERS}},
+         "answer 10"},
+        {"it has no line",
+         &read,
+         {{5, .items = ITEM("answer", "'value':0,", "")}},
+         ""},
     };
     EXPECT_ROWS(rows);
 }

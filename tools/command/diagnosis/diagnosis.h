@@ -31,6 +31,8 @@ struct diagnosis_statement {
     uint64_t step; /* It ran in this step. */
     bool was_lost; /* Its change was right, but a restart has lost it. */
     struct diagnosis_place decision; /* It relied on this answer last. */
+    /* The apply before its own, or the return before its answer, was here. */
+    struct diagnosis_place earlier;
     /* It has miscounted this reply, whose sender relied on that answer. */
     struct diagnosis_place reply, reply_decision;
     /* A lost change went to the disk and back at these places. */

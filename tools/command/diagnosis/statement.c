@@ -53,16 +53,16 @@ static bool is_change(const struct watched_item *item,
     return item->value == change->value || (may_differ && !is_earlier);
 }
 
-/* Returns the last item that is the change, in the node's steps in that range.
- */
+/* Returns the last item that is the change, or else the first one, in the
+ * node's steps in that range. */
 static const struct watched_item *
 find_change(const struct watched_steps *watched, uint32_t node,
             uint64_t from_step, uint64_t until_step,
-            const struct sim_state_change *change)
+            const struct sim_state_change *change, bool takes_first)
 {
     const struct watched_item *found = NULL;
-    for (const struct watched_item *at = watched->items; at != watched->end;
-         at++) {
+    for (const struct watched_item *at = watched->items;
+         at != watched->end && (found == NULL || !takes_first); at++) {
         uint64_t step = at->step.number;
         if (at->step.node == node && step >= from_step && step <= until_step &&
             is_change(at, change, step < until_step)) {
@@ -256,6 +256,80 @@ static void add_reply(const struct search *search)
     }
 }
 
+/* Adds the node's previous apply if it was at another line, because two threads
+ * may have raced. */
+static void add_earlier_apply(const struct search *search,
+                              const struct watched_item *apply)
+{
+    const struct watched_item *found = NULL;
+    for (const struct watched_item *at = search->watched->items;
+         at != apply && apply->what == SIM_STATE_CHANGE_APPLY; at++) {
+        if (at->what == apply->what && at->step.node == apply->step.node) {
+            found = at;
+        }
+    }
+    if (has_line(found) &&
+        !diagnosis_is_same_line(&found->place, &apply->place, 0)) {
+        search->diagnosis->statement.earlier = place_of(
+            search->diagnosis, found,
+            sim_format("Before that, it applied index %" PRIu64 " here",
+                       found->value));
+    }
+}
+
+/* --- a service's answer --------------------------------------------------- */
+
+/* Returns the last send of the node to itself before the answer. If the glue is
+ * a client of the node's own port, that is the server's reply. Returns NULL if
+ * the step has other answers, because the send may then be one of theirs. */
+static const struct watched_item *
+find_own_reply(const struct watched_item *answer)
+{
+    const struct watched_item *found = NULL;
+    const struct watched_item *at = answer;
+    while (at[-1].what != WATCHED_STEP) {
+        at--;
+    }
+    for (; at->what != WATCHED_STEP; at++) {
+        if (at->what == answer->what && at != answer) {
+            return NULL;
+        }
+        if (at->what == SIM_STATE_CHANGE_SEND && at->value == at->step.node &&
+            at->message == UINT64_MAX && at < answer) {
+            found = at;
+        }
+    }
+    return found;
+}
+
+static void set_answer(const struct search *search,
+                       const struct watched_item *answer)
+{
+    struct diagnosis *diagnosis = search->diagnosis;
+    const struct watched_item *reply = find_own_reply(answer);
+    const struct watched_item *found = has_line(reply) ? reply : answer;
+    if (!has_line(found)) {
+        return;
+    }
+    char *text = sim_format(
+        "In step %" PRIu64 ", node %" PRIu32
+        " answers the %s of client %" PRIu32
+        ". The defect may be elsewhere, but its code last %s here",
+        found->step.number, found->step.node,
+        search->blame->is_read ? "read" : "write", search->blame->client,
+        found == reply ? "wrote to a local socket" : "returned");
+    diagnosis->statement = (struct diagnosis_statement){
+        diagnosis__place(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
+                         LINES_AFTER),
+        SIM_STATE_CHANGE_ANSWER, .step = found->step.number};
+    free(text);
+    if (found[-1].what == WATCHED_RETURN && has_line(found - 1)) {
+        diagnosis->statement.earlier = diagnosis__place(
+            &diagnosis->memory, found - 1,
+            "Before that, its thread returned here", LINES_OF_DECISION, 0);
+    }
+}
+
 /* --- the whole ------------------------------------------------------------ */
 
 /* Returns the item in which the node has cleared `blame->voted` within its
@@ -306,7 +380,8 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
          at != watched->end && found == NULL; at++) {
         uint64_t last = watched->end[-1].step.number;
         if (at->what == WATCHED_STEP && at->step.number == last) {
-            found = find_change(watched, at->step.node, last, last, &raising);
+            found = find_change(watched, at->step.node, last, last, &raising,
+                                false);
         }
     }
     if (has_line(found)) {
@@ -342,7 +417,11 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     for (size_t i = 0; i < blame->n_changes; i++) {
         const struct sim_state_change *change = &blame->changes[i];
         found = find_change(watched, blame->node, blame->from_step,
-                            blame->change_step, change);
+                            blame->change_step, change, blame->is_early);
+        if (found != NULL && change->kind == SIM_STATE_CHANGE_ANSWER) {
+            set_answer(&search, found);
+            return;
+        }
         if (!has_line(found)) {
             continue;
         }
@@ -353,6 +432,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         } else {
             diagnosis->statement.decision = find_decision(diagnosis, found);
             add_reply(&search);
+            add_earlier_apply(&search, found);
         }
         return;
     }

@@ -19,7 +19,7 @@ import { make } from "view/dom";
  * As in `raftsim help explain`.
  *
  * @typedef {Object} Diagnosis
- * @property {Decided & {reply?: Decided, write?: Place, read?: Place}} [statement]
+ * @property {Decided & {what?: string, earlier?: Place, reply?: Decided, write?: Place, read?: Place}} [statement]
  * @property {Thread[]} [threads]
  * @property {{node: number, lines: string[]}[]} [printed]
  */
@@ -112,10 +112,11 @@ export function statementOf(diagnosis) {
   if (statement === undefined) {
     return "";
   }
-  const { decision, reply, write, read } = statement;
-  const others = [decision, reply, reply?.decision, write, read].flatMap(
+  const { what, earlier, decision, reply, write, read } = statement;
+  const others = [earlier, decision, reply, reply?.decision, write, read].flatMap(
     (place) => place === undefined ? [] : [placeOf(place.text, place, "related")]);
-  return make("div", placeOf(statement.text, statement, "guilty"), ...others);
+  const look = what === "answer" ? "related" : "guilty";
+  return make("div", placeOf(statement.text, statement, look), ...others);
 }
 
 /**

@@ -65,8 +65,11 @@ static void print_briefly(const struct test_finding *cause, bool has_sentence,
         print_sentence(cause, out);
     }
     if (place != NULL) {
-        fprintf(out, "%*sAt %s:%" PRIu64 "\n", INDENT, "", place->frames->file,
-                place->frames->line);
+        fprintf(out, "%*s%s %s:%" PRIu64 "\n", INDENT, "",
+                example->diagnosis.statement.kind == SIM_STATE_CHANGE_ANSWER
+                    ? "Answered at"
+                    : "At",
+                place->frames->file, place->frames->line);
     }
     if (example->run.saved != NULL) {
         fprintf(out, "%*sSaved in %s\n", INDENT, "",

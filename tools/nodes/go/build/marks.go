@@ -35,7 +35,7 @@ func (s *source) withMarks(inserts map[token.Pos]string) map[token.Pos]string {
 		case *ast.BlockStmt:
 			if function := handlers[n]; function != nil {
 				m.markHandler(function, n)
-				m.markDecisions(function, n)
+				m.markResults(function, n)
 			}
 			m.markList(n.List)
 		case *ast.CaseClause:
@@ -204,14 +204,17 @@ func isLocking(statement ast.Stmt) bool {
 	return false
 }
 
-// markDecisions marks each return of a function whose result is one bool.
-func (m *marker) markDecisions(function *ast.FuncType, body *ast.BlockStmt) {
-	if function.Results.NumFields() != 1 || fmt.Sprint(function.Results.List[0].Type) != "bool" {
+// markResults marks each return of a function that has a result. One bool is a decision.
+func (m *marker) markResults(function *ast.FuncType, body *ast.BlockStmt) {
+	mark := "Gives"
+	if count := function.Results.NumFields(); count == 0 {
 		return
+	} else if count == 1 && fmt.Sprint(function.Results.List[0].Type) == "bool" {
+		mark = "Decides"
 	}
 	ast.Inspect(body, func(n ast.Node) bool {
 		if _, is := n.(*ast.ReturnStmt); is {
-			m.before[n.Pos()] += fmt.Sprintf("raftsimWatch.Decides(%d); ", m.line(n.Pos()))
+			m.before[n.Pos()] += fmt.Sprintf("raftsimWatch.%s(%d); ", mark, m.line(n.Pos()))
 		}
 		_, isFunction := n.(*ast.FuncLit)
 		return !isFunction

@@ -208,6 +208,7 @@ class Life:
         if pipe.is_watched:
             self.watch = self.watch or Watch(self.observer)
             self.watch.begin()
+            self.service.after_ok = self.watch.note_answer
         elif self.watch is not None:
             self.watch.end()
 

@@ -6,6 +6,7 @@ unknown, because a wrong answer would accuse the Raft.
 
 import reprlib
 import sys
+from collections.abc import Callable
 from typing import Any
 
 from . import methods, problems
@@ -60,6 +61,7 @@ class Service:
         self.proposals, self.node = proposals, proposals.node
         self.results: list[Json] = []
         self.is_compacting = False
+        self.after_ok: Callable[[], None] = lambda: None
 
     def take(self, event: Json) -> None:
         """Takes the input "write", "read" or "snapshot"."""
@@ -101,6 +103,8 @@ class Service:
 
     def add(self, event: Json, result: Json) -> None:
         self.results.append({"id": event["id"], **result})
+        if result["outcome"] == "ok":
+            self.after_ok()
 
     def report(self, answer: Json) -> None:
         if self.results:

@@ -9,9 +9,10 @@ cycle of references: its sockets would be closed later.
 
 import dis
 import errno
+import functools
 import os
 import sys
-from types import FrameType
+from types import CodeType, FrameType
 from typing import Any, NamedTuple
 
 from . import waits
@@ -21,7 +22,7 @@ from .observer import Observer, common_length, role_named
 from .patching import is_library
 from .paths import Named, paths
 from .pipe import Json
-from .places import Place, exception_item, is_of_raft, outwards, places_of, stack_of
+from .places import GLUE, Place, exception_item, is_of_raft, outwards, places_of, stack_of
 from .scheduler import scheduler
 
 ROLES = "follower", "pre-candidate", "candidate", "leader"
@@ -66,6 +67,16 @@ def is_library_class(kind: type) -> bool:
     return path is not None and is_library(path)
 
 
+@functools.cache
+def lines_of_with(code: CodeType) -> set[int | None]:
+    return {each.positions and each.positions.lineno
+            for each in dis.get_instructions(code) if each.opname == "WITH_EXCEPT_START"}
+
+
+def operation_of(frame: FrameType) -> str:
+    return dis.opname[frame.f_code.co_code[frame.f_lasti]]
+
+
 class Watch:
     def __init__(self, observer: Observer) -> None:
         self.observer = observer
@@ -74,6 +85,12 @@ class Watch:
         self.places: list[Place] = []  # of the statement that runs
         # By the id of a frame: the id and the item of the exception that is in it.
         self.raised: dict[int, tuple[int, Json]] = {}
+        # By the id of a frame: its last line that is not a `with`. A return from within
+        # that block ends at the line of the `with`.
+        self.lines: dict[int, int] = {}
+        # By the id of a thread: its last return in this step, and whether to the glue.
+        self.returns: dict[int, tuple[list[Place], bool]] = {}
+        self.n_answers = 0
 
     def begin(self) -> None:
         """Begins before the next thread runs, unless it has begun."""
@@ -85,15 +102,27 @@ class Watch:
         """Each thread stops tracing at its next event."""
         scheduler.on_resume = machine.on_call = None
         self.raised.clear()
+        self.lines.clear()
 
     def report(self) -> list[Json]:
         self.look()
         items, self.items = self.items[:MAX_ITEMS], []
+        self.returns, self.n_answers = {}, 0
         return items + waits.report()
 
     def note_send(self, node: int) -> None:
         self.look()
+        last = self.returns.get(id(scheduler.current))
+        if node == self.observer.node.me and last is not None:
+            self.items.append({"what": "return", "stack": stack_of(last[0])})
         self.add("send", node)
+
+    def note_answer(self) -> None:
+        if scheduler.on_resume is not None:
+            places, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
+            self.items.append({"what": "answer", "value": self.n_answers,
+                               "stack": stack_of(places if is_to_glue else [])})
+            self.n_answers += 1
 
     def note_call(self, call: Call, result: int) -> None:
         if scheduler.current is scheduler.observer:
@@ -171,8 +200,10 @@ class Watch:
         if scheduler.current is scheduler.observer or not is_of_raft(frame):
             return None
         self.look()
-        if event == "return" and type(argument) is bool:
-            self.note_decision(frame)
+        if event == "line" and frame.f_lineno not in lines_of_with(frame.f_code):
+            self.lines[id(frame)] = frame.f_lineno
+        elif event == "return":
+            self.note_return(frame, argument)
         self.places = places_of(frame.f_back if event == "return" else frame)
         if event == "exception":
             self.note_exception(frame, argument[1], argument[2])
@@ -180,10 +211,21 @@ class Watch:
             self.follow_exception(frame, event)
         return self.trace
 
-    def note_decision(self, frame: FrameType) -> None:
-        """A loop may ask often, so only the last answer at each place is kept."""
-        if not frame.f_code.co_name.startswith("<"):
-            item = {"what": "decide", "stack": stack_of(places_of(frame))}
+    def note_return(self, frame: FrameType, value: Any) -> None:
+        code, caller = frame.f_code, frame.f_back
+        line = self.lines.pop(id(frame), frame.f_lineno)
+        if code.co_name.startswith("<"):
+            return
+        places = places_of(frame)
+        if frame.f_lineno in lines_of_with(code):
+            places[0] = code, line
+        if operation_of(frame).startswith("RETURN_"):
+            self.returns[id(scheduler.current)] = places, (
+                caller is not None and caller.f_code.co_filename == GLUE
+                and not is_of_raft(caller))
+        # A loop may ask often, so only the last answer at each place is kept.
+        if type(value) is bool:
+            item = {"what": "decide", "stack": stack_of(places)}
             if item in self.items:
                 self.items.remove(item)
             self.items.append(item)
@@ -202,7 +244,7 @@ class Watch:
     def follow_exception(self, frame: FrameType, event: str) -> None:
         """It was caught if its frame goes on after the handler, or returns a value."""
         error_id, item = self.raised[id(frame)]
-        operation = dis.opname[frame.f_code.co_code[frame.f_lasti]]
+        operation = operation_of(frame)
         # At the exit of a `with`, the line begins before the handler has the exception.
         if operation == ("YIELD_VALUE" if event == "return" else "PUSH_EXC_INFO"):
             return

@@ -226,9 +226,10 @@ func (k *kernel) write(fd int, d *descriptor, data []byte, flags uintptr, to end
 		if receiver == 0 {
 			receiver = d.dialed.node
 		}
-		if watch.Sends(receiver, -1, true); receiver == 0 {
+		if receiver == 0 {
 			receiver = d.caller
 		}
+		watch.Sends(receiver, -1, true)
 		the.step.answer.noteSentTo(receiver)
 	}
 	switch {

@@ -3,6 +3,8 @@ package raftsim
 import (
 	"errors"
 	"fmt"
+
+	"raftsim/watch"
 )
 
 // ErrRefused is for Put, if the write can never take effect. raftsim checks that.
@@ -66,6 +68,8 @@ func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok", Value: value}
 	if err != nil {
 		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
+	} else {
+		watch.Answers()
 	}
 	if errors.Is(err, ErrRefused) {
 		r.Outcome, r.Leader = "refused", n.step.shown.state.Leader

@@ -49,6 +49,13 @@ func Decides(line int) {
 	}
 }
 
+// Gives precedes each return of any other function with a result.
+func Gives(line int) {
+	if on {
+		gives(line)
+	}
+}
+
 // Locked follows a call of Lock, in all steps. The place has the line, the function and the file.
 func Locked(place string) { setLockPlace(place) }
 
@@ -91,9 +98,32 @@ const maxDecisions = 1000
 
 //go:noinline
 func decides(line int) {
+	gives(line)
 	aside(func() {
 		if stack := here(line); len(stack) > 1 && len(items) < maxDecisions {
 			add(Item{What: "decide", Stack: stack})
+		}
+	})
+}
+
+// results has each goroutine's last return, apart from those of the calls in it.
+var results map[uint64][]frame
+
+// A step that returns more often is in a loop, and its answers have no statement.
+const maxReturns = 1 << 16
+
+var nReturns int
+
+//go:noinline
+func gives(line int) {
+	aside(func() {
+		if nReturns++; nReturns > maxReturns {
+			results = nil
+			return
+		}
+		last, stack := results[goroutine()], here(line)
+		if depth := len(stack) - len(last); last == nil || depth <= 0 || stack[depth] != last[0] {
+			results[goroutine()] = stack
 		}
 	})
 }

@@ -27,6 +27,7 @@ var (
 	on      bool // the step is watched, and no peek is under way
 	peeking bool
 	items   []*Item
+	answers int64
 	applyCh unsafe.Pointer
 )
 
@@ -54,7 +55,7 @@ func Begin() {
 	on = true
 	aside(func() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
-		handlers = map[uint64]*handler{}
+		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
 		look(noStatement)
 	})
 }
@@ -86,6 +87,15 @@ func Sends(to, position int, mayReply bool) {
 			item.Stack = h.stack
 			delete(handlers, goroutine())
 		}
+	})
+}
+
+// Answers notes that the goroutine's Put or Get has succeeded.
+func Answers() {
+	aside(func() {
+		// Without a stack, End would leave the item out.
+		add(Item{What: "answer", Value: answers, Stack: append([]frame{}, results[goroutine()]...)})
+		answers++
 	})
 }
 
