@@ -23,9 +23,15 @@ void sim_handover_begin(struct sim_handover *handover,
 bool sim_handover_look(struct sim_handover *handover,
                        const struct sim_cluster *cluster)
 {
-    uint32_t leader = cluster->leader;
-    if (handover->until_us == 0 || leader == SIM_NONE ||
-        cluster->machines[leader].view.hard_state.term <= handover->term) {
+    if (handover->until_us == 0) {
+        return false;
+    }
+    uint32_t leader = sim_cluster_aim(cluster).leader;
+    if (leader == SIM_NONE ||
+        (cluster->traits.hides_role
+             ? leader == handover->from
+             : cluster->machines[leader].view.hard_state.term <=
+                   handover->term)) {
         return false;
     }
     bool requested = handover->to != SIM_NONE ? leader == handover->to
@@ -33,4 +39,11 @@ bool sim_handover_look(struct sim_handover *handover,
     bool in_time = cluster->now_us <= handover->until_us;
     handover->until_us = 0;
     return requested && in_time;
+}
+
+bool sim_seems_to_lead(const struct sim_cluster *cluster, uint32_t node)
+{
+    return cluster->traits.hides_role
+               ? sim_cluster_aim(cluster).leader == node
+               : cluster->machines[node].view.role == SIM_LEADER;
 }

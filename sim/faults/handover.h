@@ -22,4 +22,8 @@ void sim_handover_begin(struct sim_handover *handover,
 bool sim_handover_look(struct sim_handover *handover,
                        const struct sim_cluster *cluster);
 
+/* Returns whether the node shows that it leads, or if it hides its role,
+ * whether faults aim at it. */
+bool sim_seems_to_lead(const struct sim_cluster *cluster, uint32_t node);
+
 #endif

@@ -1,5 +1,6 @@
 /* Clean stops: a leader hands over before its machine goes down (dissertation,
  * 3.10). */
+#include "sim/faults/handover.h"
 #include "sim/faults/injector_internal.h"
 
 /* Clients and the operator use other tags. */
@@ -8,8 +9,7 @@
 /* Asks a leader to transfer its leadership, and returns whether it accepts. */
 static bool hands_over(struct sim_cluster *cluster, uint32_t node)
 {
-    if (!sim_cluster_runs(cluster, node) ||
-        cluster->machines[node].view.role != SIM_LEADER ||
+    if (!sim_cluster_runs(cluster, node) || !sim_seems_to_lead(cluster, node) ||
         !sim_cluster_can(cluster, SIM_FEATURE_TRANSFER)) {
         return false;
     }
@@ -61,7 +61,7 @@ void sim_injector_look(struct sim_injector *injector)
         uint64_t limit_us = injector->leaving[node];
         if (limit_us > 0 &&
             (cluster->now_us >= limit_us || !sim_cluster_runs(cluster, node) ||
-             cluster->machines[node].view.role != SIM_LEADER)) {
+             !sim_seems_to_lead(cluster, node))) {
             injector__stay(injector, node);
             sim_cluster_stop(cluster, node);
         }

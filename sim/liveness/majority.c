@@ -161,6 +161,13 @@ static bool has_pre_vote(const struct sim_cluster *cluster)
            sim_cluster_can(cluster, SIM_FEATURE_PRE_VOTE);
 }
 
+/* Returns whether a majority can be counted. Nodes that hide their log may go
+ * by any members that they have had. */
+static bool knows_members(const struct sim_cluster *cluster)
+{
+    return sim_set_is_empty(&cluster->counts.served.removed);
+}
+
 /* --- while faults come and go --------------------------------------------- */
 
 /* Returns whether a node outside the core may keep that from working. */
@@ -190,7 +197,8 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
 {
     const struct sim_configuration *members = cluster->members;
     struct survey survey = survey_of(cluster, injector, &members->voters);
-    bool works = !sim_configuration_is_joint(members) &&
+    bool works = knows_members(cluster) &&
+                 !sim_configuration_is_joint(members) &&
                  sim_set_is_empty(&members->witnesses) &&
                  sim_set_has_majority(&survey.core, &members->voters);
     for (uint32_t node = 1; works && node <= cluster->n; node++) {
@@ -289,7 +297,7 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
     struct sim_set voters =
         sim_set_union(&members->voters, &members->old_voters);
     struct survey survey = survey_of(cluster, tolerance->injector, &voters);
-    bool works = sim_majority_is_timely(cluster) &&
+    bool works = knows_members(cluster) && sim_majority_is_timely(cluster) &&
                  sim_set_is_empty(&cluster->witnesses) &&
                  !sim_set_is_empty(&survey.core);
     tolerance->serving = survey.core;

@@ -114,6 +114,10 @@ struct sim_claim {
     bool leads, follows; /* Both are false if it has no news of that. */
     uint64_t term;       /* It leads this term, or 0 if it does not say. */
     uint32_t done;       /* Each sim_order that it has carried out has a bit. */
+    /* An order to add or remove this node has ended so, unless it is SIM_NONE.
+     */
+    uint32_t changed;
+    enum sim_outcome outcome;
 };
 
 /* The nodes' own service has answered so much in a run. */
@@ -126,13 +130,15 @@ struct sim_service_counts {
     uint64_t term;
     uint32_t done;          /* It is the sum of those of all claims. */
     struct sim_set removed; /* Orders have asked to remove these nodes. */
+    uint32_t changing; /* The open order adds or removes it, or is SIM_NONE. */
 };
 
 /* What a life begins with, beside the options and the image of create(). */
 struct sim_program_start {
     uint64_t now_us;
-    uint32_t life;    /* The first life is 1. */
-    bool is_upgraded; /* The node has to run its new version. */
+    uint32_t life;       /* The first life is 1. */
+    uint32_t generation; /* Orders have added the node again so often. */
+    bool is_upgraded;    /* The node has to run its new version. */
     const struct sim_configuration *first_members;
     /* These are the options of /raft, without its exceptions. */
     const struct sim_node_options *usual;

@@ -103,6 +103,12 @@ static void remark_storage(const struct sim_cluster *cluster,
                         "no fsync lied, because the program stores its data "
                         "itself");
     }
+    if (scenario->n_members > 0 && cluster->traits.hides_role &&
+        sim_cluster_can(cluster, SIM_FEATURE_MEMBERS)) {
+        sim_remarks_add(remarks, SIM_REMARK_NO_EFFECT, "/members",
+                        "all nodes began as voters, because the program forms "
+                        "its cluster itself");
+    }
     if (scenario->n_initial > 0 && cluster->traits.owns_storage &&
         cluster->traits.refuses_initial_logs) {
         sim_remarks_add(remarks, SIM_REMARK_NO_EFFECT, "/initial",

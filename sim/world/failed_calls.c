@@ -9,6 +9,20 @@
 /* Followers often give one reason, and the leader another. */
 #define MAX_QUOTES 3u
 
+/* Writes that were answered with OK stand in for the entries of /snapshots. */
+static void ask_for_snapshots(struct sim_cluster *cluster)
+{
+    uint64_t every = cluster->scenario->snapshots.every;
+    if (every == 0 || cluster->counts.served.writes % every != 0 ||
+        !sim_cluster_can(cluster, SIM_FEATURE_SNAPSHOTS)) {
+        return;
+    }
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        sim_event_queue_push(cluster->queue, cluster->now_us, SIM_QUEUE_COMPACT,
+                             node, 0);
+    }
+}
+
 void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
                         const struct sim_output *output)
 {
@@ -29,6 +43,7 @@ void cluster__note_call(struct sim_cluster *cluster, uint32_t node,
                                    .kind = SIM_EVENT_COMMITTED,
                                    .node = node,
                                    .index = cluster->counts.served.writes});
+        ask_for_snapshots(cluster);
     }
 }
 

@@ -69,7 +69,10 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
             sim_clock_local_from_virtual(&machine->clock, cluster->now_us),
         .life = machine->lives + 1,
         .is_upgraded = machine->runs_new_version,
-        .first_members = &cluster->initial,
+        .first_members = cluster->traits.hides_role && machine->lives > 0
+                             ? &machine->members
+                             : &cluster->initial,
+        .generation = cluster__generation(cluster, node),
         .usual = &cluster->scenario->raft,
         .snapshot_every = cluster->scenario->snapshots.every,
         .snapshot_keep = cluster->scenario->snapshots.keep,

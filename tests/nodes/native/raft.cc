@@ -39,9 +39,42 @@ Raft::Position Raft::at(uint64_t index) const
     return {index > 0 ? log.at(index - 1).term : 0, index};
 }
 
-bool Raft::is_majority(size_t count) const
+// A change is an entry such as "=124", with a digit for each member.
+uint64_t Raft::last_change() const
 {
-    return 2 * count + (has_defect("even_majority") ? 1 : 0) > size_t(nodes);
+    uint64_t index = log.size();
+    while (index > 0 && log[index - 1].command[0] != '=') {
+        index--;
+    }
+    return index;
+}
+
+std::set<int> Raft::members() const
+{
+    std::set<int> all;
+    uint64_t index = last_change();
+    for (int node = 1; node <= nodes; node++) {
+        if (index == 0 || log[index - 1].command.find(char('0' + node)) !=
+                              std::string::npos) {
+            all.insert(node);
+        }
+    }
+    return all;
+}
+
+bool Raft::is_majority(const std::set<int> &some) const
+{
+    std::set<int> all = members();
+    size_t count = 0;
+    for (int node : some) {
+        count += has_defect("removed_vote") ? 1 : all.count(node);
+    }
+    return 2 * count + (has_defect("even_majority") ? 1 : 0) > all.size();
+}
+
+bool Raft::may_lead() const
+{
+    return members().count(me) > 0 || commit < last_change();
 }
 
 void Raft::see_term(uint64_t seen)
@@ -90,9 +123,12 @@ void Raft::answer(Connection &connection)
         std::ostringstream reply;
         Lock lock(mutex);
         see_term(request.term);
-        bool ok =
-            request.term == term &&
-            (request.call == "vote" ? on_vote(request) : on_append(request));
+        bool ok = request.term == term;
+        if (ok && request.call == "campaign") {
+            campaign();
+        } else if (ok) {
+            ok = request.call == "vote" ? on_vote(request) : on_append(request);
+        }
         reply << term << ' ' << ok << ' ' << commit << '\n';
         lock.unlock();
         connection.write(reply.str());
@@ -112,7 +148,7 @@ void Raft::watch_leader()
     for (;;) {
         Lock lock(mutex);
         if (Clock::now() >= deadline) {
-            if (role != LEADER) {
+            if (role != LEADER && may_lead()) {
                 campaign();
             }
             reset_timer();
@@ -153,7 +189,7 @@ void Raft::ask_for_vote(int peer, const Request &request)
 void Raft::count_vote(int voter)
 {
     votes.insert(voter);
-    if (role == CANDIDATE && is_majority(votes.size())) {
+    if (role == CANDIDATE && is_majority(votes)) {
         role = LEADER;
         if (std::getenv("VERBOSE") != nullptr) {
             std::cerr << "elected in term " << term << '\n';
@@ -224,12 +260,13 @@ void Raft::advance_commit()
     for (uint64_t index = log.size();
          index > commit && (at(index).term == term || has_defect("figure_8"));
          index--) {
-        size_t count = 1;
+        std::set<int> have = {me};
         for (int peer : peers) {
-            count += match[peer] >= index ? 1 : 0;
+            have.insert(match[peer] >= index ? peer : me);
         }
-        if (is_majority(count)) {
+        if (is_majority(have)) {
             commit = index;
+            role = may_lead() ? role : FOLLOWER;
             changed.notify_all();
         }
     }
@@ -286,6 +323,41 @@ std::string Raft::status()
 {
     Lock lock(mutex);
     return (role == LEADER ? "leads " : "follows ") + std::to_string(term);
+}
+
+bool Raft::transfer(int peer)
+{
+    Connection connection;
+    Lock lock(mutex);
+    Request request = {"campaign", term, me, {}, 0, {}};
+    bool leads = role == LEADER;
+    lock.unlock();
+    auto reply = leads ? call(connection, peer, request) : std::nullopt;
+    return reply && reply->ok;
+}
+
+std::optional<Raft::Position> Raft::change(int node, bool stays)
+{
+    Lock lock(mutex);
+    if (role != LEADER || commit < last_change() || at(commit).term != term) {
+        return std::nullopt;
+    }
+    std::string command = "=";
+    for (int member : members()) {
+        command += member != node ? std::to_string(member) : "";
+    }
+    log.push_back({term, command + (stays ? std::to_string(node) : "")});
+    storage.save(*this, log.size() - 1);
+    changed.notify_all();
+    return at(log.size());
+}
+
+void Raft::snapshot()
+{
+    Lock lock(mutex);
+    Durable state = *this;
+    state.log.resize(has_defect("empty_snapshot") ? 0 : log.size());
+    storage.save(state, 0);
 }
 
 bool Raft::await(Position position)

@@ -21,12 +21,37 @@ static Response look_up(Raft &raft, const std::string &path, uint64_t last)
                    : Response{"404 Not Found", ""};
 }
 
+// POST /snapshot, /transfer/NODE, /add/NODE or /remove/NODE
+static Response administer(Raft &raft, const std::string &path)
+{
+    int node = path.back() - '0';
+    std::string verb = path.substr(0, path.size() - 1);
+    if (path == "/snapshot") {
+        raft.snapshot();
+        return {"200 OK", ""};
+    }
+    if (verb == "/transfer/") {
+        return {raft.transfer(node) ? "200 OK" : "503 Failed", ""};
+    }
+    if (verb != "/add/" && verb != "/remove/") {
+        return {"400 Bad Request", ""};
+    }
+    auto position = raft.change(node, verb == "/add/");
+    if (!position) {
+        return {"421 Misdirected Request", "not now"};
+    }
+    return {raft.await(*position) ? "200 OK" : "503 Failed", ""};
+}
+
 static Response carry_out(Raft &raft, const std::string &method,
                           const std::string &path, const std::string &body)
 {
     bool reads = method == "GET";
     if (path == "/status") {
         return {"200 OK", raft.status()};
+    }
+    if (method == "POST" && path.rfind("/keys/", 0) != 0) {
+        return administer(raft, path);
     }
     if ((!reads && method != "PUT") || body.find('\n') != std::string::npos) {
         return {"400 Bad Request", ""};

@@ -105,4 +105,10 @@ void program_set_stop(struct program_stop *stop);
 extern const struct help_line program_declaration_keys[];
 extern const struct help_line program_answer_keys[];
 
+/* A program that hides its state can have these features, if it says when it
+ * leads. */
+#define PROGRAM_ORDERS                                                         \
+    ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
+                SIM_FEATURE_MEMBERS))
+
 #endif

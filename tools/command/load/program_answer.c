@@ -62,6 +62,11 @@ const struct help_line program_answer_keys[] = {
      "With `claims`: object with the boolean `leads`, when the node has said "
      "something new about that. If it is true, the object has the `term`, if "
      "that is declared. Otherwise an error may quote the string `text`."},
+    {"orders",
+     "With `claims`: list of the results of the inputs `snapshot`, `transfer` "
+     "and `change`. Each has `about` (`snapshots`, `transfer`, `add` or "
+     "`remove`), an `outcome` and a `reason` as in `results`, and for a change "
+     "its `node`."},
     {"snapshot", "Object: `index` and `term` of a snapshot that it has taken "
                  "or installed, and optionally `keep_from` and any `data`."},
     {"store", "List of changes of its own data."},

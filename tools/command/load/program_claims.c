@@ -10,6 +10,11 @@
  */
 #define UNLED_TIMEOUTS 4u
 
+/* In a trial, an order has to work within so many election timeouts. */
+#define FAILING_TIMEOUTS 20u
+
+/* --- the leader ----------------------------------------------------------- */
+
 static void doubt_leader(struct program_node *node, char *problem)
 {
     program__doubt(node, PROGRAM_LEADER, problem);
@@ -81,6 +86,78 @@ static void take_lead(const struct program_answer *answer,
              program__remark(answer, program__member(json, value, "text")));
 }
 
+/* --- orders --------------------------------------------------------------- */
+
+/* An order may fail for good reasons, also without faults. */
+static void doubt_order(const struct program_answer *answer,
+                        enum program_part part, const char *reason)
+{
+    struct program_node *node = answer->node;
+    uint64_t *first_us = &node->program->first_failure_us;
+    if (program__is_trial_of(part) && *first_us == 0) {
+        *first_us = answer->input->now_us;
+    }
+    if (node->program->is_on_trial &&
+        (*first_us == 0 || !program__is_trial_of(part) ||
+         answer->input->now_us <
+             *first_us +
+                 FAILING_TIMEOUTS * node->options.election_timeout_max_us)) {
+        return;
+    }
+    char *problem = sim_format("without any fault, this request never works, "
+                               "so check it and its \"ok\": %s",
+                               reason);
+    program__doubt(node, part, problem);
+    free(problem);
+}
+
+static void take_order(const struct program_answer *answer,
+                       const struct sim_json_value *item)
+{
+    static const struct help_line keys[] = {{"about", ""},
+                                            {"outcome", ""},
+                                            {"node", ""},
+                                            {"reason", ""},
+                                            {NULL, NULL}};
+    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
+                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
+                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
+    const char *names[SIM_ORDER_COUNT];
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *about = program__member(json, item, "about");
+    const struct sim_json_value *word = program__member(json, item, "outcome");
+    if (about == NULL || word == NULL) {
+        sim_json_unfit(json, item, "the result of an order",
+                       "give the strings \"about\" and \"outcome\"");
+        return;
+    }
+    for (unsigned i = 0; i < SIM_ORDER_COUNT; i++) {
+        names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
+    }
+    program__refuse_unknown(json, item, keys);
+    size_t order = program__word(json, about, names, SIM_ORDER_COUNT);
+    enum sim_outcome outcome =
+        (enum sim_outcome)program__word(json, word, outcomes, 3);
+    if (order == SIM_ORDER_ADD || order == SIM_ORDER_REMOVE) {
+        node->claim.changed = program__node(
+            json, program__member(json, item, "node"), node->options.n_nodes);
+        node->claim.outcome = outcome;
+    }
+    if (outcome == SIM_OUTCOME_OK) {
+        node->claim.done |= 1u << order;
+        node->program->done |= 1u << order;
+        return;
+    }
+    const char *reason =
+        program__remark(answer, program__member(json, item, "reason"));
+    sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
+    if ((node->program->done >> order & 1u) == 0 && json->n_problems == 0) {
+        doubt_order(answer, (enum program_part)(PROGRAM_SNAPSHOTS + order),
+                    reason);
+    }
+}
+
 void program__take_claims(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -88,6 +165,10 @@ void program__take_claims(const struct program_answer *answer)
         program__member(answer->json, answer->top, "claim");
     if (claim != NULL) {
         take_lead(answer, claim);
+    }
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "orders")
+    {
+        take_order(answer, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {
         doubt_silence(node, answer->input->now_us);

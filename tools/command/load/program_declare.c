@@ -46,9 +46,12 @@ const struct help_line program_declaration_keys[] = {
      "the first three). A property that needs more is not evaluated. `[]` "
      "declares a black box, which needs a `service` that writes and reads. Its "
      "answers have no state, and it is held to its `results` alone."},
-    {"claims", "For a black box: `[\"leader\"]` if its answers have a `claim`, "
-               "or `[\"leader\", \"term\"]`. Faults then hit the node that "
-               "claims to lead, and Election Safety is checked by the terms."},
+    {"claims",
+     "For a black box: `[\"leader\"]` if its answers have a `claim`, "
+     "or `[\"leader\", \"term\"]`. Faults then hit the node that "
+     "claims to lead, and Election Safety is checked by the terms. "
+     "It may then have the features `snapshots`, `transfer` and `members`, and "
+     "answers them in `orders`. A `change` has the `node` that comes or goes."},
     {"shows_variables",
      "Boolean, with a `storage`: its answers have the Raft's variables as they "
      "are, also in the middle of a change. They need `commit`, up to which "
@@ -187,6 +190,7 @@ uint32_t program_declarable(const struct sim_node_type *type)
 static void take_black_box(struct program *program, struct sim_json *json,
                            const struct sim_json_value *list)
 {
+    uint32_t orders = program->traits.claims_lead ? PROGRAM_ORDERS : 0u;
     program->traits.hides_role = true;
     program->traits.hides_commits = true;
     program->traits.hides_messages = true;
@@ -194,17 +198,18 @@ static void take_black_box(struct program *program, struct sim_json *json,
     program->type.classify = NULL;
     program->type.bootstrap = NULL;
     program->type.promises = 0;
-    program->not_offered = ~(uint32_t)(SIM_FEATURE_READS | SIM_FEATURE_FILES);
+    program->not_offered = ~(SIM_FEATURE_READS | SIM_FEATURE_FILES | orders);
     if (!program->traits.serves_reads) {
         sim_json_refuse(
             json, list,
             "a black box is known by its answers alone, so it needs "
             "\"service\": [\"write\", \"read\"]");
-    } else if (program->type.features != SIM_FEATURE_READS) {
+    } else if ((program->type.features & ~orders) != SIM_FEATURE_READS) {
         sim_json_refuse(
             json, list,
             "a black box cannot have \"features\", because no check "
-            "could see them");
+            "could see them%s",
+            orders != 0 ? ", other than snapshots, transfer and members" : "");
     }
 }
 
@@ -263,10 +268,6 @@ static void take_claims(struct program *program, struct sim_json *json,
     uint32_t claims = read_flags(json, object, "claims", words);
     program->traits.claims_lead = claims != 0;
     program->traits.claims_term = (claims & TERM) != 0;
-    if (claims != 0 && !program->traits.hides_role) {
-        sim_json_refuse(json, program__member(json, object, "claims"),
-                        "this is for a black box, which has \"shows\": []");
-    }
 }
 
 static void take_service(struct program *program, struct sim_json *json,
@@ -463,8 +464,12 @@ static void take_object(struct program *program, struct sim_json *json,
     take_storage(program, json, object);
     take_service(program, json, object);
     take_calls(program, json, object);
-    take_shown(program, json, object);
     take_claims(program, json, object);
+    take_shown(program, json, object);
+    if (program->traits.claims_lead && !program->traits.hides_role) {
+        sim_json_refuse(json, program__member(json, object, "claims"),
+                        "this is for a black box, which has \"shows\": []");
+    }
     program->shows_variables =
         program__is_true(json, object, "shows_variables");
     if (program->shows_variables &&

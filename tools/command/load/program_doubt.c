@@ -87,6 +87,17 @@ bool program__is_trial(void)
     return getenv(TRIAL_VARIABLE) != NULL;
 }
 
+const char *program__part_name(enum program_part part)
+{
+    return part_names[part];
+}
+
+bool program__is_trial_of(enum program_part part)
+{
+    const char *name = getenv(TRIAL_VARIABLE);
+    return name != NULL && strcmp(name, part_names[part]) == 0;
+}
+
 uint64_t program__trial_bytes(void)
 {
     const char *bytes = getenv(BYTES_VARIABLE);
@@ -99,9 +110,7 @@ void program__end_trial_if_proved(struct program_node *node)
          node->program->is_on_trial && node->served != NULL &&
          part < PROGRAM_PARTS;
          part++) {
-        const char *name = getenv(TRIAL_VARIABLE);
-        if (name != NULL && strcmp(name, part_names[part]) == 0 &&
-            has_worked_in_run(node, part)) {
+        if (program__is_trial_of(part) && has_worked_in_run(node, part)) {
             program_child_end(&node->child);
             _exit(EXIT_HAS_WORKED);
         }
@@ -114,6 +123,28 @@ static uint32_t nodes_of_trial(const struct program *program, uint64_t wanted)
     uint64_t least =
         most > 0 && most < LEAST_TRIAL_NODES ? most : LEAST_TRIAL_NODES;
     return (uint32_t)(wanted > least ? wanted : least);
+}
+
+/* Returns whether the part is an order to a node that hides its state. */
+static bool is_order(const struct program *program, enum program_part part)
+{
+    return part >= PROGRAM_SNAPSHOTS && program->traits.hides_role;
+}
+
+/* Lets the trial give an order again and again. */
+static void add_orders(struct arguments *words, enum program_part part)
+{
+    static const char *const actions[PROGRAM_PARTS] = {
+        [PROGRAM_SNAPSHOTS] = "\"compact\": \"leader\"",
+        [PROGRAM_TRANSFER] = "\"transfer\": \"a follower\"",
+        [PROGRAM_ADD] = "\"remove\": \"a follower\"}, "
+                        "{\"every\": \"1500ms\", \"add\": \"a stranger\"",
+        [PROGRAM_REMOVE] = "\"remove\": \"a follower\"",
+    };
+    arguments_add(words, "--set=duration=20s");
+    arguments_add(words, "--set=faults=[]");
+    arguments_add(words, "--set=nemeses=[{\"every\": \"1s\", %s}]",
+                  actions[part]);
 }
 
 /* Returns the exit code of the trial, which prints only the mistake that it
@@ -131,6 +162,9 @@ static int run_trial(const struct program *program, enum program_part part,
     arguments_add(&words, "--quiet");
     arguments_add(&words, "--set=nodes=%u", (unsigned)n_nodes);
     arguments_add(&words, "--node=%s", program->word);
+    if (is_order(program, part)) {
+        add_orders(&words, part);
+    }
     if (bytes > 0) {
         /* Reads through the log and tests of progress have short commands. */
         arguments_add(&words, "--seed=%u", (unsigned)seed);
@@ -223,7 +257,9 @@ void program__doubt(struct program_node *node, enum program_part part,
                     const char *problem)
 {
     struct program *program = node->program;
-    uint32_t n_nodes = nodes_of_trial(program, node->options.n_nodes);
+    uint32_t n_nodes = nodes_of_trial(program, is_order(program, part)
+                                                   ? program->limits.min_nodes
+                                                   : node->options.n_nodes);
     bool is_in_run = node->served != NULL;
     if (sim_set_has(&program->proved_sizes[part], n_nodes) ||
         (is_in_run && has_worked_in_run(node, part))) {

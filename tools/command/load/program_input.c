@@ -26,6 +26,10 @@ static void put_now(struct program_node *node, uint64_t us)
     if (node->is_watched) {
         sim_json_put_bool(&node->line, "watch", true);
     }
+    if (node->served != NULL &&
+        sim_set_has(&node->served->removed, node->options.id)) {
+        sim_json_put_bool(&node->line, "removed", true);
+    }
     program__put_debug(node);
     node->now_us = put_time(node, "now_us", us);
     if (node->program->traits.makes_calls &&
@@ -132,6 +136,9 @@ static void put_declared(struct program_node *node,
 {
     struct sim_json_writer *line = &node->line;
     sim_json_put_number(line, "life", start->life);
+    if (start->generation > 0) {
+        sim_json_put_number(line, "generation", start->generation);
+    }
     if (start->is_upgraded) {
         sim_json_put_bool(line, "upgraded", true);
     }
@@ -217,6 +224,9 @@ static void put_keys(struct program_node *node, const struct sim_input *input)
     case SIM_INPUT_CHANGE:
         put_members(line, input->change.members);
         sim_json_put_bool(line, "joint", input->change.joint);
+        if (node->program->traits.hides_role) {
+            sim_json_put_number(line, "node", node->served->changing);
+        }
         break;
     case SIM_INPUT_TRANSFER:
         sim_json_put_number(line, "to", input->transfer.to);

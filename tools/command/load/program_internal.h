@@ -70,7 +70,8 @@ struct program {
     struct arguments substituted;
     char *binary;     /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
-    uint32_t n_failed_orders; /* So many have failed in that trial. */
+    uint64_t first_failure_us; /* Its order has first failed then, or is 0. */
+    uint32_t done; /* Each sim_order that has worked in any run has a bit. */
     /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
     struct program *before;
@@ -397,6 +398,12 @@ void program__doubt(struct program_node *node, enum program_part part,
 
 /* Does that for the "doubt" of an answer, if it has one. */
 void program__take_doubt(struct program_node *node, struct sim_json *json);
+
+/* Returns the word for a part in the protocol. */
+const char *program__part_name(enum program_part part);
+
+/* Returns whether this process gives that part its trial. */
+bool program__is_trial_of(enum program_part part);
 
 /* Returns whether this process was started to give the file a trial. */
 bool program__is_trial(void);

@@ -17,14 +17,18 @@ char *captures_match(const char *pattern, const char *gap, const char *letters,
     char *before = sim_format("%.*s", (int)(at - pattern), pattern);
     char *head = sim_strdup(text);
     char *found = NULL;
-    for (size_t i = 0; found == NULL && text[i] != '\0'; i++) {
+    for (size_t i = 0; text[i] != '\0'; i++) {
         size_t size = strspn(text + i, letters);
         head[i] = '\0';
-        if (size > 0 && fnmatch(at + strlen(gap), text + i + size, 0) == 0 &&
-            fnmatch(before, head, 0) == 0) {
-            found = sim_format("%.*s", (int)size, text + i);
-        }
+        bool fits = size > 0 &&
+                    fnmatch(at + strlen(gap), text + i + size, 0) == 0 &&
+                    fnmatch(before, head, 0) == 0;
         head[i] = text[i];
+        if (fits) {
+            free(found);
+            found = sim_format("%.*s", (int)size, text + i);
+            i += size - 1;
+        }
     }
     free(head);
     free(before);

@@ -10,6 +10,7 @@
 #define NATIVE_CLIENTS_H
 
 #include "sim/base/json_write.h"
+#include "sim/node.h"
 #include "tools/nodes/native/settings.h"
 
 /* Fails if the settings of the client cannot work. */
@@ -25,5 +26,10 @@ void clients_report(struct sim_json_writer *answer);
 /* Sends a node a request in the form of the settings, from a thread of the kit.
  * Adds the answer to `reply`, and returns whether it is an OK. */
 bool clients_ask(uint32_t node, const cJSON *request, struct sim_text *reply);
+
+/* Sends this node a request that is about `node`, in the same way. `found` may
+ * be NULL. */
+enum sim_outcome clients_order(const cJSON *request, uint32_t node,
+                               const char *found, struct sim_text *reply);
 
 #endif

@@ -19,6 +19,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/nodes/native/admin.h"
 #include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/forming.h"
@@ -163,8 +164,9 @@ static void declare(struct sim_json_writer *line)
                                   : "ticks late_messages");
     put_words(line, "offers", "snapshots reads");
     put_words(line, "features",
-              settings.has_snapshots && settings.shows_state ? "snapshots"
-                                                             : "");
+              settings.has_snapshots && settings.shows_state
+                  ? "snapshots"
+                  : admin_features());
     put_words(line, "service",
               settings.client != NULL && !forms ? "write read" : "");
     sim_json_put_bool(line, "stale_reads",
@@ -266,6 +268,7 @@ int main(int argc, char **argv)
     if (settings.client != NULL) {
         clients_check();
         leader_check();
+        admin_check();
     }
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);

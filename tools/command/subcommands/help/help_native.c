@@ -97,6 +97,21 @@ static const struct help_line keys[] = {
      "In place of that: a request that each node gets twice in an election "
      "timeout. Its `ok` matches only the reply of a leader, and may have "
      "`{term}`."},
+    {"admin.snapshot",
+     "With `leader`: the request that makes a node take a snapshot. It turns "
+     "the topic `snapshots` on."},
+    {"admin.transfer",
+     "The request that makes the leader transfer its leadership to `{node}`, "
+     "for the topic `transfers`."},
+    {"admin.remove",
+     "The request that makes the leader remove the member `{node}`, for the "
+     "topic `members`. Its `ok` has to mean that the change is committed. That "
+     "node may exit from then on."},
+    {"admin.add", "The request that adds the removed `{node}` again, which "
+                  "`remove` needs. raftsim then restarts that node."},
+    {"admin.join",
+     "The command that starts a node once it has been added again (default: "
+     "`command`). The node keeps its disk."},
     {"form.first",
      "For a cluster whose nodes have to join it: what node 1 does in its "
      "turn. raftsim forms the cluster once, without faults, by giving each "
@@ -143,9 +158,14 @@ static const struct help_line request[] = {
      "(default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
     {"encoding",
      "For a read: `base64` or `hex`, if the reply has the value in that form."},
-    {"refused",
-     "A list of patterns for replies which mean that a write certainly has "
-     "no effect."},
+    {"refused", "A list of patterns for replies which mean that a write, or a "
+                "change of the members, certainly has "
+                "no effect."},
+    {"find", "In `admin`: a request that is sent first. In its `ok`, "
+             "placeholders work, "
+             "and `{found}` matches the last word that fits, such as a "
+             "member's id. The "
+             "main request can then use `{found}`."},
     {NULL, NULL},
 };
 
@@ -176,6 +196,9 @@ static const struct help_line placeholders[] = {
      "`TEXT` once for each node, joined by the separator in the parentheses, "
      "as in `{all(,)127.0.0.1:{7000+node}}`."},
     {"{peers(,)TEXT}", "The same for each other node."},
+    {"{members(,)TEXT}", "For `admin.join`: the same for each current member."},
+    {"{generation}", "How often the node has been added again, as for the name "
+                     "of a new data folder."},
     {"{key}", "In a client's request: the key."},
     {"{value}", "In a write: the value, a word of letters and digits."},
     {"{id}", "In a client's request: a number that no other request has."},

@@ -4,6 +4,8 @@
 
 #include "sim/faults/asks.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/load/program.h"
+#include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 
 static void add_unchecked(struct sim_text *text,
@@ -43,6 +45,20 @@ static void add_left_out(struct sim_text *text,
     }
 }
 
+static void add_orders(struct sim_text *text,
+                       const struct test_verdict *verdict)
+{
+    uint32_t declared = PROGRAM_ORDERS & ~verdict->lacks;
+    scope_add_missing(text, &verdict->scope, PROGRAM_ORDERS & verdict->lacks);
+    if (declared != 0) {
+        sim_text_put(text, text->size > 0 ? " For " : "For ");
+        features_add(text, declared);
+        sim_text_put(text, ", only the effect on its answers was checked. "
+                           "raftsim sends the requests, but cannot see what "
+                           "the server makes of them.");
+    }
+}
+
 static void take_caveat(struct arguments *caveats, struct sim_text *text)
 {
     if (text->size > 0) {
@@ -59,6 +75,8 @@ struct arguments test_caveats(const struct test_verdict *verdict)
     if (scope_tests_state(&verdict->scope)) {
         scope_add_missing(&text, &verdict->scope,
                           verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
+    } else if (verdict->scope.claims_lead) {
+        add_orders(&text, verdict);
     }
     take_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
@@ -130,6 +148,9 @@ static void list_gaps(struct arguments *gaps,
         if ((scope->untested & SCOPE_FRESH_READS) != 0) {
             arguments_add(gaps, "whether its reads are up to date");
         }
+        add_gap(gaps,
+                scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
+                "feature", "features");
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;

@@ -14,9 +14,10 @@
 
 const struct test_topic test_topics[] = {
     {.name = "churn",
-     .scenarios = {{.name = "churn", DENSE, WITH_STATE},
-                   {.name = "churn-reads", .needs = SIM_FEATURE_READS, DENSE},
-                   {.name = "churn-members", .needs = MEMBERS, DENSE}}},
+     .scenarios =
+         {{.name = "churn", DENSE, WITH_STATE},
+          {.name = "churn-reads", .needs = SIM_FEATURE_READS, DENSE},
+          {.name = "churn-members", .needs = MEMBERS, DENSE, WITH_STATE}}},
     {.name = "minority-down",
      .scenarios = {{.name = "followers-down"},
                    {.name = "leader-down"},
@@ -74,7 +75,7 @@ const struct test_topic test_topics[] = {
     {.name = "snapshots",
      .needs = SIM_FEATURE_SNAPSHOTS,
      .scenarios = {{.name = "snapshots"},
-                   {.name = "snapshot-over-conflict", ON(5)}},
+                   {.name = "snapshot-over-conflict", ON(5), WITH_STATE}},
      .owns = {"snapshot_of_committed", "snapshot_equals_replay"}},
     {.name = "sessions", .needs = SIM_FEATURE_SESSIONS},
     {.name = "reads",
@@ -87,7 +88,7 @@ const struct test_topic test_topics[] = {
      .needs = SIM_FEATURE_TRANSFER,
      .scenarios = {{.name = "transfers"},
                    {.name = "transfer-to-absent", ON(3)},
-                   {.name = "transfer-interrupted", ON(3)}},
+                   {.name = "transfer-interrupted", ON(3), WITH_STATE}},
      .owns = {"progress.transfer_does_not_work"}},
     {.name = "members",
      .needs = MEMBERS,

@@ -1,0 +1,198 @@
+/* Follows the orders to nodes that hide their state, and so knows their members
+ * as an operator does: from the answers alone.
+ *
+ * All nodes begin as voters. One of them at a time is removed or added again,
+ * and that change stays open until an attempt is answered with OK, or all are
+ * refused. So the real members differ from the known ones by at most one node,
+ * and the others are a majority in either case. */
+#include "sim/base/memory.h"
+#include "sim/world/cluster_internal.h"
+
+/* With fewer, the node of an open change could be needed for a majority. */
+#define LEAST_MEMBERS 2u
+
+/* A node has joined once it has run for so many election timeouts. */
+#define JOINING_TIMEOUTS 4u
+
+struct member {
+    uint32_t generation;
+    /* An attempt to change it may still take effect, and must not undo a later
+     * change. */
+    bool is_fixed;
+};
+
+struct orders {
+    struct sim_configuration next; /* The open change leads to these members. */
+    struct sim_configuration sure; /* These are members with or without it. */
+    uint32_t n_attempts;           /* So many of it have not been refused. */
+    /* This node was added last, and has run in this life since then. */
+    uint32_t joiner, joiner_life;
+    uint64_t since_us, last_us;
+    struct member nodes[]; /* The index is the node, from 1. */
+};
+
+void cluster__add_orders(struct sim_cluster *cluster)
+{
+    if (cluster->traits.hides_role) {
+        world_of(cluster)->orders =
+            sim_calloc(1, sizeof(struct orders) +
+                              (cluster->n + 1) * sizeof(struct member));
+    }
+}
+
+uint32_t cluster__generation(const struct sim_cluster *cluster, uint32_t node)
+{
+    const struct orders *orders = world_of(cluster)->orders;
+    return orders != NULL ? orders->nodes[node].generation : 0;
+}
+
+/* --- a change begins ------------------------------------------------------ */
+
+/* Returns the one voter that differs, or SIM_NONE if that is not all. */
+static uint32_t changed_node(const struct sim_configuration *members,
+                             const struct sim_configuration *next)
+{
+    struct sim_set either = sim_set_union(&members->voters, &next->voters);
+    struct sim_set both = sim_set_intersection(&members->voters, &next->voters);
+    struct sim_set changed = sim_set_without(&either, &both);
+    return sim_set_count(&changed) == 1 && sim_set_is_empty(&next->learners) &&
+                   sim_set_count(&next->voters) >= LEAST_MEMBERS
+               ? sim_set_next(&changed, SIM_NONE)
+               : SIM_NONE;
+}
+
+static void count_on(struct sim_cluster *cluster,
+                     const struct sim_configuration *members)
+{
+    struct orders *orders = world_of(cluster)->orders;
+    orders->sure = *members;
+    sim_set_remove(&orders->sure.voters, cluster->counts.served.changing);
+    cluster->members = &orders->sure;
+}
+
+struct sim_order_answer cluster__order_change(struct sim_cluster *cluster,
+                                              uint32_t node,
+                                              struct sim_input *input)
+{
+    struct orders *orders = world_of(cluster)->orders;
+    struct sim_service_counts *served = &cluster->counts.served;
+    const struct sim_configuration *members = &cluster->machines[node].members;
+    uint32_t changed = changed_node(members, input->change.members);
+    if (orders->n_attempts == 0) {
+        if (changed == SIM_NONE || input->change.joint ||
+            orders->nodes[changed].is_fixed) {
+            return (struct sim_order_answer){.reason = SIM_NEVER_SO};
+        }
+        if (orders->joiner != SIM_NONE) {
+            return (struct sim_order_answer){.reason = SIM_LATER};
+        }
+        orders->next = *input->change.members;
+        served->changing = changed;
+    }
+    bool is_asked = changed == served->changing;
+    input->change.members = &orders->next;
+    input->change.joint = false;
+    /* The result may come in the same step. */
+    orders->n_attempts++;
+    sim_set_add(&served->removed, served->changing);
+    count_on(cluster, members);
+    cluster__step(cluster, node, input);
+    struct sim_order_answer answer = step_of(cluster)->order;
+    if (!answer.accepted) {
+        cluster__take_orders(
+            cluster, SIM_NONE,
+            (struct sim_claim){.changed = served->changing,
+                               .outcome = SIM_OUTCOME_REFUSED});
+    }
+    return is_asked ? answer : (struct sim_order_answer){.reason = SIM_LATER};
+}
+
+/* --- results -------------------------------------------------------------- */
+
+static void complete(struct sim_cluster *cluster, uint32_t node,
+                     uint32_t changed)
+{
+    struct orders *orders = world_of(cluster)->orders;
+    bool is_added = sim_set_has(&orders->next.voters, changed);
+    orders->nodes[changed].is_fixed = orders->n_attempts > 1;
+    orders->n_attempts = 0;
+    for (uint32_t each = 1; each <= cluster->n; each++) {
+        cluster->machines[each].members = orders->next;
+    }
+    cluster->counts.views++;
+    sim_cluster_report(
+        cluster,
+        &(struct sim_world_event){
+            .kind = SIM_WORLD_ORDER_DONE,
+            .node = node,
+            .words = sim_words("has %s node %u", is_added ? "added" : "removed",
+                               (unsigned)changed)
+                         .text});
+    cluster__note(cluster, &(struct sim_happening){.kind = SIM_EVENT_CONFIGURED,
+                                                   .node = node});
+    /* A Raft may stop itself when it is removed, so the node starts again. */
+    if (is_added) {
+        orders->nodes[changed].generation++;
+        orders->joiner = changed;
+        orders->joiner_life = 0;
+        sim_event_queue_push(cluster->queue, cluster->now_us, SIM_QUEUE_EXITED,
+                             changed, cluster->machines[changed].lives);
+    }
+}
+
+/* A node may be unable to join if the members change meanwhile. One that runs
+ * takes a step in each election timeout. */
+static void watch_joiner(struct sim_cluster *cluster)
+{
+    struct orders *orders = world_of(cluster)->orders;
+    const struct sim_machine *machine = &cluster->machines[orders->joiner];
+    uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
+    if (machine->lives != orders->joiner_life || machine->has_exited ||
+        cluster->now_us - orders->last_us > 2 * timeout_us) {
+        orders->joiner_life = machine->lives;
+        orders->since_us = cluster->now_us;
+    }
+    orders->last_us = cluster->now_us;
+    if (cluster->now_us - orders->since_us >= JOINING_TIMEOUTS * timeout_us &&
+        !sim_disk_has_unfinished(machine->disk)) {
+        orders->joiner = SIM_NONE;
+    }
+}
+
+static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
+                   enum sim_order order, const char *words)
+{
+    if ((done >> order & 1u) != 0) {
+        sim_cluster_report(
+            cluster, &(struct sim_world_event){.kind = SIM_WORLD_ORDER_DONE,
+                                               .node = node,
+                                               .words = words});
+    }
+}
+
+void cluster__take_orders(struct sim_cluster *cluster, uint32_t node,
+                          struct sim_claim claim)
+{
+    struct orders *orders = world_of(cluster)->orders;
+    struct sim_service_counts *served = &cluster->counts.served;
+    served->done |= claim.done;
+    report(cluster, node, claim.done, SIM_ORDER_SNAPSHOT,
+           "has taken a snapshot");
+    report(cluster, node, claim.done, SIM_ORDER_TRANSFER,
+           "transfers its leadership");
+    if (node != SIM_NONE && node == orders->joiner) {
+        watch_joiner(cluster);
+    }
+    if (orders->n_attempts == 0 || claim.changed != served->changing) {
+        return;
+    }
+    if (claim.outcome == SIM_OUTCOME_OK) {
+        complete(cluster, node, claim.changed);
+    } else if (claim.outcome == SIM_OUTCOME_REFUSED) {
+        orders->n_attempts--;
+    }
+    if (orders->n_attempts == 0) {
+        served->changing = SIM_NONE;
+        orders->sure = cluster->machines[1].members;
+    }
+}

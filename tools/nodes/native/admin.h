@@ -1,0 +1,28 @@
+/* Carries out raftsim's orders to a server without glue, by the requests of
+ * "admin": snapshots, transfers and changes of the members. */
+#ifndef NATIVE_ADMIN_H
+#define NATIVE_ADMIN_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
+
+/* Fails if the settings of these requests cannot work. */
+void admin_check(void);
+
+/* Returns the words for "features" in the declaration, separated by spaces. */
+const char *admin_features(void);
+
+/* Takes what the input "start" says of the members. */
+void admin_begin(const cJSON *start);
+
+/* Returns NULL unless this life starts with the command of "join". */
+const char *admin_join_command(void);
+
+/* Accepts or rejects the input, if it is an order. */
+void admin_take_order(const cJSON *input, const char *kind);
+
+/* Adds the results so far to an answer. */
+void admin_report(struct sim_json_writer *answer);
+
+#endif
