@@ -82,6 +82,7 @@ static const char *deed_of(const struct thread *thread,
 {
     switch (thread->wait) {
     case SLEEPS:
+    case IDLES:
         return "sleeps";
     case WAITS_FOR_EVENT:
         return "waits for an event";
