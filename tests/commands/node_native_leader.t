@@ -62,3 +62,42 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   raftsim: --node 'mine.json': /leader: give either "line" or "status"
   raftsim: --node 'mine.json': /leader/status: give the "request", and in "ok" a pattern that matches only the reply of a leader
   raftsim: --node 'mine.json': /leader: a pattern can have {term} only once
+
+## A claim does not count before it can be durable, or if two threads have printed it
+
+Node 1 claims term 1 and syncs for 50 ms. Node 3 then claims term 2, and node 2 claims term 1 late.
+
+  $ cat >claims.c <<'END'
+  > #include <fcntl.h>
+  > #include <netinet/in.h>
+  > #include <pthread.h>
+  > #include <stdlib.h>
+  > #include <string.h>
+  > #include <unistd.h>
+  > static void *say(void *text) { return write(2, text, strlen(text)) > 0 ? NULL : text; }
+  > int main(int argc, char **argv) {
+  >     int node = atoi(argv[1]), file = open("vote", O_WRONLY | O_CREAT, 0600);
+  >     pthread_t other;
+  >     listen(socket(AF_INET, SOCK_STREAM, 0), 1);
+  >     usleep(node == 1 ? 100000 : node == 3 ? 300000 : 400000);
+  >     say("elected in term ");
+  >     if (node == 2 && argc > 2) pthread_create(&other, NULL, say, "1\n");
+  >     else say(node == 3 ? "2\r\n" : "1\n");
+  >     if (write(file, "1", 1) == 1) fsync(file);
+  >     pause();
+  > }
+  > END
+  $ cc -pthread -o claims claims.c
+  $ crashed() { # TIME [ARGUMENT]
+  >   settings "$line"; sed -i "s/server {node} {nodes}/claims {node} $2/" mine.json
+  >   scenario '"workload": {"clients": 0}, "expect": {"progress_within": "never"}, "disk": {"fsync": "50ms"},
+  >     "faults": [{"at": "'$1'", "crash": 1}]' >crash.json
+  >   run crash.json | pick -o '^AS EXPECTED|^FAILED: [a-z_]*'
+  > }
+  $ crashed 250ms
+  FAILED: election_safety
+  [1]
+  $ crashed 120ms
+  AS EXPECTED
+  $ crashed 250ms threads
+  AS EXPECTED

@@ -137,12 +137,14 @@ static void add_orders(struct arguments *words, enum program_part part)
     static const char *const actions[PROGRAM_PARTS] = {
         [PROGRAM_SNAPSHOTS] = "\"compact\": \"leader\"",
         [PROGRAM_TRANSFER] = "\"transfer\": \"a follower\"",
-        [PROGRAM_ADD] = "\"remove\": \"a follower\"}, "
-                        "{\"every\": \"1500ms\", \"add\": \"a stranger\"",
+        [PROGRAM_ADD] = "\"add\": \"a stranger\"",
         [PROGRAM_REMOVE] = "\"remove\": \"a follower\"",
     };
     arguments_add(words, "--set=duration=20s");
-    arguments_add(words, "--set=faults=[]");
+    arguments_add(words, "--set=faults=[%s]",
+                  part == PROGRAM_ADD
+                      ? "{\"at\": \"1s\", \"remove\": \"a follower\"}"
+                      : "");
     arguments_add(words, "--set=nemeses=[{\"every\": \"1s\", %s}]",
                   actions[part]);
 }
