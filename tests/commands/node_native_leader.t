@@ -78,7 +78,9 @@ Node 1 claims term 1 and syncs for 50 ms. Node 3 then claims term 2, and node 2 
   > int main(int argc, char **argv) {
   >     int node = atoi(argv[1]), file = open("vote", O_WRONLY | O_CREAT, 0600);
   >     pthread_t other;
-  >     listen(socket(AF_INET, SOCK_STREAM, 0), 1);
+  >     struct sockaddr_in at = {AF_INET, htons(7000 + node)};
+  >     int port = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
+  >     if (bind(port, (void *)&at, sizeof at) + listen(port, 1) == 0) accept(port, NULL, NULL);
   >     usleep(node == 1 ? 100000 : node == 3 ? 300000 : 400000);
   >     say("elected in term ");
   >     if (node == 2 && argc > 2) pthread_create(&other, NULL, say, "1\n");
