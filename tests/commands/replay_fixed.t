@@ -35,6 +35,17 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   $ sed -i '/"guilty"/d' f/*.json; answer
   UNDECIDED: the run took another way
 
+## A true fix whose run takes another way before the guilty step is undecided
+
+This one also leaves out some replies.
+
+  $ commits True; save test/churn --portable --seed 61 --rules
+  [1]
+  $ mend 's/^    def send(self.*/&\n        if kind == "append_response" and self.now % 7 == 0: return/'
+  $ replay | unwrap | pick -o 'UNDECIDED[^(]*way|The run does not.*passes.'
+  UNDECIDED: the run took another way
+  The run does not fail, and keeps the rule commit_within_request, but it did not reach the guilty step, which was step 188. A true fix may have that effect too. A search of its scenario did not find the same failure in 2 runs, with the seeds from 62 on. So it cannot be told whether the defect is still there. Delete the file if 'raftsim test' passes.
+
 ## A defect that has moved to a later step is not fixed
 
 There are rivals in two elections. After the change, nodes vote twice only in the second one.

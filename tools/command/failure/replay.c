@@ -293,11 +293,16 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
     }
 }
 
+static bool misses_guilty_step(const struct replay *replay)
+{
+    uint64_t diverged = diverged_at(&replay->parting);
+    return diverged != 0 && diverged <= replay->guilt.step;
+}
+
 /* Adds what became of the guilty step and its rule in a run without failure. */
 static void add_guilt(struct sim_text *text, const struct replay *replay)
 {
     const struct guilt *guilt = &replay->guilt;
-    uint64_t diverged = diverged_at(&replay->parting);
     if (guilt->step == 0 || replay->end != REPLAY_PASSED) {
         return;
     }
@@ -306,11 +311,13 @@ static void add_guilt(struct sim_text *text, const struct replay *replay)
                      " The run does not fail, but step %" PRIu64
                      " breaks the rule %s, as step %" PRIu64 " did before.",
                      replay->breach_step, guilt->rule, guilt->step);
-    } else if (diverged != 0 && diverged <= guilt->step) {
+    } else if (misses_guilty_step(replay)) {
         sim_text_add(
             text,
-            " It did not reach the guilty step, which was step %" PRIu64 ".",
-            guilt->step);
+            " The run does not fail, and keeps the rule %s, but it did "
+            "not reach the guilty step, which was step %" PRIu64
+            ". A true fix may have that effect too.",
+            guilt->rule, guilt->step);
     } else {
         sim_text_add(text,
                      " The replay reached step %" PRIu64
@@ -338,10 +345,12 @@ static void print_grounds(const struct artifact *artifact,
         sim_text_put(&text, " So the defect may only have moved. 'raftsim "
                             "test' shows where the rule is broken.");
     } else if (replay_is_undecided(replay_state(replay))) {
+        /* A longer search could not call it fixed either. */
+        bool is_final = misses_guilty_step(replay) && search->runs > 0;
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",
-                     failure_is_hang(&artifact->failure)
+                     failure_is_hang(&artifact->failure) || is_final
                          ? "Delete"
                          : "Search longer with --search N, or delete");
     }
