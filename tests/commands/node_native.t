@@ -367,8 +367,8 @@ It is a violation if the log stays like that.
   $ settings with_state -e '1a"form": {"others": {"ask_first": {"request": "POST /join"}}},'; error
   /form/others: a request needs the protocol of a "client"
   $ wrong 's/ {nodes}//'
-  usage: server NODE NODES
-  the program ended with exit code 2: usage: server NODE NODES
+  usage: server NODE NODES [DEFECT]
+  the program ended with exit code 2: usage: server NODE NODES [DEFECT]
   It gave no valid answer to its first input, so nothing was tested. See 'raftsim help protocol'.
 
 A server that takes no write may as well be broken, so that fails, with its last answer.
