@@ -3,6 +3,7 @@
 import json
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 from typing import Any
@@ -52,6 +53,8 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
     native = os.path.join(os.path.dirname(raftsim), "../tests/nodes/native")
     if os.path.exists(f"{native}/server"):
         nodes["native kit"] = f"{native}/with_state.json"
+    if shutil.which("etcd") is not None and name == "own":
+        nodes["etcd"] = "etcd-server"
     return nodes
 
 
@@ -97,7 +100,8 @@ def kits(job: Job) -> Section:
     text = (
         "`raftsim run --portable` with 3 to 5 nodes and 60 commands a second. The time "
         "is that of the whole command, with the starts of all processes. Steps are "
-        "counted by the wall clock, so the machine has to be idle."
+        "counted by the wall clock, so the machine has to be idle. etcd has rows "
+        "if it is on the `PATH`."
     )
     if job.against is not None:
         text += (" Brackets hold the ratio to the other raftsim. That may need other "

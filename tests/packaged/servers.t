@@ -1,0 +1,65 @@
+Servers as they are packaged. tools/test unpacks them into build/packaged. A case is left out
+if its server is neither there nor on the PATH.
+
+  $ root=$(cd ../build && pwd -P)/packaged
+  $ export PATH=$root/usr/bin:$root/usr/sbin:$root/hashicorp/bin:$PATH XDG_CACHE_HOME=$PWD/.cache
+  $ export LD_LIBRARY_PATH=$root/usr/lib/x86_64-linux-gnu:$root/lib/x86_64-linux-gnu
+  $ needs() { command -v "$1" >/dev/null || exit 80; }
+  $ scenario '"workload": {"clients": 2, "rate": "20/s", "sessions": false},
+  >   "faults": [{"at": "600ms", "crash": "leader", "for": "100ms"}]' >short.json
+  $ hashes() { for _ in $(seq "$2"); do raftsim run short.json --portable --node "$1" --json | members verdict hash | xargs; done | uniq -c | squeeze; }
+  $ verdict() { raftsim test --no-shrink --node "$@" 2>/dev/null | pick -o '^(PASSED|FAILED|UNDECIDED)'; }
+  $ lone_node() { raftsim run test/acknowledged-unsynced --seed 2 --portable -q --set expect.progress_within=5s --node "$1" | pick -o 'as expected|^FAILED: [a-z ]*'; }
+
+## etcd repeats its run, and survives a power failure only if it syncs its log
+
+  $ needs etcd
+  $ hashes etcd-server 2
+  2 verdict:as_expected hash:* (glob)
+  $ lone_node etcd-server
+  as expected
+  $ sed 's/--data-dir data/& --unsafe-no-fsync/' ../tools/nodes/servers/etcd-server.json >unsafe.json
+  $ lone_node unsafe.json
+  FAILED: progress was violated
+  [1]
+
+## etcd passes the floor (long)
+
+  $ needs etcd; hashes etcd-server 30
+  30 verdict:as_expected hash:* (glob)
+  $ verdict etcd-server --runs 90
+  PASSED
+
+## etcd 3.4.16 answers before its log is synced (long)
+
+  $ needs "$root/old-etcd/bin/etcd"; PATH=$root/old-etcd/bin:$PATH
+  $ verdict etcd-server --runs 90
+  FAILED
+  [1]
+  $ ls raftsim-failures | pick -o unsynced-2.json
+  unsynced-2.json
+
+## Consul repeats its run (long)
+
+  $ needs consul; hashes consul 30
+  30 verdict:as_expected hash:* (glob)
+
+## Nomad repeats its run (long)
+
+  $ needs nomad; hashes nomad 30
+  30 verdict:as_expected hash:* (glob)
+
+## NATS repeats its run (long)
+
+  $ needs nats-server; hashes nats-server 30
+  30 verdict:as_expected hash:* (glob)
+
+## ovsdb-server repeats its run (long)
+
+  $ needs ovsdb-server; hashes ovsdb-server 30
+  30 verdict:as_expected hash:* (glob)
+
+## dqlite-demo repeats its run (long)
+
+  $ needs dqlite-demo; hashes dqlite-demo 30
+  30 verdict:as_expected hash:* (glob)
