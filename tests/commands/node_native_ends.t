@@ -54,6 +54,18 @@ Glue is not asked after the exit.
   $ settings './ends once' '"restart_on_exit": [256],'; refused run
   raftsim: --node 'mine.json': /restart_on_exit: write a list of exit codes, from 0 to 255
 
+## The earlier name of a bare abort still allows it, and still finds it in a saved failure
+
+  $ settings './ends abort'; run --allow contract.step_refused_input >out
+  $ run --failures saved >out
+  [3]
+  $ sed -i 's/contract.program_crashed: abort/contract.step_refused_input/' saved/*.json
+  $ raftsim replay saved/*.json 2>&1 | pick -o 'STILL FAILING in the same way'
+  STILL FAILING in the same way
+  [3]
+  $ settings './ends null'; run --allow contract.step_refused_input >out
+  [3]
+
 ## A member that keeps exiting fails the run, although the clients are served
 
   $ settings './ends always' '"restart_on_exit": [1],'

@@ -131,6 +131,11 @@ bool failure_is_allowed(const struct failure *failure,
         return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
+    /* An earlier release had no name of its own for a bare abort. */
+    if (strcmp(failure->check, PROGRAM_CRASHED ": " PROGRAM_ABORT) == 0 &&
+        arguments_have(names, sim_check_name(SIM_CHECK_STEP_REFUSED_INPUT))) {
+        return true;
+    }
     return arguments_have(names, failure->check) ||
            (failure->is_crash && arguments_have(names, PROGRAM_CRASHED)) ||
            arguments_have(names, failure->what);

@@ -27,6 +27,9 @@ void program_forget(void);
 /* The check of a program that crashed begins with this. */
 #define PROGRAM_CRASHED "contract.program_crashed"
 
+/* This follows it if the program has aborted without stating an error. */
+#define PROGRAM_ABORT "abort"
+
 bool program_is_type(const struct sim_node_type *type);
 
 /* Returns whether it is a program whose processes serve several runs. */

@@ -15,6 +15,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/load/error_line.h"
+#include "tools/command/load/program.h"
 #include "tools/command/process/stopwatch.h"
 
 #define CHUNK_SIZE ((size_t)65536)
@@ -213,7 +214,7 @@ static bool fail_by_end(struct program_child *child)
     if (child->states_error) {
         note_crash(child, child->last_line, child->place);
     } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
-        note_crash(child, "abort", "");
+        note_crash(child, PROGRAM_ABORT, "");
     }
     return program_child_fail(child, "%s%s%s", words,
                               child->last_line[0] == '\0' ? "" : ": ",
