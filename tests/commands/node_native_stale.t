@@ -31,7 +31,7 @@ The verdict says what was not checked.
 
   $ unwrap <out | pick -o 'for its writes; its reads may be stale|only its answers[^.]*\.[^.]*'
   for its writes; its reads may be stale
-  only its answers were checked: that each value was written, and that acknowledged writes last on some node. Its reads may be stale, so linearizability was not checked
+  only its answers were checked: that each value was written and, where progress was required, that acknowledged writes last on some node. Its reads may be stale, so linearizability was not checked
   $ run --json | pick -o '"not_tested":[^]]*]'
   "not_tested":["state","fresh_reads"]
   $ raftsim test --node mine.json --runs 1 -j 1 -qv 2>&1 | unwrap | pick -o 'linearizability was not checked'

@@ -160,9 +160,9 @@ static void add_black_box(struct sim_text *text, const struct scope *scope)
         (scope->untested & SCOPE_READS) != 0
             ? ". No client read, so lost writes were not looked for"
         : (scope->untested & SCOPE_FRESH_READS) != 0
-            ? ": that each value was written, and that acknowledged writes "
-              "last on some node. Its reads may be stale, so "
-              "linearizability was not checked"
+            ? ": that each value was written and, where progress was required, "
+              "that acknowledged writes last on some node. Its reads may be "
+              "stale, so linearizability was not checked"
             : ": that they are linearizable, and that acknowledged writes "
               "last");
     sim_text_put(text, scope->claims_term
