@@ -71,6 +71,13 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   node 1 has exited N times
   [1]
 
+## A node that starts by `join` is not said to run the new version
+
+  $ script 3 2s '{"at": "500ms", "remove": 1}, {"at": "1s", "add": 1}, {"after": "100ms", "upgrade": 1, "for": "1ms"}'
+  $ settings "$members"', "join": "./server {node} {nodes}"'; sed -i '1a"upgrade": "./server {node} {nodes} new_format",' mine.json
+  $ refused run | unwrap
+  raftsim: --node 'mine.json': /admin/join has no new version, but node 1 is both added again and upgraded. Do these to different nodes.
+
 ## A server that counts the votes of removed nodes fails
 
   $ script 4 2s '{"at": "500ms", "remove": 3}, {"after": "0s", "remove": 4}, {"after": "200ms", "partition": [[1, 3], [2, 4]]}'

@@ -115,9 +115,15 @@ void admin_begin(const cJSON *start)
 
 const char *admin_join_command(void)
 {
-    return life.generation > 0 && member("join") != NULL
-               ? member("join")->valuestring
-               : NULL;
+    if (life.generation == 0 || member("join") == NULL) {
+        return NULL;
+    }
+    if (life.is_upgraded) {
+        kit_fail("/admin/join has no new version, but node %u is both added "
+                 "again and upgraded. Do these to different nodes.",
+                 life.node);
+    }
+    return member("join")->valuestring;
 }
 
 /* --- an order ------------------------------------------------------------- */

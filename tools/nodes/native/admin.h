@@ -16,7 +16,8 @@ const char *admin_features(void);
 /* Takes what the input "start" says of the members. */
 void admin_begin(const cJSON *start);
 
-/* Returns NULL unless this life starts with the command of "join". */
+/* Returns NULL unless this life starts with the command of "join". Fails if it
+ * should also run the new version. */
 const char *admin_join_command(void);
 
 /* Accepts or rejects the input, if it is an order. */
