@@ -33,6 +33,15 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
                 if DEFECT == "even_majority":
         >         return 2 * count >= len(self.addresses)
 
+## A return within `with` has its own line, also if both are on one line
+
+  $ decision() { DEFECT=even_majority found $churn | sed -n '/relied on/,$s/^ *> *//p'; }
+  $ lock='with threading.Lock():'
+  $ raft "s/return 2 \\* count >= .*/$lock\\n                &/"; decision
+  return 2 * count >= len(self.addresses)
+  $ raft "s/return 2 \\* count >= /$lock &/"; decision
+  with threading.Lock(): return 2 * count >= len(self.addresses)
+
 ## A majority that was not there leads to the other node too, if that has just answered
 
   $ reply() { found $churn | sed -n '/The last message/,$p' | grep -v '^        ' | sed 's/[0-9]\+/N/g'; }

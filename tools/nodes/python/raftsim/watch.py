@@ -85,8 +85,8 @@ class Watch:
         self.places: list[Place] = []  # of the statement that runs
         # By the id of a frame: the id and the item of the exception that is in it.
         self.raised: dict[int, tuple[int, Json]] = {}
-        # By the id of a frame: its last line that is not a `with`. A return from within
-        # that block ends at the line of the `with`.
+        # By the id of a frame: its last line, without the steps back to a `with`. A
+        # return from within that block ends at the line of the `with`.
         self.lines: dict[int, int] = {}
         # By the id of a thread: its last return in this step, and whether to the glue.
         self.returns: dict[int, tuple[list[Place], bool]] = {}
@@ -200,7 +200,8 @@ class Watch:
         if scheduler.current is scheduler.observer or not is_of_raft(frame):
             return None
         self.look()
-        if event == "line" and frame.f_lineno not in lines_of_with(frame.f_code):
+        if event == "line" and (frame.f_lineno not in lines_of_with(frame.f_code)
+                                or frame.f_lineno > self.lines.get(id(frame), 0)):
             self.lines[id(frame)] = frame.f_lineno
         elif event == "return":
             self.note_return(frame, argument)
