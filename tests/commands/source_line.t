@@ -272,6 +272,16 @@ The place of an answer does not join findings, because any defect may show there
   $ causes "[dict(diagnosis=at(1)), dict(stall('no_takeover', 1), diagnosis=$answered)]"
   FAILED: 2 cause
 
+For the same reason, GitHub and JUnit link only to the other finding's line.
+
+  $ causes "[dict(diagnosis=at(7)), dict(stall('no_takeover', 1), topics={'crashes': 1}, diagnosis=$answered)]" >/dev/null
+  $ GITHUB_ACTIONS=true raftsim merge more.json --junit more.xml | pick -o '^::error (file=[^,]*,line=[0-9]+|title)'
+  ::error file=a.py,line=7
+  ::error title
+  [1]
+  $ pick -o ' line="[0-9]+"' <more.xml | sort -u
+  line="7"
+
 A Raft that stalls as often without a lasting fault has shown no lack of fault tolerance.
 
   $ causes '[stall("not_recovered_in_time", 5), stall("minority_not_tolerated", 3)]'

@@ -75,6 +75,14 @@ diagnosis_first_place(const struct diagnosis *diagnosis)
     return place != NULL && place->n_frames > 0 ? place : NULL;
 }
 
+const struct diagnosis_place *
+diagnosis_guilty_place(const struct diagnosis *diagnosis)
+{
+    return diagnosis->statement.kind != SIM_STATE_CHANGE_ANSWER
+               ? diagnosis_first_place(diagnosis)
+               : NULL;
+}
+
 bool diagnosis_is_same_line(const struct diagnosis_place *a,
                             const struct diagnosis_place *b, size_t depth)
 {

@@ -101,6 +101,10 @@ void diagnosis_put(struct sim_json_writer *json,
 const struct diagnosis_place *
 diagnosis_first_place(const struct diagnosis *diagnosis);
 
+/* Returns the same, or NULL for an answer, in which any defect may show. */
+const struct diagnosis_place *
+diagnosis_guilty_place(const struct diagnosis *diagnosis);
+
 /* Returns whether both have a frame at that depth, on the same line. */
 bool diagnosis_is_same_line(const struct diagnosis_place *a,
                             const struct diagnosis_place *b, size_t depth);

@@ -30,25 +30,17 @@ static bool is_same_exchange(const struct test_finding *a,
     return first != NULL && second != NULL && strcmp(first, second) == 0;
 }
 
-/* Any defect may show in an answer, so its place says nothing of the cause. */
-static const struct diagnosis_place *
-own_place_of(const struct test_finding *finding)
-{
-    const struct diagnosis *diagnosis = &finding->example.diagnosis;
-    return diagnosis->statement.kind != SIM_STATE_CHANGE_ANSWER
-               ? diagnosis_first_place(diagnosis)
-               : NULL;
-}
-
 /* Returns the finding's place in the source, or else the first one that is
  * known for its rule; or NULL. */
 static const struct diagnosis_place *
 place_of(const struct test_verdict *verdict, const struct test_finding *finding)
 {
-    const struct diagnosis_place *place = own_place_of(finding);
+    const struct diagnosis_place *place =
+        diagnosis_guilty_place(&finding->example.diagnosis);
     for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
         if (is_same_rule(&verdict->findings[i], finding)) {
-            place = own_place_of(&verdict->findings[i]);
+            place =
+                diagnosis_guilty_place(&verdict->findings[i].example.diagnosis);
         }
     }
     return place;

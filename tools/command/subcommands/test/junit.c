@@ -40,7 +40,7 @@ static void set_place(struct junit_case *one,
                       const struct test_finding *finding)
 {
     const struct diagnosis_place *place =
-        diagnosis_first_place(&finding->example.diagnosis);
+        diagnosis_guilty_place(&finding->example.diagnosis);
     if (place != NULL) {
         one->file = place->frames->file;
         one->line = place->frames->line;

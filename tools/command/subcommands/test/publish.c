@@ -16,7 +16,7 @@ static void annotate(const struct test_verdict *verdict, const char *program,
             test_command_for(verdict, &finding->example, program, "explain");
         const char *title = failure_check_name(&finding->id);
         const struct diagnosis_place *place =
-            diagnosis_first_place(&finding->example.diagnosis);
+            diagnosis_guilty_place(&finding->example.diagnosis);
         const char *file = place != NULL ? place->frames->file : NULL;
         uint64_t line = place != NULL ? place->frames->line : 0;
         if (test_is_warning(verdict, finding)) {
