@@ -108,8 +108,11 @@ A black box of the native kit gets requests for snapshots, transfers and changes
 
 ## A test has the topics of the requests, and says what it has seen of them
 
-  $ settings "$transfer"; raftsim test --node mine.json --runs 1 -v 2>/dev/null >out
+  $ settings "$transfer"; raftsim test --node mine.json --runs 1 -v --json report.json 2>/dev/null >out
   [1]
+  $ pick -o '"name":"(snapshots|leases)"[^}]*' <report.json | sed 's/,.*,/ /'
+  "name":"snapshots" "reason":"the node does not declare snapshots"
+  "name":"leases" "reason":"it needs state that a black box hides"
   $ pick -o '^(snapshots|transfers|members) ' <out; unwrap <out | pick -o 'The node does not declare.*makes of them.'
   transfers
   The node does not declare snapshots, members. For transfer, only the effect on its answers was checked. raftsim sends the requests, but cannot see what the server makes of them.

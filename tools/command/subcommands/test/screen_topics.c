@@ -5,6 +5,7 @@
 
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 
@@ -56,11 +57,13 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
 {
     uint32_t lacks = test_topics[topic].needs & verdict->lacks;
     bool is_by_answers = !scope_tests_state(&verdict->scope);
+    bool can_declare = verdict->scope.claims_lead && lacks != 0 &&
+                       (lacks & ~PROGRAM_ORDERS) == 0;
     if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
     } else if (lacks_version(verdict, topic)) {
         sim_text_put(text, "the node has no new version");
-    } else if (is_by_answers && topic < TEST_FOLLOW_UP &&
+    } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
                (lacks & SIM_FEATURE_FILES) == 0 &&
                whole_floor(verdict, topic) == 0) {
         sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
