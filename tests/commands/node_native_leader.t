@@ -42,10 +42,11 @@ A black box of the native kit says when it leads: in a line that it prints, or i
 
   $ for leader in "$line" "$status"; do
   >   settings "$leader"; run calm.json --set 'nemeses=[{"crash": "leader", "every": "700ms", "for": "400ms"}]' --trace - |
-  >     pick -o 'node . says that it leads|crash: node .' | tr -dc '0-9\n' | paste -sd' '
+  >     pick -o 'node . says that it leads|crash: node .' |
+  >     awk '/says/ { leader = $2 } /crash/ { print $3 == leader ? "hit" : "missed" }' | paste -sd' '
   > done
-  2 2 3 3 2 2 1 1 3
-  2 2 3 3 1 1 2 2 3
+  hit hit hit hit
+  hit hit hit hit
 
 ## A pattern that fits no node, or every node, is a mistake in the file
 
