@@ -18,7 +18,7 @@ static const struct help_line description[] = {
      "the time, these take turns with the shipped swarms. If the node "
      "keeps an election timeout of its own, all times are scaled to that."},
     {NULL,
-     "A pass needs the floor: a fixed set of runs that has each topic on 3, 4 "
+     "A pass needs the floor: a fixed set of runs with most topics on 3, 4 "
      "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
      "and --runs, the test takes as long as the floor needs, unless it has "
      "failed already. If a budget ends first, the verdict is UNDECIDED."},
