@@ -144,8 +144,11 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
     sim_text_add(text, "node %" PRIu32 " acknowledged the write of ",
                  write->result.node);
     add_value(text, words, write->request.value);
-    sim_text_add(text, " to key %s at %s",
+    bool was_under_way =
+        lost->crash != NULL && lost->crash->time_us < write->returned_us;
+    sim_text_add(text, " to key %s%s at %s",
                  words->key(words, write->request.key, room, sizeof room),
+                 was_under_way ? ", and its answer arrived" : "",
                  sim_seconds(write->returned_us).text);
     if (lost->crash != NULL) {
         add_crashes(text, lost);

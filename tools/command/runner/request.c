@@ -102,7 +102,7 @@ static struct arguments list_checks(void)
     for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
         arguments_add(&names, "%s", other_failures[i]);
     }
-    arguments_add(&names, "folder_synced"); /* `test` has this rule. */
+    arguments_add(&names, RULE_FOLDER_SYNCED);
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         arguments_add(&names, "%s", sim_property_name((enum sim_property)i));
     }

@@ -14,6 +14,9 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/runner/draws.h"
 
+/* No single run can break this rule. `test` compares two runs for it. */
+#define RULE_FOLDER_SYNCED "folder_synced"
+
 /* A request owns no memory, and asks for nothing if it is all zero. To vary
  * one, copy it and change fields, so that all other fields carry over. */
 struct run_request {

@@ -8,7 +8,6 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/subcommands/test/stage.h"
 
-#define RULE "folder_synced"
 #define TRIES_PER_FOLDER 3u
 
 struct posix_stage {
@@ -56,7 +55,7 @@ static bool take(struct test_stage *self, const struct test_source *source,
             .run = failed_run_copy(outcome->failure),
             .place = source->place,
             .scenario = sim_strdup(source->name),
-            .rule = sim_strdup(RULE),
+            .rule = sim_strdup(RULE_FOLDER_SYNCED),
             .file = source->file,
             .text = sim_format(
                 "The node syncs a new file or folder in %s, but not that "
@@ -67,7 +66,8 @@ static bool take(struct test_stage *self, const struct test_source *source,
     failed_run_set(
         &finding.example.run.headline,
         sim_format("The folder %s is not synced", posix->reliance->folder));
-    failure_read(&finding.id, "expectation", "", "/expect/keeps_rules", RULE);
+    failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
+                 RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
     finding.runs[TEST_FOLLOW_UP] = 1;
     test->progress.n_failed += test_finding_fails(&test->verdict, &finding);

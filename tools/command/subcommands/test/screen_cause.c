@@ -29,7 +29,9 @@ static const char *text_of_rule(const char *name)
             }
         }
     }
-    return "";
+    return strcmp(name, RULE_FOLDER_SYNCED) == 0
+               ? "A node syncs the folder of each new file that it relies on."
+               : "";
 }
 
 char *test_command_for(const struct test_verdict *verdict,
@@ -116,6 +118,8 @@ static void add_follow_up(struct sim_text *text,
         sim_text_add(
             text, "An attack on the runs that broke %s did harm: it led to %s.",
             finding->id.rule, follow_up->harm);
+    } else if (strcmp(finding->id.rule, RULE_FOLDER_SYNCED) == 0) {
+        return; /* Its own text says what harm it does. */
     } else if (follow_up->is_over) {
         sim_text_put(text, "This was followed up with ");
         test_add_count(text, follow_up->runs, "attack");
