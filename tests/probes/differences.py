@@ -72,14 +72,15 @@ DIFFERENCES = [
                {"ranges_are_locked": "[True, True]"}),
     Difference(NATIVE, ACCUSATION, "Real links look like their targets. `O_TMPFILE`, "
                "extended attributes, and punching or zeroing a range give `EOPNOTSUPP`. "
-               "There is no `/dev/zero`.",
+               "There is no `/dev/zero` or `F_GETPIPE_SZ`.",
                {"real_links_are_seen": "False", "zeros_can_be_read": "False",
+                "missing_size_of_a_pipe": "('OSError', 'EINVAL')",
                 "missing_zeroing_of_a_range": "'ENOTSUP'"}),
     Difference(NATIVE, REFUSAL, "There is no `splice`, `memfd_create`, inotify, "
-               "`RENAME_EXCHANGE`, `F_GETPIPE_SZ`, or shared map with `O_DSYNC`.",
+               "`RENAME_EXCHANGE`, or shared map with `O_DSYNC`.",
                {"files_in_memory_exist": REFUSED, "missing_splice": REFUSED,
                 "missing_inotify": REFUSED, "missing_exchange_of_names": REFUSED,
-                "missing_size_of_a_pipe": REFUSED, "missing_map_that_syncs": REFUSED}),
+                "missing_map_that_syncs": REFUSED}),
 
     # Sockets.
     Difference(ALL, MISS, "Any number is accepted as a socket option.",
