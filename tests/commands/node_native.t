@@ -369,7 +369,7 @@ It is a violation if the log stays like that.
   $ wrong 's/ {nodes}//'
   usage: server NODE NODES [DEFECT]
   the program ended with exit code 2: usage: server NODE NODES [DEFECT]
-  It gave no valid answer to its first input, so nothing was tested. See 'raftsim help protocol'.
+  The server did not start, so nothing was tested. See 'raftsim help native'.
 
 A server that takes no write may as well be broken, so that fails, with its last answer.
 

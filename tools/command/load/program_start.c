@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"
+#include "tools/command/load/launch.h"
 #include "tools/command/load/program_internal.h"
 
 static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
@@ -138,8 +139,11 @@ bool program__check_start(struct program *program)
     } else {
         terminal_make_plain(problem, TERMINAL_ONE_LINE);
         program__print_problem(program, problem);
-        fputs("It gave no valid answer to its first input, so nothing was "
-              "tested. See 'raftsim help protocol'.\n",
+        fputs(launch_kind_of(program->word) == LAUNCH_NATIVE
+                  ? "The server did not start, so nothing was tested. See "
+                    "'raftsim help native'.\n"
+                  : "It gave no valid answer to its first input, so nothing "
+                    "was tested. See 'raftsim help protocol'.\n",
               stderr);
     }
     program->errors.size = 0;
