@@ -130,6 +130,7 @@ struct sim_service_counts {
     uint64_t term;
     uint32_t done;          /* It is the sum of those of all claims. */
     struct sim_set removed; /* Orders have asked to remove these nodes. */
+    struct sim_set outside; /* These may be removed, or have yet to join. */
     uint32_t changing; /* The open order adds or removes it, or is SIM_NONE. */
 };
 

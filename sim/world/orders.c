@@ -95,6 +95,7 @@ struct sim_order_answer cluster__order_change(struct sim_cluster *cluster,
     /* The result may come in the same step. */
     orders->n_attempts++;
     sim_set_add(&served->removed, served->changing);
+    sim_set_add(&served->outside, served->changing);
     count_on(cluster, members);
     cluster__step(cluster, node, input);
     struct sim_order_answer answer = step_of(cluster)->order;
@@ -192,7 +193,11 @@ void cluster__take_orders(struct sim_cluster *cluster, uint32_t node,
         orders->n_attempts--;
     }
     if (orders->n_attempts == 0) {
-        served->changing = SIM_NONE;
         orders->sure = cluster->machines[1].members;
+        if (claim.outcome == SIM_OUTCOME_REFUSED &&
+            sim_set_has(&orders->sure.voters, served->changing)) {
+            sim_set_remove(&served->outside, served->changing);
+        }
+        served->changing = SIM_NONE;
     }
 }

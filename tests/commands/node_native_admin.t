@@ -71,6 +71,27 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   node 1 has exited N times
   [1]
 
+## A removed node may exit, but not if the removal was refused, or once it takes writes again
+
+  $ exits() { # STEPS
+  >   script 4 4s "$1"', {"at": "3500ms", "compact": 3}'; run | pick -o '^AS EXPECTED|node .: the program ended[^:]*'
+  > }
+  $ settings "$members, $transfer"', "snapshot": {"request": "POST /exit"}'
+  $ exits '{"at": "500ms", "remove": 3}'
+  AS EXPECTED
+  $ exits '{"at": "500ms", "remove": 3}, {"at": "1s", "add": 3}'
+  AS EXPECTED
+  $ exits '{"at": "500ms", "remove": 3}, {"at": "1s", "add": 3}, {"at": "2s", "transfer": 3}'
+  node 3: the program ended with exit code 3
+  [3]
+
+The server refuses a number of two digits.
+
+  $ sed -i 's#/remove/{node}#/remove/{7+node}#; s/421/400/g' mine.json
+  $ exits '{"at": "400ms", "remove": 2}, {"at": "600ms", "remove": 3, "optional": true}'
+  node 3: the program ended with exit code 3
+  [3]
+
 ## A node that starts by `join` is not said to run the new version
 
   $ script 3 2s '{"at": "500ms", "remove": 1}, {"at": "1s", "add": 1}, {"after": "100ms", "upgrade": 1, "for": "1ms"}'
@@ -105,6 +126,8 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   raftsim: --node 'mine.json': /admin/snapshot/find: give the "request", and in "ok" a pattern with {found}
   $ settings "$snapshot"; sed -i 's/"leader": {[^}]*}"},//' mine.json; refused run
   raftsim: --node 'mine.json': /admin needs "leader", so that raftsim knows which node to ask
+  $ settings "$snapshot"; sed -i '1a"state": true,' mine.json; refused run
+  raftsim: --node 'mine.json': /admin works only without "state". Leave one of them out, or keep a file for each.
 
 ## A test has the topics of the requests, and says what it has seen of them
 

@@ -21,7 +21,7 @@ static Response look_up(Raft &raft, const std::string &path, uint64_t last)
                    : Response{"404 Not Found", ""};
 }
 
-// POST /snapshot, /transfer/NODE, /add/NODE or /remove/NODE
+// POST /snapshot, /exit, /transfer/NODE, /add/NODE or /remove/NODE
 static Response administer(Raft &raft, const std::string &path)
 {
     int node = path.back() - '0';
@@ -29,6 +29,9 @@ static Response administer(Raft &raft, const std::string &path)
     if (path == "/snapshot") {
         raft.snapshot();
         return {"200 OK", ""};
+    }
+    if (path == "/exit") {
+        _Exit(3);
     }
     if (verb == "/transfer/") {
         return {raft.transfer(node) ? "200 OK" : "503 Failed", ""};

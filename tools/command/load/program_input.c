@@ -27,7 +27,7 @@ static void put_now(struct program_node *node, uint64_t us)
         sim_json_put_bool(&node->line, "watch", true);
     }
     if (node->served != NULL &&
-        sim_set_has(&node->served->removed, node->options.id)) {
+        sim_set_has(&node->served->outside, node->options.id)) {
         sim_json_put_bool(&node->line, "removed", true);
     }
     program__put_debug(node);

@@ -59,6 +59,10 @@ void admin_check(void)
     const cJSON *item;
     cJSON_ArrayForEach(item, settings_member(settings.top, "admin"))
     {
+        if (settings.shows_state) {
+            kit_fail("/admin works only without \"state\". Leave one of them "
+                     "out, or keep a file for each.");
+        }
         if (settings_member(settings.top, "leader") == NULL) {
             kit_fail("/admin needs \"leader\", so that raftsim knows which "
                      "node to ask");

@@ -268,8 +268,8 @@ int main(int argc, char **argv)
     if (settings.client != NULL) {
         clients_check();
         leader_check();
-        admin_check();
     }
+    admin_check();
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (was_stopped == MAP_FAILED) {

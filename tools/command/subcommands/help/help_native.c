@@ -106,7 +106,7 @@ static const struct help_line keys[] = {
     {"admin.remove",
      "The request that makes the leader remove the member `{node}`, for the "
      "topic `members`. Its `ok` has to mean that the change is committed. That "
-     "node may exit from then on."},
+     "node may exit until it is back."},
     {"admin.add", "The request that adds the removed `{node}` again, which "
                   "`remove` needs. raftsim then restarts that node."},
     {"admin.join",
