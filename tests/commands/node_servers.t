@@ -132,3 +132,22 @@ What packaged servers need of the native kit.
   deviates: The folder /cwd is not synced
   folder_synced was broken
   [1]
+
+## A node cannot fill more memory than its machine has (long)
+
+  $ cat >greedy.c <<'END'
+  > #include <stdlib.h>
+  > #include <string.h>
+  > #include <unistd.h>
+  > int main(int count, char **words) {
+  >     for (int i = 0; i < 320; i++) {
+  >         memset(malloc(16 << 20), 1, atoi(words[1]));
+  >     }
+  >     pause();
+  > }
+  > END
+  $ cc -fno-builtin -o greedy greedy.c; starts './greedy 4096'; run idle.json | pick -o '^AS EXPECTED'
+  AS EXPECTED
+  $ starts './greedy 16777216'; run idle.json | unwrap | pick -o 'out of memory: the machine has 4 GiB' | uniq
+  out of memory: the machine has 4 GiB
+  [2]
