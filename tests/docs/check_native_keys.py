@@ -17,7 +17,8 @@ SOURCE = Path("tools/nodes/native/settings.c")
 
 # The tables of the page, by those of the source. The keys of any other object stand in
 # the table above it, as in "client.port".
-TABLES = {"top_keys": "keys", "request_keys": "request", "turn_keys": "turn"}
+TABLES = {"top_keys": "keys", "request_keys": "request", "order_keys": "request",
+          "turn_keys": "turn"}
 
 
 def read_by_kit(table: str) -> Iterator[str]:
@@ -39,8 +40,10 @@ def described(raftsim: str, table: str) -> set[str]:
 
 def main() -> int:
     faults: list[str] = []
-    for in_source, on_page in TABLES.items():
-        read, known = set(read_by_kit(in_source)), described(sys.argv[1], on_page)
+    for on_page in sorted(set(TABLES.values())):
+        read = {key for in_source in TABLES if TABLES[in_source] == on_page
+                for key in read_by_kit(in_source)}
+        known = described(sys.argv[1], on_page)
         where = f"the table '{on_page}' of help_native.c"
         faults += [f"{where} lacks '{key}'" for key in sorted(read - known)]
         faults += [f"{where} has '{key}', but {SOURCE} does not"

@@ -79,8 +79,8 @@ static const struct help_line start[] = {
              "value that was set and those that were added."},
     {"generation",
      "Number, with `claims`: how often this node has been added again, if at "
-     "all. `members` then has the current members. Once its removal has been "
-     "asked for, each of its inputs has `\"removed\": true`."},
+     "all. `members` then has the current members. While it may be removed, "
+     "or is joining, its inputs have `\"removed\": true`."},
     {"upgraded", "`true`, with `upgrades`: this life runs the new version."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
