@@ -59,11 +59,12 @@ static void check_machine(char **argv)
 static void find_inside(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
-    settings.inside =
-        sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
-    if (access(settings.inside, R_OK) != 0) {
-        kit_fail("%s: %s", settings.inside, strerror(errno));
+    char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
+    settings.inside = realpath(path, NULL); /* A stack has it by this name. */
+    if (settings.inside == NULL || access(settings.inside, R_OK) != 0) {
+        kit_fail("%s: %s", path, strerror(errno));
     }
+    free(path);
     if ((getauxval(AT_HWCAP2) & HAS_FSGSBASE) == 0) {
         kit_fail("the native kit needs Linux 5.9 or later, and a processor "
                  "with FSGSBASE");
