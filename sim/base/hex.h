@@ -11,7 +11,7 @@
 static inline size_t sim_hex_read(const char *digits, uint8_t *bytes)
 {
     static const uint8_t one_more[256] = {
-        ['0'] = 1,  2,  3,  4,  5,  6, 7, 8, 9, 10, /* The rest is 0. */
+        ['0'] = 1,  2,  3,  4,  5,  6,  7, 8, 9, 10, /* The rest is 0. */
         ['a'] = 11, 12, 13, 14, 15, 16,
     };
     for (size_t size = 0;; size++, digits += 2) {
