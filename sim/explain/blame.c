@@ -389,7 +389,9 @@ static void blame_start(const struct sim_recorder *rec,
 {
     for (size_t i = story->n_lines; i-- > 0 && !blame->led_there;) {
         uint32_t record = story->lines[i].record;
-        if (record == REC_NONE || sim_rec_get(rec, record)->kind != REC_START) {
+        /* A line may also be about the end, after the last record. */
+        if (record >= rec->n_records ||
+            sim_rec_get(rec, record)->kind != REC_START) {
             continue;
         }
         const struct rec_record *r = sim_rec_get(rec, record);
