@@ -154,7 +154,7 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
     return 0;
 }
 
-/* In Go, only the runtime sleeps by this call. */
+/* Go sleeps so briefly only in its runtime, or in C code that it links. */
 HANDLER(call_nanosleep, const struct timespec *span)
 {
     if (life.is_go && !clock_is_wrong(span) && clock_ns_of(span) < NS_PER_MS) {
