@@ -144,6 +144,8 @@ struct sim_program_start {
     /* These are the options of /raft, without its exceptions. */
     const struct sim_node_options *usual;
     uint64_t snapshot_every, snapshot_keep;
+    /* /host/preempts holds until then, by the node's clock. 0 means never. */
+    uint64_t preempts_until_us;
     const struct sim_image *image;
     /* It is NULL if the node makes no system calls. */
     struct sim_kernel *kernel;

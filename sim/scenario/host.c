@@ -51,6 +51,11 @@ static const struct sim_key_type exceptions = {
 
 static const struct sim_key host_keys[] = {
     {NULL, NULL, SIM_FIELD(struct sim_scenario, host), .with = settings},
+    {"preempts", &scenario__flag, SIM_FIELD(struct sim_scenario, preempts),
+     .text =
+         "Whether a kit may also hold up a thread that has no lock: when it "
+         "starts, before it sends, and in Python and Go before any "
+         "statement. Other nodes ignore it."},
     {"by_node", &exceptions,
      .text = "[Hosts that differ](#settings-that-differ-between-nodes), each "
              "with any of these keys. What it leaves out is as for all hosts."},

@@ -84,6 +84,11 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .longest_wait_us = &cluster->counts.longest_wait_us,
         .applies = &cluster->counts.applies};
     struct sim_image found;
+    if (cluster->scenario->preempts &&
+        cluster->now_us < cluster->scenario->duration_us) {
+        start.preempts_until_us = sim_clock_local_from_virtual(
+            &machine->clock, cluster->scenario->duration_us);
+    }
     machine->has_exited = false;
     if (machine->kernel != NULL) {
         cluster__tell_day(cluster, node);

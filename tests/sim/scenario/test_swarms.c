@@ -37,6 +37,7 @@ static const struct excuse {
     {"disk.loses_unsynced",
      "It is a topic of its own, or it would hide all else in most programs."},
     {"disk.fsync_keeps_names", "It matters only with loses_unsynced."},
+    {"host.preempts", "raft/ has no threads."},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.crash=minority without leader",

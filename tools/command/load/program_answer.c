@@ -76,6 +76,8 @@ const struct help_line program_answer_keys[] = {
     {"warning", "String: an error that the Raft has survived, such as \"a "
                 "thread ended with OSError\". Traces and the explanation of a "
                 "stall show it."},
+    {"held", "String: the file and line, such as \"raft.go:188\", at which it "
+             "has begun to hold up a thread. Traces show it."},
     {"exited",
      "Number, with `calls`: the code with which the server has exited "
      "on purpose. raftsim restarts it after an election timeout."},
@@ -376,6 +378,16 @@ static void take_warning(const struct program_answer *answer)
     }
 }
 
+static void take_held(const struct program_answer *answer)
+{
+    const struct sim_json_value *value = member(answer, "held");
+    if (value != NULL) {
+        const char *text = program__remark(answer, value);
+        sim_answers_add(&answer->node->answers, SIM_OUTPUT_HELD)->held_at =
+            text;
+    }
+}
+
 static void take_exit(const struct program_answer *answer)
 {
     struct sim_program_end *end = &answer->node->child.end;
@@ -406,6 +418,7 @@ static void take_object(const struct program_answer *answer)
     take_late_answers(answer);
     program__take_results(answer);
     take_warning(answer);
+    take_held(answer);
     take_exit(answer);
     take_deadline(answer);
     take_longest_wait(answer);

@@ -147,6 +147,9 @@ static void put_declared(struct program_node *node,
     sim_json_put_bool(line, "lease_reads", node->options.lease_reads);
     sim_json_put_number(line, "snapshot_every", start->snapshot_every);
     sim_json_put_number(line, "snapshot_keep", start->snapshot_keep);
+    if (start->preempts_until_us > 0) {
+        put_time(node, "preempts_until_us", start->preempts_until_us);
+    }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
         put_data(line, start);
     }

@@ -82,6 +82,9 @@ static const struct help_line start[] = {
      "all. `members` then has the current members. While it may be removed, "
      "or is joining, its inputs have `\"removed\": true`."},
     {"upgraded", "`true`, with `upgrades`: this life runs the new version."},
+    {"preempts_until_us",
+     "Number, with `host.preempts`: until this time, by the clock of `now_us`, "
+     "it may hold up threads that have no lock."},
     {"day_us", "Number, with `calls`: the time of day is `now_us` plus this, "
                "in microseconds since 1970. A later input has it again if a "
                "fault has changed it."},
