@@ -64,6 +64,7 @@ static const struct form {
     [FILE_VERDICT_PAGE] = {"a page of 'raftsim test'",
                            "; open it in a browser",
                            {"<!doctype html>\n<!-- raftsim test*"}},
+    [FILE_LCOV] = {"an LCOV tracefile of 'raftsim test'", "", {"TN:raftsim"}},
     [FILE_NATIVE] = {"a server's file for the native kit",
                      "; use 'raftsim test --node FILE'",
                      {NULL}},

@@ -22,6 +22,7 @@ enum file_kind {
     FILE_MEASURED_CSV,
     FILE_MEASURED_PAGE,
     FILE_VERDICT_PAGE,
+    FILE_LCOV,
     FILE_NATIVE, /* It tells the native kit how to run a server. */
 };
 

@@ -1,4 +1,4 @@
-#define _POSIX_C_SOURCE 200809L
+#define _XOPEN_SOURCE 700
 #include "tools/command/cli/folder.h"
 
 #include <dirent.h>
@@ -74,4 +74,19 @@ bool folder_json_files(const char *folder, struct arguments *names)
     }
     arguments_free(&all);
     return true;
+}
+
+char *folder_shorten(const char *name)
+{
+    char *path = realpath(name, NULL);
+    char *folder = realpath(".", NULL);
+    if (path != NULL && folder != NULL &&
+        strncmp(path, folder, strlen(folder)) == 0 &&
+        path[strlen(folder)] == '/') {
+        name = path + strlen(folder) + 1;
+    }
+    char *result = sim_format("%s", name);
+    free(folder);
+    free(path);
+    return result;
 }

@@ -22,4 +22,8 @@ bool folder_is_json_name(const char *name);
  * stands for: its regular .json files that are not hidden. */
 bool folder_json_files(const char *folder, struct arguments *names);
 
+/* Returns the path from the working folder if the file is below that, and else
+ * as it is. The caller frees it. */
+char *folder_shorten(const char *name);
+
 #endif

@@ -5,6 +5,7 @@
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
+#include "tools/command/cli/arguments.h"
 #include "tools/command/runner/runner.h"
 
 struct cJSON;
@@ -35,6 +36,8 @@ struct diagnosis_statement {
     struct diagnosis_place earlier;
     /* It has miscounted this reply, whose sender relied on that answer. */
     struct diagnosis_place reply, reply_decision;
+    /* raftsim had held a thread of its node up here. */
+    struct diagnosis_place held;
     /* A lost change went to the disk and back at these places. */
     struct diagnosis_place write, read;
 };
@@ -108,6 +111,11 @@ diagnosis_guilty_place(const struct diagnosis *diagnosis);
 /* Returns whether both have a frame at that depth, on the same line. */
 bool diagnosis_is_same_line(const struct diagnosis_place *a,
                             const struct diagnosis_place *b, size_t depth);
+
+/* Returns the lines of a file from `first` to `last`, as far as it has them,
+ * without tabs and cut to a length that can be shown. */
+struct arguments diagnosis_source_of(const char *path, uint64_t first,
+                                     uint64_t last);
 
 /* Prints in one sentence what the step did wrong, if it led there. */
 void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,

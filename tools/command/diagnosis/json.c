@@ -75,6 +75,7 @@ static void put_statement(struct sim_json_writer *json,
     sim_json_put_bool(json, "lost", statement->was_lost);
     put_frames(json, &statement->place);
     put_decision(json, &statement->decision);
+    put_place(json, "held", &statement->held, NULL);
     put_place(json, "earlier", &statement->earlier, NULL);
     put_place(json, "reply", &statement->reply, &statement->reply_decision);
     put_place(json, "write", &statement->write, NULL);
@@ -223,6 +224,7 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
         .decision = read_place(memory, json_member(object, "decision")),
         .earlier = read_place(memory, json_member(object, "earlier")),
+        .held = read_place(memory, json_member(object, "held")),
         .reply = read_place(memory, reply),
         .reply_decision = read_place(memory, json_member(reply, "decision")),
         .write = read_place(memory, json_member(object, "write")),

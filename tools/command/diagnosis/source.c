@@ -6,10 +6,10 @@
 #include <sys/stat.h>
 
 #include "sim/base/text.h"
+#include "tools/command/cli/folder.h"
 #include "tools/command/diagnosis/internal.h"
 
 #define MAX_FRAMES 5u
-#define MAX_LINES 24u
 #define MAX_COLUMNS 160u
 #define TAB_COLUMNS 4u
 
@@ -34,9 +34,8 @@ static char *tidy(const char *line)
     return text.bytes;
 }
 
-/* Reads the lines from `first` to `last`, and returns how many there are. */
-static size_t read_lines(const char *path, uint64_t first, uint64_t last,
-                         char *lines[MAX_LINES])
+struct arguments diagnosis_source_of(const char *path, uint64_t first,
+                                     uint64_t last)
 {
     struct stat status;
     FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode)
@@ -44,19 +43,21 @@ static size_t read_lines(const char *path, uint64_t first, uint64_t last,
                      : NULL;
     char *line = NULL;
     size_t capacity = 0;
-    size_t count = 0;
-    for (uint64_t at = 1; file != NULL && at <= last && count < MAX_LINES &&
-                          getline(&line, &capacity, file) >= 0;
+    struct arguments lines = {0};
+    for (uint64_t at = 1;
+         file != NULL && at <= last && getline(&line, &capacity, file) >= 0;
          at++) {
         if (at >= first) {
-            lines[count++] = tidy(line);
+            char *text = tidy(line);
+            arguments_add(&lines, "%s", text);
+            free(text);
         }
     }
     free(line);
     if (file != NULL) {
         fclose(file);
     }
-    return count;
+    return lines;
 }
 
 static bool is_blank(const char *line)
@@ -77,7 +78,7 @@ static bool begins_function(const char *line)
  * and those after it up to a blank one, without the indentation that they
  * share. */
 static void keep_lines(struct diagnosis_memory *memory,
-                       struct diagnosis_frame *frame, char *const *lines,
+                       struct diagnosis_frame *frame, const char *const *lines,
                        size_t count, size_t own)
 {
     size_t from = own;
@@ -110,29 +111,13 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
                             uint32_t after)
 {
     uint64_t first = frame->line > before ? frame->line - before : 1;
-    char *lines[MAX_LINES];
-    size_t count = read_lines(frame->file, first, frame->line + after, lines);
-    if (count > frame->line - first) {
-        keep_lines(memory, frame, lines, count, (size_t)(frame->line - first));
+    struct arguments lines =
+        diagnosis_source_of(frame->file, first, frame->line + after);
+    if (lines.count > frame->line - first) {
+        keep_lines(memory, frame, lines.argv, lines.count,
+                   (size_t)(frame->line - first));
     }
-    for (size_t i = 0; i < count; i++) {
-        free(lines[i]);
-    }
-}
-
-static const char *shorten(struct diagnosis_memory *memory, const char *name)
-{
-    char *path = realpath(name, NULL);
-    char *folder = realpath(".", NULL);
-    if (path != NULL && folder != NULL &&
-        strncmp(path, folder, strlen(folder)) == 0 &&
-        path[strlen(folder)] == '/') {
-        name = path + strlen(folder) + 1;
-    }
-    name = diagnosis__copy(memory, name);
-    free(folder);
-    free(path);
-    return name;
+    arguments_free(&lines);
 }
 
 struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
@@ -147,9 +132,11 @@ struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
            place.n_frames < MAX_FRAMES) {
         const struct diagnosis_frame *frame =
             &item->place.frames[place.n_frames];
+        char *file = folder_shorten(frame->file);
         place.frames[place.n_frames++] = (struct diagnosis_frame){
-            shorten(memory, frame->file),
+            diagnosis__copy(memory, file),
             diagnosis__copy(memory, frame->function), .line = frame->line};
+        free(file);
     }
     if (place.n_frames > 0) {
         diagnosis__read_source(memory, place.frames, before, after);

@@ -101,6 +101,21 @@ static void add_change(struct sim_text *text,
     }
 }
 
+/* Returns where a thread was held up, as the last such item before the guilty
+ * one in its step says. Nothing shows that the failure needs the pause. */
+static struct diagnosis_place find_held(struct diagnosis *diagnosis,
+                                        const struct watched_item *at)
+{
+    while (at->what != WATCHED_STEP && at->what != WATCHED_HELD) {
+        at--;
+    }
+    return has_line(at) ? diagnosis__place(&diagnosis->memory, at,
+                                           "Before that, raftsim held a thread "
+                                           "up here, as a busy machine can",
+                                           LINES_BEFORE, 0)
+                        : (struct diagnosis_place){.text = NULL};
+}
+
 /* Sets the statement of a change that has shown in step `shown_in`. */
 static void set_statement(struct diagnosis *diagnosis,
                           const struct watched_item *found,
@@ -122,7 +137,8 @@ static void set_statement(struct diagnosis *diagnosis,
                                LINES_BEFORE, 0);
     }
     diagnosis->statement = (struct diagnosis_statement){
-        place, change->kind, found->step.number, .was_lost = was_lost};
+        place, change->kind, found->step.number, .was_lost = was_lost,
+        .held = find_held(diagnosis, found)};
 }
 
 /* --- the way to the disk and back ----------------------------------------- */
@@ -321,7 +337,8 @@ static void set_answer(const struct search *search,
     diagnosis->statement = (struct diagnosis_statement){
         diagnosis__place(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
                          LINES_AFTER),
-        SIM_STATE_CHANGE_ANSWER, .step = found->step.number};
+        SIM_STATE_CHANGE_ANSWER, .step = found->step.number,
+        .held = find_held(diagnosis, found)};
     free(text);
     if (found[-1].what == WATCHED_RETURN && has_line(found - 1)) {
         diagnosis->statement.earlier = diagnosis__place(

@@ -57,6 +57,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
     print_place("", &statement->place, true, out);
+    print_place("", &statement->held, true, out);
     print_place("", &statement->earlier, false, out);
     print_place("", &statement->decision, false, out);
     print_place("", &statement->reply, true, out);

@@ -52,6 +52,7 @@ static unsigned what_named(const char *name)
         [WATCHED_CATCH] = "catch", [WATCHED_WAIT] = "wait",
         [WATCHED_HOLDS] = "holds", [WATCHED_PANIC] = "panic",
         [WATCHED_PRINT] = "print", [WATCHED_RETURN] = "return",
+        [WATCHED_HELD] = "held",
     };
     unsigned what = sim_state_change_named(name);
     while (what >= SIM_STATE_CHANGE_KINDS && what < WATCHED_OTHER &&

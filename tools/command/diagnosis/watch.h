@@ -19,6 +19,7 @@ enum {
     WATCHED_HOLDS,
     WATCHED_PANIC,
     WATCHED_PRINT,
+    WATCHED_HELD,
     WATCHED_OTHER,
     WATCHED_STEP, /* It stands before the items of each step. */
 };

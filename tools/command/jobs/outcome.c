@@ -43,6 +43,7 @@ void outcome_clear(struct outcome *outcome)
     }
     free(outcome->samples);
     outcome->samples = NULL;
+    lines_clear(&outcome->lines);
 }
 
 /* --- a line --------------------------------------------------------------- */
@@ -198,6 +199,9 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     read_remarks(json_member(line, "remarks"), remarks);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
         outcome->counts[i] = run_counts_read(line, i);
+    }
+    if (!lines_read(&outcome->lines, line)) {
+        return OUTCOME_GARBAGE;
     }
     const cJSON *samples = json_member(line, "samples");
     if (samples != NULL) {

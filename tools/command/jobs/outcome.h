@@ -7,6 +7,7 @@
 #include "sim/run/samples.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
+#include "tools/command/load/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/run_counts.h"
 
@@ -42,6 +43,7 @@ struct outcome {
     struct replay_facts replay; /* It is interrupted if the line has none. */
     /* They are owned, or NULL if the line has none. */
     struct sim_samples *samples;
+    struct lines lines;
 };
 
 /* A line of a worker is of one of these kinds. */

@@ -2,6 +2,7 @@ command_sources += files(
   'consent.c',
   'error_line.c',
   'launch.c',
+  'lines.c',
   'node.c',
   'program.c',
   'program_answer.c',

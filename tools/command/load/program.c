@@ -252,6 +252,16 @@ void program_set_watcher(struct program_watcher *watcher)
     latest->watcher = latest->watches || latest->watches_ends ? watcher : NULL;
 }
 
+struct lines program_take_lines(const struct sim_node_type *type)
+{
+    struct lines lines = {0};
+    if (program_is_type(type)) {
+        lines = latest->lines;
+        latest->lines = (struct lines){0};
+    }
+    return lines;
+}
+
 void program_set_stop(struct program_stop *stop)
 {
     latest->stop = stop;
@@ -378,6 +388,7 @@ void program_forget(void)
     latest = program->before;
     arguments_free(&program->words);
     arguments_free(&program->substituted);
+    lines_clear(&program->lines);
     free(program->binary);
     free(program->errors.bytes);
     free(program->word);

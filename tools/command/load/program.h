@@ -8,6 +8,7 @@
 
 #include "sim/node.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/load/lines.h"
 #include "tools/command/process/child.h"
 
 /* Returns the type of nodes that run `argv`, which it takes over. The program
@@ -57,6 +58,10 @@ const struct arguments *program_substituted(const struct sim_node_type *type);
 /* Returns the name that a program declares for its build, which is safe to
  * print, or NULL. `type` may be NULL. */
 const char *program_binary(const struct sim_node_type *type);
+
+/* Returns what a program has told of its lines since the last call, to be
+ * cleared. */
+struct lines program_take_lines(const struct sim_node_type *type);
 
 /* Returns the features that a program of this kind can have: those of the
  * protocol, or fewer if its kit says so. */

@@ -98,7 +98,15 @@ const struct help_line program_answer_keys[] = {
      "`wait` is a thread that is blocked after the step, with the value 1 at a "
      "lock, whose holder may follow as `holds`. The text of a `raise` with the "
      "value 1, and of a `panic` that the program has survived, says what it "
-     "does, as in \"aborts\". Each `print` is one of its last lines."},
+     "does, as in \"aborts\". Each `print` is one of its last lines. `held` is "
+     "where the kit has recently held a thread up; it counts for the step's "
+     "items that follow it."},
+    {"lines",
+     "For the coverage of `raftsim test`, also beside `crashed` or `invalid`: "
+     "list of objects with the path of a `file` of the Raft's own source, and "
+     "two optional lists of line numbers. `code` has the lines in which a "
+     "statement of a function begins. `ran` has those that have just run for "
+     "the first time since `start`."},
     {"crashed",
      "String, as the only key: the error with which the Raft has crashed."},
     {"invalid", "String, as the only key: a state of the Raft that no answer "
@@ -494,13 +502,18 @@ bool program__take_answer(struct program_node *node,
     }
     bool doubts =
         is_json && program__member(&json, sim_json_top(&json), "doubt") != NULL;
+    bool has_lines =
+        is_json && program__member(&json, sim_json_top(&json), "lines") != NULL;
+    if (has_lines) {
+        lines_take(&node->program->lines, &json, sim_json_top(&json));
+    }
     if (doubts) {
         program__take_doubt(node, &json);
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
     } else if (invalid != NULL && (sim_json_top(&json)->n_values == 1 ||
-                                   node->is_watched || doubts)) {
+                                   node->is_watched || doubts || has_lines)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
     } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {

@@ -103,6 +103,7 @@ const struct help_line program_declaration_keys[] = {
      "before an answer: raftsim shows TEXT and sends `[LINE]`, which the user "
      "has typed. `[\"debugger\"]` quits raftsim. For `[\"gdb\", SCRIPT]`, "
      "raftsim runs gdb with that script, and sends `[PID]`."},
+    {"lines", "List, as in an answer: the lines that it knows of already."},
     {"binary",
      "String that names the build, such as by a hash. A saved failure "
      "records it, and `replay` says if it has changed."},
@@ -483,6 +484,7 @@ static void take_object(struct program *program, struct sim_json *json,
     take_name(program, json, object);
     take_substituted(program, json, object);
     take_binary(program, json, object);
+    lines_take(&program->lines, json, object);
 }
 
 bool program__take_declaration(struct program *program, const char *line)

@@ -24,6 +24,7 @@
 #include "sim/base/json_write.h"
 #include "sim/kernel/kernel.h"
 #include "sim/node/program.h"
+#include "tools/command/load/lines.h"
 #include "tools/command/load/program.h"
 #include "tools/command/load/program_child.h"
 
@@ -68,7 +69,8 @@ struct program {
     struct sim_text errors; /* It printed these while it was loaded. */
     struct program_limits limits;
     struct arguments substituted;
-    char *binary;     /* It names the program's build, or is NULL. */
+    struct lines lines; /* It has told these since they were last taken. */
+    char *binary;       /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
     uint64_t first_failure_us; /* Its order has first failed then, or is 0. */
     uint32_t done; /* Each sim_order that has worked in any run has a bit. */

@@ -1,4 +1,5 @@
 /* Reads what programs print: numbers, words, entries, members, messages. */
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,7 +11,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/program_internal.h"
 
-#define MAX_KEYS 32u
+#define MAX_KEYS 64u
 
 const struct sim_json_value *
 program__member(const struct sim_json *json,
@@ -148,6 +149,7 @@ void program__refuse_unknown(struct sim_json *json,
     const char *names[MAX_KEYS];
     size_t n = 0;
     for (; keys[n].term != NULL; n++) {
+        assert(n < MAX_KEYS);
         names[n] = keys[n].term;
     }
     for (const struct sim_json_value *each = sim_json_first(json, object);

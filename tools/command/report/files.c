@@ -21,17 +21,30 @@ const struct option_row report_files_rows[] = {
     {0},
 };
 
+const struct option_row report_lcov_rows[] = {
+    {.name = "lcov",
+     .value = "FILE",
+     .type = &option_text,
+     .offset = offsetof(struct report_files, lcov),
+     .hint = HINT_FILE,
+     .help = "Write which of the Raft's own lines the test has run, as an LCOV "
+             "tracefile for coverage tools. Each line has the count 0 or 1."},
+    {0},
+};
+
 bool report_files_check(const struct report_files *files,
                         enum file_kind of_json)
 {
     const struct output_file all[] = {{"--json", files->json, of_json},
-                                      {"--junit", files->junit, FILE_JUNIT}};
-    return output_check_all(all, 2);
+                                      {"--junit", files->junit, FILE_JUNIT},
+                                      {"--lcov", files->lcov, FILE_LCOV}};
+    return output_check_all(all, 3);
 }
 
 FILE *report_files_out(const struct report_files *files)
 {
-    return output_is_stdout(files->json) || output_is_stdout(files->junit)
+    return output_is_stdout(files->json) || output_is_stdout(files->junit) ||
+                   output_is_stdout(files->lcov)
                ? stderr
                : stdout;
 }

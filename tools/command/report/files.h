@@ -8,12 +8,16 @@
 /* A path is NULL if the file is not wanted, and "-" for standard output. */
 struct report_files {
     const char *json, *junit;
-    bool strict; /* JUnit's test cases also fail if they tested nothing. */
-    bool merged; /* One more case fails if a shard or a seed is missing. */
+    const char *lcov; /* Only a test has this one. */
+    bool strict;      /* JUnit's test cases also fail if they tested nothing. */
+    bool merged;      /* One more case fails if a shard or a seed is missing. */
 };
 
 /* These options set the two paths. */
 extern const struct option_row report_files_rows[];
+
+/* This option sets the third. */
+extern const struct option_row report_lcov_rows[];
 
 /* Returns whether the files can be written without replacing anything but
  * earlier reports, and prints why if not. Call it before the runs, which may

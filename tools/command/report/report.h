@@ -16,6 +16,8 @@ struct sim_json_writer;
 /* This many of the steps before a failure are printed. */
 #define REPORT_LAST_STEPS 20u
 
+struct lines;
+
 struct report {
     const char *path; /* It is the scenario's path, as typed. */
     const struct sim_scenario *scenario;
@@ -34,6 +36,7 @@ struct report {
     /* They say what the run did not test, or are NULL if that is unknown. */
     const struct sim_remarks *remarks;
     const struct sim_samples *samples; /* It is NULL if none were taken. */
+    const struct lines *lines;         /* It is NULL if they are not wanted. */
     bool strict;                       /* The remarks make the run fail. */
     bool is_quiet;   /* Only the failure and the verdict are printed. */
     bool is_allowed; /* The run failed, and --allow waives that. */

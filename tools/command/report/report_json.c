@@ -436,6 +436,9 @@ void report_print_json(const struct report *report, FILE *out)
     if (report->samples != NULL) {
         samples_json_put(json, "samples", report->samples);
     }
+    if (report->lines != NULL) {
+        lines_put(json, report->lines);
+    }
     put_end(json, report);
     sim_json_put_text(json, "repeat", report->repeat);
     json_print_line(json, out);

@@ -43,7 +43,7 @@ struct run_request {
     struct option_number search; /* It counts runs. See replay_search(). */
     bool strict;
     const char *trace; /* It is a path, or NULL. */
-    bool verbose, json, brief, samples, quiet;
+    bool verbose, json, brief, samples, lines, quiet;
 };
 
 /* Only a request has these types, which are named after their fields. */
@@ -286,6 +286,13 @@ static const struct option_row run_request_rows[] = {
      .commands = "run",
      .help = "With --json: add each single wait that 'raftsim measure' makes "
              "its figures from."},
+    {.name = "lines",
+     .type = &option_flag,
+     .offset = offsetof(struct run_request, lines),
+     .reach = REACH_WORKERS,
+     .commands = "run",
+     .help = "With --json: add the lines of a program's source that have run, "
+             "from which 'raftsim test' makes its coverage."},
     {.name = "quiet",
      .letter = 'q',
      .type = &option_flag,

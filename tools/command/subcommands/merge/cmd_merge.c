@@ -16,6 +16,7 @@ struct command {
 
 static const struct option_row options[] = {
     {.group = report_files_rows, .offset = offsetof(struct command, files)},
+    {.group = report_lcov_rows, .offset = offsetof(struct command, files)},
     {.group = run_request_rows, .offset = offsetof(struct command, request)},
     {.name = "verbose",
      .letter = 'v',
@@ -182,8 +183,10 @@ static enum exit_code cmd_merge(const struct command_line *line)
     command->files.merged = true;
     read_next(&reports);
     bool is_test = reports.is_test;
-    if (report_files_check(&command->files,
-                           is_test ? FILE_VERDICT : FILE_REPORT)) {
+    if (!is_test && reports.text != NULL && command->files.lcov != NULL) {
+        options_complain("merge", "--lcov needs reports of 'raftsim test'");
+    } else if (report_files_check(&command->files,
+                                  is_test ? FILE_VERDICT : FILE_REPORT)) {
         code = is_test ? merge_tests(command, &reports)
                        : merge_sweeps(command, &reports);
     }

@@ -77,6 +77,9 @@ static const char *conflict(const struct run *run)
         return "--samples needs --json, and cannot be combined with "
                "--double-check";
     }
+    if (request->lines && !request->json) {
+        return "--lines needs --json";
+    }
     if (guide_conflict(request) != NULL) {
         return guide_conflict(request);
     }

@@ -305,12 +305,16 @@ enum exit_code run_scenario(struct run *run, const char *path,
     bool surplus = is_surplus(run, path, &report);
     char *kept = surplus ? NULL : save_failure(run, path, text, &report);
     report.kept = kept;
+    /* Repeats of the run come before this, so none counts for the next run. */
+    struct lines lines = program_take_lines(simulation->node_type);
+    report.lines = run->request.lines ? &lines : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
     free(kept);
     free(last_steps);
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);
+    lines_clear(&lines);
     sim_difference_clear(&difference);
     return code;
 }

@@ -86,6 +86,7 @@ static const struct option_row options[] = {
      .hint = HINT_FILE,
      .help =
          "Write the verdict as JUnit XML, with a test case for each topic."},
+    {.group = report_lcov_rows, .offset = offsetof(struct test, files)},
     {.name = "html",
      .value = "DIR",
      .type = &option_text,

@@ -112,6 +112,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     arguments_free(&verdict->set);
     arguments_free(&verdict->left_out);
     free(verdict->findings);
+    lines_clear(&verdict->lines);
     free(verdict->node);
     *verdict = (struct test_verdict){.node = NULL};
 }

@@ -43,6 +43,17 @@ static const struct help_line description[] = {
      "write "
      "was answered with OK before its faults ended."},
     {NULL,
+     "For a Raft in Python or Go, a pass says how many of its own lines have "
+     "run. Those are the lines of its functions in which a statement begins, "
+     "in "
+     "the files that it has loaded. -v lists the others, and --html shows "
+     "their "
+     "text. A defect there cannot be found, so lower any threshold that keeps "
+     "the runs out. With --json, \"lines_ran\" and \"lines_with_code\" have "
+     "the "
+     "counts, and \"lines\" has the lines of each file as in 'raftsim help "
+     "protocol'."},
+    {NULL,
      "A failure does not end the test. Failures are grouped by cause: the "
      "statement of the Raft's source that led there, or else the broken rule, "
      "or else the check that failed. Each cause is saved and shrunk. The "

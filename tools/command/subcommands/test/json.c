@@ -169,6 +169,13 @@ char *test_verdict_json(const struct test_verdict *verdict)
         put_finding(json, verdict, &verdict->findings[i]);
     }
     sim_json_close_list(json);
+    struct lines_count count =
+        lines_count(verdict->lines.files, verdict->lines.count);
+    if (count.code > 0) {
+        sim_json_put_number(json, "lines_with_code", count.code);
+        sim_json_put_number(json, "lines_ran", count.ran);
+    }
+    lines_put(json, &verdict->lines);
     return json_finish(json);
 }
 
@@ -230,6 +237,7 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
                 &verdict->floor_made);
     verdict->scope = scope_read(object);
     bool good = field_rows_read(object, test_verdict_fields, verdict) &&
+                lines_read(&verdict->lines, object) &&
                 cJSON_IsArray(findings) && cJSON_GetArraySize(topics) > 0 &&
                 shards_read(&verdict->shards, object) &&
                 shards_present(&verdict->shards) > 0;

@@ -24,6 +24,7 @@ command_sources += files(
   'search.c',
   'stage.c',
   'topics.c',
+  'unreached.c',
   'verdict.c',
 )
 command_sources += custom_target('test_page_style',

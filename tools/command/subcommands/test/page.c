@@ -72,6 +72,18 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
 /* --- causes --------------------------------------------------------------- */
 
 /* A long line wraps below its own indentation. */
+void test_add_source_line(struct sim_text *html, uint64_t line,
+                          const char *text, const char *style)
+{
+    size_t indent = strspn(text, " ");
+    sim_text_add(html,
+                 "<div%s><i>%" PRIu64
+                 "</i><code style=\"padding-left:min(%zuch,30%%)\">",
+                 style != NULL ? sim_words(" class=\"%s\"", style).text : "",
+                 line, indent);
+    html_add_text(html, "", text + indent, "</code></div>\n");
+}
+
 static void add_source(struct sim_text *html,
                        const struct diagnosis_frame *frame)
 {
@@ -81,13 +93,8 @@ static void add_source(struct sim_text *html,
                   frame->function, "</figcaption>\n");
     for (size_t i = 0; i < frame->n_source; i++) {
         uint64_t line = frame->source_from + i;
-        size_t indent = strspn(frame->source[i], " ");
-        sim_text_add(html,
-                     "<div%s><i>%" PRIu64
-                     "</i><code style=\"padding-left:min(%zuch,30%%)\">",
-                     line == frame->line ? " class=\"guilty\"" : "", line,
-                     indent);
-        html_add_text(html, "", frame->source[i] + indent, "</code></div>\n");
+        test_add_source_line(html, line, frame->source[i],
+                             line == frame->line ? "guilty" : NULL);
     }
     sim_text_put(html, "</figure>\n");
 }
@@ -104,6 +111,11 @@ static void add_place(struct sim_text *html, const struct diagnosis *diagnosis)
                   is_statement ? place->text : "A thread is stuck here",
                   ":</p>\n");
     add_source(html, place->frames);
+    const struct diagnosis_place *held = &diagnosis->statement.held;
+    if (is_statement && held->n_frames > 0) {
+        html_add_text(html, "<p>", held->text, ":</p>\n");
+        add_source(html, held->frames);
+    }
 }
 
 /* The link has only the file's name, so that the folder can be moved. */
@@ -199,6 +211,7 @@ char *test_verdict_page(const struct test_verdict *verdict, const char *program)
     }
     add_topics(&html, verdict);
     add_caveats(&html, verdict);
+    test_add_unreached(&html, &verdict->lines);
     sim_text_put(&html,
                  "</main>\n<footer>raftsim " RAFTSIM_VERSION "</footer>\n");
     return html.bytes;

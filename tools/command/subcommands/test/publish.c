@@ -52,6 +52,14 @@ bool test_publish(const struct test_verdict *verdict,
         good = output_put(files->junit, test_verdict_junit(verdict, program)) &&
                good;
     }
+    if (files->lcov != NULL) {
+        if (verdict->lines.count == 0) {
+            fputs("raftsim: --lcov: this node did not tell which of its lines "
+                  "ran, so the file has none\n",
+                  stderr);
+        }
+        good = output_put(files->lcov, lines_lcov(&verdict->lines)) && good;
+    }
     annotate(verdict, program, report_files_out(files));
     add_summary(verdict, program);
     return good;

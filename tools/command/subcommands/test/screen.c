@@ -75,6 +75,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     print_replay(verdict, program, out);
     test_print_topics(verdict, out);
     fputc('\n', out);
+    test_print_reached(&verdict->lines, true, out);
     test_print_scope(verdict, out);
     test_print_shards(verdict, out);
     test_add_doubt(&doubt, verdict);

@@ -94,6 +94,19 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic);
 
+/* --- unreached.c and page.c ----------------------------------------------- */
+
+/* Prints the share of the lines that have run, and perhaps where the others
+ * are. Both this and the next add nothing for a node that tells no lines. */
+void test_print_reached(const struct lines *lines, bool has_blocks, FILE *out);
+
+/* Appends the page's section on them, with their text from the files. */
+void test_add_unreached(struct sim_text *html, const struct lines *lines);
+
+/* Appends a row of a figure, with this class of page.css unless it is NULL. */
+void test_add_source_line(struct sim_text *html, uint64_t line,
+                          const char *text, const char *style);
+
 /* --- screen_caveats.c ----------------------------------------------------- */
 
 /* Returns paragraphs on what the runs leave open, however many they are. The

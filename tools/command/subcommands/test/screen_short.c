@@ -226,6 +226,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
                        brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
             print_held(verdict, brevity == 0, out);
+            test_print_reached(&verdict->lines, false, out);
             test_print_scope_briefly(verdict, out);
         }
         test_print_shards(verdict, out);

@@ -5,7 +5,7 @@
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX
-#define PLACES 7u
+#define PLACES 8u
 
 /* The first cut that fits is taken. The guilty statement always stays. */
 static const struct cut {
@@ -56,8 +56,8 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
 {
     struct diagnosis_statement *all = &diagnosis.statement;
     struct diagnosis_place *places[PLACES] = {
-        &all->place,          &all->earlier, &all->decision, &all->reply,
-        &all->reply_decision, &all->write,   &all->read};
+        &all->place, &all->held,           &all->earlier, &all->decision,
+        &all->reply, &all->reply_decision, &all->write,   &all->read};
     size_t count = 0;
     for (size_t i = 0; i < PLACES; i++) {
         if (places[i]->text != NULL && ++count > cut->places) {

@@ -26,6 +26,7 @@ struct plan_item test_item(const struct test *test,
     uint32_t topic = test_topic_at(source->place);
     struct plan_item item = {test->request, test->type, .path = NULL};
     item.request.brief = true;
+    item.request.lines = true;
     item.request.double_check = test_topics[topic].twice ? 1 : 0;
     /* A failure that --allow waives is a finding too. */
     item.request.allow = (struct arguments){0};
@@ -95,6 +96,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     verdict->scope.rules_off |= outcome->rules_off;
     if (topic != TEST_FOLLOW_UP) {
         verdict->digest += hash_of(source->name, outcome);
+        lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             verdict->counts[i][topic] += outcome->counts[i];
         }

@@ -17,6 +17,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
+#include "tools/command/load/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/run_counts.h"
@@ -104,6 +105,7 @@ struct test_verdict {
     uint64_t floor[TEST_MAX_TOPICS];
     uint64_t floor_made; /* The present shards made so many of them. */
     uint64_t digest;     /* This is the sum of a hash of each run. */
+    struct lines lines;  /* Attacks do not count for them. */
     /* test_verdict_sort() puts the worst first. */
     struct test_finding *findings;
     size_t n_findings, capacity;

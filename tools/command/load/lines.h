@@ -1,0 +1,65 @@
+/* Records which lines of a program's own source have code, and which of them
+ * have run. The key "lines" of the protocol has the same form as that of
+ * reports. A record only grows, so the order of its additions is irrelevant. */
+#ifndef TOOLS_LINES_H
+#define TOOLS_LINES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct cJSON;
+struct sim_json;
+struct sim_json_value;
+struct sim_json_writer;
+
+enum line_state { LINE_WITHOUT_CODE, LINE_UNREACHED, LINE_RAN };
+
+struct lines_file {
+    char *name;      /* It is safe to print on one line. */
+    uint8_t *states; /* Each line below `end` has an enum line_state. */
+    size_t end, capacity;
+};
+
+/* A zeroed record is empty. Its files are sorted by name, and all have code. */
+struct lines {
+    struct lines_file *files;
+    size_t count, capacity;
+};
+
+/* A block is a series of lines with code, none of which has run. */
+struct lines_block {
+    size_t first, last;
+    size_t before; /* The last line above it that has run, or 0. */
+};
+
+struct lines_count {
+    uint64_t code, ran;
+};
+
+/* Adds the member "lines" of an object, if it has one. Whatever is wrong with
+ * it is noted as a problem of `json`. */
+void lines_take(struct lines *lines, struct sim_json *json,
+                const struct sim_json_value *object);
+
+/* Does the same for a report, and returns false if the member is damaged. */
+bool lines_read(struct lines *lines, const struct cJSON *object);
+
+void lines_add(struct lines *lines, const struct lines *other);
+
+/* Writes that member, unless the record is empty. */
+void lines_put(struct sim_json_writer *json, const struct lines *lines);
+
+/* Returns the record as an LCOV tracefile, to be freed. */
+char *lines_lcov(const struct lines *lines);
+
+/* Counts the lines of so many files. */
+struct lines_count lines_count(const struct lines_file *files, size_t count);
+
+/* Moves a block, which is zero at first, to the file's next one. Returns false
+ * if there is none. */
+bool lines_next_block(const struct lines_file *file, struct lines_block *block);
+
+void lines_clear(struct lines *lines);
+
+#endif
