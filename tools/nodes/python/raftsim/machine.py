@@ -52,7 +52,7 @@ class Machine:
             return self.postpone(call)
         if self.write_back is not None:
             self.write_back()
-        pipe.write_line(call)
+        pipe.write_line(call, is_plain=True)
         reply: list[Any] = pipe.read_line()
         if self.on_call is not None:
             self.on_call(call, reply[0])
@@ -90,7 +90,8 @@ class Machine:
         if scheduler.current is scheduler.observer:
             return 0
         scheduler.unfinished += 1
-        scheduler.wait(lambda: ticket in self.results, (self.done,))
+        scheduler.wait_longer(lambda: ticket in self.results, (self.done,), None,
+                              only_looks=True)
         scheduler.unfinished -= 1
         return self.results.pop(ticket)
 

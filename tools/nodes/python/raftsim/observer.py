@@ -16,7 +16,8 @@ from .pipe import Json, pipe
 from .scheduler import scheduler
 
 # A command is one word, which is found again in whatever the Raft wraps around it.
-COMMAND = re.compile("cmd((?:[0-9a-f]{2})*)x")
+# Each repetition of a group is slow, so the first group takes many digits at once.
+COMMAND = re.compile("cmd((?:[0-9a-f]{64})*(?:[0-9a-f]{2}){0,31})x")
 
 NO_VOTES = "None", "-1", "0", "", "False", "null"
 STATE = "return role, term, vote, log, number_of_committed_entries"
@@ -24,6 +25,27 @@ STATE = "return role, term, vote, log, number_of_committed_entries"
 
 def word_of(command: str) -> str:
     return f"cmd{command}x"
+
+
+@functools.lru_cache(maxsize=64)
+def command_in_text(text: str) -> str | None:
+    found = COMMAND.search(text)
+    return found[1] if found else None
+
+
+def command_in(content: Any, depth: int = 3) -> str | None:
+    """Each step looks at some entries again. The texts in plain containers are searched
+    one by one, because the cache then spares that, however long they are."""
+    kind = type(content)
+    if kind is str:
+        return command_in_text(content)
+    if not depth or kind not in (list, tuple, dict):
+        found = COMMAND.search(content if isinstance(content, str) else repr(content))
+        return found[1] if found else None
+    for part in content.items() if kind is dict else content:
+        if (command := command_in(part, depth - 1)) is not None:
+            return command
+    return None
 
 
 def common_length(a: list[Any], b: list[Any]) -> int:
@@ -179,12 +201,12 @@ class Observer:
                 "If that is a placeholder, leave it out: log[1:]. If your first leader "
                 "has term 0, add 1 to the terms in state() and entry().")
         self.shown.add("entry")
-        found = COMMAND.search(content if isinstance(content, str) else repr(content))
-        if found is None:
+        command = command_in(content)
+        if command is None:
             return {"term": term}
         self.has_seen_command = True
         self.shown.add("command")
-        return {"term": term, "command": found[1]}
+        return {"term": term, "command": command}
 
     def read_snapshot(self) -> tuple[int, int]:
         """Returns what snapshot() says. Before the first one, its term does not count."""

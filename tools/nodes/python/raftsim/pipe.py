@@ -10,6 +10,10 @@ Json = dict[str, Any]
 # Most lines are shorter, and Python allocates this much for each read.
 FIRST_READ_SIZE = 4096
 
+# As in calls, no text under these keys of an answer needs an escape.
+PLAIN_KEYS = {"accepted", "append", "commit", "deadline_us", "role", "sent_to",
+              "snapshot", "term", "truncate", "unfinished", "vote"}
+
 
 class Pipe:
     """Inputs and answers take turns, so no input is ever left in a buffer."""
@@ -23,6 +27,9 @@ class Pipe:
         parts: Any = json.encoder
         self.encode = parts.c_make_encoder(None, None, parts.encode_basestring_ascii,
                                            None, ":", ",", False, False, True)
+        # This one does not look for what needs an escape, which is slow in long texts.
+        self.encode_plain = parts.c_make_encoder(None, None, '"%s"'.__mod__,
+                                                 None, ":", ",", False, False, True)
         self.decode = getattr(json.JSONDecoder(), "scan_once")
 
     def open(self) -> None:
@@ -41,8 +48,9 @@ class Pipe:
             line += more
         return self.decode(line.decode(), 0)[0]
 
-    def write_line(self, value: Any) -> None:
-        line = ("".join(self.encode(value, 0)) + "\n").encode()
+    def write_line(self, value: Any, is_plain: bool = False) -> None:
+        encode = self.encode_plain if is_plain else self.encode
+        line = ("".join(encode(value, 0)) + "\n").encode()
         try:
             while (size := write(self.output, line)) < len(line):
                 line = line[size:]
@@ -62,7 +70,7 @@ class Pipe:
         if self.doubt is not None:
             answer["doubt"], self.doubt = self.doubt, None
         self.owes_answer = False
-        self.write_line(answer)
+        self.write_line(answer, "append" in answer and answer.keys() <= PLAIN_KEYS)
 
     def ask(self, *question: str) -> list[Any]:
         """Asks raftsim within a step."""

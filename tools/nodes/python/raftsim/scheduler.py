@@ -44,6 +44,8 @@ class Task:
         self.just_released: object = None  # the last lock, since it last blocked
         self.no_pause_until_us = 0
         self.polls_left = BUSY_POLLS
+        # It waits for this condition, which any thread may test, and so blocks like this.
+        self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
 
 
 class Signal(dict[Task, int]):
@@ -111,14 +113,17 @@ class Scheduler:
         return bool(ready()) or self.wait_longer(ready, signals, seconds)
 
     def wait_longer(self, ready: Callable[[], object], signals: Iterable[Signal],
-                    seconds: float | None) -> bool:
-        """Does the same, for a caller that has just seen that it does not hold."""
+                    seconds: float | None, only_looks: bool = False) -> bool:
+        """Does the same, for a caller that has just seen that it does not hold. If
+        `ready` `only_looks`, other threads may call it too."""
         if seconds is not None and seconds <= 0:
             self.poll()
             return bool(ready())
-        until_us = self.after(seconds)
+        task, until_us = self.current, self.after(seconds)
         while until_us is None or self.now_us < until_us:
+            task.awaits = (ready, signals, until_us) if only_looks else None
             self.block(signals, until_us)
+            task.awaits = None
             if ready():
                 return True
         return False
@@ -130,6 +135,10 @@ class Scheduler:
         if task is self.observer:
             problems.mistake(f"state() or entry() blocks{problems.here()}. They must "
                              "only read variables.")
+        self.enlist(task, signals, until_us)
+        self.hand_over(task, self.pick())
+
+    def enlist(self, task: Task, signals: Iterable[Signal], until_us: int | None) -> None:
         for signal in signals:
             signal[task] = task.wakes
         if until_us is not None:
@@ -141,7 +150,6 @@ class Scheduler:
         if self.spinning and task not in self.spinning:
             self.spinning.notify()
         task.polls_left, task.just_released = BUSY_POLLS, None
-        self.hand_over(task, self.pick())
 
     def end_step(self) -> None:
         """Holds all tasks up for a microsecond, so that raftsim sees this state."""
@@ -237,8 +245,19 @@ class Scheduler:
             return runnable.pop()
         return runnable.pop(int(self.chance.random() * len(runnable)))
 
+    def pass_waiters(self, task: Task) -> Task:
+        """Returns the first picked task that has something to do. A release wakes all
+        that wait for the lock, and most of them would only block again."""
+        while task.awaits is not None and self.on_resume is None:
+            ready, signals, until_us = task.awaits
+            if ready() or until_us is not None and self.now_us >= until_us:
+                break
+            self.enlist(task, signals, until_us)
+            task = self.pick()
+        return task
+
     def hand_over(self, task: Task, other: Task) -> None:
-        self.current = other
+        self.current = other = self.pass_waiters(other)
         if other is not task:
             self.resume(other)
             task.baton.acquire()
@@ -284,7 +303,7 @@ class Scheduler:
             if sys.gettrace() is not None:
                 sys.settrace(None)
             self.spinning.notify()
-            self.current = task = self.pick()
+            self.current = task = self.pass_waiters(self.pick())
             if task.baton is None:
                 slot.append(task)
             else:

@@ -49,7 +49,7 @@ class QuietLock:
                 self.released = Signal()
             seconds = 0 if not blocking else None if timeout < 0 else timeout
             if not scheduler.wait_longer(lambda: self.owner is None, (self.released,),
-                                         seconds):
+                                         seconds, only_looks=True):
                 return False
         self.owner = scheduler.current
         return True
