@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/check/settings_internal.h"
@@ -17,6 +18,8 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
     for (uint32_t id = 1; id <= checker->n_nodes; id++) {
         settings->nodes[id].peers = sim_calloc((size_t)checker->n_nodes + 1,
                                                sizeof(struct settings_peer));
+        settings->nodes[id].askers = sim_calloc((size_t)checker->n_nodes + 1,
+                                                sizeof(struct settings_asker));
     }
     return settings;
 }
@@ -28,6 +31,7 @@ void sim_settings_free(struct sim_settings *settings)
     }
     for (uint32_t id = 1; id <= settings->checker->n_nodes; id++) {
         free(settings->nodes[id].peers);
+        free(settings->nodes[id].askers);
     }
     free(settings->nodes);
     free(settings);
@@ -52,7 +56,11 @@ void sim_settings_boot(struct sim_settings *settings, uint32_t node,
     settings->nodes[node] =
         (struct settings_node){.options = options,
                                .campaign_term = view->hard_state.term,
+                               .askers = settings->nodes[node].askers,
                                .peers = settings->nodes[node].peers};
+    memset(settings->nodes[node].askers, 0,
+           ((size_t)settings->checker->n_nodes + 1) *
+               sizeof(struct settings_asker));
     take_members(settings, &settings->nodes[node], members);
 }
 
@@ -249,6 +257,9 @@ static void take_outputs(struct sim_settings *settings,
             node->disk_us = node->write_id > node->written_id ? node->disk_us
                                                               : node->now_us;
             node->write_id = output->write.id;
+            if (output->write.truncate_from != 0) {
+                settings__forget_candidates(settings, seen->node);
+            }
         } else if (output->kind == SIM_OUTPUT_ACCEPTED) {
             take_accepted(settings, seen, output->accepted.position);
         } else if (output->kind == SIM_OUTPUT_APPLY &&
@@ -270,9 +281,10 @@ static void take_outputs(struct sim_settings *settings,
 
 /* --- a step --------------------------------------------------------------- */
 
-static void take_message(struct settings_node *node,
+static void take_message(struct sim_settings *settings,
                          const struct sim_observation *seen)
 {
+    struct settings_node *node = &settings->nodes[seen->node];
     const struct sim_message *message = seen->message;
     uint32_t from = seen->input->message.from;
     struct settings_peer *peer = &node->peers[from];
@@ -286,6 +298,9 @@ static void take_message(struct settings_node *node,
     }
     if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE && message->granted) {
         sim_set_add(&node->pre_votes, from);
+    } else if (message->kind == SIM_MESSAGE_PRE_VOTE_REQUEST ||
+               message->kind == SIM_MESSAGE_VOTE_REQUEST) {
+        settings__take_candidate(settings, seen);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
         node->may_campaign = true;
     } else if (message->kind == SIM_MESSAGE_OTHER) {
@@ -336,7 +351,7 @@ void sim_settings_step(struct sim_settings *settings,
     node->transfer_to = SIM_NONE;
     node->leader = seen->after->leader;
     if (seen->message != NULL) {
-        take_message(node, seen);
+        take_message(settings, seen);
     } else if (seen->input->kind == SIM_INPUT_TIMER) {
         settings__take_timer(settings, seen);
     } else if (seen->input->kind == SIM_INPUT_WRITTEN) {
@@ -475,9 +490,14 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         check_campaign(settings, from, message->term);
     } else if (message->kind == SIM_MESSAGE_TIMEOUT_NOW) {
         check_transfer(settings, from, to);
-    } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE &&
-               message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
-        check_pre_vote(settings, from, to);
+    } else if (message->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
+        if (message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
+            check_pre_vote(settings, from, to);
+        }
+        settings__check_answer(settings, from, to, message);
+    } else if (message->kind == SIM_MESSAGE_VOTE_RESPONSE &&
+               has(settings, SIM_FEATURE_PRE_VOTE)) {
+        settings__check_answer(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_APPEND_REQUEST &&
                message->n_entries > 0 &&
                promises(settings, SIM_PROMISES_MESSAGE_LIMITS |

@@ -19,6 +19,18 @@ struct settings_peer {
     uint64_t messages, bytes, next_index;
 };
 
+/* What a node knows of another node that asks it for pre-votes. A request is
+ * fair if the log that it names is at least as up-to-date as the node's own. */
+struct settings_asker {
+    uint64_t unanswered; /* requests, at a node that batches events */
+    uint64_t fair_term;  /* the highest of a fair one that may be unanswered */
+    struct sim_position place; /* the log that the latest request names, */
+    struct sim_position own;   /* and the node's own at that time */
+    bool is_behind;            /* the latest request was not fair, */
+    bool is_misled;            /* and was granted, */
+    bool campaigns;            /* and a vote is requested for the same log */
+};
+
 struct settings_node {
     const struct sim_node_options *options;
     struct sim_configuration members;
@@ -35,6 +47,7 @@ struct settings_node {
     struct sim_set pre_votes; /* since it last campaigned */
     bool may_campaign;        /* those suffice, or a leader told it to */
     uint64_t campaign_term;
+    struct settings_asker *askers; /* indexed by node */
 
     /* As a leader: */
     uint64_t timer_us;    /* its last timer, */
@@ -78,5 +91,13 @@ void settings__check_deadline(struct sim_settings *settings,
                               uint64_t deadline_us);
 void settings__take_timer(struct sim_settings *settings,
                           const struct sim_observation *seen);
+
+/* Follow a request for a vote or a pre-vote, a truncation of the node's log,
+ * and the answer to such a request. */
+void settings__take_candidate(struct sim_settings *settings,
+                              const struct sim_observation *seen);
+void settings__forget_candidates(struct sim_settings *settings, uint32_t id);
+void settings__check_answer(struct sim_settings *settings, uint32_t id,
+                            uint32_t to, const struct sim_message *answer);
 
 #endif

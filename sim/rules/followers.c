@@ -90,6 +90,75 @@ static bool ignores_leader(const struct rule_step *s)
                              options->election_timeout_min_us);
 }
 
+/* --- pre-votes ----------------------------------------------------------- */
+
+/* Returns the pre-votes that `asker` requests in the step, less the answers. */
+static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
+                              uint32_t asker)
+{
+    const struct rec_message *got = sim_rec_input(rec, record);
+    int64_t owed = got != NULL && got->from == asker &&
+                   got->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
+    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+        owed -= rec->messages[i].to == asker &&
+                rec->messages[i].message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE;
+    }
+    return owed;
+}
+
+/* Returns the latest request that the grant may answer, if each such request
+ * names an older log than the node has had ever since, and otherwise NULL. A
+ * node that batches events may answer any request that is still open. */
+static const struct rec_message *
+asks_with_older_log(const struct rule_step *s, const struct rec_message *grant)
+{
+    const struct sim_recorder *rec = s->rec;
+    const struct rec_message *latest = NULL;
+    struct sim_position own = s->after->last;
+    int64_t owed = pre_votes_owed(rec, s->record, grant->to);
+    for (uint32_t at = s->r->before; s->machine->traits.batches_events &&
+                                     sim_rec_get(rec, at)->kind == REC_STEP;
+         at = sim_rec_get(rec, at)->before) {
+        owed += pre_votes_owed(rec, at, grant->to);
+    }
+    for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
+         at = sim_rec_get(rec, at)->before) {
+        const struct rec_message *got = sim_rec_input(rec, at);
+        struct sim_position had = sim_rec_view_before(rec, at).last;
+        own = sim_position_compare(had, own) < 0 ? had : own;
+        if (got != NULL && got->from == grant->to &&
+            got->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST &&
+            got->message.term >= grant->message.term) {
+            if (sim_position_compare(got->message.place, own) >= 0) {
+                return NULL;
+            }
+            latest = latest != NULL ? latest : got;
+        }
+        owed -= pre_votes_owed(rec, at, grant->to);
+        if (owed <= 0) {
+            break;
+        }
+    }
+    return latest;
+}
+
+static bool pre_votes_for_older_log(const struct rule_step *s)
+{
+    const struct rec_message *grant =
+        sim_rec_made(s->rec, s->record, SIM_MESSAGE_PRE_VOTE_RESPONSE);
+    const struct rec_message *request = grant != NULL && grant->message.granted
+                                            ? asks_with_older_log(s, grant)
+                                            : NULL;
+    return request != NULL &&
+           rules__say(s->how,
+                      ", and grants %" PRIu32
+                      " a pre-vote, though its own log is more up-to-date",
+                      request->from) &&
+           sim_show_entry(s->evidence, "the candidate ends with",
+                          request->message.place) &&
+           sim_show_entry(s->evidence, "the voter ends with", s->after->last);
+}
+
 /* --- timeouts ------------------------------------------------------------ */
 
 /* Returns whether a request that gets no vote restarts the election timer. */
@@ -177,6 +246,11 @@ static const struct sim_rule rules[] = {
      .fault = "votes although it has just heard a leader",
      .step = ignores_leader, .leases_rely = true,
      .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
+    {"pre_vote_for_newer_log", SIM_AVAILABILITY, REC_OF_BREACH,
+     "A server denies a pre-vote, like a vote, if its own log is more "
+     "up-to-date than the candidate's (dissertation, 9.6).",
+     .fault = "grants a pre-vote to an older log",
+     .step = pre_votes_for_older_log, .off_with = SIM_OFF_NO_MESSAGE_READ},
     {"timer_runs_on", SIM_AVAILABILITY, REC_OF_BREACH,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",

@@ -110,6 +110,20 @@ static void grant_pre_votes(struct broken_node *self,
     }
 }
 
+static void grant_pre_votes_without_leader(struct broken_node *self,
+                                           const struct sim_input *input)
+{
+    (void)input;
+    struct raft_message message;
+    struct sim_output *output = broken__output(self, SIM_OUTPUT_SEND);
+    if (output != NULL && self->after.leader == SIM_NONE &&
+        broken__says(output, RAFT_MESSAGE_PRE_VOTE_RESPONSE, &message)) {
+        message.term += !message.vote_response.granted;
+        message.vote_response.granted = true;
+        output->send.bytes = broken__encode(self, &message, &output->send.size);
+    }
+}
+
 static void refuse_changes(struct broken_node *self,
                            const struct sim_input *input)
 {
@@ -164,6 +178,8 @@ static const struct broken_type never_chooses = {.input = ignore_choice};
 static const struct broken_type always_chooses = {.input = choose_anyway};
 static const struct broken_type resigns = {.input = ignore_late_answers};
 static const struct broken_type disturbs = {.outputs = grant_pre_votes};
+static const struct broken_type misleads = {.outputs =
+                                                grant_pre_votes_without_leader};
 static const struct broken_type never_changes = {
     .outputs = refuse_changes, .deaf_to = 1u << SIM_INPUT_CHANGE};
 static const struct broken_type never_gives_up = {.outputs = drop_rejections};
@@ -244,6 +260,12 @@ static const struct row {
      0},
     {&disturbs, SIM_CHECK_PRE_VOTE_DISTURBS,
      QUIET ", 'faults': [{'at': '1s', 'expire_timer': 'a follower'}]", 0},
+    {&misleads, SIM_CHECK_PRE_VOTE_MISLEADS,
+     BUSY ", 'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '100ms', "
+          "'isolate': 3, 'for': '100ms'}, {'at': '200ms', 'crash': [1, 2]}, "
+          "{'at': '700ms', 'restart': 2}, {'at': '701ms', 'expire_timer': 3}, "
+          "{'at': '1s', 'restart': 1}]",
+     SIM_PROMISES_ALL},
     {&never_changes, SIM_CHECK_CHANGE_DOES_NOT_WORK, QUIET, SIM_PROMISES_ALL},
     {&never_gives_up, SIM_CHECK_REQUEST_NOT_ANSWERED,
      READING ", 'faults': [{'at': '1s', 'link': {'from': 'all', 'to': 'all', "

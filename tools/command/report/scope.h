@@ -64,7 +64,7 @@ uint32_t scope_count_rules_off(const struct scope *scope, bool safety_only);
 /* Each of these appends whole sentences, or nothing if there is nothing to say.
  *
  *   Not tested: its reads, its answers to clients and its state machine. ...
- *   13 of 58 rules are off for this node, 9 of them about safety (*). Because
+ *   13 of 59 rules are off for this node, 9 of them about safety (*). Because
  *   ...: told_by_leader*, voters_lead, ...
  *   The node does not declare snapshots, joint. It cannot declare sessions. */
 void scope_add_untested(struct sim_text *text, const struct scope *scope);

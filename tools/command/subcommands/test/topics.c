@@ -67,7 +67,8 @@ const struct test_topic test_topics[] = {
     {.name = "pre-vote",
      .needs = SIM_FEATURE_PRE_VOTE,
      .owns = {"settings_obeyed.pre_vote_ignored",
-              "settings_obeyed.pre_vote_disturbs"}},
+              "settings_obeyed.pre_vote_disturbs",
+              "settings_obeyed.pre_vote_misleads"}},
     {.name = "check-quorum",
      .needs = SIM_FEATURE_CHECK_QUORUM,
      .owns = {"settings_obeyed.quorum_not_checked",
@@ -172,7 +173,7 @@ static const struct {
 } shares[] = {
     {"swarm", 25},          {"swarm-followers", 1}, {"swarm-leases", 30},
     {"swarm-megabytes", 2}, {"swarm-minority", 3},  {"swarm-transfers", 1},
-    {"swarm-joiners", 2},
+    {"swarm-joiners", 2},   {"swarm-returns", 1},
 };
 
 uint32_t test_swarm_share(const char *name)

@@ -1,0 +1,71 @@
+/* Checks that a pre-vote tells a node whether it could win (dissertation, 9.6).
+ *
+ * The harm is what fails: a node grants a pre-vote to an older log, the asker
+ * raises the term, and the node refuses its vote to that same log. A node that
+ * grants the vote too has a worse defect, which the run goes on to show. */
+#include <inttypes.h>
+
+#include "sim/check/settings_internal.h"
+
+void settings__take_candidate(struct sim_settings *settings,
+                              const struct sim_observation *seen)
+{
+    const struct sim_traits *traits = &settings->checker->traits;
+    const struct sim_message *request = seen->message;
+    struct settings_asker *asker =
+        &settings->nodes[seen->node].askers[seen->input->message.from];
+    if (request->kind == SIM_MESSAGE_VOTE_REQUEST) {
+        asker->campaigns =
+            asker->is_misled && !request->granted &&
+            sim_position_compare(request->place, asker->place) == 0;
+        return;
+    }
+    uint64_t waiting = traits->batches_events ? asker->unanswered : 0;
+    *asker = (struct settings_asker){
+        .unanswered = waiting + 1,
+        .fair_term = waiting > 0 ? asker->fair_term : 0,
+        .place = request->place,
+        .own = seen->before->last,
+        .is_behind =
+            !traits->hides_log &&
+            sim_position_compare(request->place, seen->before->last) < 0 &&
+            sim_position_compare(request->place, seen->after->last) < 0};
+    if (!asker->is_behind && request->term > asker->fair_term) {
+        asker->fair_term = request->term;
+    }
+}
+
+/* A shorter log may make each request fair that is not answered yet. */
+void settings__forget_candidates(struct sim_settings *settings, uint32_t id)
+{
+    for (uint32_t other = 1; other <= settings->checker->n_nodes; other++) {
+        settings->nodes[id].askers[other].fair_term = UINT64_MAX;
+    }
+}
+
+void settings__check_answer(struct sim_settings *settings, uint32_t id,
+                            uint32_t to, const struct sim_message *answer)
+{
+    struct settings_asker *asker = &settings->nodes[id].askers[to];
+    if (answer->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
+        /* A grant has no higher term than the request that it answers. */
+        asker->is_misled =
+            answer->granted && asker->is_behind && asker->unanswered > 0 &&
+            (asker->fair_term == 0 || answer->term > asker->fair_term);
+        asker->unanswered -= asker->unanswered > 0;
+    } else if (asker->campaigns && fails(settings, !answer->granted)) {
+        struct sim_evidence *evidence = &settings->checker->evidence;
+        sim_show_entry(evidence, "the candidate ends with", asker->place);
+        sim_show_entry(evidence, "the voter ended with", asker->own);
+        checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_MISLEADS, id, to,
+                         "node %" PRIu32 " granted node %" PRIu32
+                         " a pre-vote although its own log was more "
+                         "up-to-date. Node %" PRIu32 " has raised the term, "
+                         "and does not get the vote, which \"pre_vote\" is "
+                         "there to prevent.",
+                         id, to, to);
+    } else {
+        asker->is_misled = asker->is_misled && !asker->campaigns;
+        asker->campaigns = false;
+    }
+}
