@@ -206,6 +206,16 @@ void raft__follower_matches(struct raft *raft, struct raft__peer *peer,
 void raft__handle_append_response(struct raft *raft, raft_id from,
                                   const struct raft_message *message);
 
+/* Whether an answer is of an older term, or of a member that had the same id
+ * and was removed: what that one held says nothing of this one's log. */
+static inline bool raft__is_outdated(const struct raft *raft,
+                                     const struct raft__peer *peer,
+                                     uint64_t term, uint64_t sequence)
+{
+    return term < raft->hard_state.current_term ||
+           sequence < peer->joined_sequence;
+}
+
 /* An answer of this term came: what it tells besides its content. */
 void raft__note_answer(struct raft *raft, struct raft__peer *peer,
                        uint64_t sequence);

@@ -62,6 +62,8 @@ struct raft__peer {
     bool heard;   /* it answered in the current quorum-check period */
 
     enum raft_progress_state state;
+    uint64_t joined_sequence; /* the step in which this leader added it; 0: it
+                                 was a member when the term began */
     uint64_t probe_sequence; /* probing since: refusals of what was sent before
                                 say nothing new */
     uint64_t next_index;

@@ -59,6 +59,39 @@ static bool campaigns(struct harness *h)
     return false;
 }
 
+/* --- a server that comes back --------------------------------------------- */
+
+/* It may have been wiped in between, so the answers that it gave before it was
+ * removed count for nothing, however late they come. */
+Test(raft_removal, answers_of_an_earlier_membership_are_ignored)
+{
+    struct harness h;
+    struct raft_message sent;
+    lead(&h, "1 2 3");
+    harness_timer(&h);
+    cr_assert(harness_sent(&h, 3, RAFT_MESSAGE_APPEND_REQUEST, &sent));
+    uint64_t term = sent.term;
+    struct raft_message late[] = {harness_append_success(term, 1),
+                                  harness_installed(term, 1)};
+    late[0].append_response.sequence = sent.append_request.sequence;
+    late[1].install_response.sequence = sent.append_request.sequence;
+    cr_assert(takes(&h, "1 2"));
+    harness_written(&h);
+    ack(&h, 2, 2);
+    cr_assert(takes(&h, "1 2 3L"));
+    for (size_t i = 0; i < sizeof late / sizeof *late; i++) {
+        harness_receive(&h, 3, &late[i]);
+        cr_expect_eq(harness_progress(&h, 3).match_index, 0, "answer %zu", i);
+    }
+    struct raft_message empty = harness_append_failure(term, 2, 0, 1);
+    harness_receive(&h, 3, &empty);
+    cr_assert(harness_sent(&h, 3, RAFT_MESSAGE_APPEND_REQUEST, &sent) ||
+              harness_sent(&h, 3, RAFT_MESSAGE_INSTALL_REQUEST, &sent));
+    ack(&h, 3, 3);
+    cr_expect_eq(harness_progress(&h, 3).match_index, 3);
+    harness_free(&h);
+}
+
 /* --- a leader that leaves (4.2.2) ----------------------------------------- */
 
 /* "A leader that is removed from the configuration steps down once the Cnew

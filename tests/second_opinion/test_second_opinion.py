@@ -122,7 +122,8 @@ def sound_runs(comparison, raftsim, source):
         name = os.path.basename(scenario)[:-5]
         if name in ("nodes-49", "swarm", "swarm-leases"):
             continue  # too large, or below
-        if name in ("lying-disks", "old-disk", "wiped-disk"):
+        if name in ("lying-disks", "old-disk", "wiped-disk", "wiped-and-added",
+                    "swarm-returns"):
             continue  # a trace does not tell what a disk has lost
         steps = None if name in WHOLE and not comparison.quick else few
         result = run(raftsim, scenario, 7, steps)

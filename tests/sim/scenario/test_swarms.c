@@ -44,7 +44,7 @@ static const struct excuse {
      "It is for scripts; \"minority\" draws the same nodes."},
     {"faults.clock.only_time_of_day", "raft/ does not read the time of day."},
     {"faults.upgrade", "raft/ has one version in a run; it is a topic."},
-    {"faults.lost_writes", BEYOND_RAFT},
+    {"nemeses.lost_writes", "Raft survives it only in a removed server."},
     {"faults.beyond", BEYOND_RAFT},
     {"faults.after", SCRIPTED},
     {"faults.when", SCRIPTED},

@@ -166,7 +166,8 @@ static void add_topics(const struct test *test, struct parts *parts, bool dense)
 /* A swarm is left out if it is about a feature that the node lacks: all of
  * these seeds ask for it. Members and limits that the node cannot have are not
  * such features; a run goes without them. A swarm is also left out if all of
- * these seeds need more nodes than the program supports. */
+ * these seeds need more nodes than the program supports, or if it wipes a
+ * server and the node does not permit that. */
 #define SAMPLE_SEEDS 16u
 #define SUBJECTS                                                               \
     (SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER | SIM_FEATURE_READS |        \
@@ -180,16 +181,19 @@ static bool is_beyond(const struct test *test, const char *name)
     uint64_t max_nodes = program_limits(test->type).max_nodes;
     bool too_large = max_nodes > 0;
     char *path = (char *)test_item(test, &source).path;
-    for (uint64_t seed = 1; seed <= SAMPLE_SEEDS && (lacks != 0 || too_large);
-         seed++) {
+    bool wipes = (test->type->permits & SIM_PERMITS_REUSED_IDS) == 0;
+    for (uint64_t seed = 1;
+         seed <= SAMPLE_SEEDS && (lacks != 0 || too_large || wipes); seed++) {
         struct sim_scenario *scenario = input_scenario(path, &seed);
+        wipes =
+            wipes && scenario != NULL && sim_scenario_loses_writes(scenario);
         lacks &= scenario != NULL ? sim_scenario_asks(scenario) : 0;
         too_large =
             too_large && scenario != NULL && scenario->nodes > max_nodes;
         sim_scenario_free(scenario);
     }
     free(path);
-    return lacks != 0 || too_large;
+    return lacks != 0 || too_large || wipes;
 }
 
 static void add_swarms(const struct test *test, struct parts *parts,
