@@ -192,6 +192,9 @@ int64_t kernel__write(struct sim_kernel *kernel,
 {
     struct open_file *file = kernel__file_of(kernel, arguments);
     const struct sim_call_value *data = &arguments[1];
-    return file->kind >= OPEN_STREAM ? sockets__write(file, data, 0, 0)
-                                     : files__write(file, data);
+    if (file->kind >= OPEN_STREAM) {
+        return sockets__write(file, data, 0, 0);
+    }
+    kernel->last_written = arguments[0].number;
+    return files__write(file, data);
 }

@@ -17,6 +17,9 @@ enum linux_whence {
 #define MAX_RANDOM_SIZE (INT64_C(1) << 20)
 #define DISK_SIZE (INT64_C(1) << 36)
 
+/* A call with more data takes longer than the wait for its reply. */
+#define FORESEEN_SIZE 65536u
+
 /* --- a disk that fails ---------------------------------------------------- */
 
 bool files__is_full(const struct sim_kernel *kernel)
@@ -53,6 +56,12 @@ int64_t files__space(struct sim_kernel *kernel,
 
 /* --- syncs ---------------------------------------------------------------- */
 
+static bool syncs_at_once(const struct sim_kernel *kernel)
+{
+    return kernel->is_starting || kernel->all->is_alone ||
+           kernel->all->world.has_scratch_files;
+}
+
 /* Syncs a file, or all for NULL. Returns `result`, or gives a ticket that will
  * have it. */
 static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
@@ -62,8 +71,7 @@ static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
     assert(result >= 0);
     const struct sim_kernel_world *world = &kernel->all->world;
     struct sim_inode *inode = file != NULL ? file->inode : NULL;
-    if (kernel->is_starting || kernel->all->is_alone ||
-        world->has_scratch_files) {
+    if (syncs_at_once(kernel)) {
         sim_fs_sync_at_once(kernel->fs, inode);
         return result;
     }
@@ -235,6 +243,23 @@ static int64_t write_at(struct open_file *file,
 int64_t files__write(struct open_file *file, const struct sim_call_value *data)
 {
     return write_at(file, data, &file->offset);
+}
+
+bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
+                             struct sim_file_foresight *foreseen)
+{
+    const struct open_file *file = kernel__file(kernel, kernel->last_written);
+    if (file == NULL || file->inode == NULL || !can_write(file) ||
+        (file->flags & LINUX_O_DSYNC) != 0 || syncs_at_once(kernel) ||
+        ((file->flags & LINUX_O_APPEND) != 0 &&
+         file->offset != file->inode->live.size)) {
+        return false;
+    }
+    *foreseen = (struct sim_file_foresight){.descriptor = kernel->last_written,
+                                            .room = FORESEEN_SIZE,
+                                            .offset = file->offset,
+                                            .ticket = kernel->last_ticket + 1};
+    return file->offset + FORESEEN_SIZE <= room_of(kernel, file->inode);
 }
 
 int64_t files__pwrite(struct sim_kernel *kernel,

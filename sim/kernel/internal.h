@@ -17,7 +17,7 @@
 #include <assert.h>
 
 #include "sim/kernel/file_system.h"
-#include "sim/kernel/kernel.h"
+#include "sim/kernel/foresight.h"
 
 /* These are Linux's numbers, which the host system need not have. */
 enum linux_error {
@@ -221,6 +221,7 @@ struct sim_kernel {
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;
+    int64_t last_written; /* "write" last got this descriptor of a file. */
 
     struct kernel_numbers ready; /* These descriptors have news. */
     struct kernel_numbers owing; /* These ends owe a packet. */

@@ -151,12 +151,16 @@ int64_t sockets__segment(struct sim_kernel *kernel,
     return 0;
 }
 
+static size_t segment_of(const struct sim_kernel *kernel)
+{
+    return kernel->segment_size == 0 ? SEGMENT_SIZE : kernel->segment_size;
+}
+
 /* Returns how much of `size` bytes a read takes, as if the later segments were
  * still under way. */
 static size_t split(struct sim_kernel *kernel, size_t size)
 {
-    size_t segment =
-        kernel->segment_size == 0 ? SEGMENT_SIZE : kernel->segment_size;
+    size_t segment = segment_of(kernel);
     if (size <= segment || !sim_prng_chance(&kernel->prng, SPLIT_PPM)) {
         return size;
     }
@@ -343,4 +347,30 @@ int64_t sockets__send(struct sim_kernel *kernel,
     uint32_t node = sockets__node_of(kernel, arguments[2].number);
     uint32_t port = (uint16_t)arguments[3].number;
     return sockets__write(file, data, node, port);
+}
+
+/* The peer's buffer does not count, because the peer may shrink it. A read of
+ * more than a segment may be split, which is drawn only when it is made. */
+bool sim_kernel_foresee_stream(const struct sim_kernel *kernel,
+                               int64_t descriptor,
+                               struct sim_stream_foresight *foreseen)
+{
+    const struct open_file *file = kernel__file(kernel, descriptor);
+    const struct stream_end *end = file != NULL ? file->end : NULL;
+    if (end == NULL || end->peer->node == kernel->node || end->is_shut ||
+        file->n_descriptors > 1 ||
+        (file->events & ~LINUX_POLLIN) != LINUX_POLLOUT) {
+        return false;
+    }
+    const struct stream_end *peer = end->peer;
+    int64_t room = sockets__option(file, LINUX_SO_SNDBUF) -
+                   (int64_t)(end->written - end->read);
+    *foreseen =
+        (struct sim_stream_foresight){.room = room > 0 ? (size_t)room : 0};
+    size_t size = sockets__unread_of(end);
+    if (size > 0 && size <= segment_of(kernel)) {
+        foreseen->bytes = peer->bytes + (peer->read - peer->first);
+        foreseen->size = size;
+    }
+    return true;
 }

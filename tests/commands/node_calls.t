@@ -7,6 +7,8 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   > def call(*words):
   >     print(json.dumps([w.hex() if isinstance(w, bytes) else w for w in words]), flush=True)
   >     return json.loads(input())
+  > def post(*words):
+  >     print(json.dumps([w.hex() if isinstance(w, bytes) else w for w in words]), end="")
   > def say(*words):
   >     print("node", me, *words, file=sys.stderr)
   > for line in sys.stdin:
@@ -14,7 +16,7 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   >     kind, me = got["input"], got.get("node") or me
   >     answer = {"role": "follower", "term": 0, "vote": 0}
   >     if kind == "start" and "life" not in got:
-  >         answer = {"declare": {"calls": True, "storage": "files"}}
+  >         answer = {"declare": {"calls": True, "storage": "files", "foresees": "post(" in open("does.py").read()}}
   >     elif kind == "command":
   >         answer["rejected"] = 0
   >     else:
@@ -70,6 +72,52 @@ One that goes on after the error is restarted when the fault ends.
   >   run --verbose | pick -o 'files of.*|.*restart: node 1'
   files of node 1: a write to log fails with ENOSPC
   [ 0.900000] -- restart: node 1
+
+## A call whose result is foreseen needs no reply
+
+The room of a stream is what its own buffer has left. A read of more than a segment is not foreseen.
+
+  $ talks='
+  > if kind == "start" and me == 1:
+  >     answer["deadline_us"] = 200000
+  > if kind == "start" and me == 2:
+  >     call("bind", call("socket", 1)[0], 80), call("listen", 0, 1)
+  > if kind == "timer":
+  >     call("connect", call("socket", 1)[0], 2, 80)
+  > if kind == "ready" and me == 2 and got["ready"] == [0, 1]:
+  >     call("write", call("accept", 0)[0], b"a")
+  > elif kind == "ready":
+  >     say(got["ready"], got["streams"])
+  >     if got["streams"][2] == "61":
+  >         post("read", 0, 1), post("write", 0, bytes(1000)), post("write", 0, bytes(449))'
+  $ story '"nodes": 2'; echo "$talks" | run | pick '^node [12] .\[?[0-9]|^AS EXPECTED'
+  node 1 [0, 4] [0, 212992, '']
+  node 1 [0, 5] [0, 212992, '61']
+  node 2 [1, 5] [1, 212992, '']
+  AS EXPECTED
+
+The file that was written last is foreseen, but not while the disk is full.
+
+  $ appends='
+  > if kind == "start":
+  >     call("write", call("open", -1, b"log", 0o2102)[0], b"abc")
+  > say(kind, got.get("file"), got.get("done"))
+  > if kind == "timer" and "file" in got:
+  >     post("write", 0, b"de"), post("fsync", 0)
+  > if kind != "timer":
+  >     answer["deadline_us"] = got["now_us"] + 400000'
+  $ story '"nodes": 1, "faults": [{"at": "700ms", "disk": {"nodes": 1, "full": true}}]'
+  $ echo "$appends" | run | pick '^node 1 [a-z]+ [N[]'
+  node 1 start None None
+  node 1 timer [0, 65536, 3, 1] None
+  node 1 ready [0, 65536, 5, 2] [1, 0]
+  node 1 timer None None
+
+A program must not miss an error.
+
+  $ story '"nodes": 1'; echo 'kind == "timer" and post("close", 7); answer["deadline_us"] = 1000' | run | pick -o 'did not wait.*'
+  did not wait for a reply that no input had foreseen:
+  [3]
 
 ## A wrong call is an error of the program
 

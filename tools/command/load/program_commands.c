@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/bytes.h"
+#include "sim/base/hex.h"
 #include "sim/base/intern.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
@@ -69,7 +70,8 @@ const uint8_t *program__bytes(const struct program_answer *answer,
     uint8_t *bytes =
         sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));
     bool good = n_digits % 2 == 0;
-    for (size_t i = 0; good && i < n_digits; i++) {
+    size_t n_lower = good ? 2 * sim_hex_read(text, bytes) : 0;
+    for (size_t i = n_lower; good && i < n_digits; i++) {
         int digit = sim_hex_digit(text[i]);
         good = digit >= 0;
         bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));

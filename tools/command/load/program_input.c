@@ -256,6 +256,7 @@ void program__put_input(struct program_node *node,
         open_input(&node->line, "ready");
         put_now(node, input->now_us);
         program__put_news(node);
+        program__put_file(node);
         close_input(&node->line);
         return;
     }
@@ -270,5 +271,6 @@ void program__put_input(struct program_node *node,
         put_keys(node, input);
     }
     put_id(node, input);
+    program__put_file(node);
     close_input(&node->line);
 }

@@ -60,6 +60,7 @@ struct program {
     bool declares;
     bool stays_alive;
     bool shows_variables;
+    bool foresees;
     bool watches, watches_ends;
     struct program_watcher *watcher; /* It is NULL if no input is watched. */
     bool debugs;
@@ -363,6 +364,9 @@ bool program__converse(struct program_node *node, char **answer);
 
 /* Adds the news of the node's kernel to `node->line`. */
 void program__put_news(struct program_node *node);
+
+/* Adds the key "file" to an input, if the calls on one are foreseen. */
+void program__put_file(struct program_node *node);
 
 /* --- program_debug.c ------------------------------------------------------ */
 

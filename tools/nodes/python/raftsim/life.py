@@ -202,7 +202,7 @@ class Life:
         if "debug" in self.event:
             begin_debugger(self.event["debug"])
         # Timers come first, and the replies to their calls are newer than these events.
-        self.changed = machine.take_events(self.event.get("ready", ()))
+        self.changed = machine.take_input(self.event)
 
     def follow_watch(self) -> None:
         if pipe.is_watched:

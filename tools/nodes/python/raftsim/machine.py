@@ -3,11 +3,11 @@
 import errno
 import os
 from collections.abc import Callable, Iterable
-from select import POLLOUT
+from select import POLLIN, POLLOUT
 from typing import Any
 
 from . import problems
-from .pipe import pipe
+from .pipe import Json, pipe
 from .scheduler import Signal, scheduler
 
 Call = tuple[str | int, ...]
@@ -15,6 +15,9 @@ Call = tuple[str | int, ...]
 # The calls that an import may make, with the number of descriptors that each opens.
 POSTPONABLE = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0, "bind": 0,
                "listen": 0, "connect": 0, "provide": 0}
+
+# At most so many calls wait for the next line, which therefore stays short enough.
+MAX_UNSENT = 32
 
 
 def error(number: int, *path: Any) -> OSError:
@@ -24,8 +27,12 @@ def error(number: int, *path: Any) -> OSError:
 class Readiness(Signal):
     """What raftsim has said last of a socket or a pipe."""
 
-    events = 0  # of poll()
-    edges = 0  # how often something new has happened
+    __slots__ = "events", "edges", "room", "data"
+
+    def __init__(self) -> None:
+        self.events = 0  # of poll()
+        self.edges = 0  # how often something new has happened
+        self.room, self.data = 0, ""  # as foreseen by the input's "streams"
 
 
 class Machine:
@@ -35,6 +42,7 @@ class Machine:
         self.readiness: dict[int, Readiness] = {}
         self.results: dict[int, int] = {}  # for each ticket that is done
         self.done = Signal()
+        self.file: list[int] | None = None  # as foreseen by the input's "file"
         self.postponed: list[Call] = []
         self.write_back: Callable[[], None] | None = None  # while a file is mapped
         # While a step is watched, this gets each call and its result.
@@ -52,14 +60,51 @@ class Machine:
             return self.postpone(call)
         if self.write_back is not None:
             self.write_back()
-        pipe.write_line(call, is_plain=True)
-        reply: list[Any] = pipe.read_line()
+        reply = self.foresee(*call) or self.ask(call)
         if self.on_call is not None:
             self.on_call(call, reply[0])
+        return reply
+
+    def ask(self, call: Any) -> list[Any]:
+        self.file = None
+        if call[1:] and (state := self.readiness.get(call[1])) is not None:
+            state.room, state.data = 0, ""
+        pipe.write_line(call, is_plain=True)
+        reply: list[Any] = pipe.read_line()
         if ready := reply.pop(1):
             for signal in self.take_events(ready):
                 signal.notify()
         return reply
+
+    def foresee(self, name: Any, number: Any = None, value: Any = None,
+                *more: Any) -> list[Any] | None:
+        """Makes a call without waiting, if an input has told its reply."""
+        unsent, file = pipe.unsent, self.file
+        if len(unsent) >= MAX_UNSENT:
+            return None
+        if file is not None and file[0] == number:
+            if name == "write" and (size := len(value) // 2) <= file[1]:
+                file[1:3] = file[1] - size, file[2] + size
+                unsent.append(f'["write",{number},"{value}"]')
+                return [size]
+            if name == "fsync":
+                file[3] += 1
+                unsent.append(f'["fsync",{number}]')
+                return [-errno.EINPROGRESS, file[3] - 1]
+            if name == "seek" and value == 0 and more == (os.SEEK_CUR,):
+                return [file[2]]
+        elif (state := self.readiness.get(number)) is not None:
+            if name == "write" and 0 < (size := len(value) // 2) <= state.room:
+                state.room -= size
+                unsent.append(f'["write",{number},"{value}"]')
+                return [size]
+            if name == "recv" and 0 < (size := len(state.data) // 2) <= value and (
+                    more == (0,)):
+                data, state.data = state.data, ""
+                state.events &= ~POLLIN
+                unsent.append(f'["read",{number},{size}]')
+                return [size, data, 0, 0]
+        return None
 
     def postpone(self, call: Call) -> list[Any]:
         """Imports run before there is a node. Each life makes their calls when it
@@ -95,6 +140,17 @@ class Machine:
         scheduler.unfinished -= 1
         return self.results.pop(ticket)
 
+    def take_input(self, event: Json) -> list[Signal]:
+        """Returns the signals to notify."""
+        self.file = event.get("file")
+        if not (ready := event.get("ready")):
+            return []
+        signals, streams = self.take_events(ready), iter(event["streams"])
+        for number in streams:
+            state = self.readiness[number]
+            state.room, state.data = next(streams), next(streams)
+        return signals
+
     def take_events(self, ready: Iterable[int]) -> list[Signal]:
         """Returns the signals to notify."""
         signals: list[Signal] = []
@@ -107,7 +163,7 @@ class Machine:
             if events == state.events or events & ~state.events:
                 state.edges += 1
                 signals.append(state)
-            state.events = events
+            state.events, state.room, state.data = events, 0, ""
         return signals
 
     def take_results(self, done: list[int]) -> None:

@@ -23,6 +23,7 @@ class Pipe:
         self.owes_answer = False
         self.is_watched = False  # the last input is
         self.doubt: Json | None = None  # for the next answer
+        self.unsent: list[str] = []  # calls without a reply, for the next line
         # json.dumps() makes this anew for each call.
         parts: Any = json.encoder
         self.encode = parts.c_make_encoder(None, None, parts.encode_basestring_ascii,
@@ -50,7 +51,8 @@ class Pipe:
 
     def write_line(self, value: Any, is_plain: bool = False) -> None:
         encode = self.encode_plain if is_plain else self.encode
-        line = ("".join(encode(value, 0)) + "\n").encode()
+        line = "".join((*self.unsent, *encode(value, 0), "\n")).encode()
+        self.unsent.clear()
         try:
             while (size := write(self.output, line)) < len(line):
                 line = line[size:]
