@@ -1,4 +1,4 @@
-foreach name : ['observer', 'parts', 'service']
+foreach name : ['observer', 'parts', 'pauses', 'service']
   test('kit_python_' + name, python, args: [files('run.py'), 'test_' + name + '.py'],
     suite: 'unit',
   )

@@ -17,12 +17,16 @@ _home = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")
 _is_unwanted = sys.dont_write_bytecode
 
 
+def in_cache(cached: str) -> str:
+    return os.path.join(_home, "raftsim", "python", cached.lstrip(os.sep))
+
+
 def cache_from_source(path: str, *more: Any, **options: Any) -> Any:
     cached = _beside_source(path, *more, **options)
     is_lacking = sys.dont_write_bytecode != _is_unwanted and not os.path.exists(cached)
     if not (is_lacking or os.fspath(path).startswith(KIT + os.sep)):
         return cached
-    return os.path.join(_home, "raftsim", "python", cached.lstrip(os.sep))
+    return in_cache(cached)
 
 
 def end_imports() -> None:

@@ -15,10 +15,12 @@ from .channels import traffic
 from .clock import wall
 from .declaration import declare, timeouts_us
 from .machine import machine
+from .marks import marks
 from .node import Node
 from .observer import Observer
 from .patching import replace
 from .paths import paths
+from .pauses import Pauses
 from .pipe import Json, pipe
 from .preload import preload
 from .process import process
@@ -81,6 +83,9 @@ class Life:
         self.proposals = Proposals(self.observer)
         self.service = Service(self.proposals)
         traffic.after_write = self.after_write
+        until_us = start.get("preempts_until_us")
+        self.pauses = Pauses(self.observer, seed + 2, until_us) if until_us else None
+        problems.before_crash.append(marks.report)
         self.watch: Watch | None = None
         self.follow_watch()
         if "debug" in start:
@@ -184,6 +189,9 @@ class Life:
             self.n_quiet_steps = 0
         self.observer.report(answer)
         self.service.report(answer)
+        if self.pauses is not None:
+            self.pauses.report(answer)
+        marks.report(answer)
         if threads.endings:
             threads.report(answer)
         if machine.write_back is not None and scheduler.has_run:
@@ -206,7 +214,7 @@ class Life:
 
     def follow_watch(self) -> None:
         if pipe.is_watched:
-            self.watch = self.watch or Watch(self.observer)
+            self.watch = self.watch or Watch(self.observer, self.pauses)
             self.watch.begin()
             self.service.after_ok = self.watch.note_answer
         elif self.watch is not None:

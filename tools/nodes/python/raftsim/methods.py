@@ -7,6 +7,7 @@ from typing import Any
 
 from . import problems
 from .libraries import event_loops
+from .scheduler import scheduler
 from .threads import threads
 
 # Gets what the method has returned, and what it has raised.
@@ -49,6 +50,7 @@ def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None
         ended(result, error)
 
     def in_thread() -> None:
+        scheduler.current.is_of_kit = True
         try:
             result = method(*arguments)
         except Exception as error:

@@ -4,6 +4,7 @@ import functools
 import os
 import sys
 from collections.abc import Iterable, Iterator
+from os import access, listdir
 from types import CodeType, FrameType
 
 from .patching import is_library
@@ -30,6 +31,18 @@ def is_raft(path: str, name: str) -> bool:
 
 def is_of_raft(frame: FrameType) -> bool:
     return is_raft(frame.f_code.co_filename, frame.f_code.co_qualname)
+
+
+def sources_at(stem: str) -> list[str]:
+    """Returns the files of a module or a package."""
+    if access(stem + ".py", os.R_OK):
+        return [stem + ".py"]
+    try:
+        names = {name.removesuffix(".py") for name in listdir(stem)}
+    except OSError:
+        return []
+    return [path for name in sorted(names) if name.isidentifier()
+            for path in sources_at(os.path.join(stem, name))]
 
 
 def outwards(frame: FrameType | None) -> Iterator[FrameType]:

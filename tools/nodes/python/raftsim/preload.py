@@ -9,10 +9,11 @@ import re
 import sys
 from contextlib import suppress
 from io import FileIO
-from os import access, listdir
+from os import access
 
 from .busy import compile_file
 from .patching import is_library
+from .places import sources_at
 
 # Their imports are the same for all nodes. Another package may be the Raft itself.
 PACKAGES = {"aiohttp", "fastapi", "flask", "google", "grpc", "httpx", "msgpack",
@@ -25,18 +26,6 @@ MAX_FILES = 200
 
 IMPORT = re.compile(r"^[ \t]*(?:from +([\w.]+) +)?import +\(?([\w., ]*)", re.MULTILINE)
 SCRIPT = re.compile(r"""run_script\(\s*["']([^"']+)""")
-
-
-def sources_at(stem: str) -> list[str]:
-    """Returns the files of a module or a package."""
-    if access(stem + ".py", os.R_OK):
-        return [stem + ".py"]
-    try:
-        names = {name.removesuffix(".py") for name in listdir(stem)}
-    except OSError:
-        return []
-    return [path for name in sorted(names) if name.isidentifier()
-            for path in sources_at(os.path.join(stem, name))]
 
 
 def imports_in(source: str) -> list[tuple[str, list[str]]]:

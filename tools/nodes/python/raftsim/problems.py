@@ -4,6 +4,7 @@ import atexit
 import os
 import sys
 import traceback
+from collections.abc import Callable
 from os import write
 from typing import NoReturn
 
@@ -11,6 +12,9 @@ from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
 from .places import GLUE as GLUE
 from .places import exception_item, is_of_raft
+
+# Each of these adds to the answer that reports a crash.
+before_crash: list[Callable[[Json], None]] = []
 
 
 def mistake(text: str) -> NoReturn:
@@ -103,6 +107,8 @@ def crashed(error: BaseException) -> NoReturn:
         places = [(frame.f_code, line) for frame, line
                   in traceback.walk_tb(error.__traceback__) if is_of_raft(frame)]
         answer["watched"] = [exception_item("raise", error, reversed(places))]
+    for add in before_crash:
+        add(answer)
     pipe.give_up(answer)
 
 

@@ -46,6 +46,7 @@ class Task:
         self.polls_left = BUSY_POLLS
         # It waits for this condition, which any thread may test, and so blocks like this.
         self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
+        self.is_of_kit = False  # it runs a method of the user's class, such as propose()
 
 
 class Signal(dict[Task, int]):
@@ -78,6 +79,7 @@ class Scheduler:
         self.unfinished = 0  # locks that are held, pauses and syncs
         self.idle: Callable[[], None] | None = None  # None before the life
         self.on_resume: Callable[[], None] | None = None  # a task begins or goes on
+        self.on_unlock: Callable[[], None] | None = None  # a task has no lock any more
         self.chance = random.Random(0)
         self.switch_chance = self.pause_chance = 0.0
 
@@ -181,9 +183,12 @@ class Scheduler:
                 and self.chance.random() < self.pause_chance * weight):
             pause_us = 1 + int(self.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
             task.no_pause_until_us = self.now_us + int(pause_us / PAUSED_SHARE)
-            self.unfinished += 1
-            self.block((), self.now_us + pause_us)
-            self.unfinished -= 1
+            self.pause(pause_us)
+
+    def pause(self, pause_us: int) -> None:
+        self.unfinished += 1
+        self.block((), self.now_us + pause_us)
+        self.unfinished -= 1
 
     def spend(self, time_us: int) -> None:
         """Lets a little time pass while the task runs. The clock is then ahead of

@@ -120,6 +120,8 @@ class Lock(QuietLock):
         self.owner = None
         if self.released:
             self.released.notify()
+        if scheduler.on_unlock is not None and self.weight == 1 and not owner.locks_held:
+            scheduler.on_unlock()
 
     __enter__, __exit__ = acquire, release
 

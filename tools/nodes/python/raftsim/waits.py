@@ -13,7 +13,7 @@ from .threads import Lock, QuietLock
 HOLDS_UP = Scheduler.block.__code__, Scheduler.end_step.__code__
 
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
-PAUSES = Scheduler.offer_pause.__code__, Scheduler.end_step.__code__
+PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
 
 def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:

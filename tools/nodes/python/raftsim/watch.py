@@ -21,6 +21,7 @@ from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
 from .paths import Named, paths
+from .pauses import Pauses
 from .pipe import Json
 from .places import GLUE, Place, exception_item, is_of_raft, outwards, places_of, stack_of
 from .scheduler import scheduler
@@ -78,8 +79,8 @@ def operation_of(frame: FrameType) -> str:
 
 
 class Watch:
-    def __init__(self, observer: Observer) -> None:
-        self.observer = observer
+    def __init__(self, observer: Observer, pauses: Pauses | None) -> None:
+        self.observer, self.pauses = observer, pauses
         self.items: list[Json] = []
         self.state: State | None = None
         self.places: list[Place] = []  # of the statement that runs
@@ -171,10 +172,13 @@ class Watch:
             value = getattr(new, what)
             if value != getattr(old, what) and value is not None:
                 self.add(what, value)
+        task, scheduler.current = scheduler.current, scheduler.observer
         try:
             same = common_length(old.log, new.log)
         except Exception:  # in the user's __eq__()
             return
+        finally:
+            scheduler.current = task
         if same < len(old.log):
             self.add("truncate", new.snapshot + same + 1)
         if same < len(new.log):
@@ -186,6 +190,8 @@ class Watch:
         """A thread goes on, perhaps in the middle of a statement."""
         sys.settrace(None)
         self.look()
+        if self.pauses is not None:
+            self.items += self.pauses.watched()
         frame = sys._getframe(1)
         self.places = places_of(frame)
         for each in outwards(frame):

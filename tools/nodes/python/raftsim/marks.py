@@ -1,0 +1,181 @@
+"""Marks each statement of the Raft's own functions, to see which lines run.
+
+A mark tests its line's item in a list of the file, and calls the kit only if that is
+set. So a line costs a call when it first runs in a life, and afterwards only if
+pauses.py wants to see it again. Marks change no run by themselves.
+"""
+
+import ast
+import builtins
+import functools
+import os
+import sys
+from collections.abc import Callable
+from contextlib import suppress
+from io import FileIO
+from typing import Any
+
+from .patching import LIBRARY_FOLDERS, is_library
+from .pipe import Json
+from .places import FOLDER, GLUE, is_raft, sources_at
+
+ADD, REACH = "_raftsim_file", "_raftsim_reach"
+
+# An installed package is a Raft if one of its first files has one of these, and a vote.
+SIGNS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
+MAX_FILES = 200
+
+GENERATED = "_pb2.py", "_pb2_grpc.py"
+
+# A mark tells these of its statement. CPython can switch threads right before one that
+# begins a function or follows a 'with'. One that uses an attribute or a global variable
+# may share that with other threads.
+CAN_SWITCH, SHARES = 1, 2
+
+FUNCTIONS = ast.FunctionDef, ast.AsyncFunctionDef
+
+
+@functools.cache
+def has_signs(package: str) -> bool:
+    for path in sources_at(package)[:MAX_FILES]:
+        with suppress(OSError), FileIO(path) as file:
+            source = file.readall()
+            if any(sign in source for sign in SIGNS) and b"vote" in source.lower():
+                return True
+    return False
+
+
+def is_installed_raft(path: str) -> bool:
+    folder, packages, rest = path.rpartition("-packages" + os.sep)
+    top = rest.partition(os.sep)[0].removesuffix(".py")
+    return (bool(packages) and not path.startswith(LIBRARY_FOLDERS[1])
+            and has_signs(folder + packages + top))
+
+
+@functools.cache
+def is_own(path: str, function: str) -> bool:
+    return not path.endswith(GENERATED) and (
+        is_installed_raft(path) if is_library(path) else is_raft(path, function))
+
+
+# --- compiling ----------------------------------------------------------------------
+
+
+def is_idle(statement: ast.stmt) -> bool:
+    """Tells whether it has no code, as a docstring or '...'."""
+    return (isinstance(statement, (ast.Global, ast.Nonlocal))
+            or isinstance(statement, ast.Expr)
+            and isinstance(statement.value, ast.Constant))
+
+
+def shares(statement: ast.stmt, variables: set[str]) -> bool:
+    """Looks at what the statement does itself, without its body and its methods."""
+    parts = [part for part in ast.iter_child_nodes(statement)
+             if isinstance(part, ast.expr)]
+    methods = set()
+    for node in (node for part in parts for node in ast.walk(part)):
+        if isinstance(node, ast.Call):
+            methods.add(node.func)
+        elif (isinstance(node, ast.Attribute) and node not in methods
+              or isinstance(node, ast.Name) and node.id in variables):
+            return True
+    return False
+
+
+class Marker:
+    def __init__(self, path: str, source: bytes) -> None:
+        self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
+        self.variables: set[str] = set()  # 'global' has named them so far
+        self.lines: set[int] = set()
+
+    def mark(self, statement: ast.stmt, can_switch: bool) -> ast.stmt:
+        """Returns 'if NAME[line]: REACH(NAME, line, flags)'."""
+        flags = CAN_SWITCH * can_switch | SHARES * shares(statement, self.variables)
+        at: Any = {"lineno": statement.lineno, "col_offset": statement.col_offset,
+                   "end_lineno": statement.lineno, "end_col_offset": statement.col_offset}
+        load = ast.Load()
+        armed = ast.Name(self.name, load, **at)
+        line = ast.Constant(statement.lineno, **at)
+        call = ast.Call(ast.Name(REACH, load, **at),
+                        [armed, line, ast.Constant(flags, **at)], [], **at)
+        return ast.If(ast.Subscript(armed, line, load, **at), [ast.Expr(call, **at)], [],
+                      **at)
+
+    def visit(self, node: Any, prefix: str, is_marked: bool) -> None:
+        """Marks what the node contains. Qualified names in it begin with `prefix`."""
+        if isinstance(node, FUNCTIONS):
+            is_marked = is_own(self.path, prefix + node.name)
+            prefix += f"{node.name}.<locals>."
+        elif isinstance(node, ast.ClassDef):
+            prefix, is_marked = f"{prefix}{node.name}.", False
+        for field in "body", "handlers", "cases", "orelse", "finalbody":
+            marked, can_switch = [], isinstance(node, FUNCTIONS)
+            for inner in getattr(node, field, ()):
+                if isinstance(inner, ast.Global):
+                    self.variables.update(inner.names)
+                elif isinstance(inner, ast.stmt) and not is_idle(inner):
+                    if is_marked and inner.lineno not in self.lines:
+                        self.lines.add(inner.lineno)
+                        marked.append(self.mark(inner, can_switch))
+                    can_switch = isinstance(inner, ast.With)
+                self.visit(inner, prefix, is_marked)
+                marked.append(inner)
+            if marked:
+                setattr(node, field, marked)
+
+
+def insert(tree: ast.Module, source: bytes, path: str) -> None:
+    """Adds the marks, and a first statement that makes their list. That is among the
+    builtins, because a Raft may copy or replace its globals."""
+    marker = Marker(path, source)
+    marker.visit(tree, "", False)
+    if not marker.lines:
+        return
+    lines = tuple(sorted(marker.lines))
+    if path == GLUE:  # It has already begun to run.
+        marks.add(marker.name, lines, path)
+    at = next(at for at, first in enumerate(tree.body)
+              if not is_idle(first) and getattr(first, "module", "") != "__future__")
+    added = ast.parse(f"{ADD}({marker.name!r}, {lines})").body[0]
+    for node in ast.walk(added):
+        ast.copy_location(node, tree.body[at])
+    tree.body.insert(at, added)
+
+
+# --- running ------------------------------------------------------------------------
+
+
+class Marks:
+    def __init__(self) -> None:
+        self.news: dict[str, Json] = {}  # The next answer has these, by their paths.
+        # It gets a mark's path, line and flags, and says if it wants that line again.
+        self.on_reach: Callable[[str, int, int], bool] | None = None
+
+    def news_of(self, path: str) -> Json:
+        return self.news.setdefault(path, {"file": path, "ran": []})
+
+    def add(self, name: str, lines: tuple[int, ...], path: str = "") -> None:
+        """No line has the number 0, so that item has the path and the lines that ran."""
+        if not hasattr(builtins, name):
+            path = os.path.join(FOLDER, path or sys._getframe(1).f_code.co_filename)
+            setattr(builtins, name, [(path, set()), *[True] * lines[-1]])
+            self.news_of(path)["code"] = lines
+
+    def reach(self, armed: list[Any], line: int, flags: int) -> None:
+        path, ran = armed[0]
+        if line not in ran:
+            ran.add(line)
+            self.news_of(path)["ran"].append(line)
+        armed[line] = self.on_reach is not None and self.on_reach(path, line, flags)
+
+    def report(self, answer: Json) -> None:
+        if self.news:
+            answer["lines"], self.news = list(self.news.values()), {}
+
+
+marks = Marks()
+
+
+def install() -> None:
+    setattr(builtins, ADD, marks.add)
+    setattr(builtins, REACH, marks.reach)

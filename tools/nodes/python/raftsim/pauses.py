@@ -1,0 +1,203 @@
+"""Holds up threads that have no lock, at a few lines, if the scenario has host.preempts.
+
+Most races need only one or two threads to be late. So, as in PCT (Burckhardt et al., "A
+Randomized Scheduler with Probabilistic Guarantees of Finding Bugs"), a life has few
+pauses. PCT spreads them over steps, where hot loops would get them all. Here each life
+draws some lines, and a line's chance falls with its visits.
+
+CPython switches threads only when a function begins, when a call into C returns, and
+when a loop turns. So a line only asks for a pause, which begins at the next such point:
+'if self.vote is None: self.vote = candidate' is never split.
+"""
+
+import operator
+import os
+import random
+import sys
+from collections import Counter
+from types import FrameType
+from typing import Any, NamedTuple
+
+from . import busy, clock, marks, problems
+from .observer import Observer, role_named
+from .pipe import Json
+from .places import Place, outwards, places_of, stack_of
+from .scheduler import Task, scheduler
+
+# Each life draws the share of its lines that may pause. A small one suits a large Raft.
+SHARES = (0.1, 0.5, 1.0, 1.0)
+
+# A line that shares nothing is drawn less often: a little if it begins a thread or
+# follows an unlock, because its send can then be late.
+LATE_WEIGHT, OTHER_WEIGHT = 0.4, 0.1
+
+# The nth visit of such a line pauses with the chance VISITS / (VISITS + n).
+VISITS = 2
+
+# A pause lasts at most this share of the election timeout, so that a heartbeat can
+# overtake it. Those of one thread take at most that share of its time.
+LONGEST_PAUSE = 0.5
+PAUSED_SHARE = 0.25
+MAX_HELD = 3
+
+# Once these calls are specialised, CPython does not look for another thread after them.
+UNCHECKED = "len", "isinstance", "append"
+
+# The Raft's source does not call these files. The kit has put those calls in.
+INSERTED = busy.__file__, marks.__file__
+
+
+def is_own(frame: FrameType | None) -> bool:
+    return frame is not None and marks.is_own(frame.f_code.co_filename,
+                                              frame.f_code.co_qualname)
+
+
+def is_in_event_loop() -> bool:
+    events = sys.modules.get("asyncio.events")
+    return events is not None and events._get_running_loop() is not None
+
+
+def weight_of(task: Task, flags: int) -> float:
+    is_late = task.wakes == 0 and flags & marks.CAN_SWITCH or task.just_released
+    return 1 if flags & marks.SHARES else LATE_WEIGHT if is_late else OTHER_WEIGHT
+
+
+class Hold(NamedTuple):
+    places: list[Place]
+    until_us: int
+    rested_us: int  # by then, the thread's pauses have taken only their share
+
+
+class Pauses:
+    def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
+        self.observer, self.until_us = observer, until_us
+        self.chance = random.Random(seed)
+        self.share = self.chance.choice(SHARES)
+        self.visits: Counter[tuple[str, int]] = Counter()
+        self.whole: Any = None  # the last state that no thread was changing unlocked
+        self.threads: set[Task] = set()  # up to two of the Raft's own
+        self.holds: dict[Task, Hold] = {}  # the last one of each thread, in their order
+        self.n_held = 0
+        self.news: str | None = None
+        self.has_started = False
+        marks.marks.on_reach, scheduler.on_unlock = self.reach, self.note_state
+        problems.before_crash.append(self.report_crash)
+
+    # --- whether a thread may be held -----------------------------------------------
+
+    def left_us(self) -> int:
+        return self.until_us + scheduler.ahead_us - scheduler.now_us
+
+    def state(self) -> Any:
+        task, scheduler.current = scheduler.current, scheduler.observer
+        try:
+            node: Any = self.observer.node
+            role, term, vote, log, commit = node.state()
+            size = len(log if isinstance(log, list) else list(log))
+            return (role, operator.index(term), str(vote), size, commit,
+                    self.observer.compacts and node.snapshot())
+        except Exception:  # in the middle of a change
+            return None
+        finally:
+            scheduler.current = task
+
+    def note_state(self) -> None:
+        if scheduler.current is not scheduler.observer:
+            self.whole = self.state()
+
+    def is_whole(self) -> bool:
+        """A correct Raft may change its state without a lock, if only one thread does.
+        raftsim must not see half of that while the others send. So the state has to be
+        as after the last step or unlock, or that of a follower in a newer term."""
+        old, new = self.whole, self.state()
+        if old is None or new is None or old[3:] != new[3:]:
+            return False
+        return old == new or (new[1] > old[1] and role_named(new[0]) == "follower"
+                              and self.observer.votes.get(new[2]) == 0)
+
+    def has_rested(self, task: Task) -> bool:
+        last = self.holds.get(task)
+        return self.n_held < MAX_HELD and (
+            last is None or last.rested_us < scheduler.now_us + scheduler.timeout_us)
+
+    def reach(self, path: str, line: int, flags: int) -> bool:
+        """state() runs more often in a watched step, so its lines must draw nothing."""
+        task = scheduler.current
+        if task is scheduler.observer or not self.has_started:
+            return True
+        if self.left_us() <= 0 or is_in_event_loop():
+            return False
+        if len(self.threads) < 2 and not task.is_of_kit:
+            self.threads.add(task)
+        visits = self.visits.get((path, line))
+        if visits is None:
+            if self.chance.random() >= self.share * weight_of(task, flags):
+                return False
+            visits = self.visits[path, line] = 0
+        # A Raft with one thread has no races but those with the user's propose().
+        if not task.locks_held and len(self.threads) == 2 and self.has_rested(task):
+            self.visits[path, line] = visits = visits + 1
+            if self.chance.random() * (VISITS + visits) < VISITS:
+                if flags & marks.CAN_SWITCH:
+                    self.hold()
+                elif sys.getprofile() is None:
+                    sys.setprofile(self.await_switch)
+        return True
+
+    def await_switch(self, frame: FrameType, event: str, argument: Any) -> None:
+        """Follows a thread to where CPython could switch. The kit's clocks stand for
+        functions in C, which do not let go of the GIL before they have read the time."""
+        path = frame.f_code.co_filename
+        if event == "call":
+            is_there = is_own(frame) or (is_own(frame.f_back) and path not in INSERTED
+                                         and path != clock.__file__)
+        elif event == "return":
+            is_there = path == clock.__file__ and is_own(frame.f_back)
+            if is_own(frame) and not is_own(frame.f_back):
+                sys.setprofile(None)
+        else:
+            is_there = (event == "c_return" and is_own(frame)
+                        and argument.__name__ not in UNCHECKED)
+        if is_there and scheduler.current is not scheduler.observer:
+            sys.setprofile(None)
+            self.hold()
+
+    # --- holding --------------------------------------------------------------------
+
+    def hold(self) -> None:
+        task = scheduler.current
+        if task.locks_held or self.left_us() <= 0 or not self.is_whole():
+            return
+        frame = next(filter(is_own, outwards(sys._getframe())))
+        self.news = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+        pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
+        now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
+        rested_us = max(now_us, self.holds.pop(task, Hold([], 0, 0)).rested_us)
+        self.holds[task] = Hold(places_of(frame), now_us + pause_us,
+                                rested_us + int(pause_us / PAUSED_SHARE))
+        self.n_held += 1
+        scheduler.pause(pause_us)
+        self.n_held -= 1
+
+    def watched(self) -> list[Json]:
+        """Returns where the current thread was held within the last election timeout, or
+        else where another one still is."""
+        now_us, hold = scheduler.now_us, self.holds.get(scheduler.current)
+        if hold is None or hold.until_us + scheduler.timeout_us < now_us:
+            hold = next((each for each in reversed(self.holds.values())
+                         if each.until_us > now_us), None)
+        return [{"what": "held", "stack": stack_of(hold.places)}] if hold else []
+
+    def report_crash(self, answer: Json) -> None:
+        if "watched" in answer:
+            answer["watched"][:0] = self.watched()
+
+    def report(self, answer: Json) -> None:
+        """Ends a step."""
+        if self.news is not None:
+            answer["held"], self.news = self.news, None
+        self.has_started = True
+        if self.left_us() <= 0:
+            scheduler.on_unlock = None
+        elif scheduler.has_run:
+            self.whole = self.state()
