@@ -85,3 +85,26 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   raftsim: --lcov needs reports of 'raftsim test'
   $ refused raftsim run swarm --lines
   raftsim: --lines needs --json
+
+## The Go kit tells the statements of the Raft, without its glue or the lab's own files
+
+  $ command -v go >/dev/null || exit 80
+  $ scenario '"nodes": 3, "workload": {"rate": "10/s"}, "faults": [{"at": "0s", "expire_timer": 1}]' >calm.json
+  $ unreached() { # FOLDER: each file with its lines that never ran
+  >     raftsim run calm.json --node "../tests/nodes/$1" --json --lines 2>/dev/null | python3 -c 'import json, sys
+  > for each in json.load(sys.stdin)["lines"]:
+  >     text = open(each["file"]).read().split("\n")
+  >     for line in sorted(set(each["code"]) - set(each["ran"])):
+  >         print(each["file"].split("/")[-1], text[line - 1].strip())'
+  > }
+  $ unreached go/raft >go; cut -d ' ' -f 1 go | uniq
+  raft.go
+  $ pick 'log.Fatal|s.commit\+\+' <go
+  raft.go log.Fatal(err)
+  $ unreached lab >lab; cut -d ' ' -f 1 lab | sort -u
+  election.go
+  raft.go
+  replication.go
+  variants.go
+  $ pick 'r.compact\(image|r.count' <lab
+  replication.go r.compact(image.Cut, image.CutEpoch, image.Bytes)

@@ -28,3 +28,38 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   until 6000000
   $ lives '"host": {"preempts": false}'
   until never
+
+## Go: a vote without a lock is found, and the trace says where it was held
+
+  $ command -v go >/dev/null || exit 80
+  $ raftsim build-go ../tests/nodes/go/sockets 2>&1 | without_build_notices
+  $ scenario '"nodes": 5, "host": {"preempts": true}, "workload": {"clients": 0}, "disk": {"fsync": "100us"},
+  >     "expect": {"progress_within": "never"}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' | sed 's/"1s"/"100ms"/' >two.json
+  $ verdicts() { raftsim run two.json --seeds 1..24 --failures found "$@" | pick -o '[a-z_]* was violated|^24 of 24' | sort -u; }
+  $ verdicts --node './raftsim-node rpc unlocked-vote' | sed -n 1p
+  (election_safety|one_vote_per_term) was violated (re)
+  [1]
+  $ for file in found/*.json; do raftsim replay $file --node './raftsim-node rpc unlocked-vote' --trace -; done |
+  >     pick -o 'held up at raft.go:[0-9]*' | cut -d : -f 2 | sort -u | sed 's/$/p/' |
+  >     sed -n -f - ../tests/nodes/go/raft/raft.go | pick -o 's.vote, s.heard = r.From'
+  s.vote, s.heard = r.From
+  [1]
+  $ verdicts --node './raftsim-node rpc unlocked-vote' --set host.preempts=false
+  24 of 24
+  $ verdicts --node './raftsim-node rpc'
+  24 of 24
+
+## The lab: a new goroutine is overtaken by the next message
+
+  $ command -v go >/dev/null || exit 80
+  $ raftsim build-go ../tests/nodes/lab -o lab 2>/dev/null
+  $ scenario '"nodes": 3, "host": {"preempts": true}, "workload": {"rate": "50/s"}, "snapshots": {"every": 3},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "0s", "isolate": 3, "for": "200ms"}]' | sed 's/"1s"/"500ms"/' >late.json
+  $ verdicts() { raftsim run late.json --seeds 1..8 "$@" | pick -o '[a-z_]* was violated|^8 of 8' | sort -u; }
+  $ verdicts --node './lab go-snapshot'
+  state_machine_safety was violated
+  [1]
+  $ verdicts --node './lab go-snapshot' --set host.preempts=false
+  8 of 8
+  $ verdicts --node ./lab
+  8 of 8

@@ -88,7 +88,7 @@ func (j *job) lay(sources []*source) {
 		if len(s.edits)+len(inserts) > 0 {
 			j.files[s.path] = s.edited(inserts)
 		}
-		j.marked[s.path] = s.edited(s.withMarks(inserts))
+		j.marked[s.path] = s.edited(s.withMarks(inserts, s.isOwn() && filepath.Dir(j.given) != j.tool.sources))
 	}
 }
 

@@ -17,11 +17,14 @@ type marker struct {
 	real          string        // the file's path without links
 	function      *ast.FuncDecl // nil outside of one
 	before, after map[token.Pos]string
+
+	isOwn bool     // see sites.go
+	sites []string // each as a literal
 }
 
 // withMarks returns the inserts together with the marks.
-func (s *source) withMarks(inserts map[token.Pos]string) map[token.Pos]string {
-	m := &marker{source: s, real: s.path, before: map[token.Pos]string{}, after: map[token.Pos]string{}}
+func (s *source) withMarks(inserts map[token.Pos]string, isOwn bool) map[token.Pos]string {
+	m := &marker{source: s, real: s.path, isOwn: isOwn, before: map[token.Pos]string{}, after: map[token.Pos]string{}}
 	if folder, err := filepath.EvalSymlinks(filepath.Dir(s.path)); err == nil {
 		m.real = filepath.Join(folder, filepath.Base(s.path))
 	}
@@ -48,8 +51,9 @@ func (s *source) withMarks(inserts map[token.Pos]string) map[token.Pos]string {
 		m.function, _ = decl.(*ast.FuncDecl)
 		s.inspect(decl, visit)
 	}
-	m.after[s.Name.End()] = `; import raftsimWatch "raftsim/watch"`
-	m.after[token.Pos(len(s.text)+1)] += fmt.Sprintf("\nvar _ = raftsimWatch.File(%q, %q, %t)\n", s.path, m.real, s.isGlue())
+	m.after[s.Name.End()] = `; import raftsimWatch "raftsim/watch"; import raftsimSites "raftsim/sites"`
+	m.after[token.Pos(len(s.text)+1)] += fmt.Sprintf("\nvar _ = raftsimWatch.File(%q, %q, %t)\n", s.path, m.real, s.isGlue()) +
+		m.sitesText()
 	all := map[token.Pos]string{}
 	for _, texts := range []map[token.Pos]string{m.before, inserts, m.after} {
 		for at, text := range texts {
@@ -94,6 +98,7 @@ func (m *marker) markList(list []ast.Stmt) {
 			}
 			m.after[statement.End()] += "; " + m.markAfter(statement)
 		}
+		m.markSite(statement)
 		if follows = changes; isLocking(statement) && !m.isGlue() {
 			place := fmt.Sprint(m.line(statement.Pos()), " ", declaredName(m.function), " ", m.real)
 			m.after[statement.End()] += fmt.Sprintf("; raftsimWatch.Locked(%q)", place)

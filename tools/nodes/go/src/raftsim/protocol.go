@@ -6,6 +6,8 @@ import (
 	"strings"
 	"syscall"
 	"unsafe"
+
+	"raftsim/sites"
 )
 
 const (
@@ -54,6 +56,7 @@ type input struct {
 	CheckQuorum             bool   `json:"check_quorum"`
 	SnapshotEvery           uint64 `json:"snapshot_every"`
 	SnapshotKeep            uint64 `json:"snapshot_keep"`
+	PreemptsUntil           int64  `json:"preempts_until_us"`
 }
 
 type answer struct {
@@ -77,8 +80,9 @@ type answer struct {
 	Deadline int64       `json:"deadline_us,omitempty"`
 	Longest  int64       `json:"longest_wait_us,omitempty"`
 
-	Unfinished bool  `json:"unfinished,omitempty"`
-	SentTo     []int `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
+	Unfinished bool   `json:"unfinished,omitempty"`
+	SentTo     []int  `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
+	Held       string `json:"held,omitempty"`
 
 	send []*packet
 }
@@ -177,6 +181,9 @@ func (o *Options) declaration() map[string]interface{} {
 	if substituted != nil {
 		declared["substituted"] = substituted
 	}
+	if code := sites.Code(); code != nil {
+		declared["lines"] = json.RawMessage(code)
+	}
 	return map[string]interface{}{"declare": declared}
 }
 
@@ -273,6 +280,9 @@ func (p *pipe) send(value interface{}, packets ...*packet) {
 }
 
 func (p *pipe) writeAnswer(line []byte) {
+	if the.Life > 0 && !isAlone() && !bytes.HasPrefix(line, []byte(`{"error":`)) {
+		line = sites.WithNews(line)
+	}
 	if p.shadow.isSelf {
 		p.shadow.report(line)
 	} else if p.shadow.exists {

@@ -2,8 +2,8 @@
 // node of the simulator raftsim. It exists only in programs that are built with
 // "raftsim build-go". The manual is tools/manual/go.md.
 //
-// A process is one life of one node. It has one thread, and goroutines switch
-// only where they block or lock, so nothing in this package is locked.
+// A process is one life of one node. It has one thread, and goroutines switch only where
+// they block or lock, or in the Raft's own files, so nothing in this package is locked.
 package raftsim
 
 import (
@@ -202,10 +202,16 @@ func (n *Node) Restored(index uint64) {
 // goroutine until all goroutines are blocked, and tells whether f has returned.
 func Try(f func()) bool {
 	returned := false
-	go func() { f(); returned = true }()
+	go func() {
+		if roles := the.turns.holds.roles; roles != nil {
+			roles[watch.Goroutine()] = isTried
+			defer delete(roles, watch.Goroutine())
+		}
+		f()
+		returned = true
+	}()
 	if the.clock.settle(); !returned && the.turns.delayed != nil { // f may wait for that goroutine
-		the.clock.ring(the.turns.delayed)
-		the.clock.settle()
+		the.turns.release()
 	}
 	return returned
 }

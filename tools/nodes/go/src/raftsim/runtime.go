@@ -34,6 +34,11 @@ func setHooks(turn func(atLock bool, held int), panics func(value interface{}), 
 //go:linkname heldMutexes
 func heldMutexes() int
 
+// hasMutex tells whether the running goroutine may hold one of them.
+//
+//go:linkname hasMutex
+func hasMutex() bool
+
 // replaceMain tells whether main has not begun yet, so that f runs instead.
 //
 //go:linkname replaceMain

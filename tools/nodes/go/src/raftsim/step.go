@@ -63,6 +63,9 @@ func init() {
 	rand.Seed(int64(n.Seed))
 	n.clock.begin(in)
 	n.turns.seed(n.Seed)
+	if in.PreemptsUntil != 0 {
+		n.turns.holds.begin(&n.turns)
+	}
 	n.kernel.boot(n)
 	setHooks(turn, panicked, exited, int(n.step.pipe.out))
 	watching := make(chan struct{})
@@ -144,6 +147,7 @@ func (n *Node) run(options Options, start func(*Node) Raft) {
 		watch.Peek = n.peek
 	}
 	s.offset = n.clock.now - s.start.Now*1000
+	n.turns.holds.until = s.start.PreemptsUntil*1000 + s.offset
 	n.observe(false)
 	for {
 		s.pipe.send(&s.answer, s.answer.send...)
@@ -185,11 +189,14 @@ func (n *Node) handle(in *input) {
 	if in.Input != "timer" {
 		t.arrive(now)
 	}
+	if t.delayed == nil && now > t.holds.shown {
+		watch.ForgetHold()
+	}
 	n.clock.advance(now)
 
 	var taken *bool
 	if in.Input != "timer" {
-		t.first = isArrival
+		t.first, t.holds.arrived = isArrival, isArrival
 		taken = n.deliver(in)
 		n.clock.settle()
 	}
@@ -274,13 +281,36 @@ func (n *Node) state() State {
 	return state
 }
 
-// observe completes the answer.
-func (n *Node) observe(isTimer bool) {
-	s := &n.step
-	before, state := s.shown.state, n.state()
+func (n *Node) look() {
+	s, state := &n.step, n.state()
 	s.observing, s.readsEntries = true, true
 	s.shown.update(state, n.options.Hides, &s.answer)
 	s.observing, s.readsEntries = false, false
+}
+
+// lookBesideHold ends the hold if State fails, because the hold may be the reason.
+func (n *Node) lookBesideHold() {
+	s, before := &n.step, n.step.shown
+	before.log = append([]Entry(nil), before.log...)
+	if !watch.Attempt(n.look) {
+		s.shown, s.observing, s.readsEntries = before, false, false
+		s.answer.Snapshot, s.answer.Truncate, s.answer.Append = nil, 0, nil
+		if n.turns.delayed != nil {
+			n.turns.release()
+		}
+		n.look()
+	}
+}
+
+// observe completes the answer.
+func (n *Node) observe(isTimer bool) {
+	s, before := &n.step, n.step.shown.state
+	if n.turns.holds.isOn {
+		n.lookBesideHold()
+	} else {
+		n.look()
+	}
+	state := s.shown.state
 	s.hasShownState = true
 	s.hasShownEntry = s.hasShownEntry || len(s.shown.log) > 0
 

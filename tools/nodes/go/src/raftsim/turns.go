@@ -4,6 +4,10 @@ import (
 	"math/rand"
 	"runtime"
 	"strings"
+	"time"
+
+	"raftsim/sites"
+	"raftsim/watch"
 )
 
 const (
@@ -29,8 +33,9 @@ type turns struct {
 	first bool
 
 	delayed *alarm // wakes the one goroutine that is delayed
-	since   int64
-	rested  int64 // no delay begins before this
+	odds    int    // an input ends that delay with a chance of one in so many
+	rested  int64  // no delay at a lock begins before this
+	holds   holds
 
 	count   int // in this step
 	step    int
@@ -91,6 +96,7 @@ func turn(atLock bool, held int) {
 	}
 	if t.yields && t.chance.Intn(odds) == 0 {
 		runtime.Gosched()
+		t.holds.yields()
 	}
 }
 
@@ -131,11 +137,28 @@ func (t *turns) visit(p *place) {
 		p.visits++
 	}
 	if t.chance.Intn(1+p.visits) == 0 {
-		t.since = the.clock.now
-		t.delayed = the.clock.alarm(the.ElectionMin / 8)
-		<-t.delayed.rung
-		t.delayed, t.rested = nil, the.clock.now+(the.clock.now-t.since)*(delayShare-1)
+		took := t.delay(the.ElectionMin/8, 2)
+		t.rested = the.clock.now + took*(delayShare-1)
 	}
+}
+
+// delay blocks the goroutine until a later step, and returns how long that took.
+func (t *turns) delay(longest time.Duration, odds int) int64 {
+	since := the.clock.now
+	t.delayed, t.odds = the.clock.alarm(longest), odds
+	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
+		the.step.answer.Held = watch.Holds()
+	}
+	<-t.delayed.rung
+	t.delayed, t.holds.shown = nil, the.clock.now+int64(longest)
+	return the.clock.now - since
+}
+
+// release ends a delay that keeps raftsim from reading the state.
+func (t *turns) release() {
+	the.step.answer.Held = ""
+	the.clock.ring(t.delayed)
+	the.clock.settle()
 }
 
 // again gives the places that poll their turns anew.
@@ -148,14 +171,14 @@ func (t *turns) again() {
 // end because of it, but in a step of its own: raftsim takes what a step does for
 // the reaction to its input.
 func (t *turns) arrive(now int64) {
-	if a := t.delayed; a != nil && (a.at <= now || t.chance.Intn(2) == 0) {
+	if a := t.delayed; a != nil && (a.at <= now || t.chance.Intn(t.odds) == 0) {
 		a.at = now + 1
 	}
 }
 
 // resume lets the goroutines that poll see what the input has changed.
 func (t *turns) resume(c *clock) {
-	t.first = false
+	t.first, t.holds.arrived = false, false
 	waits := t.polling
 	if t.polling = nil; len(waits) > 0 {
 		t.again()

@@ -1,7 +1,7 @@
 //go:build faketime
 
 // What package raftsim/watch needs of the runtime. The functions with its names are
-// explained in its runtime.go.
+// explained in its runtime.go, and one in that of package raftsim.
 
 package runtime
 
@@ -117,6 +117,16 @@ func simHolder(lock uintptr) (goroutine uint64, place string) {
 		}
 	}
 	return 0, ""
+}
+
+//go:linkname simHasMutex raftsim.hasMutex
+func simHasMutex() bool {
+	for i := 0; i < simWatch.nHolds; i++ {
+		if simWatch.holds[i].goroutine == simGoroutine() {
+			return true
+		}
+	}
+	return simWatch.nHolds == len(simWatch.holds)
 }
 
 //go:linkname simVisit raftsim/watch.visitGoroutines

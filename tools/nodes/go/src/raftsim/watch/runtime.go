@@ -14,6 +14,10 @@ func goroutine() uint64
 //go:linkname switches
 func switches() uint64
 
+// Goroutine and Switches are those two for package raftsim.
+func Goroutine() uint64 { return goroutine() }
+func Switches() uint64  { return switches() }
+
 // setPeeking begins or ends a peek. In it, mutexes do nothing, and a use of a channel that
 // could block or wake a goroutine panics. Its end resets the clock and the runtime's random numbers.
 //

@@ -3,11 +3,14 @@
 // of the protocol of programs, and is not meant to be called by a Raft's own files.
 //
 // It works only in a copy of the process that ends with the step: see ../shadow.go. In any
-// other process, its functions return at once.
+// other process, most of its functions return at once.
 package watch
 
 import (
 	"encoding/json"
+	"path"
+	"runtime"
+	"strconv"
 	"unsafe"
 )
 
@@ -64,6 +67,7 @@ func Begin() {
 func End() (list []byte) {
 	aside(func() {
 		known := []*Item{}
+		add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])})
 		for _, item := range append(withLogChanges(items), waits()...) {
 			if item.What != "" && item.Stack != nil {
 				known = append(known, item)
@@ -89,6 +93,24 @@ func Sends(to, position int, mayReply bool) {
 		}
 	})
 }
+
+// The last hold may have begun before the watched step, so all steps keep it.
+var hold struct {
+	calls [maxCalls]uintptr
+	count int
+}
+
+// Holds notes that the goroutine is held up, and returns its file and line, or "".
+func Holds() string {
+	hold.count = runtime.Callers(1, hold.calls[:])
+	if stack := stackOf(hold.calls[:hold.count]); stack != nil {
+		return path.Base(stack[0].File) + ":" + strconv.Itoa(stack[0].Line)
+	}
+	return ""
+}
+
+// ForgetHold says that the last hold is long over.
+func ForgetHold() { hold.count = 0 }
 
 // Answers notes that the goroutine's Put or Get has succeeded.
 func Answers() {

@@ -1,0 +1,99 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/token"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+var isGeneratedOrTagged = regexp.MustCompile(`(?m)^// Code generated .* DO NOT EDIT\.|^//go:build .*raftsim`)
+
+// isOwn reports whether the file is the Raft's own: not glue, not generated, and not the lab's.
+func (s *source) isOwn() bool {
+	switch filepath.Base(filepath.Dir(s.path)) {
+	case "labgob", "labrpc", testerFolder:
+		return false
+	}
+	isPersister := filepath.Base(s.path) == "persister.go" && s.Scope.Lookup("Persister") != nil
+	return !s.isGlue() && !s.cut && !isPersister && !isGeneratedOrTagged.Match(s.text)
+}
+
+// table returns the name of the file's array of sites.
+func (m *marker) table() string { return "raftsimSites" + digest(filepath.Base(m.path)) }
+
+// markSite makes the statement a site of package raftsim/sites. Its mark comes before all others.
+func (m *marker) markSite(statement ast.Stmt) {
+	switch statement.(type) {
+	case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
+		return
+	}
+	var fields []string
+	has := func(name string, is bool) {
+		if is {
+			fields = append(fields, name+": true")
+		}
+	}
+	at := statement.Pos()
+	label, isLabeled := statement.(*ast.LabeledStmt) // a goto would pass its mark
+	if isLabeled {
+		statement = label.Stmt
+	}
+	shares, talks := m.uses(statement)
+	header, _ := m.changingHeader(statement)
+	has("Changes", header != nil || m.mayChange(statement))
+	has("Talks", talks)
+	has("Loops", mayLoopOverEvents(statement))
+	if _, starts := statement.(*ast.GoStmt); m.isOwn && !isLabeled {
+		has("Starts", starts)
+		has("Shares", talks || shares && !bytes.HasPrefix(m.textOf(statement), []byte("time.Sleep(")))
+		has("Locks", isLocking(statement))
+		fields = append(fields, fmt.Sprint("Line: ", m.line(at)))
+	}
+	if fields != nil {
+		m.before[at] = fmt.Sprintf("%s[%d].Reach(); %s", m.table(), len(m.sites), m.before[at])
+		m.sites = append(m.sites, "{"+strings.Join(fields, ", ")+"},\n")
+	}
+}
+
+// uses tells whether a statement, without its blocks, has more than plain local variables, and
+// whether it uses a channel.
+func (m *marker) uses(statement ast.Stmt) (shares, talks bool) {
+	ast.Inspect(statement, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.BlockStmt:
+			return false
+		case *ast.SendStmt, *ast.SelectStmt:
+			talks = true
+		case *ast.UnaryExpr:
+			talks = talks || n.Op == token.ARROW
+		case *ast.SelectorExpr, *ast.IndexExpr, *ast.StarExpr, *ast.CallExpr, *ast.IncDecStmt:
+			shares = true
+		}
+		return true
+	})
+	return shares, talks
+}
+
+// A range without a value may be one over a channel.
+func mayLoopOverEvents(statement ast.Stmt) bool {
+	switch s := statement.(type) {
+	case *ast.ForStmt:
+		return s.Cond == nil || s.Post == nil
+	case *ast.RangeStmt:
+		return s.Value == nil
+	}
+	return false
+}
+
+// sitesText declares the file's sites. They are static data, so a life allocates nothing for them.
+func (m *marker) sitesText() string {
+	path, _ := json.Marshal(m.real)
+	return fmt.Sprintf("var %[1]s = [...]raftsimSites.Site{\n%[2]s}\n"+
+		"var %[1]sFile = raftsimSites.File{Path: %[3]q, Sites: %[1]s[:]}\nvar _ = raftsimSites.Add(&%[1]sFile)\n",
+		m.table(), strings.Join(m.sites, ""), path)
+}

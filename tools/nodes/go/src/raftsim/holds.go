@@ -1,0 +1,100 @@
+package raftsim
+
+import (
+	"math"
+
+	"raftsim/sites"
+	"raftsim/watch"
+)
+
+const (
+	holdShare  = 8  // holds take one part in so many of a long life
+	holdCredit = 16 // a new site may be so many election timeouts ahead of that share
+)
+
+// holds stop a goroutine before a statement of the Raft while it has no mutex, as a busy
+// machine may. So a new goroutine, or a send after an unlock, can be overtaken by later
+// messages, and two goroutines can interleave statements that have no lock.
+//
+// As in PCT (Burckhardt et al., 2010), a life has only a few of them. PCT draws their positions
+// from the length of the run, which is not known here. So the chance of a site falls with
+// its visits, and each doubling of those gets about as many holds.
+//
+// A goroutine that loops over events or uses a channel may own the state without a lock. It
+// is held only while it has changed nothing since it woke or had a lock, so that raftsim does
+// not see half of a change. A Raft that starts no goroutine is not held at all, because
+// its glue may rely on this kit to run one call at a time.
+type holds struct {
+	until  int64 // no hold begins from then on
+	rarity int   // in this life, of holds at sites without a channel
+	rested int64 // the holds so far have used up their share until then
+
+	hasThreads bool
+	roles      map[uint64]role // the key is the goroutine
+
+	switches uint64 // as of the last site
+	changed  bool   // the running goroutine may be in the middle of a change
+	arrived  bool   // no site has run since a message: the network delays that
+	isOn     bool   // a goroutine is held
+	shown    int64  // a watched step names the last hold until then
+}
+
+type role uint8
+
+const (
+	mayOwn  role = 1 + iota
+	isTried      // it reads the state for raftsim, which must not get an old one
+)
+
+func (h *holds) begin(t *turns) {
+	h.rarity, h.roles = 2<<t.chance.Intn(3), map[uint64]role{}
+	sites.Offer = func(s *sites.Site) { t.reach(s) }
+}
+
+func (t *turns) reach(s *sites.Site) {
+	h, isLocked := &t.holds, hasMutex()
+	if isLocked || h.switches != watch.Switches() {
+		h.changed = false
+	}
+	if s.Shares && !isLocked && t.open && !h.arrived && h.hasThreads && t.delayed == nil {
+		t.offerHold(s)
+	}
+	if (s.Talks || s.Loops) && h.roles[watch.Goroutine()] == 0 {
+		h.roles[watch.Goroutine()] = mayOwn
+	}
+	h.switches, h.changed = watch.Switches(), h.changed || s.Changes && !isLocked
+	h.hasThreads, h.arrived = h.hasThreads || s.Starts, h.arrived && s.Line == 0
+}
+
+func (t *turns) offerHold(s *sites.Site) {
+	h, now, timeout := &t.holds, the.clock.now, the.ElectionMin
+	if now >= h.until || s.Locks && !t.first && heldMutexes() == 0 { // that lock has its own delay
+		return
+	}
+	if s.Visits < math.MaxUint8 {
+		s.Visits++
+	}
+	odds := 2 + int(s.Visits)
+	if !s.Talks {
+		odds *= h.rarity
+	}
+	if now+holdCredit*int64(timeout)/int64(s.Visits) < h.rested || t.chance.Intn(odds) >= 2 {
+		return
+	}
+	role, longest := h.roles[watch.Goroutine()], timeout/2 // long enough for the next heartbeat
+	if role == isTried || role == mayOwn && h.changed {
+		return
+	} else if role == mayOwn { // all else may wait for it
+		longest /= 2
+	}
+	if h.rested < now {
+		h.rested = now
+	}
+	h.isOn = true
+	h.rested += holdShare * t.delay(longest, 2<<t.chance.Intn(4))
+	h.isOn = false
+	watch.Before()
+}
+
+// yields notes that the goroutine has given way at a point that it has not chosen.
+func (h *holds) yields() { h.switches, h.changed = watch.Switches(), true }

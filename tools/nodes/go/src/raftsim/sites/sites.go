@@ -1,0 +1,121 @@
+// Package sites has the statements of the program's own packages. The build marks each of them
+// (see build/sites.go), so that the kit can tell which lines have run, and can hold a goroutine
+// up before one. It is not meant to be called by a Raft's own files.
+//
+// Nothing here allocates in a life, because that would move the next collection, and with it
+// the order of goroutines.
+package sites
+
+import (
+	"strconv"
+
+	"raftsim/watch"
+)
+
+// A Site is a statement, without the blocks in it.
+type Site struct {
+	Line int32 // 0 if it is not the Raft's own
+
+	Shares  bool // it may use something that another goroutine uses too
+	Changes bool // it may change the Raft's state
+	Starts  bool // it starts a goroutine
+	Talks   bool // it uses a channel
+	Locks   bool // it calls Lock
+	Loops   bool // it may be a loop over events
+
+	Visits uint8 // at which it could have been held
+	state  uint8
+}
+
+const (
+	unseen = iota
+	hasRun
+	isReported
+)
+
+// A File has the sites of one file, in the order of their marks.
+type File struct {
+	Path  string // as a string of JSON
+	Sites []Site
+	next  *File
+}
+
+var (
+	files   *File
+	hasNews bool
+
+	// Offer is called before each statement, unless it is nil.
+	Offer func(*Site)
+)
+
+// Add is called once by each file of the Raft.
+func Add(f *File) bool {
+	files, f.next = f, files
+	return true
+}
+
+// Reach precedes the statement.
+func (s *Site) Reach() {
+	if s.state == unseen || Offer != nil {
+		s.reach()
+	}
+}
+
+func (s *Site) reach() {
+	if watch.Peeks() {
+		return
+	}
+	if s.state == unseen {
+		s.state, hasNews = hasRun, hasNews || s.Line != 0
+	}
+	if Offer != nil {
+		Offer(s)
+	}
+}
+
+// appendLines adds the protocol's list "lines", or nothing if no site is taken.
+func appendLines(text []byte, key string, takes func(*Site) bool) []byte {
+	start := len(text)
+	for f := files; f != nil; f = f.next {
+		isOpen := false
+		for i := range f.Sites {
+			if s := &f.Sites[i]; s.Line != 0 && takes(s) {
+				if !isOpen {
+					text, isOpen = append(append(append(text, `,{"file":`...), f.Path...), key...), true
+				}
+				text = append(strconv.AppendInt(text, int64(s.Line), 10), ',')
+			}
+		}
+		if isOpen {
+			text = append(text[:len(text)-1], "]}"...)
+		}
+	}
+	if len(text) > start {
+		text[start] = '['
+		text = append(text, ']')
+	}
+	return text
+}
+
+// Code returns all lines of the Raft, or nil.
+func Code() []byte { return appendLines(nil, `,"code":[`, func(*Site) bool { return true }) }
+
+var room [1 << 18]byte
+
+// WithNews returns the answer with the lines that have run for the first time. The result
+// is valid until the next call.
+func WithNews(answer []byte) []byte {
+	if !hasNews {
+		return answer
+	}
+	hasNews = false
+	text := appendLines(append(append(room[:0], answer[:len(answer)-len("}\n")]...), `,"lines":`...), `,"ran":[`,
+		func(s *Site) bool {
+			isNew := s.state == hasRun
+			if isNew {
+				s.state = isReported
+			}
+			return isNew
+		})
+	return append(text, "}\n"...)
+}
