@@ -63,3 +63,18 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   8 of 8
   $ verdicts --node ./lab
   8 of 8
+
+## A native thread can be late at its start, and before a send after an unlock
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ ln -s ../build/tests/nodes/native/server .; cp ../build/tests/nodes/native/with_state.json mine.json
+  $ scenario '"nodes": 3, "host": {"preempts": true}, "workload": {"rate": "10/s"},
+  >     "nemeses": [{"every": "100ms", "expire_timer": "a follower"}]' >busy.json
+  $ holds() { raftsim run busy.json --node mine.json --trace - "$@" | pick -o 'held up at .*|^AS EXPECTED' | sort -u; }
+  $ holds
+  AS EXPECTED
+  held up at a send
+  held up at its start
+  $ holds --set host.preempts=false
+  AS EXPECTED

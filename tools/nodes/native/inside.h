@@ -3,7 +3,7 @@
 #define NATIVE_INSIDE_H
 
 /* The number of a system call that Linux does not have. It says that a thread
- * is about to take a lock, and how many it holds. */
+ * is about to take a lock, and points to the count of those that it holds. */
 #define INSIDE_LOCK_CALL 511
 
 /* The program's loader finds the library under this name. */

@@ -140,6 +140,14 @@ const struct description_type socket_type = {.read = read_socket,
                                              .events = events_of_socket,
                                              .unread = unread_of_socket};
 
+bool sockets_may_reach_peer(int descriptor)
+{
+    const struct description *base = descriptors_get(descriptor);
+    const struct socket *socket = (const struct socket *)base;
+    return base != NULL && base->type == &socket_type &&
+           (socket->type == SOCK_DGRAM || is_remote(socket->peer));
+}
+
 /* --- messages ------------------------------------------------------------- */
 
 static long carry_out(struct socket *socket, unsigned event,

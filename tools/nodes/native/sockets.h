@@ -21,6 +21,9 @@ extern struct traffic traffic;
 extern const struct call sockets_calls[], socket_messages_calls[],
     socket_options_calls[];
 
+/* Returns whether what is written to the descriptor may go to another node. */
+bool sockets_may_reach_peer(int descriptor);
+
 /* Returns a stream to a node's port for the kit itself, or NULL with an error
  * in `*error`. It blocks, and gives up when its timeouts are over. */
 struct description *sockets_dial(uint32_t node, uint16_t port,
