@@ -35,6 +35,8 @@ enum sim_remark_kind {
                             nothing */
     SIM_REMARK_ALLOWED,  /* "allowed": a check that failed and was waived, with
                             its name in place of a pointer */
+    SIM_REMARK_PILED_UP, /* "piled_up": descriptors or threads that were not
+                            shown to leak */
     SIM_REMARK_KIND_COUNT
 };
 

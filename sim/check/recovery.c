@@ -135,6 +135,19 @@ static void check_recovered(struct sim_checker *checker, uint32_t id,
     }
 }
 
+void sim_checker_forgive(struct sim_checker *checker, uint32_t id, sim_tip tip)
+{
+    struct checker_node *node = &checker->nodes[id];
+    if (!sim_log_tree_contains(checker->tree, node->lost, node->durable)) {
+        node->lost = node->durable;
+    }
+    node->durable = tip;
+    node->promised = (struct sim_hard_state){.term = 0};
+    node->promised_log = SIM_ROOT;
+    node->asked_term = 0;
+    node->is_forgiven = true;
+}
+
 void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
                          struct sim_hard_state found)
 {
@@ -142,7 +155,8 @@ void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
     if (checker->violated) {
         return;
     }
-    if (node->vote.vote != SIM_NONE && !covers(checker, found, node->vote)) {
+    if (node->vote.vote != SIM_NONE && !covers(checker, found, node->vote) &&
+        !node->is_forgiven) {
         withdraw_vote(checker, id);
     }
     checker->n_recoveries += node->promised.term > 0;

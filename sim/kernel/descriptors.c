@@ -79,6 +79,31 @@ void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor)
     }
 }
 
+struct sim_census sim_kernel_census(const struct sim_kernel *kernel)
+{
+    struct sim_census census = {0};
+    for (size_t i = 0; i < kernel->n_files; i++) {
+        const struct open_file *file = kernel->files[i];
+        census.all += file != NULL;
+        if (file != NULL && file->inode != NULL) {
+            census.files++;
+            census.file = file->inode->label;
+        } else if (file != NULL && file->end != NULL && !file->end->is_local) {
+            const struct stream_end *end = file->end;
+            bool has_ended = end->state == END_GONE || end->peer->has_ended;
+            census.ended += has_ended;
+            census.live += !has_ended;
+            census.peer_node = end->peer->node;
+            census.peer_port = end->peer->port;
+        } else if (file != NULL && file->dialed_port != 0) {
+            census.ended++;
+            census.peer_node = file->dialed_node;
+            census.peer_port = file->dialed_port;
+        }
+    }
+    return census;
+}
+
 /* --- news ----------------------------------------------------------------- */
 
 static void add_ready(struct sim_kernel *kernel, int64_t descriptor)

@@ -56,6 +56,7 @@ void sim_fs_free(struct sim_fs *fs)
         clear(&fs->inodes[i]->live);
         clear(&fs->inodes[i]->durable);
         free(fs->inodes[i]->label);
+        free(fs->inodes[i]->extents);
         free(fs->inodes[i]);
     }
     free(fs->changes);
@@ -288,8 +289,10 @@ void fs__drop_chosen(struct sim_fs *fs)
 
 void fs__make_chosen_durable(struct sim_fs *fs)
 {
+    fs->n_batches++;
     for (size_t i = 0; i < fs->n_changes; i++) {
         if (fs->changes[i].is_chosen) {
+            fs__note_extent(fs, &fs->changes[i]);
             fs__apply(&fs->changes[i], false);
         }
     }

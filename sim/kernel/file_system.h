@@ -19,6 +19,13 @@
  *               in the first sector, ends at a sector's boundary;
  *   any order   each sector, each file's size and each name as it was at a
  *               moment of its own. So a file may have zeros in place of data.
+ *
+ * Corruption flips one durable bit. No reader can tell a damaged last record
+ * from a torn one (Alagappan et al., FAST 2018), so it spares the bytes that
+ * may belong to that: all from the third-last sync that has extended the file's
+ * data, and all that its last three syncs have written. A file that
+ * `is_complete` has no such bytes. It also spares zeros, and makes none,
+ * because they mean unused space.
  */
 #ifndef SIM_FILE_SYSTEM_H
 #define SIM_FILE_SYSTEM_H
@@ -45,6 +52,12 @@ struct sim_fs_content {
     size_t n_names, names_capacity;
 };
 
+/* These bytes of a file became durable together with all of the same batch. */
+struct sim_fs_extent {
+    size_t offset, end;
+    uint64_t batch;
+};
+
 /* An inode is a file or a folder. It is valid as long as its file system, but
  * its content only while it has a name or is held. */
 struct sim_inode {
@@ -55,9 +68,18 @@ struct sim_inode {
     uint64_t modified_us;     /* The caller sets this time of day. */
     char *label;              /* Reports call it by this name. */
     struct sim_fs_content live;
+    /* The caller sets this if the file was closed and then renamed into place,
+     * so that no crash can have torn it. */
+    bool is_complete;
+    bool replaces_log; /* An earlier file of its name was written in batches. */
+    /* Unless this is 0, corruption has left it at `damaged_at`. */
+    uint8_t damaged_byte;
+    size_t damaged_at;
 
     /* Only the file system uses these: */
     struct sim_fs_content durable;
+    struct sim_fs_extent *extents; /* The oldest comes first. */
+    size_t n_extents, extents_capacity;
     uint32_t n_holds; /* So many names, changes and descriptors hold it. */
     /* `live` has something that neither `durable` nor a change has. */
     bool is_stale;
@@ -148,5 +170,18 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
 
 /* Makes the live state what the next process finds. */
 void sim_fs_restart(struct sim_fs *fs);
+
+/* --- corruption ----------------------------------------------------------- */
+
+/* Returns whether the file's data has become durable in several batches. */
+bool sim_fs_has_batches(const struct sim_inode *file);
+
+/* Flips a bit in a file that has no such damage yet, and returns that file, or
+ * NULL if all bytes are spared. SIM_RECORD_ENTRY prefers a file that is not
+ * complete, and the others prefer one that is. SIM_RECORD_HARD_STATE hits the
+ * start of a file, and is as likely to hit a small one as a large one. */
+const struct sim_inode *sim_fs_corrupt(struct sim_fs *fs,
+                                       enum sim_record record,
+                                       struct sim_prng *prng);
 
 #endif

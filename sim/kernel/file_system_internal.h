@@ -3,6 +3,7 @@
  *   file_system.c        inodes, changes and syncs
  *   file_system_names.c  the names that a sync keeps beyond POSIX
  *   file_system_crash.c  what the end of a process, or of the power, leaves
+ *   file_system_damage.c the bit that corruption flips
  */
 #ifndef SIM_FILE_SYSTEM_INTERNAL_H
 #define SIM_FILE_SYSTEM_INTERNAL_H
@@ -45,6 +46,7 @@ struct sim_fs {
     uint64_t settled; /* No change before this moment can be taken back. */
     bool keeps_names;
     uint64_t n_syncs;
+    uint64_t n_batches; /* Changes have become durable so often. */
 };
 
 void fs__resize(struct sim_fs_content *content, size_t size);
@@ -68,6 +70,9 @@ struct sim_inode *fs__look_up(const struct sim_fs_content *content,
  * first `count`. */
 void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
                         size_t count);
+
+/* Updates a file's extents for a change that becomes durable. */
+void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change);
 
 /* Both remove the chosen changes from the list. Only the first applies them. */
 void fs__make_chosen_durable(struct sim_fs *fs);

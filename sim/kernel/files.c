@@ -1,4 +1,7 @@
 /* These calls work on the data of open files, and on the disk below them. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "sim/base/memory.h"
 #include "sim/kernel/internal.h"
 
@@ -52,6 +55,51 @@ int64_t files__space(struct sim_kernel *kernel,
     kernel__give_number(kernel, DISK_SIZE);
     kernel__give_number(kernel, files__is_full(kernel) ? 0 : DISK_SIZE / 4 * 3);
     return 0;
+}
+
+/* --- corruption ----------------------------------------------------------- */
+
+/* Returns the place of a file's corrupted byte in words, to be freed. */
+static char *place_of_damage(const struct sim_inode *file)
+{
+    struct sim_text path = {0};
+    sim_fs_add_path(&path, file);
+    size_t skipped = strncmp(path.bytes, "/cwd/", 5) == 0 ? 5 : 0;
+    char *words =
+        sim_format("offset %zu of %s", file->damaged_at,
+                   path.bytes + (path.size > 80 ? path.size - 70 : skipped));
+    free(path.bytes);
+    kernel__make_plain(words);
+    return words;
+}
+
+bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
+                        struct sim_prng *prng)
+{
+    const struct sim_inode *file = sim_fs_corrupt(kernel->fs, record, prng);
+    if (file != NULL && !kernel->all->is_alone) {
+        char *place = place_of_damage(file);
+        kernel__report(kernel,
+                       sim_format("a bit is flipped at %s, which has %zu bytes",
+                                  place, file->live.size));
+        free(place);
+    }
+    return file != NULL;
+}
+
+static void note_read(struct sim_kernel *kernel, const struct sim_inode *file,
+                      size_t offset, const uint8_t *bytes, size_t size)
+{
+    if (file->damaged_byte != 0 && kernel->damage_read == NULL &&
+        file->damaged_at >= offset && file->damaged_at - offset < size &&
+        bytes[file->damaged_at - offset] == file->damaged_byte) {
+        kernel->damage_read = place_of_damage(file);
+    }
+}
+
+const char *sim_kernel_damage_read(const struct sim_kernel *kernel)
+{
+    return kernel->damage_read;
 }
 
 /* --- syncs ---------------------------------------------------------------- */
@@ -143,7 +191,7 @@ void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
     inode->modified_us = kernel->call_us;
 }
 
-static bool can_write(const struct open_file *file)
+bool files__can_write(const struct open_file *file)
 {
     return (file->flags & LINUX_O_ACCMODE) != LINUX_O_RDONLY;
 }
@@ -177,6 +225,7 @@ static int64_t read_at(struct open_file *file, int64_t size, int64_t offset)
     uint8_t *bytes = kernel__buffer(kernel->all, (size_t)size);
     if (size > 0) {
         sim_fs_read(file->inode, (size_t)offset, bytes, (size_t)size);
+        note_read(kernel, file->inode, (size_t)offset, bytes, (size_t)size);
     }
     kernel__give_bytes(kernel, bytes, (size_t)size);
     return size;
@@ -215,7 +264,7 @@ static int64_t write_at(struct open_file *file,
     assert(file->kind < OPEN_STREAM);
     struct sim_kernel *kernel = file->kernel;
     struct sim_inode *inode = file->inode;
-    if (!can_write(file)) {
+    if (!files__can_write(file)) {
         return -LINUX_EBADF;
     }
     if (inode == NULL || data->size == 0) {
@@ -249,7 +298,7 @@ bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
                              struct sim_file_foresight *foreseen)
 {
     const struct open_file *file = kernel__file(kernel, kernel->last_written);
-    if (file == NULL || file->inode == NULL || !can_write(file) ||
+    if (file == NULL || file->inode == NULL || !files__can_write(file) ||
         (file->flags & LINUX_O_DSYNC) != 0 || syncs_at_once(kernel) ||
         ((file->flags & LINUX_O_APPEND) != 0 &&
          file->offset != file->inode->live.size)) {
@@ -325,7 +374,7 @@ int64_t files__truncate(struct sim_kernel *kernel,
 {
     const struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t size = arguments[1].number;
-    if (file->inode == NULL || !can_write(file) || size < 0) {
+    if (file->inode == NULL || !files__can_write(file) || size < 0) {
         return -LINUX_EINVAL;
     }
     if (size > MAX_FILE_SIZE) {
@@ -340,7 +389,7 @@ int64_t files__allocate(struct sim_kernel *kernel,
 {
     const struct open_file *file = kernel__file_of(kernel, arguments);
     int64_t size = arguments[1].number;
-    if (size <= 0 || file->inode == NULL || !can_write(file)) {
+    if (size <= 0 || file->inode == NULL || !files__can_write(file)) {
         return size <= 0 ? -LINUX_EINVAL : -LINUX_EBADF;
     }
     if (size > (int64_t)room_of(kernel, file->inode)) {

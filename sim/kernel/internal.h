@@ -170,6 +170,7 @@ struct open_file {
     uint32_t peer_node, peer_port;
     struct open_file *twin; /* It is the other one of a pair for datagrams. */
     struct stream_end *end;
+    uint32_t dialed_node, dialed_port; /* Its last connect() named these. */
     bool is_connect_pending; /* connect() has not reported the outcome. */
     bool reads_nothing, writes_nothing; /* shutdown() and pipe() set these. */
     int64_t error;                      /* The next call reports it. */
@@ -218,6 +219,7 @@ struct sim_kernel {
     uint32_t n_ports;      /* So many free ports were given out. */
 
     struct sim_fs *fs;
+    char *damage_read;         /* kernel.h explains it. */
     struct kernel_sync *syncs; /* The first `n_done` have ended. */
     size_t n_syncs, n_done, syncs_capacity;
     int64_t last_ticket;
@@ -294,6 +296,9 @@ void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
  * if `is_new` says that more has arrived. */
 void kernel__notice(struct open_file *file, bool is_new);
 
+/* Replaces the bytes of a text that cannot be printed. */
+void kernel__make_plain(char *words);
+
 /* Reports words that may contain any name of a file, and frees them. */
 void kernel__report(const struct sim_kernel *kernel, char *words);
 
@@ -312,6 +317,8 @@ bool files__is_full(const struct sim_kernel *kernel);
 /* Returns ENOSPC or EIO for a failed call, and reports the first of a life. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
+
+bool files__can_write(const struct open_file *file);
 
 void files__resize(struct sim_kernel *kernel, struct sim_inode *inode,
                    size_t size);

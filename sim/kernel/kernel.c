@@ -126,15 +126,20 @@ static void end_process(struct sim_kernel *kernel)
     kernel->has_failed = false;
 }
 
-void kernel__report(const struct sim_kernel *kernel, char *words)
+void kernel__make_plain(char *words)
 {
-    const struct sim_kernel_world *world = &kernel->all->world;
     for (char *at = words; *at != '\0'; at++) {
         if ((uint8_t)*at < ' ' || *at == 0x7f) {
             *at = '?';
         }
     }
     sim_utf8_clean(words);
+}
+
+void kernel__report(const struct sim_kernel *kernel, char *words)
+{
+    const struct sim_kernel_world *world = &kernel->all->world;
+    kernel__make_plain(words);
     world->report(world->context, kernel->node, words);
     free(words);
 }
@@ -229,6 +234,7 @@ void sim_kernels_free(struct sim_kernels *kernels)
         end_process(kernel);
         sim_fs_free(kernel->fs);
         free(kernel->files);
+        free(kernel->damage_read);
         free(kernel->syncs);
         free(kernel->ready.items);
         free(kernel->owing.items);

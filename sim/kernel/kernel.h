@@ -81,6 +81,10 @@ uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
 /* Returns whether the disk has let a call fail in this life. */
 bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
+/* Returns the first corrupted byte that any life has read, as in "offset 12 of
+ * raft.log", or NULL. */
+const char *sim_kernel_damage_read(const struct sim_kernel *kernel);
+
 /* --- the world around them ------------------------------------------------ */
 
 /* A kernel posts this packet to another machine. */
@@ -151,6 +155,25 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
 const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels);
 
 bool sim_kernel_has_power(const struct sim_kernel *kernel);
+
+/* Flips a bit of a file as sim_fs_corrupt() does, and reports that. Returns
+ * false if there is none to flip. */
+bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
+                        struct sim_prng *prng);
+
+/* A census counts the descriptors of a process. */
+struct sim_census {
+    uint32_t all;
+    uint32_t ended; /* These are streams that have failed or were closed. */
+    uint32_t live;  /* These are the other streams that have a peer. */
+    /* These are of the highest descriptor of a stream, and of a file. They are
+     * 0 or NULL without one. */
+    uint32_t peer_node, peer_port;
+    const char *file;
+    uint32_t files;
+};
+
+struct sim_census sim_kernel_census(const struct sim_kernel *kernel);
 
 /* Returns whether these bytes are a packet of a kernel. */
 bool sim_kernel_is_packet(const uint8_t *bytes, size_t size);

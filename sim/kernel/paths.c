@@ -219,6 +219,9 @@ int64_t files__open(struct sim_kernel *kernel,
     struct open_file *file = kernel__new_file(kernel, kind);
     file->flags = flags;
     file->inode = place.inode;
+    if (file->inode != NULL && files__can_write(file)) {
+        file->inode->is_complete = false;
+    }
     sim_fs_hold(file->inode);
     return kernel__add_descriptor(file);
 }
@@ -420,6 +423,25 @@ static int64_t check_rename(const struct place *from, const struct place *to)
     return to->inode->live.n_names > 0 ? -LINUX_ENOTEMPTY : 0;
 }
 
+/* Marks a file that is renamed, or those in such a folder, as complete. A log
+ * that was written anew is not, because its reader expects a torn end. */
+static void complete(const struct sim_kernel *kernel, struct sim_inode *inode,
+                     const struct sim_inode *replaced)
+{
+    inode->replaces_log = replaced != NULL && (replaced->replaces_log ||
+                                               sim_fs_has_batches(replaced));
+    inode->is_complete = !inode->replaces_log;
+    for (size_t i = 0; i < inode->live.n_names; i++) {
+        inode->live.names[i].inode->is_complete = true;
+    }
+    for (size_t i = 0; i < kernel->n_files; i++) {
+        const struct open_file *file = kernel->files[i];
+        if (file != NULL && file->inode != NULL && files__can_write(file)) {
+            file->inode->is_complete = false;
+        }
+    }
+}
+
 int64_t files__rename(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
@@ -430,6 +452,7 @@ int64_t files__rename(struct sim_kernel *kernel,
     int64_t error = find_both(kernel, old_path, new_path, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {
+        complete(kernel, from.inode, to.inode);
         sim_fs_rename(kernel->fs, from.folder, from.name, to.folder, to.name);
         from.folder->modified_us = to.folder->modified_us = kernel->call_us;
         set_label(from.inode, new_path);

@@ -397,6 +397,8 @@ int64_t sockets__connect(struct sim_kernel *kernel,
     file->end = packets__new_stream(kernel, file->port, node, port);
     file->end->file = file;
     file->is_connect_pending = true;
+    file->dialed_node = node;
+    file->dialed_port = port;
     file->reads_nothing = false;
     if (node == 0) {
         file->end->state = END_GONE;

@@ -60,9 +60,10 @@ static void go_on(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     const struct liveness_check *check = &audit__checks[audit->row];
-    /* These checks need to know the leader. */
-    bool checks_promises =
-        cluster->scenario->expect.keeps_promises && cluster->knows_leaders;
+    /* These checks need to know the leader, and that each running node works.
+     */
+    bool checks_promises = cluster->scenario->expect.keeps_promises &&
+                           cluster->knows_leaders && cluster->n_damaged == 0;
     while (check->state != NULL && !((check->in_every_run || checks_promises) &&
                                      (audit->is_whole || !check->needs_all) &&
                                      find_node(audit, check))) {

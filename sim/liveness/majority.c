@@ -107,6 +107,9 @@ static struct survey survey_of(const struct sim_cluster *cluster,
         .clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK)};
     struct sim_set usable = {0};
     for (uint32_t node = 1; node <= cluster->n; node++) {
+        if (cluster->machines[node].has_damaged_file) {
+            sim_set_add(&survey.disks, node);
+        }
         if (sim_set_has(nodes, node) && sim_cluster_runs(cluster, node) &&
             !sim_set_has(&survey.disks, node) &&
             !sim_set_has(&survey.clocks, node) &&

@@ -65,6 +65,7 @@ static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
     struct sim_set members = sim_configuration_members(cluster->members);
     const struct sim_tolerance *tolerance = &progress->tolerance;
     return sim_set_has(&members, node) && !cluster->machines[node].refused &&
+           !cluster->machines[node].has_damaged_file &&
            (!tolerance->is_demanded ||
             sim_set_has(&tolerance->following, node));
 }

@@ -12,6 +12,9 @@ enum sim_excuse {
      * its log, unless it has acknowledged that in a readable message, or no
      * majority is left with what is committed. */
     SIM_EXCUSE_FAILED_WRITE = 1 << 0,
+    /* The program has ended in this step, as it may after a fault of its disk.
+     * If that was its start, it has not restored its snapshot. */
+    SIM_EXCUSE_ENDED = 1 << 1,
 };
 
 #endif

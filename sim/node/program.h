@@ -15,7 +15,8 @@
  *     is held against what the node had promised (sim/check/recovery.c);
  *   - make system calls of its machine's kernel. A step that begins while the
  *     kernel has news is there to tell them. If the node ends after its disk
- * has let a call fail, its step gives SIM_NODE_STOPPED.
+ *     has let a call fail, or after it has read a corrupted byte, its step
+ *     gives SIM_NODE_STOPPED.
  */
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
@@ -160,6 +161,7 @@ struct sim_program_start {
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not tell theirs. */
     uint64_t *longest_wait_us;
+    uint32_t *threads; /* The node keeps their number here, if it tells it. */
 };
 
 #define SIM_CAUSE_SIZE 48u

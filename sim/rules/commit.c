@@ -285,7 +285,8 @@ static bool installs_by_index(const struct rule_step *s)
 static bool begins_with_other_state(const struct rule_step *s)
 {
     uint64_t had = s->before->snapshot.index;
-    if (s->r->input != SIM_INPUT_START || s->r->rare->restored.index == had) {
+    if (s->r->input != SIM_INPUT_START || s->r->rare->restored.index == had ||
+        (s->r->excuses & SIM_EXCUSE_ENDED) != 0) {
         return false;
     }
     sim_show_index(s->evidence, "it starts from the state at",

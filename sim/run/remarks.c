@@ -146,6 +146,10 @@ void sim_simulation_remark(struct sim_simulation *simulation,
         remark_host(simulation->cluster, remarks);
         remark_storage(simulation->cluster, remarks);
     }
+    if (simulation->result.has_piled_up) {
+        sim_remarks_add(remarks, SIM_REMARK_PILED_UP, "/expect/no_leaks", "%s",
+                        simulation->leaks.remark);
+    }
     if (simulation->was_idle) {
         sim_remarks_add(remarks, SIM_REMARK_NOT_HEARD, "/duration",
                         "no write was answered with OK in this time, so no "

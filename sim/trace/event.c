@@ -221,6 +221,13 @@ static const struct {
 static void add_refusal(struct sim_text *text,
                         const struct sim_world_event *event)
 {
+    if (event->words != NULL) {
+        sim_text_add(text,
+                     "node %" PRIu32
+                     " gives up after it has read a corrupted byte: %s",
+                     event->node, event->words);
+        return;
+    }
     sim_text_add(text, "node %" PRIu32 " refuses to start: wrong checksum in ",
                  event->node);
     if (event->record == SIM_RECORD_ENTRY) {

@@ -34,7 +34,8 @@ enum sim_world_event_kind {
     SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */
-    /* It has `record`, and an entry's index in `number`. */
+    /* It has `record` and an entry's index in `number`, or a program's `words`.
+     */
     SIM_WORLD_START_REFUSED,
     SIM_WORLD_REQUEST_LOST, /* The request came from a client. */
     SIM_WORLD_ANSWER_LOST,  /* The answer was for a client. */

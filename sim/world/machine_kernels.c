@@ -74,8 +74,7 @@ static void report(void *context, uint32_t node, const char *words)
                      .kind = SIM_WORLD_FILES, .node = node, .words = words});
 }
 
-/* Returns the virtual time of a second on the clocks of the programs. */
-static uint64_t second_us(const struct sim_cluster *cluster)
+uint64_t sim_cluster_second_us(const struct sim_cluster *cluster)
 {
     const struct sim_node_options *usual = &cluster->scenario->raft;
     uint64_t own_us = cluster->traits.timeouts_us;
@@ -95,7 +94,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
         .context = cluster,
         .retry_us = 1 + cluster->scenario->raft.election_timeout_min_us /
                             RETRIES_PER_TIMEOUT,
-        .second_us = second_us(cluster),
+        .second_us = sim_cluster_second_us(cluster),
         .has_scratch_files = cluster->traits.has_scratch_files,
         .fsync_keeps_names = cluster->scenario->fsync_keeps_names,
         .now_us = now_us,
@@ -117,7 +116,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
 void cluster__tell_day(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_machine *machine = &cluster->machines[node];
-    int64_t second = (int64_t)second_us(cluster);
+    int64_t second = (int64_t)sim_cluster_second_us(cluster);
     sim_kernel_move_day(machine->kernel,
                         machine->day_us / second * (int64_t)SECOND_US +
                             machine->day_us % second * (int64_t)SECOND_US /

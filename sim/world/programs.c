@@ -82,6 +82,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .long_commands = world_of(cluster)->long_commands,
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,
+        .threads = &machine->threads,
         .applies = &cluster->counts.applies};
     struct sim_image found;
     if (cluster->scenario->preempts &&
@@ -90,6 +91,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
             &machine->clock, cluster->scenario->duration_us);
     }
     machine->has_exited = false;
+    machine->threads = 0;
     if (machine->kernel != NULL) {
         cluster__tell_day(cluster, node);
     }

@@ -62,6 +62,9 @@ The lines of causes, without the numbers that depend on the swarms.
   absent-for-every-leader.json nodes:3
   acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
   commands-while-deposed.json nodes:3
+  corrupted-log.json nodes:3
+  corrupted-snapshot.json nodes:3
+  corrupted-start.json nodes:3
   figure-8-on-five.json nodes:5
   followers-down-long.json nodes:3
   joint-minority.json nodes:4 nodes:5

@@ -366,3 +366,63 @@ Test(kernel_files, bytes_that_were_cut_off_do_not_return_in_a_hole)
     cr_expect_arr_eq(pair->reply.values[0].bytes, "a\0x\0", 5);
     pair_free(pair);
 }
+
+/* Corrupts node 1, and returns the offset of the byte of "log" that is no
+ * longer an "a", or -1. */
+static int64_t corrupt_log(struct pair *pair, enum sim_record record)
+{
+    sim_kernel_corrupt(sim_kernel_of(pair->kernels, 1), record, &pair->prng);
+    int64_t at = read_file(pair, "log");
+    const uint8_t *bytes = pair->reply.values[0].bytes;
+    while (at-- > 0 && (bytes[at] == 'a' || bytes[at] == 0)) {
+    }
+    return at;
+}
+
+Test(kernel_files, corruption_spares_the_last_records_and_unused_space)
+{
+    for (uint64_t seed = 1; seed <= 30; seed++) {
+        struct pair *pair = pair_new(seed);
+        int log = durable(pair, "log", "aa");
+        call(pair, 1, "allocate", log, 1000);
+        for (int i = 0; i < 6; i++) {
+            cr_assert(i > 2 || corrupt_log(pair, SIM_RECORD_ENTRY) < 0);
+            call(pair, 1, "write", log, "aa");
+            sync_file(pair, log, false);
+        }
+        call(pair, 1, "truncate", log, 10);
+        sync_file(pair, log, false);
+        cr_assert_null(sim_kernel_damage_read(sim_kernel_of(pair->kernels, 1)));
+        int64_t at = corrupt_log(pair, SIM_RECORD_ENTRY);
+        cr_assert(at >= 0 && at < 4);
+        cr_assert_not_null(
+            sim_kernel_damage_read(sim_kernel_of(pair->kernels, 1)));
+        cut_power(pair, SIM_UNFINISHED_LOST);
+        cr_assert_eq(corrupt_log(pair, SIM_RECORD_ENTRY), at);
+        pair_free(pair);
+    }
+}
+
+Test(kernel_files, corruption_hits_a_renamed_file_unless_that_is_a_log)
+{
+    enum { COMPLETE, STAYS_OPEN, IS_OPENED_AGAIN, REPLACES_LOG, WAYS };
+    for (int way = COMPLETE; way < WAYS; way++) {
+        struct pair *pair = pair_new(1);
+        int old = durable(pair, "log", "a");
+        if (way == REPLACES_LOG) {
+            call(pair, 1, "write", old, "a");
+            sync_file(pair, old, false);
+        }
+        int new = durable(pair, "new", "aaaa");
+        if (way != STAYS_OPEN) {
+            call(pair, 1, "close", new);
+        }
+        call(pair, 1, "rename", -1, "new", -1, "log");
+        if (way == IS_OPENED_AGAIN) {
+            open_file(pair, "log", CREATE);
+        }
+        cr_assert_eq(corrupt_log(pair, SIM_RECORD_SNAPSHOT) >= 0,
+                     way == COMPLETE);
+        pair_free(pair);
+    }
+}

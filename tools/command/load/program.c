@@ -86,6 +86,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     node->applies = start->applies;
     node->served = start->served;
     node->longest_wait_us = start->longest_wait_us;
+    node->threads = start->threads;
     node->speed = speed_of(node->program, start->usual);
     /* Variables have only what the Raft has recovered, and no earlier vote. */
     if (!node->program->shows_variables) {
@@ -191,15 +192,23 @@ static enum sim_node_status step(struct sim_node *base,
         node->program->stop->steps_made++;
     }
     if (node->has_failed) {
+        /* A start may refuse in ways that only leave its kit without a state.
+         */
+        bool gives_up =
+            node->kernel != NULL &&
+            sim_kernel_damage_read(node->kernel) != NULL &&
+            (node->child.end.has_ended ||
+             (input->kind == SIM_INPUT_START && !node->child.end.is_silent));
         bool is_excused = node->child.end.has_ended && node->kernel != NULL &&
                           sim_kernel_has_failed(node->kernel);
-        if (is_excused && shows_errors) {
+        if ((is_excused || gives_up) && shows_errors) {
             fprintf(stderr,
-                    "raftsim: node %u has ended after an error of its disk, "
-                    "which is allowed\n",
-                    (unsigned)node->options.id);
+                    "raftsim: node %u has ended after %s, which is allowed\n",
+                    (unsigned)node->options.id,
+                    is_excused ? "an error of its disk"
+                               : "it read a corrupted byte");
         }
-        return is_excused ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
+        return is_excused || gives_up ? SIM_NODE_STOPPED : SIM_NODE_REFUSED;
     }
     program__end_step(node, outputs);
     return SIM_NODE_OK;

@@ -33,6 +33,8 @@ const struct help_line program_answer_keys[] = {
     {"longest_wait_us",
      "Number: its longest sleep or timeout so far, if that has grown. With it, "
      "raftsim can recognise a livelock early."},
+    {"threads", "Number: how many threads it has, for /expect/no_leaks. It may "
+                "be left out until that has changed by 3."},
     {"leads", "Boolean, in place of `role` if no more is known."},
     {"commit",
      "Number: the commit index. It is used only if `shows` lists it, or if "
@@ -430,6 +432,10 @@ static void take_object(const struct program_answer *answer)
     take_exit(answer);
     take_deadline(answer);
     take_longest_wait(answer);
+    if (member(answer, "threads") != NULL && answer->node->threads != NULL) {
+        *answer->node->threads =
+            (uint32_t)program__number(answer->json, answer->top, "threads");
+    }
 }
 
 void program__print_problem(const struct program *program, const char *problem)

@@ -81,6 +81,9 @@ const struct help_line program_declaration_keys[] = {
     {"upgrades",
      "Boolean: it has a new version, which it runs if `start` has `upgraded`. "
      "It then gets the action and the topic `upgrade`."},
+    {"detects_damage", "Boolean, with `calls`: it notices a flipped bit in its "
+                       "files, and then ends or repairs itself. It gets the "
+                       "action `corrupt` and the topic `corruption`."},
     {"scratch_files", "Boolean: each life begins without files, and their "
                       "syncs take no time."},
     {"takes_initial",
@@ -346,6 +349,20 @@ static void take_calls(struct program *program, struct sim_json *json,
     }
 }
 
+static void take_damage(struct program *program, struct sim_json *json,
+                        const struct sim_json_value *object)
+{
+    if (!program__is_true(json, object, "detects_damage")) {
+        return;
+    }
+    program->type.features |= SIM_FEATURE_CORRUPTION;
+    if (!program->traits.makes_calls || program->traits.has_scratch_files) {
+        sim_json_refuse(json, program__member(json, object, "detects_damage"),
+                        "only files can be corrupted, so it needs \"calls\", "
+                        "and cannot have \"scratch_files\"");
+    }
+}
+
 /* A kit that declares `false` still offers upgrades to its users. */
 static void take_upgrades(struct program *program, struct sim_json *json,
                           const struct sim_json_value *object)
@@ -492,6 +509,7 @@ static void take_object(struct program *program, struct sim_json *json,
                         "it needs a \"storage\", and \"commit\" in \"shows\"");
     }
     take_upgrades(program, json, object);
+    take_damage(program, json, object);
     take_timeouts(program, json, object);
     take_name(program, json, object);
     take_substituted(program, json, object);

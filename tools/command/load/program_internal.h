@@ -188,6 +188,7 @@ struct program_node {
     struct sim_intern *long_commands;
     struct sim_apply_counts *applies; /* The nodes of a run share these. */
     uint64_t *longest_wait_us;        /* They share this too. */
+    uint32_t *threads;                /* It is NULL outside a run. */
     uint64_t speed;
     struct sim_answers answers;
     struct program_child child;

@@ -157,6 +157,9 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "watches_ends", true);
     sim_json_put_bool(line, "debugs", true);
     sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
+    sim_json_put_bool(
+        line, "detects_damage",
+        cJSON_IsTrue(settings_member(settings.top, "detects_damage")) != 0);
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);

@@ -52,6 +52,9 @@ static const struct help_line keys[] = {
     {"leases",
      "`true` if the server reads by lease. Tests then do not let the nodes' "
      "monotonic clocks drift apart."},
+    {"detects_damage",
+     "`true` if the server notices a flipped bit in its files, and then ends "
+     "or repairs itself. A test then has the topic `corruption`."},
     {"client.protocol",
      "`redis`, `http`, `lines` for one line in each direction, `raw` for "
      "any other bytes, which are sent as they stand, or `glue` if glue in the "

@@ -74,7 +74,7 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure)
     }
     keep_missed(expect, FAILURE_WHOLE_RUN, failure,
                 (const char *const[]){"progress_within", "keeps_promises",
-                                      "despite_faults", NULL});
+                                      "despite_faults", "no_leaks", NULL});
     keep_windows(expect, failure);
     if (expect->child == NULL) {
         drop(scenario, "expect");

@@ -37,7 +37,8 @@ static bool is_given(const struct place *place)
 {
     if (is_in(place, "expect")) {
         return !is_named(place, "keeps_promises") &&
-               !is_named(place, "despite_faults");
+               !is_named(place, "despite_faults") &&
+               !is_named(place, "no_leaks");
     }
     return (is_in(place, "initial") && place->depth > 1) ||
            is_named(place, "clock_drift") || is_named(place, "fifo") ||

@@ -214,8 +214,7 @@ static void begin(struct test *test)
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->lacks |= test_topics[topic].needs & ~features;
     }
-    /* A node with only one version lacks nothing. */
-    verdict->lacks &= ~(uint32_t)SIM_FEATURE_UPGRADE;
+    verdict->lacks &= ~TEST_OPT_INS;
     verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;
     verdict->settings = hash_settings(test);

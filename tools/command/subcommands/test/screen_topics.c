@@ -45,10 +45,10 @@ static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
     return false;
 }
 
-/* Returns whether the topic is about a new version, and the node has none. */
-static bool lacks_version(const struct test_verdict *verdict, uint32_t topic)
+/* Returns whether the topic is one that the node has not opted into. */
+static bool is_not_opted(const struct test_verdict *verdict, uint32_t topic)
 {
-    return (test_topics[topic].needs & SIM_FEATURE_UPGRADE) != 0 &&
+    return (test_topics[topic].needs & TEST_OPT_INS) != 0 &&
            verdict->floor[topic] == 0 && !has_misfit(verdict, topic);
 }
 
@@ -61,8 +61,12 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                        (lacks & ~PROGRAM_ORDERS) == 0;
     if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
-    } else if (lacks_version(verdict, topic)) {
-        sim_text_put(text, "the node has no new version");
+    } else if (is_not_opted(verdict, topic)) {
+        sim_text_put(
+            text,
+            test_topics[topic].needs == SIM_FEATURE_UPGRADE
+                ? "the node has no new version"
+                : "the node is not a program that declares detects_damage");
     } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
                (lacks & SIM_FEATURE_FILES) == 0 &&
                whole_floor(verdict, topic) == 0) {
@@ -136,7 +140,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
-           (topic != TEST_FOLLOW_UP && !lacks_version(verdict, topic) &&
+           (topic != TEST_FOLLOW_UP && !is_not_opted(verdict, topic) &&
             (test_topics[topic].needs & verdict->lacks) == 0);
 }
 

@@ -115,6 +115,17 @@ const struct test_topic test_topics[] = {
      .needs = SIM_FEATURE_UPGRADE,
      .scenarios = {{.name = "upgrade", EARLY},
                    {.name = "upgrade-half-way", EARLY}}},
+    {.name = "corruption",
+     .needs = SIM_FEATURE_CORRUPTION,
+     .scenarios = {{.name = "corrupted-log", .min_nodes = 3, EARLY},
+                   {.name = "corrupted-start", .min_nodes = 3, EARLY},
+                   {.name = "corrupted-snapshot",
+                    .needs = SIM_FEATURE_SNAPSHOTS,
+                    .min_nodes = 3,
+                    EARLY}},
+     .note = "This topic flips a bit in a file of one node. That node "
+             "may end or repair itself, but must not vote or lead with less "
+             "than it had stored."},
     {.name = "follow-up"},
     {.name = "swarms"},
 };

@@ -63,6 +63,9 @@ struct test_topic {
 extern const struct test_topic test_topics[];
 extern const uint32_t test_n_topics;
 
+/* A node that has not opted into these features lacks nothing. */
+#define TEST_OPT_INS ((uint32_t)SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
+
 #define TEST_MINORITY_DOWN 1u
 #define TEST_FOLLOW_UP (test_n_topics - 2)
 #define TEST_SWARMS (test_n_topics - 1)

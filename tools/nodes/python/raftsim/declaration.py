@@ -89,6 +89,7 @@ def declare(kind: Any) -> Json:
             "watches": True, "debugs": True,
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
+            "detects_damage": kind.detects_damage is True,
             "max_commands": MAX_COMMANDS, "max_value_bytes": MAX_VALUE_BYTES,
             **command_limit(kind),
             **({"max_nodes": kind.max_nodes} if kind.max_nodes else {})}

@@ -60,7 +60,7 @@ class Life:
         self.answer: Json = {}
         self.changed: list[Signal] = []  # by that input
         self.starting = True  # until the first answer
-        self.n_steps = self.n_quiet_steps = self.told_wait_us = 0
+        self.n_steps = self.n_quiet_steps = self.told_wait_us = self.told_threads = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
         node = self.node = kind()
@@ -200,6 +200,8 @@ class Life:
         if scheduler.longest_wait_us > self.told_wait_us:
             self.told_wait_us = scheduler.longest_wait_us
             answer["longest_wait_us"] = min(self.told_wait_us, NEVER_US)
+        if not -3 < len(threads.active) - self.told_threads < 3:
+            answer["threads"] = self.told_threads = len(threads.active)
         if pipe.is_watched and self.watch is not None:
             answer["watched"] = self.watch.report()
         self.answer, scheduler.has_run = {}, False

@@ -43,6 +43,10 @@ class Node:
     # True if read() relies on a lease. Tests then keep the monotonic clocks together.
     leases = False
 
+    # True if the Raft notices a flipped bit in its files, and then ends or repairs
+    # itself. 'raftsim test' then has the topic "corruption".
+    detects_damage = False
+
     # These exceptions only end their thread or task. Any other one is a finding.
     # (Exception,) gets past such a finding.
     tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)

@@ -79,6 +79,7 @@ type answer struct {
 	Sync     uint64      `json:"sync,omitempty"`
 	Deadline int64       `json:"deadline_us,omitempty"`
 	Longest  int64       `json:"longest_wait_us,omitempty"`
+	Threads  int         `json:"threads,omitempty"`
 
 	Unfinished bool   `json:"unfinished,omitempty"`
 	SentTo     []int  `json:"sent_to,omitempty"` // the receivers of what raftsim cannot read
@@ -147,6 +148,7 @@ func (o *Options) declaration() map[string]interface{} {
 		"storage":         "files",
 		"calls":           o.Storage != "raftsim",
 		"scratch_files":   o.ScratchFiles,
+		"detects_damage":  o.DetectsDamage,
 		"takes_initial":   o.TakesInitial,
 		"max_commands":    usualCommands,
 		"max_value_bytes": usualValueBytes,

@@ -38,6 +38,10 @@ type Options struct {
 	// without any. It is for a Raft that has another store, and logs to files.
 	ScratchFiles bool
 
+	// DetectsDamage says that the Raft notices a flipped bit in its files, and then ends
+	// or repairs itself. 'raftsim test' then has the topic "corruption".
+	DetectsDamage bool
+
 	// NodeOfPort tells which node has a TCP or UDP port (default: port % 100).
 	// A listener on port 0 gets the port of Node.Address.
 	NodeOfPort func(port int) int

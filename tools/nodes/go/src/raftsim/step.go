@@ -36,6 +36,8 @@ type step struct {
 	shown  shown
 	number uint64
 
+	threads int // as raftsim knows it
+
 	starting, observing bool
 
 	// What the adapter has done correctly in this life: see blame.
@@ -333,6 +335,9 @@ func (n *Node) observe(isTimer bool) {
 		a.Deadline = (next - s.offset + 999) / 1000
 	}
 	a.Longest = n.clock.longerWait()
+	if count := runtime.NumGoroutine(); count >= s.threads+3 || count <= s.threads-3 {
+		a.Threads, s.threads = count, count
+	}
 }
 
 // end gives the last answer of this process.
