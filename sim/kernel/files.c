@@ -294,12 +294,15 @@ int64_t files__write(struct open_file *file, const struct sim_call_value *data)
     return write_at(file, data, &file->offset);
 }
 
+/* After an error the program may end, and would lose the calls that it has not
+ * sent yet. */
 bool sim_kernel_foresee_file(const struct sim_kernel *kernel,
                              struct sim_file_foresight *foreseen)
 {
     const struct open_file *file = kernel__file(kernel, kernel->last_written);
     if (file == NULL || file->inode == NULL || !files__can_write(file) ||
         (file->flags & LINUX_O_DSYNC) != 0 || syncs_at_once(kernel) ||
+        kernel->has_failed ||
         ((file->flags & LINUX_O_APPEND) != 0 &&
          file->offset != file->inode->live.size)) {
         return false;

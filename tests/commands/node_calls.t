@@ -65,6 +65,16 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   node 1: the program crashed: panic
   [3]
 
+Its process is used again if it says that it stays alive.
+
+  $ story '"nodes": 1, "faults": [{"at": "100ms", "disk": {"nodes": 1, "fsync_errors": "100%"}, "for": "800ms"}]'
+  $ processes() { echo "$1"'
+  > if "life" in got: say("runs in", __import__("os").getpid())' | run | grep 'runs in' | tail -n 2 | uniq | wc -l; }
+  $ cp node.py once.py; sed -i 's/"calls": True/&, "stays_alive": True/; s/^    elif kind == "command"/    elif kind == "stop": answer = {}\n&/' node.py
+  $ processes "$saves"; processes "${saves%?}"', "stays_alive": True}'; mv once.py node.py
+  2
+  1
+
 One that goes on after the error is restarted when the fault ends.
 
   $ story '"nodes": 1, "faults": [{"at": "100ms", "disk": {"nodes": 1, "full": true}, "for": "800ms"}]'

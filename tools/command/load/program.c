@@ -114,7 +114,7 @@ static void destroy(struct sim_node *base)
 {
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
-    if (node->program->stays_alive && !node->has_failed) {
+    if (node->program->stays_alive && (!node->has_failed || node->survives)) {
         program_child_rest(&node->child);
     }
     program_child_end(&node->child);

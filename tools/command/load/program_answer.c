@@ -110,7 +110,8 @@ const struct help_line program_answer_keys[] = {
      "statement of a function begins. `ran` has those that have just run for "
      "the first time since `start`."},
     {"crashed",
-     "String, as the only key: the error with which the Raft has crashed."},
+     "String: the error with which the Raft has crashed. The process is then "
+     "ended, unless the answer also has `\"stays_alive\": true`."},
     {"invalid", "String, as the only key: a state of the Raft that no answer "
                 "can show, such as a commit index of -1. The run fails."},
     {"error", "String, as the only key: why it cannot run, although the Raft "
@@ -518,6 +519,8 @@ bool program__take_answer(struct program_node *node,
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
+        node->survives =
+            program__is_true(&json, sim_json_top(&json), "stays_alive");
     } else if (invalid != NULL && (sim_json_top(&json)->n_values == 1 ||
                                    node->is_watched || doubts || has_lines)) {
         program_child_fail(&node->child, "reached an invalid state: %s",

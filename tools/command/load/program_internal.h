@@ -196,6 +196,7 @@ struct program_node {
     bool is_watched;             /* That input is watched. */
     bool is_debugged; /* The debugger's stop was sent in this life. */
     bool has_failed;  /* `child.problem` has the reason. */
+    bool survives;    /* The process has outlived the crash of its Raft. */
     bool has_started; /* Its answer to "start" waits for the first step. */
 
     enum sim_role role;

@@ -310,5 +310,5 @@ def run(kind: type[Node]) -> NoReturn:
         if status != 0:
             _exit(status if status > 0 else 128 - status)
         start = pipe.receive()
-    sys.argv[1:] = []
+    sys.argv[1:], pipe.is_forked = [], True
     Life(kind, start).run()

@@ -21,6 +21,7 @@ class Pipe:
     def __init__(self) -> None:
         self.input, self.output = 0, 1
         self.owes_answer = False
+        self.is_forked = False  # and so the process outlives this life
         self.is_watched = False  # the last input is
         self.doubt: Json | None = None  # for the next answer
         self.unsent: list[str] = []  # calls without a reply, for the next line
@@ -82,6 +83,8 @@ class Pipe:
 
     def give_up(self, answer: Json) -> NoReturn:
         """Gives this answer from now on. No 'except' of the Raft can prevent that."""
+        if self.is_forked and "crashed" in answer:
+            answer["stays_alive"] = True
         if self.owes_answer:
             self.answer(answer)
         while True:
