@@ -23,6 +23,10 @@ struct sim_intern *sim_intern_new(void);
 uint64_t sim_intern_add(struct sim_intern *intern, const uint8_t *bytes,
                         uint32_t size);
 
+/* Returns the number of a string, or 0 if it has none. */
+uint64_t sim_intern_find(const struct sim_intern *intern, const uint8_t *bytes,
+                         uint32_t size);
+
 /* The string of a number that was given and not dropped. Never NULL; valid
  * until the next sim_intern_add() or sim_intern_sweep(). */
 const uint8_t *sim_intern_bytes(const struct sim_intern *intern,

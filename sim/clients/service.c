@@ -20,8 +20,13 @@
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
 
-/* A key gets this note once a write to it is answered with OK. */
-#define WRITTEN 0u
+/* The last reads go to the keys with one of these notes. A key is WRITTEN once
+ * a write to it is answered with OK, unless a client has asked to delete it. */
+enum { WRITTEN, MAY_BE_EMPTY };
+
+/* A refusal that takes more than this part of the client's timeout may have
+ * come after the server had logged the write. */
+#define PROMPT_PART 10u
 
 void sim_clients_use_service(struct sim_clients *clients, bool reads)
 {
@@ -43,17 +48,23 @@ static bool calls_service(const struct sim_clients *clients,
 }
 
 void clients__open_call(const struct sim_clients *clients,
-                        struct client *client)
+                        struct client *client, uint64_t now_us)
 {
     if (!calls_service(clients, client)) {
         return;
     }
+    if (client->write_way == SIM_WRITE_DELETE) {
+        *sim_intern_note(clients->keys, client->asked.key) = MAY_BE_EMPTY;
+    }
+    client->may_reuse_key = false;
     client->calls = sim_grow(client->calls, &client->calls_capacity,
                              client->n_calls + 1, sizeof *client->calls);
     client->calls[client->n_calls++] = (struct client_call){
         .attempt = client->attempt,
         .operation = client->operation,
         .key = client->asked.key,
+        .asked_us = now_us,
+        .writes_once = client->writes_once,
         .is_write = client->asked.kind == SIM_HISTORY_WRITE};
     client->operation = SIM_NO_OPERATION;
 }
@@ -75,7 +86,10 @@ static void renew_write(struct sim_clients *clients, struct client *client,
     struct sim_command last;
     bool is_command = sim_command_decode(client->data, client->size, &last);
     assert(is_command);
-    char *key = sim_format("%.*s", (int)last.key_size, (const char *)last.key);
+    char *key =
+        client->writes_once && !client->may_reuse_key
+            ? sim_strdup(clients__new_key(clients, client).text)
+            : sim_format("%.*s", (int)last.key_size, (const char *)last.key);
     uint8_t *value = sim_calloc((size_t)last.value_size + 1, 1);
     if (client->has_random_value) {
         derive_value(client, value, last.value_size);
@@ -122,6 +136,28 @@ static bool take_call(struct client *client, uint32_t attempt,
     return true;
 }
 
+/* Notes what the answer to a write means for later commands on its key. */
+static void note_write(struct sim_clients *clients, struct client *client,
+                       const struct client_call *call, enum sim_answer answer,
+                       uint64_t now_us)
+{
+    uint32_t *note = sim_intern_note(clients->keys, call->key);
+    bool is_refused =
+        answer == SIM_ANSWER_NOT_LEADER || answer == SIM_ANSWER_LATER;
+    bool is_prompt =
+        now_us - call->asked_us <= client->timeout_us / PROMPT_PART;
+    if (answer == SIM_ANSWER_DONE) {
+        *note = *note == MAY_BE_EMPTY ? MAY_BE_EMPTY : WRITTEN;
+        if (call->writes_once) {
+            clients__keep_key(client, call->key);
+        }
+    } else if (is_prompt && call->attempt == client->attempt) {
+        client->may_reuse_key = true;
+    } else if (is_refused && call->writes_once && *note != WRITTEN) {
+        *note = MAY_BE_EMPTY;
+    }
+}
+
 void sim_clients_note_answer(struct sim_clients *clients,
                              const struct sim_reply *reply, uint64_t now_us,
                              struct sim_client_action *action)
@@ -133,8 +169,9 @@ void sim_clients_note_answer(struct sim_clients *clients,
     if (!take_call(&clients->items[number], (uint32_t)reply->tag, &call)) {
         return;
     }
-    if (call.is_write && reply->answer == SIM_ANSWER_DONE) {
-        *sim_intern_note(clients->keys, call.key) = WRITTEN;
+    if (call.is_write) {
+        note_write(clients, &clients->items[number], &call, reply->answer,
+                   now_us);
     }
     if (clients->history == NULL) {
         return;
@@ -158,6 +195,9 @@ void sim_clients_note_answer(struct sim_clients *clients,
     case SIM_ANSWER_NOT_LEADER:
     case SIM_ANSWER_LATER:
         sim_history_fail(clients->history, call.operation);
+        if (call.is_write && clients->has_stale_reads) {
+            clients__review_reads(clients, call.operation);
+        }
         break;
     case SIM_ANSWER_UNKNOWN:
     case SIM_ANSWER_EXPIRED:
@@ -179,7 +219,7 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
             ++*key > sim_intern_count(clients->keys)) {
             return false;
         }
-    } while (*sim_intern_note(clients->keys, *key) != WRITTEN);
+    } while (*sim_intern_note(clients->keys, *key) == SIM_INTERN_NO_NOTE);
     uint32_t size;
     const uint8_t *bytes = sim_intern_bytes(clients->keys, *key, &size);
     char *name = sim_format("%.*s", (int)size, (const char *)bytes);
@@ -188,6 +228,8 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
         &(struct sim_client_order){
             .operation = SIM_OPERATION_READ, .key = name, .name = READER},
         action);
+    clients->items[action->client].may_fail =
+        *sim_intern_note(clients->keys, *key) == MAY_BE_EMPTY;
     free(name);
     return true;
 }

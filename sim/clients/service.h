@@ -14,6 +14,13 @@ void sim_clients_use_service(struct sim_clients *clients, bool reads);
 void sim_clients_allow_stale_reads(struct sim_clients *clients,
                                    uint64_t patience_us);
 
+/* Says what else a service that reads can do, and lets the workload's `once`
+ * take effect. Call it after the two above, and before the clients start. */
+void sim_clients_offer(struct sim_clients *clients, bool appends, bool deletes);
+
+/* Returns whether clients may write what only the last reads will look at. */
+bool sim_clients_leave_lasting_state(const struct sim_clients *clients);
+
 /* Puts a service's answer into the history, and does not tell the client. This
  * is for an answer that is lost on its way: sim_clients_answer() does the same
  * for one that arrives. Any other answer has no effect. */
@@ -22,8 +29,10 @@ void sim_clients_note_answer(struct sim_clients *clients,
                              struct sim_client_action *action);
 
 /* Stops the workload, and lets a client read the first key after number `*key`
- * that has had a write answered with OK. Sets `*key` to it, or returns false if
- * there is none, or if waiting for a stale read has already been in vain. */
+ * that has had a write answered with OK, or a delete, or whose only write was
+ * refused late. Sets `*key` to it, or returns false if there is none, or if
+ * waiting for a stale read has already been in vain. The client gives up on a
+ * key that may have no value, as one of the workload does. */
 bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
                            uint64_t *key, struct sim_client_action *action);
 

@@ -2,9 +2,10 @@
  *
  * Such a read may return any value that its key has had, so the history excuses
  * it. Two reads are not excused, and fail the history: one of a value that no
- * client wrote, or whose write was refused; and a last read that still misses
- * an acknowledged write, although the reader has been asking one node after the
- * other for the whole time that the scenario allows for progress. */
+ * client wrote, or whose write is refused, or that has an append twice; and a
+ * last read that still misses an acknowledged write, although the reader has
+ * been asking one node after the other for the whole time that the scenario
+ * allows for progress. */
 #include "sim/clients/internal.h"
 #include "sim/clients/service.h"
 
@@ -24,25 +25,49 @@ static bool may_write(const struct sim_history_operation *operation,
            operation->outcome != SIM_HISTORY_FAILED;
 }
 
-static bool was_written(const struct sim_history *history, uint64_t key,
-                        uint64_t value)
+/* Returns a write of the value that may have taken effect, or NULL. */
+static const struct sim_history_operation *
+find_write(const struct sim_history *history, uint64_t key, uint64_t value)
 {
     for (size_t id = sim_history_count(history); value != 0 && id > 0; id--) {
         const struct sim_history_operation *write =
             sim_history_get(history, (uint32_t)id - 1);
         if (may_write(write, key) && write->request.value == value) {
-            return true;
+            return write;
         }
     }
-    return value == 0;
+    return NULL;
 }
 
-/* Returns whether an acknowledged write lies wholly between all writes of the
- * value and the read. */
-static bool was_replaced(const struct sim_history *history,
-                         const struct sim_history_operation *read,
-                         uint64_t value)
+/* Returns whether the value is made of writes that may have taken effect, each
+ * at most once. Sets `*first` to what the key had before the appends. */
+static bool was_written(const struct sim_clients *clients, uint64_t key,
+                        uint64_t value, uint64_t *first)
 {
+    uint32_t size;
+    const uint8_t *bytes = sim_clients_value(clients, value, &size);
+    *first = 0;
+    for (bool has_more = value != 0; has_more; has_more = size > 0) {
+        uint64_t part = clients__take_part(clients, bytes, &size);
+        const struct sim_history_operation *write =
+            find_write(clients->history, key, part);
+        if (write == NULL || (write->request.appends
+                                  ? clients__find_part(clients, value, part) > 1
+                                  : size > 0)) {
+            return false;
+        }
+        *first = write->request.appends ? 0 : part;
+    }
+    return true;
+}
+
+/* Returns whether the value lacks an acknowledged write that lies wholly
+ * between the read and all writes of the value's `first` part. */
+static bool was_replaced(const struct sim_clients *clients,
+                         const struct sim_history_operation *read,
+                         uint64_t value, uint64_t first)
+{
+    const struct sim_history *history = clients->history;
     uint64_t written = 0;
     uint64_t replaced = 0;
     for (uint32_t id = 0; id < sim_history_count(history); id++) {
@@ -53,7 +78,11 @@ static bool was_replaced(const struct sim_history *history,
         if (!may_write(write, read->request.key)) {
             continue;
         }
-        if (write->request.value == value) {
+        if (write->request.appends &&
+            clients__find_part(clients, value, write->request.value) > 0) {
+            continue;
+        }
+        if (write->request.value == first) {
             written = over > written ? over : written;
         } else if (over < read->invoked) {
             replaced = write->invoked;
@@ -67,16 +96,33 @@ bool clients__excuse_read(struct sim_clients *clients, struct client *client,
 {
     const struct sim_history_operation *read =
         sim_history_get(clients->history, operation);
+    uint64_t first;
     client->reads_again = false;
-    if (!was_written(clients->history, read->request.key, value)) {
+    if (!was_written(clients, read->request.key, value, &first)) {
         return false;
     }
-    if (client->name != READER ||
-        !was_replaced(clients->history, read, value)) {
+    if (client->name != READER || !was_replaced(clients, read, value, first)) {
         return true;
     }
     client->reads_again =
         read->invoked_us < client->since_us + clients->stale_for_us;
     clients->has_lost_write = clients->has_lost_write || !client->reads_again;
     return client->reads_again;
+}
+
+void clients__review_reads(struct sim_clients *clients, uint32_t write)
+{
+    struct sim_history *history = clients->history;
+    const struct sim_history_operation *refused =
+        sim_history_get(history, write);
+    uint64_t key = refused->request.key;
+    uint64_t first;
+    for (uint32_t id = 0; id < sim_history_count(history); id++) {
+        const struct sim_history_operation *read = sim_history_get(history, id);
+        if (read->result.is_excused && read->request.key == key &&
+            read->returned > refused->invoked &&
+            !was_written(clients, key, read->result.value, &first)) {
+            sim_history_revoke_excuse(history, id);
+        }
+    }
 }

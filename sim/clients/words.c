@@ -1,6 +1,7 @@
 /* Clients' keys, values and operations in words. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
@@ -44,6 +45,47 @@ static const char *key_words(const struct sim_history_words *base, uint64_t key,
     return text;
 }
 
+static bool is_written(const struct sim_clients *clients, uint64_t value)
+{
+    return value != 0 && *sim_intern_note(clients->values, value) != NOBODY;
+}
+
+uint64_t clients__take_part(const struct sim_clients *clients,
+                            const uint8_t *bytes, uint32_t *size)
+{
+    uint32_t from = 0;
+    uint64_t part = sim_intern_find(clients->values, bytes, *size);
+    if (!is_written(clients, part) && clients->service_appends &&
+        *size > PART_BYTES) {
+        from = *size - PART_BYTES;
+        part = sim_intern_find(clients->values, bytes + from, PART_BYTES);
+    }
+    *size = from;
+    return is_written(clients, part) ? part : 0;
+}
+
+/* Returns "v3+v7+v9" for a list of several written values, or else "". A long
+ * list loses its beginning. */
+static struct sim_words list_words(const struct sim_clients *clients,
+                                   uint64_t value)
+{
+    struct sim_words words = {""};
+    uint32_t size;
+    const uint8_t *bytes = sim_clients_value(clients, value, &size);
+    while (size > 0 && !is_written(clients, value)) {
+        uint64_t part = clients__take_part(clients, bytes, &size);
+        if (part == 0) {
+            return (struct sim_words){""};
+        }
+        if (strlen(words.text) + sizeof "...+v4294967295+" > sizeof words) {
+            return sim_words("...+%s", words.text);
+        }
+        words = sim_words("v%" PRIu64 "%s%s", part,
+                          words.text[0] != '\0' ? "+" : "", words.text);
+    }
+    return words;
+}
+
 static const char *value_words(const struct sim_history_words *base,
                                uint64_t value, char *text, size_t size)
 {
@@ -51,7 +93,10 @@ static const char *value_words(const struct sim_history_words *base,
     uint32_t value_size;
     const uint8_t *bytes =
         sim_intern_bytes(clients_of(base)->values, value, &value_size);
-    if (sim_command_show(bytes, value_size, shown)) {
+    struct sim_words list = list_words(clients_of(base), value);
+    if (list.text[0] != '\0') {
+        snprintf(text, size, "%s", list.text);
+    } else if (sim_command_show(bytes, value_size, shown)) {
         snprintf(text, size, "v%" PRIu64 " = %s", value, shown);
     } else {
         snprintf(text, size, "v%" PRIu64, value);
@@ -64,6 +109,9 @@ static const char *origin_words(const struct sim_history_words *base,
 {
     const struct sim_clients *clients = clients_of(base);
     uint32_t writer = *sim_intern_note(clients->values, value);
+    if (list_words(clients, value).text[0] != '\0') {
+        return "";
+    }
     if (writer == NOBODY) {
         snprintf(text, size, " (written by nobody%s)",
                  clients->dropped_values ? ", or long ago" : "");

@@ -37,9 +37,7 @@ static void put_operation(const struct why_case *failure,
     char key[sizeof(struct sim_words)];
     sim_json_open_object(json, "operation");
     sim_json_put_number(json, "client", operation->client);
-    sim_json_put_text(json, "kind",
-                      request->appends ? "append"
-                                       : sim_history_kind_name(request->kind));
+    sim_json_put_text(json, "kind", sim_history_kind_name(request));
     sim_json_put_text(
         json, "key",
         words.base.key(&words.base, request->key, key, sizeof key));

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/clients/misread.h"
 #include "sim/explain/internal.h"
 #include "sim/model/kv.h"
 
@@ -111,8 +112,12 @@ static bool reads_refused(const struct why_walk *walk,
 {
     const struct sim_history *history = sim_clients_history(walk->clients);
     bool was_refused = false;
+    if (sim_misread_of(walk->clients, read).kind == SIM_MISREAD_REFUSED) {
+        return true;
+    }
     for (uint32_t id = sim_history_next(history, 0);
-         is_read(read) && id < sim_history_count(history);
+         is_read(read) && read->result.value != 0 &&
+         id < sim_history_count(history);
          id = sim_history_next(history, id + 1)) {
         const struct sim_history_operation *write = operation_of(walk, id);
         if (!is_read(write) && write->request.value == read->result.value) {
@@ -178,10 +183,19 @@ void why__words_of_result(const struct why_walk *walk,
     const struct sim_history_operation *operation =
         operation_of(walk, fact->number);
     uint32_t successor = find_successor(rec, fact->record);
-    sim_text_add(text, "answers the %s of client %" PRIu32 " with ",
-                 is_read(operation) ? "read" : "write", operation->client);
+    const char *call = is_read(operation)           ? "read"
+                       : operation->request.appends ? "append"
+                       : value_of(operation) == 0   ? "delete"
+                                                    : "write";
+    struct sim_clients_words words = sim_clients_words(walk->clients);
+    struct sim_words list;
+    sim_text_add(text, "answers the %s of client %" PRIu32 " with ", call,
+                 operation->client);
     if (!is_read(operation) || value_of(operation) == 0) {
         sim_text_put(text, is_read(operation) ? "no value" : "OK");
+    } else if (sim_clients_is_list(walk->clients, operation->request.key)) {
+        sim_text_put(text, words.base.value(&words.base, value_of(operation),
+                                            list.text, sizeof list));
     } else {
         sim_text_add(text, "v%" PRIu64, value_of(operation));
     }
@@ -208,6 +222,14 @@ void why__words_of_result(const struct why_walk *walk,
     "A write that is answered with OK has to last, and every later read has "  \
     "to see it or a newer value (dissertation, 6.3 and 6.4). If no read has "  \
     "ever returned a value, check its request."
+#define APPLIES_ONCE                                                           \
+    "A call takes effect at most once. A snapshot is labelled with the last "  \
+    "entry that its state includes (paper, 7), and a server that passes a "    \
+    "write on must not send it again without a session (dissertation, 6.3)."
+#define DELETES_LAST                                                           \
+    "A delete that is answered with OK has to last, and every later read has " \
+    "to see it (dissertation, 6.4). A snapshot replaces the whole state, and " \
+    "is not merged into it (paper, 7)."
 #define UNLESS_STALE " If reads may be stale on purpose, "
 #define UNLESS_ONLY_WRITES                                                     \
     UNLESS_STALE                                                               \
@@ -270,6 +292,10 @@ const char *why__rule_of_service(const struct why_walk *walk,
     if (walk->rec->n_results == 0) {
         return NULL;
     }
+    enum sim_misread_kind misread = sim_misread_of(walk->clients, last).kind;
+    if (misread == SIM_MISREAD_TWICE) {
+        return APPLIES_ONCE;
+    }
     for (size_t i = 0; i < found->n_window; i++) {
         const struct sim_history_operation *operation =
             operation_of(walk, found->window[i]);
@@ -294,6 +320,9 @@ const char *why__rule_of_service(const struct why_walk *walk,
     uint32_t record = find_result(walk->rec, last);
     if (rule != NULL || record == REC_NONE || !is_read(last)) {
         return rule;
+    }
+    if (misread == SIM_MISREAD_CAME_BACK) {
+        return DELETES_LAST;
     }
     if (walk->rec->machines[last->result.node].traits.has_stale_reads) {
         return "A read that may be stale still returns only what was written. "

@@ -292,6 +292,7 @@ static bool ask(struct sim_injector *injector, const struct sim_action *action,
     struct sim_client_order order = {
         .operation = operation_of(action),
         .node = node,
+        .write_way = action->write_way,
         .key = action->key,
         .value = action->value,
         .name = action->client,

@@ -141,6 +141,9 @@ void sim_history_fail(struct sim_history *history, uint32_t id);
  * can be forgotten. */
 void sim_history_give_up(struct sim_history *history, uint32_t id);
 
+/* A read that was excused is judged after all. The whole history is kept. */
+void sim_history_revoke_excuse(struct sim_history *history, uint32_t id);
+
 /* How many operations were invoked. */
 size_t sim_history_count(const struct sim_history *history);
 

@@ -5,7 +5,8 @@
  * for it. So after the last wait for progress, the workload stops, and a client
  * reads each key that has had a write answered with OK. These reads are part of
  * the run and of its history, which is checked next. The same holds if reads
- * may be stale, because no other read then shows a lost write.
+ * may be stale, because no other read then shows a lost write, and if the
+ * clients write keys that they do not overwrite.
  *
  * The last requests are a check of the audit. The probe asks for a session, a
  * write and a read in it, and the other reads that the nodes offer. While older
@@ -80,7 +81,8 @@ bool sim_audit_reads_back(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (audit->has_read_back ||
-        !(cluster->traits.hides_commits || cluster->traits.has_stale_reads) ||
+        !(cluster->traits.hides_commits || cluster->traits.has_stale_reads ||
+          sim_clients_leave_lasting_state(audit->clients)) ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED) {
         return false;
     }

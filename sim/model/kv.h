@@ -39,6 +39,10 @@ enum sim_command_op {
     SIM_COMMAND_SET = 1,         /* the key's value becomes this one */
     SIM_COMMAND_COMPARE_AND_SET, /* so too, if its value is the expected one */
     SIM_COMMAND_GET,             /* changes nothing */
+    /* Only a node's own service gets these, and it answers the reads too. So
+     * they change nothing in this map. */
+    SIM_COMMAND_APPEND,
+    SIM_COMMAND_DELETE,
 };
 
 #define SIM_COMMAND_HEADER_SIZE 32u
@@ -52,7 +56,7 @@ struct sim_command {
     uint32_t client;
     uint64_t number;
     const uint8_t *key;   /* decoded: points into the payload */
-    const uint8_t *value; /* a SET's or COMPARE_AND_SET's; else its size is 0 */
+    const uint8_t *value; /* its size is 0 in a GET and a DELETE */
     const uint8_t *expected; /* a COMPARE_AND_SET's; NULL: that there is none */
     uint32_t key_size;       /* 1 or more */
     uint32_t value_size;
@@ -70,6 +74,9 @@ uint32_t sim_command_encode(const struct sim_command *command, uint8_t *bytes);
  * them is read. `bytes` may be NULL when `size` is 0. */
 bool sim_command_decode(const uint8_t *bytes, size_t size,
                         struct sim_command *command);
+
+/* Returns the size that the header at `bytes` gives its command, or 0. */
+uint64_t sim_command_size_at(const uint8_t *bytes, size_t size);
 
 /* The key of the probe's commands, which have no value. */
 #define SIM_PROBE_KEY "probe"

@@ -185,6 +185,7 @@ struct sim_program {
     bool claims_lead, claims_term;
     bool makes_calls, has_scratch_files;
     bool serves_writes, serves_reads, has_stale_reads;
+    bool serves_appends, serves_deletes;
     uint64_t timeouts_us;
     bool takes_initial; /* It can be started from /initial. */
 

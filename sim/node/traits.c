@@ -39,6 +39,8 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .has_stale_hints = true,
         .serves_writes = program->serves_writes,
         .serves_reads = program->serves_reads,
+        .serves_appends = program->serves_appends,
+        .serves_deletes = program->serves_deletes,
         .has_stale_reads = program->has_stale_reads,
         .answers_in_text = true,
         .timeouts_us = program->timeouts_us,

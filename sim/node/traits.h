@@ -91,7 +91,9 @@ struct sim_traits {
     bool serves_writes;
     /* That service also answers their reads, of whichever kind. */
     bool serves_reads;
-    /* Those reads may return any value that the key has had. */
+    /* It can also append to a key, and delete one. */
+    bool serves_appends, serves_deletes;
+    /* Its reads may return any value that the key has had. */
     bool has_stale_reads;
     /* Its outputs are read from lines of text, which can be compared. */
     bool answers_in_text;

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
+#include "sim/clients/misread.h"
 #include "sim/run/lost_write.h"
 
 /* The search gives up after this many states of one key: some seconds, and
@@ -52,16 +53,15 @@ static uint64_t newer_value(const struct sim_history *history,
 }
 
 /* Returns the operation that ends the contradiction. */
-static const struct sim_history_operation *
-find_last(const struct sim_history *history,
-          const struct sim_linearizability *found)
+static uint32_t find_last(const struct sim_history *history,
+                          const struct sim_linearizability *found)
 {
-    const struct sim_history_operation *last =
-        sim_history_get(history, found->window[0]);
+    uint32_t last = found->window[0];
     for (size_t i = 1; i < found->n_window; i++) {
-        const struct sim_history_operation *next =
-            sim_history_get(history, found->window[i]);
-        last = next->returned > last->returned ? next : last;
+        if (sim_history_get(history, found->window[i])->returned >
+            sim_history_get(history, last)->returned) {
+            last = found->window[i];
+        }
     }
     return last;
 }
@@ -85,6 +85,20 @@ static void show_headline(const struct sim_lost_write *lost,
     }
 }
 
+/* Each text has the number of the value that was appended or deleted. */
+static const struct {
+    const char *label, *before, *after;
+} misreads[] = {
+    [SIM_MISREAD_TWICE] = {"has it twice", "The append of",
+                           "was applied twice"},
+    [SIM_MISREAD_REFUSED] = {"has it", "The append of",
+                             "was refused, but took effect"},
+    [SIM_MISREAD_MISSING] = {"misses the append", "The append of",
+                             "was acknowledged, but a later read lacks it"},
+    [SIM_MISREAD_CAME_BACK] = {"misses the delete", "The value",
+                               "came back after it was deleted"},
+};
+
 /* Reports the violation. Its evidence is the operation that ends the
  * contradiction, then the last others. */
 static void report(const struct sim_cluster *cluster,
@@ -96,8 +110,14 @@ static void report(const struct sim_cluster *cluster,
     struct sim_clients_words words = sim_clients_words(clients);
     struct sim_linearizability_proof proof =
         sim_linearizability_prove(history, found, MAX_WORK);
-    const struct sim_history_operation *last = find_last(history, found);
-    uint64_t newer = newer_value(history, &proof, last);
+    uint32_t last_id = find_last(history, found);
+    const struct sim_history_operation *last =
+        sim_history_get(history, last_id);
+    struct sim_misread misread = sim_misread_of(clients, last);
+    bool is_plain = misread.kind == SIM_MISREAD_NONE &&
+                    !sim_clients_is_list(clients, found->key);
+    uint64_t newer = is_plain ? newer_value(history, &proof, last) : 0;
+    struct sim_words headline = {""};
     struct sim_lost_write lost = {.write = NULL};
     const char *label = newer != 0 ? "stale" : "fits no order";
     char room[SIM_VIOLATION_TEXT_SIZE];
@@ -108,6 +128,17 @@ static void report(const struct sim_cluster *cluster,
         struct sim_text text = sim_text_in(room, sizeof room);
         sim_lost_write_describe(&lost, &words.base, &text);
         label = "misses the write";
+    } else if (misread.kind != SIM_MISREAD_NONE) {
+        char operation[SIM_OPERATION_TEXT_SIZE];
+        struct sim_text text = sim_text_in(room, sizeof room);
+        label = misreads[misread.kind].label;
+        headline =
+            sim_words("%s v%" PRIu64 " %s", misreads[misread.kind].before,
+                      misread.value, misreads[misread.kind].after);
+        sim_text_add(&text, "t%s; %s", headline.text + 1,
+                     sim_clients_describe(clients, misread.write, operation));
+        sim_text_add(&text, "; %s",
+                     sim_clients_describe(clients, last_id, operation));
     } else {
         sim_linearizability_describe(history, found, &words.base, room,
                                      sizeof room);
@@ -123,6 +154,9 @@ static void report(const struct sim_cluster *cluster,
         }
     }
     show_headline(&lost, last, newer, evidence);
+    if (misread.kind != SIM_MISREAD_NONE) {
+        sim_show_headline(evidence, "%s", headline.text);
+    }
     free(proof.operations);
 }
 

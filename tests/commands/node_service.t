@@ -324,7 +324,15 @@ After many right values, that is the server's defect.
   >     for i := s.commit; i > 0; i-- {
   >         if strings.HasPrefix(s.log[i].Command, key+"=") { return valueOf(s.log[i].Command), nil }
   >     }
-  >     return "", nil
+  >     return s.list(key), nil
+  > }
+  > func (s *Server) add(key, value string) error { return s.put(key+"+", value) }
+  > func (s *Server) remove(key string) error { return s.put(key, "") }
+  > func (s *Server) list(key string) (all string) {
+  >     for _, e := range s.log[:s.commit+1] {
+  >         if strings.HasPrefix(e.Command, key+"+=") { all += valueOf(e.Command) }
+  >     }
+  >     return all
   > }
   > func valueOf(command string) string { return command[strings.Index(command, "=")+1:] }
   > END
@@ -340,3 +348,10 @@ After many right values, that is the server's defect.
   $ places
   answers the read of client N. The defect may be elsewhere, but its code last returned here
   if strings.HasPrefix(s.log[i].Command, key+"=") { return valueOf(s.log[i].Command), nil }
+
+It may also append and delete.
+
+  $ sed -i 's/Get: s.get/&, Append: s.add, Delete: s.remove/; s/"get"/&, "append", "delete"/' store/raftsim.go
+  $ raftsim build-go store -o go-store 2>&1 | without_build_notices
+  $ node=./go-store run deposed.json --trace trace | pick -o '^AS EXP.*'; grep -q 'read v[0-9]*+v' trace && grep -q 'deleted the key' trace
+  AS EXPECTED

@@ -1,6 +1,7 @@
 import raftsim
 from compacting_raft import Compacting
-from store_raft import Client
+from lossy_raft import DEFECTS
+from store_raft import DEFECT, Client
 
 import threading
 
@@ -9,7 +10,8 @@ class Compacted(raftsim.Node):
     election_timeout = 1.5, 3.0
 
     def start(self):
-        self.raft = Compacting(self.me, {node: self.address(node) for node in self.nodes})
+        kind = DEFECTS.get(DEFECT, Compacting)
+        self.raft = kind(self.me, {node: self.address(node) for node in self.nodes})
         self.clients = "127.0.0.1", 8000 + self.me
         threading.Thread(target=self.raft.serve_clients, args=(self.clients,)).start()
         self.raft.serve()
@@ -29,6 +31,12 @@ class Compacted(raftsim.Node):
 
     def write(self, key, value):
         return Client(self.clients).call([key, value]) == {"ok": True}
+
+    def append(self, key, value):
+        return self.write(key, "+" + value)
+
+    def delete(self, key):
+        return self.write(key, "")
 
     def read(self, key):
         reply = Client(self.clients).call([key]) or {}

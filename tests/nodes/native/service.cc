@@ -16,6 +16,16 @@ static int write_key(void *context, const char *key, const char *value)
                                                               : RAFTSIM_UNKNOWN;
 }
 
+static int append_to_key(void *context, const char *key, const char *value)
+{
+    return write_key(context, key, ("+" + std::string(value)).c_str());
+}
+
+static int delete_key(void *context, const char *key)
+{
+    return write_key(context, key, "");
+}
+
 static int read_key(void *context, const char *key, raftsim_reply *reply)
 {
     Raft &raft = *static_cast<Raft *>(context);
@@ -37,6 +47,7 @@ int main(int argc, char **argv)
     }
     Raft raft(std::stoi(argv[1]), std::stoi(argv[2]));
     show_to_raftsim(raft);
-    raftsim_serve_clients({&raft, write_key, read_key});
+    raftsim_serve_clients_with({&raft, write_key, read_key},
+                               {append_to_key, delete_key});
     raft.run();
 }

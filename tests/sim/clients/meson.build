@@ -4,6 +4,7 @@ units += {'sim_clients': files(
   'test_clients.c',
   'test_clients_history.c',
   'test_clients_judged.c',
+  'test_clients_lasting.c',
   'test_clients_service.c',
   'test_clients_sessions.c',
   'test_clients_workload.c',

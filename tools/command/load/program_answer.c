@@ -54,7 +54,8 @@ const struct help_line program_answer_keys[] = {
      "With a `service`: list of what it told clients. Each has the call's `id` "
      "and an `outcome`: `ok`, `unknown`, or `refused`, perhaps with a "
      "`leader`. "
-     "A read that is `ok` has the `value`, unless the key has none. The trace "
+     "A read that is `ok` has the `value`, unless the key has none; after "
+     "appends, that is the values joined in their order. The trace "
      "shows the string `reason`, and the stall of a black box quotes it. "
      "`misfit` "
      "is true if the call did not fit the server, such as a closed port or an "
@@ -118,7 +119,8 @@ const struct help_line program_answer_keys[] = {
               "is not at fault. raftsim prints it, and exits with 2."},
     {"doubt",
      "Object, also beside `crashed` or `invalid`: a guess that the user's file "
-     "for a kit is wrong. If that file's `commands`, `writes`, `reads` or "
+     "for a kit is wrong. If that file's `commands`, `writes`, `appends`, "
+     "`deletes`, `reads` or "
      "`snapshots`, as `about` says, do not work in a run without faults "
      "either, raftsim prints the `text` and exits with 2."},
     {"declare", "Object: the declaration. It counts only in the answer to the "

@@ -60,6 +60,24 @@ static const uint8_t *command_behind(const struct program_node *node,
                : NULL;
 }
 
+uint32_t program__first_command(const struct program_node *node,
+                                const uint8_t *bytes, uint32_t size,
+                                struct sim_command *command)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    uint32_t long_size = (uint32_t)most;
+    const uint8_t *behind =
+        most <= size ? command_behind(node, bytes, &long_size) : NULL;
+    if (behind != NULL) {
+        return sim_command_decode(behind, long_size, command) ? (uint32_t)most
+                                                              : 0;
+    }
+    uint64_t own_size = sim_command_size_at(bytes, size);
+    return own_size <= size && sim_command_decode(bytes, own_size, command)
+               ? (uint32_t)own_size
+               : 0;
+}
+
 const uint8_t *program__bytes(const struct program_answer *answer,
                               const struct sim_json_value *value,
                               uint32_t *size)

@@ -22,8 +22,9 @@ const struct help_line program_declaration_keys[] = {
     {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
                  "`joint`, `transfer`, `reads` and `leases`. The program gets "
                  "only the inputs and topics of those that it names."},
-    {"service", "`[\"write\"]` or `[\"write\", \"read\"]`: the calls that [its "
-                "own service](#a-service-of-its-own) answers."},
+    {"service",
+     "List of the calls that [its own service](#a-service-of-its-own) answers: "
+     "`write`; with that, `read`; with both, `append` and `delete`."},
     {"stale_reads",
      "Boolean, with `read` in `service`: a read may return any value that its "
      "key has had. An acknowledged write still has to be read in the end."},
@@ -287,12 +288,21 @@ static void take_claims(struct program *program, struct sim_json *json,
 static void take_service(struct program *program, struct sim_json *json,
                          const struct sim_json_value *object)
 {
-    enum { WRITE = 1, READ = 2 };
-    static const struct flag calls[] = {
-        {"write", WRITE}, {"read", READ}, {NULL, 0}};
+    enum { WRITE = 1, READ = 2, APPEND = 4, DELETE = 8 };
+    static const struct flag calls[] = {{"write", WRITE},
+                                        {"read", READ},
+                                        {"append", APPEND},
+                                        {"delete", DELETE},
+                                        {NULL, 0}};
     uint32_t served = read_flags(json, object, "service", calls);
     program->traits.serves_writes = (served & WRITE) != 0;
     program->traits.serves_reads = (served & READ) != 0;
+    program->traits.serves_appends = (served & APPEND) != 0;
+    program->traits.serves_deletes = (served & DELETE) != 0;
+    if ((served & (APPEND | DELETE)) != 0 && (served & READ) == 0) {
+        sim_json_refuse(json, program__member(json, object, "service"),
+                        "\"append\" and \"delete\" need \"read\"");
+    }
     program->traits.has_stale_reads =
         program__is_true(json, object, "stale_reads");
     if (program->traits.has_stale_reads && !program->traits.serves_reads) {

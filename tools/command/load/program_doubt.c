@@ -45,6 +45,8 @@
 static const char *const part_names[PROGRAM_PARTS] = {
     [PROGRAM_PROPOSALS] = "commands",
     [PROGRAM_WRITES] = "writes",
+    [PROGRAM_APPENDS] = "appends",
+    [PROGRAM_DELETES] = "deletes",
     [PROGRAM_READS] = "reads",
     [PROGRAM_LEADER] = "leader",
     [PROGRAM_SNAPSHOTS] = "snapshots",
@@ -64,6 +66,9 @@ static bool has_worked_in_run(const struct program_node *node,
                node->served->writes > 0;
     case PROGRAM_WRITES:
         return node->served->writes > 0;
+    case PROGRAM_APPENDS:
+    case PROGRAM_DELETES:
+        return node->n_done[part - PROGRAM_WRITES] > 0;
     case PROGRAM_READS:
         return node->served->values >=
                (program__trial_bytes() > 0 ? 1 : PROVING_READS);

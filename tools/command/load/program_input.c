@@ -261,11 +261,12 @@ void program__put_input(struct program_node *node,
         return;
     }
     bool is_call = program__is_call(input);
-    open_input(&node->line, input->kind == SIM_INPUT_PROPOSAL
-                                ? (is_call ? "write" : "command")
-                            : input->kind == SIM_INPUT_WRITTEN
-                                ? "synced"
-                                : sim_input_name(input->kind));
+    open_input(&node->line,
+               input->kind == SIM_INPUT_PROPOSAL
+                   ? (is_call ? program__name_of_write(input) : "command")
+               : input->kind == SIM_INPUT_WRITTEN
+                   ? "synced"
+                   : sim_input_name(input->kind));
     put_now(node, input->now_us);
     if (!is_call) {
         put_keys(node, input);

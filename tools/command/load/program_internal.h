@@ -23,7 +23,9 @@
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
 #include "sim/kernel/kernel.h"
+#include "sim/model/kv.h"
 #include "sim/node/program.h"
+#include "sim/scenario/actions.h"
 #include "tools/command/load/lines.h"
 #include "tools/command/load/program.h"
 #include "tools/command/load/program_child.h"
@@ -40,7 +42,9 @@
 /* A user's file for a kit has these parts, and each may or may not work. */
 enum program_part {
     PROGRAM_PROPOSALS,
-    PROGRAM_WRITES,
+    PROGRAM_WRITES, /* These three follow enum sim_write_way. */
+    PROGRAM_APPENDS,
+    PROGRAM_DELETES,
     PROGRAM_READS,
     PROGRAM_LEADER,
     PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_order. */
@@ -94,6 +98,8 @@ struct program_request {
     uint64_t term; /* The node had this term when it was asked. */
     bool led;
     uint64_t key; /* It is a hash of the key. */
+    enum sim_write_way way;
+    bool was_serving; /* The node had answered a write with OK before. */
 };
 
 /* It counts the calls of a service that went wrong in the same way, while no
@@ -214,6 +220,9 @@ struct program_node {
     const struct sim_service_counts *served; /* They count for the whole run. */
     struct program_doubt failed_writes, failed_reads, empty_reads;
     struct program_doubt misfits[2]; /* One is for writes, and one for reads. */
+    /* These count its calls of each enum sim_write_way. */
+    struct program_doubt failed_ways[SIM_WRITE_DELETE + 1];
+    uint64_t n_done[SIM_WRITE_DELETE + 1];
     uint64_t n_written;     /* It has answered so many writes with OK. */
     struct sim_claim claim; /* It has said this in the current step. */
     char status[160];       /* It last said this in place of that it leads. */
@@ -343,6 +352,12 @@ void program__put_command(struct program_node *node, const char *name,
 const uint8_t *program__bytes(const struct program_answer *answer,
                               const struct sim_json_value *value,
                               uint32_t *size);
+
+/* Reads the command, or its stand-in, that the bytes begin with. Returns how
+ * many of them it takes, or 0 if there is none. */
+uint32_t program__first_command(const struct program_node *node,
+                                const uint8_t *bytes, uint32_t size,
+                                struct sim_command *command);
 
 /* --- program_declare.c ---------------------------------------------------- */
 
@@ -511,6 +526,9 @@ bool program__is_call(const struct sim_input *input);
  * and has not finished the client's previous call. */
 bool program__sheds_call(struct program_node *node,
                          const struct sim_input *input);
+
+/* Returns "write", "append" or "delete" for a proposal that is a call. */
+const char *program__name_of_write(const struct sim_input *input);
 
 /* Writes the keys of a call, and notes it in its new `request`. */
 void program__put_call(struct program_node *node, const struct sim_input *input,

@@ -4,8 +4,10 @@
  * that shows its log can name the value as the entry's command, and a value
  * that is read tells to which key it was written. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/clients/clients.h"
 #include "sim/model/kv.h"
@@ -40,6 +42,24 @@ bool program__is_call(const struct sim_input *input)
 {
     return (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) ||
            (input->kind == SIM_INPUT_READ && input->read.to_service);
+}
+
+static const char *const way_names[] = {[SIM_WRITE_SET] = "write",
+                                        [SIM_WRITE_APPEND] = "append",
+                                        [SIM_WRITE_DELETE] = "delete"};
+
+static enum sim_write_way way_of(const struct sim_command *command)
+{
+    return command->op == SIM_COMMAND_APPEND   ? SIM_WRITE_APPEND
+           : command->op == SIM_COMMAND_DELETE ? SIM_WRITE_DELETE
+                                               : SIM_WRITE_SET;
+}
+
+const char *program__name_of_write(const struct sim_input *input)
+{
+    struct sim_command command = {.op = SIM_COMMAND_SET};
+    sim_command_decode(input->proposal.data, input->proposal.size, &command);
+    return way_names[way_of(&command)];
 }
 
 /* Returns whether the node may still have work to do for a call. */
@@ -123,7 +143,7 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
     char *key =
         sim_format("%.*s", (int)command.key_size, (const char *)command.key);
     sim_json_put_text(&node->line, "key", key);
-    if (!is_read) {
+    if (!is_read && command.op != SIM_COMMAND_DELETE) {
         program__put_command(node, "value", bytes, size);
     }
     free(key);
@@ -135,7 +155,9 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
                                         .asked_us = input->now_us,
                                         .term = node->hard_state.term,
                                         .led = node->role == SIM_LEADER,
-                                        .key = hash_of_key(&command)};
+                                        .key = hash_of_key(&command),
+                                        .way = way_of(&command),
+                                        .was_serving = node->n_written > 0};
 }
 
 /* --- mistakes in the code that calls the service -------------------------- */
@@ -198,6 +220,28 @@ static void doubt_write(const struct program_answer *answer,
                                "%s. Let the write wait for the server's "
                                "answer, and pass its OK on.",
                                output->result.reason));
+    }
+}
+
+/* An append or a delete that never works would leave a pass that claims it. */
+static void doubt_way(struct program_node *node,
+                      const struct program_request *request, const char *reason)
+{
+    struct program_doubt *doubt = &node->failed_ways[request->way];
+    if (request->way == SIM_WRITE_SET || !request->was_serving ||
+        node->n_done[request->way] > 0) {
+        return;
+    }
+    doubt->applied = doubt->count == 0 ? node->n_written : doubt->applied;
+    if (++doubt->count >= DOUBT_CALLS &&
+        node->n_written >= doubt->applied + DOUBT_CALLS) {
+        char *problem = sim_format(
+            "writes work, but no %s has been answered with OK. The last one "
+            "failed with: %s. Let it answer as a write does.",
+            way_names[request->way], reason);
+        program__doubt(node, (enum program_part)(PROGRAM_WRITES + request->way),
+                       problem);
+        free(problem);
     }
 }
 
@@ -296,6 +340,41 @@ static void doubt_fit(const struct program_answer *answer, bool is_misfit,
 
 /* --- results -------------------------------------------------------------- */
 
+/* Joins the values of the commands that the bytes are made of. Returns false
+ * unless each is a write of the key, and all but the first are appends. */
+static bool take_list(const struct program_answer *answer, uint64_t key,
+                      const uint8_t *bytes, uint32_t size,
+                      struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    struct sim_command command;
+    uint8_t *list = NULL;
+    size_t length = 0, capacity = 0;
+    uint32_t at = 0;
+    while (at < size) {
+        uint32_t n =
+            program__first_command(node, bytes + at, size - at, &command);
+        if (n == 0 || hash_of_key(&command) != key) {
+            break;
+        }
+        if (at > 0 && command.op != SIM_COMMAND_APPEND) {
+            doubt_calls(node, true,
+                        sim_format("a read returned a written value twice, or "
+                                   "behind another one. With appends, each "
+                                   "value may stand in a reply only once."));
+            break;
+        }
+        list = sim_grow(list, &capacity, length + command.value_size + 1, 1);
+        memcpy(list + length, command.value, command.value_size);
+        length += command.value_size;
+        at += n;
+    }
+    sim_answers_own(&node->answers, list);
+    output->result.value = list;
+    output->result.size = (uint32_t)length;
+    return at == size;
+}
+
 /* Bytes that are not a write of the key count as a value that no client wrote.
  * In a pipeline, the server may have mixed up its replies. */
 static void take_value(const struct program_answer *answer,
@@ -312,6 +391,10 @@ static void take_value(const struct program_answer *answer,
         return;
     }
     bool is_write = sim_command_decode(bytes, size, &command);
+    if (!is_write && answer->node->program->traits.serves_appends &&
+        take_list(answer, request->key, bytes, size, output)) {
+        return;
+    }
     bool is_of_key = is_write && hash_of_key(&command) == request->key;
     if (is_write && !is_of_key && !is_pipelined) {
         doubt_calls(answer->node, true,
@@ -378,6 +461,9 @@ static void take_result(const struct program_answer *answer,
                    request, output);
     }
     node->n_written += !is_read && request->outcome == SIM_OUTCOME_OK;
+    node->n_done[request->way] +=
+        !is_read && request->outcome == SIM_OUTCOME_OK;
+    doubt_way(node, request, output->result.reason);
     doubt_fit(answer, program__is_true(json, item, "misfit"), output);
     if (is_read && node->served->values == 0) {
         (node->program->traits.hides_commits

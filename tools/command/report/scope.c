@@ -20,6 +20,8 @@ static const struct {
     {SCOPE_APPLY_ORDER, "apply_order", "the order in which it applies entries"},
     {SCOPE_STATE, "state", "its state"},
     {SCOPE_FRESH_READS, "fresh_reads", "whether its reads are up to date"},
+    {SCOPE_APPENDS, "appends", "appends"},
+    {SCOPE_DELETES, "deletes", "deletes"},
 };
 
 #define N_PARTS (sizeof parts / sizeof *parts)
@@ -59,6 +61,17 @@ struct scope scope_of(const struct sim_node_type *type)
         .claims_lead = sim_traits_of(type).claims_lead,
         .claims_term = sim_traits_of(type).claims_term,
         .has_own_leases = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0};
+}
+
+struct scope scope_of_test(const struct sim_node_type *type)
+{
+    struct scope scope = scope_of(type);
+    struct sim_traits traits = sim_traits_of(type);
+    if (traits.serves_reads) {
+        scope.untested |= (traits.serves_appends ? 0u : SCOPE_APPENDS) |
+                          (traits.serves_deletes ? 0u : SCOPE_DELETES);
+    }
+    return scope;
 }
 
 uint32_t scope_missing(const struct scope *scope, uint32_t lacks)
@@ -185,19 +198,26 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
     uint32_t left = scope->untested;
     if (!scope_tests_state(scope)) {
         add_black_box(text, scope);
-        return;
+        left &= SCOPE_APPENDS | SCOPE_DELETES;
+        sim_text_put(text, left != 0 ? " " : "");
     }
+    uint32_t all = left;
     for (size_t i = 0; i < N_PARTS; i++) {
         if ((left & parts[i].bit) == 0) {
             continue;
         }
-        bool is_first = left == scope->untested;
+        bool is_first = left == all;
         left &= ~parts[i].bit;
         const char *joint = left == 0 ? " and " : ", ";
         sim_text_add(text, "%s%s%s", is_first ? "Not tested: " : joint,
                      parts[i].words, left == 0 ? "." : "");
     }
-    if ((scope->untested & SCOPE_STATE_MACHINE) != 0) {
+    if ((all & (SCOPE_APPENDS | SCOPE_DELETES)) != 0) {
+        sim_text_put(text, " A service with `append` and `delete` shows an "
+                           "entry that was applied twice, and a snapshot that "
+                           "was merged.");
+    }
+    if ((all & SCOPE_STATE_MACHINE) != 0) {
         sim_text_add(text,
                      " raftsim puts the entries into a state machine of "
                      "its own, and answers the %s from that.",

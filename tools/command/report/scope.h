@@ -20,6 +20,9 @@ enum {
     SCOPE_APPLY_ORDER = 8, /* Only a run can tell this. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */
     SCOPE_FRESH_READS = 32, /* The node declares that its reads may be stale. */
+    /* A service that reads lacks this call. Only a test's verdict says so. */
+    SCOPE_APPENDS = 64,
+    SCOPE_DELETES = 128,
 };
 
 struct scope {
@@ -32,6 +35,9 @@ struct scope {
 
 /* Returns what holds for every run of the type. */
 struct scope scope_of(const struct sim_node_type *type);
+
+/* Returns the same for the verdict of a test. */
+struct scope scope_of_test(const struct sim_node_type *type);
 
 /* Returns whether runs check the nodes' state, and not only their answers. */
 static inline bool scope_tests_state(const struct scope *scope)

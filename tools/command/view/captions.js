@@ -70,6 +70,9 @@ const valueOf = (value) => value ?? "no value";
  */
 export function wordsOfOperation({ kind, value, expected, seen, succeeded, answered_us }) {
   const change = `${valueOf(expected)} \u2192 ${valueOf(value)}`;
+  if (kind === "write" && (value ?? null) === null) {
+    return answered_us === undefined ? "tries to delete" : "deleted";
+  }
   if (answered_us === undefined) {
     return kind === "compare_and_set" ? `tries ${change}` : `tries to ${kind} ${value ?? ""}`;
   }

@@ -16,9 +16,13 @@
 /* Fails if the settings of the client cannot work. */
 void clients_check(void);
 
-/* Begins a write, or a read if there are no `digits`. With an `id` of 0, no
- * client waits for the result. */
-void clients_call(int64_t id, const char *key, const char *digits);
+/* Returns the calls that the settings have, with spaces between them. */
+const char *clients_calls(void);
+
+/* Begins the `call`, such as "write". Only that and "append" have `digits`.
+ * With an `id` of 0, no client waits for the result. */
+void clients_call(int64_t id, const char *call, const char *key,
+                  const char *digits);
 
 /* Adds the results so far to an answer. */
 void clients_report(struct sim_json_writer *answer);

@@ -172,7 +172,7 @@ static void declare(struct sim_json_writer *line)
                   ? "snapshots"
                   : admin_features());
     put_words(line, "service",
-              settings.client != NULL && !forms ? "write read" : "");
+              settings.client != NULL && !forms ? clients_calls() : "");
     sim_json_put_bool(line, "stale_reads",
                       !forms && cJSON_IsTrue(settings_member(
                                     settings.client, "stale_reads")) != 0);

@@ -126,6 +126,14 @@ struct raftsim_service {
     int (*read)(void *server, const char *key, struct raftsim_reply *reply);
 };
 
+/* A service may also have these. Each answers as `write` does, and is called if
+ * the settings have "append": {} or "delete": {} in "client". */
+struct raftsim_changes {
+    /* Adds the value to the end of what the key has, if anything. */
+    int (*append)(void *server, const char *key, const char *value);
+    int (*remove)(void *server, const char *key);
+};
+
 /* The value is looked for in the bytes. If there are none, the key has none. */
 static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
                                  size_t size)
@@ -156,6 +164,7 @@ struct raftsim__work {
     struct raftsim_glue glue;
     char *line; /* It belongs to the thread that has this. */
     struct raftsim_service service;
+    struct raftsim_changes changes;
     int stream; /* It listens for clients, or leads to one. */
 };
 
@@ -242,15 +251,23 @@ static inline void *raftsim__listen(void *argument)
 }
 
 /* Carries out a client's line, and returns the answer. */
-static inline const char *raftsim__call(const struct raftsim_service *service,
+static inline const char *raftsim__call(const struct raftsim__work *work,
                                         char *line, struct raftsim_reply *reply)
 {
+    const struct raftsim_service *service = &work->service;
     int outcome = RAFTSIM_UNKNOWN;
     const char *ok = "ok\n";
     char *last = strrchr(line, ' ');
     if (strncmp(line, "write ", 6) == 0 && last > line + 6) {
         *last = '\0';
         outcome = service->write(service->server, line + 6, last + 1);
+    } else if (strncmp(line, "append ", 7) == 0 && last > line + 7 &&
+               work->changes.append != NULL) {
+        *last = '\0';
+        outcome = work->changes.append(service->server, line + 7, last + 1);
+    } else if (strncmp(line, "delete ", 7) == 0 &&
+               work->changes.remove != NULL) {
+        outcome = work->changes.remove(service->server, line + 7);
     } else if (strncmp(line, "read ", 5) == 0) {
         outcome = service->read(service->server, line + 5, reply);
         ok = reply->line != NULL ? reply->line : "missing\n";
@@ -268,7 +285,7 @@ static inline void *raftsim__answer(void *argument)
     FILE *in = fdopen(work->stream, "r");
     char *line = in != NULL ? raftsim__read_line(in) : NULL;
     if (line != NULL) {
-        const char *answer = raftsim__call(&work->service, line, &reply);
+        const char *answer = raftsim__call(work, line, &reply);
         send(work->stream, answer, strlen(answer), MSG_NOSIGNAL);
     }
     if (in != NULL) {
@@ -298,7 +315,8 @@ static inline void *raftsim__accept(void *argument)
  * lives. Returns 0, or -1 if no thread can be started. */
 static inline int raftsim_serve(struct raftsim_glue glue)
 {
-    struct raftsim__work work = {glue, NULL, {NULL, NULL, NULL}, -1};
+    struct raftsim__work work = {
+        glue, NULL, {NULL, NULL, NULL}, {NULL, NULL}, -1};
     return getenv("RAFTSIM_NODE") != NULL
                ? raftsim__start(raftsim__listen, &work)
                : 0;
@@ -306,9 +324,11 @@ static inline int raftsim_serve(struct raftsim_glue glue)
 
 /* Does the same for raftsim's clients. Call it when the server is ready for
  * them. Returns 0, or -1 if it cannot listen. */
-static inline int raftsim_serve_clients(struct raftsim_service service)
+static inline int raftsim_serve_clients_with(struct raftsim_service service,
+                                             struct raftsim_changes changes)
 {
-    struct raftsim__work work = {{NULL, NULL, NULL, NULL}, NULL, service, -1};
+    struct raftsim__work work = {
+        {NULL, NULL, NULL, NULL}, NULL, service, changes, -1};
     struct sockaddr_in own = raftsim__address(2);
     if (getenv("RAFTSIM_NODE") == NULL) {
         return 0;
@@ -319,6 +339,13 @@ static inline int raftsim_serve_clients(struct raftsim_service service)
         return -1;
     }
     return raftsim__start(raftsim__accept, &work);
+}
+
+/* Does that for a service that only writes and reads. */
+static inline int raftsim_serve_clients(struct raftsim_service service)
+{
+    struct raftsim_changes none = {NULL, NULL};
+    return raftsim_serve_clients_with(service, none);
 }
 
 #endif

@@ -11,8 +11,9 @@ struct protocol {
 
     /* What holds unless the settings say otherwise; NULL where they have to. */
     const char *port;
-    const char *write, *read, *refused;
+    const char *write, *read, *append, *remove, *refused;
     const char *write_ok, *read_ok;
+    const char *change_ok;  /* It is for appends and deletes, if it differs. */
     const char *missing[4]; /* Any of these counts, and NULL ends the list. */
 
     /* `line` is the member "request" of `request`, with its words filled in. */

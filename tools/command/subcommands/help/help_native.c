@@ -86,6 +86,14 @@ static const struct help_line keys[] = {
     {"client.read",
      "The request that reads, with `{key}` (default for Redis: `GET {key}`). "
      "The value may stand anywhere in the reply."},
+    {"client.append",
+     "A request that adds `{value}` to the end of what `{key}` has, if "
+     "anything. It shows a write that is applied twice. The reply to a read "
+     "then has to have each value once, in their order. For Redis, `{}` means "
+     "`APPEND {key} {value}`."},
+    {"client.delete",
+     "A request that removes `{key}`. It shows a snapshot that is merged into "
+     "the state. For Redis, `{}` means `DEL {key}`."},
     {"client.stale_reads",
      "`true` if a read may return an old value. Linearizability is then not "
      "checked. A read still fails with a value that was never written, and so "
@@ -242,6 +250,10 @@ static const struct help_line service[] = {
      "result. Answer with the line `ok`, `refused` if the write certainly has "
      "no effect, or `unknown`. Each request has a connection of its own, and "
      "several may wait at once."},
+    {"append KEY WORD", "With `client.append`: add the word to the end of what "
+                        "the key has, and answer as for a write."},
+    {"delete KEY",
+     "With `client.delete`: remove the key, and answer as for a write."},
     {"read KEY",
      "Do the same for a read. Answer `ok TEXT`, where `TEXT` is anything that "
      "contains the word, `missing` if the key has no value, or `unknown`."},

@@ -36,6 +36,11 @@ static const struct help_line inputs[] = {
      "the input has the string `key`, and you answer in `results`."},
     {"write", "With a `service`: a client sets the string `key` to `value`, "
               "a string of hexadecimal digits."},
+    {"append",
+     "With `append` in `service`: a client adds `value` to the end of "
+     "what `key` has, or sets the key if it has nothing."},
+    {"delete", "With `delete` in `service`: a client removes `key`. Its entry "
+               "in a log has no command."},
     {"change",
      "With `members`: change to the object `members`. Unless `joint` is "
      "true, at most one voter differs. The input is repeated until the log "

@@ -54,9 +54,7 @@ static void put_operation(struct sim_json_writer *json,
     bool reads = request->kind == SIM_HISTORY_READ;
     sim_json_open_object(json, NULL);
     put_value(json, "client", operations, operation->client);
-    sim_json_put_text(json, "kind",
-                      request->appends ? "append"
-                                       : sim_history_kind_name(request->kind));
+    sim_json_put_text(json, "kind", sim_history_kind_name(request));
     put_value(json, "value", operations,
               reads ? operation->result.value : request->value);
     if (request->kind == SIM_HISTORY_COMPARE_AND_SET) {

@@ -222,7 +222,9 @@ static cJSON *step_of_operation(const cJSON *act, const cJSON *workload,
     cJSON_AddNumberToObject(what, "to", (double)number_of(begun, "node"));
     cJSON_AddStringToObject(what, "key", cJSON_GetStringValue(get(act, "key")));
     /* Without a value, it gets one of the workload's size. */
-    if (!is_read && get(workload, "value_bytes") == NULL) {
+    if (strcmp(operation, "append") == 0 || strcmp(operation, "delete") == 0) {
+        cJSON_AddStringToObject(what, "as", operation);
+    } else if (!is_read && get(workload, "value_bytes") == NULL) {
         cJSON_AddStringToObject(what, "value",
                                 value_name(number_of(act, "value")).text);
     }

@@ -207,7 +207,7 @@ static void begin(struct test *test)
     verdict->node = sim_strdup(test->request.node);
     arguments_add_all(&verdict->substituted, program_substituted(test->type));
     arguments_add_all(&verdict->set, &test->request.set);
-    verdict->scope = scope_of(test->type);
+    verdict->scope = scope_of_test(test->type);
     bool has_files = sim_traits_of(test->type).has_files;
     uint32_t features =
         test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);

@@ -148,6 +148,12 @@ static void list_gaps(struct arguments *gaps,
         if ((scope->untested & SCOPE_FRESH_READS) != 0) {
             arguments_add(gaps, "whether its reads are up to date");
         }
+        if ((scope->untested & SCOPE_APPENDS) != 0) {
+            arguments_add(gaps, "appends");
+        }
+        if ((scope->untested & SCOPE_DELETES) != 0) {
+            arguments_add(gaps, "deletes");
+        }
         add_gap(gaps,
                 scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
                 "feature", "features");

@@ -32,6 +32,16 @@ METHODS = {
 OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
             "compact": (0, "snapshot")}
 
+# A file may have a helper with one of these names, so the parameters have to match too.
+FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
+
+
+def calls_of(kind: type[Node]) -> list[str]:
+    calls = [name for name in ("write", "read") if defines(kind, name)]
+    return calls + [name for name, parameters in FURTHER_CALLS.items()
+                    if "read" in calls and inspect.isfunction(getattr(kind, name, None))
+                    and [*inspect.signature(getattr(kind, name)).parameters][1:] == parameters]
+
 
 def timeouts_us(kind: type[Node]) -> list[int]:
     timeouts: Any = getattr(kind, "election_timeout", None)
@@ -82,7 +92,7 @@ def declare(kind: Any) -> Json:
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases,
             "features": ["snapshots"] * defines(kind, "snapshot"),
-            "service": [name for name in ("write", "read") if defines(kind, name)],
+            "service": calls_of(kind),
             "offers": ["snapshots", "reads"], "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "shows_variables": True, "calls": True, "foresees": True,

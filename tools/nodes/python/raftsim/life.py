@@ -166,7 +166,7 @@ class Life:
             self.proposals.propose(event["command"])
         elif kind == "command":
             self.answer["rejected"] = 0
-        elif kind in ("write", "read", "snapshot"):
+        elif kind in ("write", "append", "delete", "read", "snapshot"):
             self.service.take(event)
         elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()

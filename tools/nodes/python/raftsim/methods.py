@@ -15,7 +15,7 @@ Ended = Callable[[Any, BaseException | None], None]
 
 # What has to work in a run without faults, if a method is not to be blamed.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
-         "compact": "snapshots"}
+         "append": "appends", "delete": "deletes", "compact": "snapshots"}
 
 # asyncio does not keep its tasks alive.
 tasks: set[Any] = set()

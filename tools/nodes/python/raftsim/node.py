@@ -20,6 +20,11 @@ class Node:
     """One server of the Raft. Each start of a node makes a new object, in a new process.
 
     Define election_timeout, start(), state(), entry(), and propose() or write().
+
+    Beside write() and read(), it may define append(self, key, value), which adds the
+    value to the end of what the key has, if anything, and delete(self, key). Both return
+    what write() returns. read() then returns all values of the key in their order, in
+    one text or in a list. Methods with other names for their parameters are not called.
     """
 
     # The Raft's shortest and longest election timeout, in seconds.

@@ -1,4 +1,4 @@
-"""Hands clients' writes and reads to write() and read(), and reports what they return.
+"""Hands clients' calls to the methods of the same names, and reports what they return.
 
 Only True, a value and "" are answers. Whatever might also be the sign of a failure is
 unknown, because a wrong answer would accuse the Raft.
@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from . import methods, problems
+from .declaration import calls_of
 from .node import Refused, defines
 from .observer import COMMAND, word_of
 from .pipe import Json
@@ -21,29 +22,32 @@ def failure(name: str, error: BaseException) -> Json:
             "reason": f"{name}() raised {problems.describe(error)}"}
 
 
-def result_of_write(returned: Any, error: BaseException | None) -> Json:
+def result_of_write(returned: Any, error: BaseException | None, name: str = "write") -> Json:
     if error is not None:
-        return failure("write", error)
+        return failure(name, error)
     if returned is True:
         return {"outcome": "ok"}
     if returned is not None and returned is not False:
-        problems.doubt("writes", f"write() returned {reprlib.repr(returned)}. Return "
-                       "True if that is the server's OK, and False otherwise.")
+        problems.doubt(methods.PARTS[name], f"{name}() returned {reprlib.repr(returned)}. "
+                       "Return True if that is the server's OK, and False otherwise.")
     return {"outcome": "unknown",
-            "reason": f"write() returned {reprlib.repr(returned)}, not True"}
+            "reason": f"{name}() returned {reprlib.repr(returned)}, not True"}
 
 
-def result_of_read(key: str, returned: Any, error: BaseException | None) -> Json:
+def result_of_read(key: str, returned: Any, error: BaseException | None,
+                   has_lists: bool = False) -> Json:
     if isinstance(error, KeyError) and error.args == (key,):
         return {"outcome": "ok"}
     if error is not None:
         return failure("read", error)
     text = returned.decode("latin-1") if isinstance(returned, bytes) else returned
+    if has_lists and isinstance(returned, list):
+        text = repr(returned) if returned else ""
     if isinstance(text, str) and not text:
         return {"outcome": "ok"}
     found = COMMAND.findall(text) if isinstance(text, str) else []
-    if len(found) == 1:
-        return {"outcome": "ok", "value": found[0]}
+    if len(found) == 1 or found and has_lists:
+        return {"outcome": "ok", "value": "".join(found)}
     problem = f"read() returned {reprlib.repr(returned)}"
     problems.doubt(
         "reads",
@@ -60,33 +64,36 @@ class Service:
     def __init__(self, proposals: Proposals) -> None:
         self.proposals, self.node = proposals, proposals.node
         self.results: list[Json] = []
+        self.has_lists = "append" in calls_of(type(self.node))
         self.is_compacting = False
         self.after_ok: Callable[[], None] = lambda: None
 
     def take(self, event: Json) -> None:
-        """Takes the input "write", "read" or "snapshot"."""
+        """Takes the input "snapshot", or a client's call."""
         name = event["input"]
         if name == "snapshot":
             self.compact()
         elif not methods.can_call(getattr(self.node, name)):
             self.add(event, {"outcome": "refused", "reason": methods.no_loop(name)})
-        elif name == "write":
+        elif name != "read":
             self.write(event)
         else:
             methods.call(self.node, name, (event["key"],), lambda *ending: self.add(
-                event, result_of_read(event["key"], *ending)))
+                event, result_of_read(event["key"], *ending, has_lists=self.has_lists)))
 
     def write(self, event: Json) -> None:
-        leads = self.proposals.observer.role == "leader"
+        name = event["input"]
+        value = [word_of(event["value"])] if "value" in event else []
+        leads = name == "write" and self.proposals.observer.role == "leader"
 
         def ended(returned: Any, error: BaseException | None) -> None:
-            self.add(event, result_of_write(returned, error))
+            self.add(event, result_of_write(returned, error, name))
             if leads:
                 self.proposals.count(error)
 
         if leads:
             self.proposals.check()
-        methods.call(self.node, "write", (event["key"], word_of(event["value"])), ended)
+        methods.call(self.node, name, (event["key"], *value), ended)
 
     def compact(self) -> None:
         def ended(_: Any, error: BaseException | None) -> None:

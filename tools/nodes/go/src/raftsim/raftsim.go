@@ -76,6 +76,12 @@ type Raft struct {
 	Put func(key, value string) error
 	Get func(key string) (string, error)
 
+	// Append and Delete, with the features "append" and "delete", need Get, and answer
+	// as Put does. Append adds the value directly to the end of what the key has, if
+	// anything. The entry of a Delete has an empty command.
+	Append func(key, value string) error
+	Delete func(key string) error
+
 	// Serve gets what another node gave to Call or Send. It returns the reply to
 	// a Call, or nil for none.
 	Serve func(from int, m *Message) *Message

@@ -7,7 +7,7 @@ import (
 	"raftsim/watch"
 )
 
-// ErrRefused is for Put, if the write can never take effect. raftsim checks that.
+// ErrRefused is for Put, Append and Delete, if the write can never take effect. raftsim checks that.
 var ErrRefused = errors.New("refused")
 
 // keyOfReads takes raftsim's own reads through the log, if there is only Put.
@@ -25,7 +25,7 @@ type result struct {
 // splitFeatures returns the features of the protocol, and the calls of the service.
 func splitFeatures(words []string) (features, service []string) {
 	for _, word := range words {
-		if call := map[string]string{"put": "write", "get": "read"}[word]; call != "" {
+		if call := map[string]string{"put": "write", "get": "read", "append": "append", "delete": "delete"}[word]; call != "" {
 			service = append(service, call)
 		} else {
 			features = append(features, word)
@@ -39,6 +39,9 @@ func (n *Node) checkService() {
 	if (r.Put != nil) != has(features, "put") || (r.Get != nil) != has(features, "get") {
 		Fail(`the functions Put and Get of the raftsim.Raft go with "put" and "get" in Options.Features`)
 	}
+	if (r.Append != nil) != has(features, "append") || (r.Delete != nil) != has(features, "delete") {
+		Fail(`the functions Append and Delete of the raftsim.Raft go with "append" and "delete" in Options.Features`)
+	}
 	if r.Propose == nil && r.Put != nil {
 		r.Propose = func(command string) bool {
 			return n.step.shown.state.Leads && !errors.Is(r.Put(keyOfReads, command), ErrRefused)
@@ -47,7 +50,14 @@ func (n *Node) checkService() {
 }
 
 func (n *Node) put(in *input) {
-	n.addResult(in, "Put", "", n.raft.Put(in.Key, in.Value))
+	switch in.Input {
+	case "append":
+		n.addResult(in, "Append", "", n.raft.Append(in.Key, in.Value))
+	case "delete":
+		n.addResult(in, "Delete", "", n.raft.Delete(in.Key))
+	default:
+		n.addResult(in, "Put", "", n.raft.Put(in.Key, in.Value))
+	}
 }
 
 func (n *Node) get(in *input) {

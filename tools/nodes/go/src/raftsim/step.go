@@ -235,7 +235,7 @@ func (n *Node) deliver(in *input) *bool {
 		if n.raft.Snapshot != nil {
 			go n.raft.Snapshot(in.Index, in.KeepFrom)
 		}
-	case "write":
+	case "write", "append", "delete":
 		go n.put(in)
 	case "read":
 		if n.raft.Get != nil {

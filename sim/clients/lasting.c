@@ -1,0 +1,107 @@
+/* Chooses the writes to a service whose effect no later write hides.
+ *
+ * Clients that overwrite a few keys heal a wrong state before they read it. So
+ * some writes go to a key of their own, "c2n7" for client 2, and some of those
+ * keys are deleted later. Others append to a list, "a3", which is never
+ * overwritten. The same shares of the reads go to those keys.
+ *
+ * The workload's ordinary keys are never deleted, because one delete without an
+ * answer would excuse a stale read of no value. */
+#include <inttypes.h>
+
+#include "sim/base/memory.h"
+#include "sim/clients/internal.h"
+#include "sim/clients/service.h"
+
+/* A list gets so many appends. That keeps reads small and the check quick. */
+#define LIST_LENGTH 12u
+
+static const uint8_t *bytes_of(const struct sim_history_contents *contents,
+                               uint64_t value, uint32_t *size)
+{
+    return sim_intern_bytes(((const struct client_contents *)contents)->values,
+                            value, size);
+}
+
+void sim_clients_offer(struct sim_clients *clients, bool appends, bool deletes)
+{
+    struct sim_workload *workload = &clients->workload;
+    clients->service_appends = appends;
+    clients->service_deletes = deletes;
+    workload->appends_ppm = appends ? workload->appends_ppm : 0;
+    workload->deletes_ppm = deletes ? workload->deletes_ppm : 0;
+    clients->has_lasting = appends || deletes || workload->once_ppm > 0;
+    if (appends) {
+        clients->contents =
+            (struct client_contents){{bytes_of}, clients->values};
+        sim_history_keep(clients->history, 0);
+        sim_history_set_contents(clients->history, &clients->contents.base);
+    }
+}
+
+bool sim_clients_leave_lasting_state(const struct sim_clients *clients)
+{
+    return clients->has_lasting;
+}
+
+struct sim_words clients__new_key(const struct sim_clients *clients,
+                                  struct client *client)
+{
+    client->writes_once = true;
+    return sim_words("c%" PRIu32 "n%" PRIu32,
+                     clients__number_of(clients, client), ++client->n_named);
+}
+
+void clients__keep_key(struct client *client, uint64_t key)
+{
+    client->own_keys = sim_grow(client->own_keys, &client->own_keys_capacity,
+                                client->n_own_keys + 1, sizeof key);
+    client->own_keys[client->n_own_keys++] = key;
+}
+
+static struct sim_words own_key(const struct sim_clients *clients,
+                                const struct client *client, size_t place)
+{
+    uint32_t size;
+    const uint8_t *key =
+        sim_clients_key(clients, client->own_keys[place], &size);
+    return sim_words("%.*s", (int)size, (const char *)key);
+}
+
+static bool draw(struct client *client, uint32_t ppm)
+{
+    return ppm > 0 && sim_prng_chance(&client->prng, ppm);
+}
+
+bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
+                           bool writes, struct sim_words *key)
+{
+    const struct sim_workload *workload = &clients->workload;
+    client->write_way = SIM_WRITE_SET;
+    client->writes_once = false;
+    if (draw(client, workload->appends_ppm)) {
+        clients->n_appends += writes;
+        uint64_t before = clients->n_appends > 0 ? clients->n_appends - 1 : 0;
+        client->write_way = SIM_WRITE_APPEND;
+        *key = sim_words("a%" PRIu64, before / LIST_LENGTH);
+        return true;
+    }
+    bool deletes = draw(client, workload->deletes_ppm);
+    if (!deletes && !draw(client, workload->once_ppm)) {
+        return false;
+    }
+    if (!writes && client->n_own_keys == 0) {
+        return false;
+    }
+    if (!writes) {
+        client->read_key = (client->read_key + 1) % client->n_own_keys;
+        *key = own_key(clients, client, client->read_key);
+    } else if (deletes && client->n_deleted < client->n_own_keys) {
+        /* The oldest key is the likeliest to be in every node's state. */
+        client->write_way = SIM_WRITE_DELETE;
+        *key = own_key(clients, client, client->n_deleted++);
+    } else {
+        *key = clients__new_key(clients, client);
+    }
+    return true;
+}

@@ -1,0 +1,28 @@
+/* Says what a read shows of a service's appends and deletes. */
+#ifndef SIM_CLIENTS_MISREAD_H
+#define SIM_CLIENTS_MISREAD_H
+
+#include "sim/clients/clients.h"
+
+enum sim_misread_kind {
+    SIM_MISREAD_NONE,      /* None of the others is certain. */
+    SIM_MISREAD_TWICE,     /* The value has an append twice. */
+    SIM_MISREAD_REFUSED,   /* It has an append that was refused. */
+    SIM_MISREAD_MISSING,   /* It lacks an append that was acknowledged. */
+    SIM_MISREAD_CAME_BACK, /* A delete had removed it. */
+};
+
+struct sim_misread {
+    enum sim_misread_kind kind;
+    uint64_t value; /* This value was appended or deleted. */
+    uint32_t write; /* This operation did that. */
+};
+
+/* Looks at an operation that has its answer. */
+struct sim_misread sim_misread_of(const struct sim_clients *clients,
+                                  const struct sim_history_operation *read);
+
+/* Returns whether a client has asked to append to the key. */
+bool sim_clients_is_list(const struct sim_clients *clients, uint64_t key);
+
+#endif
