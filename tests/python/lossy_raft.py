@@ -8,8 +8,8 @@ class ImageLags(Compacting):
 
     def compact(self):
         with self.lock:
-            self.image = {**self.values, **self.written(self.applied, max(self.applied,
-                                                                          self.commit - 1))}
+            last = max(self.applied, self.commit - 1)
+            self.image = {**self.values, **self.written(self.applied, last)}
             self.apply()
             self.log = Log(self.commit, self.term_at(self.commit), self.log[self.commit:])
             self.save()

@@ -50,3 +50,16 @@ class Reads(Table):
     def run_row(self, thing):
         result = service.result_of_read("k0", *ending(thing))
         return result["outcome"], result.get("value")
+
+
+class ReadsOfLists(Table):
+    ROWS = {
+        "a text": ("cmd0ax, cmd0bx", ("ok", "0a0b")),
+        "a value twice": (["cmd0ax", b"cmd0ax"], ("ok", "0a0a")),
+        "an empty list": ([], ("ok", None)),
+        "a list of errors": (["failed"], mistake("read() returned ['failed'].")),
+    }
+
+    def run_row(self, thing):
+        result = service.result_of_read("k0", *ending(thing), has_lists=True)
+        return result["outcome"], result.get("value")

@@ -38,9 +38,12 @@ FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 def calls_of(kind: type[Node]) -> list[str]:
     calls = [name for name in ("write", "read") if defines(kind, name)]
-    return calls + [name for name, parameters in FURTHER_CALLS.items()
-                    if "read" in calls and inspect.isfunction(getattr(kind, name, None))
-                    and [*inspect.signature(getattr(kind, name)).parameters][1:] == parameters]
+    for name, parameters in FURTHER_CALLS.items():
+        method = getattr(kind, name, None)
+        if ("read" in calls and inspect.isfunction(method)
+                and list(inspect.signature(method).parameters)[1:] == parameters):
+            calls.append(name)
+    return calls
 
 
 def timeouts_us(kind: type[Node]) -> list[int]:

@@ -22,14 +22,16 @@ def failure(name: str, error: BaseException) -> Json:
             "reason": f"{name}() raised {problems.describe(error)}"}
 
 
-def result_of_write(returned: Any, error: BaseException | None, name: str = "write") -> Json:
+def result_of_write(returned: Any, error: BaseException | None,
+                    name: str = "write") -> Json:
     if error is not None:
         return failure(name, error)
     if returned is True:
         return {"outcome": "ok"}
     if returned is not None and returned is not False:
-        problems.doubt(methods.PARTS[name], f"{name}() returned {reprlib.repr(returned)}. "
-                       "Return True if that is the server's OK, and False otherwise.")
+        problems.doubt(methods.PARTS[name],
+                       f"{name}() returned {reprlib.repr(returned)}. Return True if "
+                       "that is the server's OK, and False otherwise.")
     return {"outcome": "unknown",
             "reason": f"{name}() returned {reprlib.repr(returned)}, not True"}
 
