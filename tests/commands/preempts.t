@@ -56,9 +56,11 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ scenario '"nodes": 3, "host": {"preempts": true}, "workload": {"rate": "50/s"}, "snapshots": {"every": 3},
   >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "0s", "isolate": 3, "for": "200ms"}]' | sed 's/"1s"/"500ms"/' >late.json
   $ verdicts() { raftsim run late.json --seeds 1..8 "$@" | pick -o '[a-z_]* was violated|^8 of 8' | sort -u; }
-  $ verdicts --node './lab go-snapshot'
+  $ verdicts --node './lab go-snapshot' --failures found
   state_machine_safety was violated
   [1]
+  $ raftsim explain "$(ls found/*.json | sed -n 1p)" --node './lab go-snapshot' | unwrap | pick -o 'raftsim held a thread'
+  raftsim held a thread
   $ verdicts --node './lab go-snapshot' --set host.preempts=false
   8 of 8
   $ verdicts --node ./lab

@@ -60,6 +60,7 @@ func Begin() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
 		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
 		look(noStatement)
+		noteHold()
 	})
 }
 
@@ -67,7 +68,6 @@ func Begin() {
 func End() (list []byte) {
 	aside(func() {
 		known := []*Item{}
-		add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])})
 		for _, item := range append(withLogChanges(items), waits()...) {
 			if item.What != "" && item.Stack != nil {
 				known = append(known, item)
@@ -103,11 +103,14 @@ var hold struct {
 // Holds notes that the goroutine is held up, and returns its file and line, or "".
 func Holds() string {
 	hold.count = runtime.Callers(1, hold.calls[:])
+	aside(noteHold)
 	if stack := stackOf(hold.calls[:hold.count]); stack != nil {
 		return path.Base(stack[0].File) + ":" + strconv.Itoa(stack[0].Line)
 	}
 	return ""
 }
+
+func noteHold() { add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])}) }
 
 // ForgetHold says that the last hold is long over.
 func ForgetHold() { hold.count = 0 }
