@@ -220,6 +220,10 @@ void checker__take_request(struct sim_checker *checker,
     }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
         note_postponed(checker, seen);
+        if (checker->traits.has_threads) { /* SIM_NONE has those of all. */
+            postpone(&checker->changes[SIM_NONE], 0,
+                     seen->input->change.members);
+        }
     }
     if (checker->request == NULL ||
         !sim_observation_has(seen, SIM_OUTPUT_ACCEPTED)) {
@@ -339,6 +343,12 @@ bool checker__is_asked(struct sim_checker *checker, uint32_t id, uint64_t term,
     for (size_t i = 0; i < changes->n_postponed && !is_asked; i++) {
         is_asked =
             is_part_of(checker, &changes->postponed[i], term, before, next);
+    }
+    /* A request may wait in a thread or a queue while newer ones come, and may
+     * be relayed to a later leader. */
+    const struct checker_changes *all = &checker->changes[SIM_NONE];
+    for (size_t i = 0; i < all->n_postponed && !is_asked; i++) {
+        is_asked = is_part_of(checker, &all->postponed[i], 0, before, next);
     }
     if (is_asked) {
         return true;

@@ -182,7 +182,7 @@ struct sim_program {
     enum sim_storage storage;
     /* These are the traits of the same names in sim/node/traits.h. */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
-    bool claims_lead, claims_term;
+    bool claims_lead, claims_term, lacks_learners;
     bool makes_calls, has_scratch_files;
     bool serves_writes, serves_reads, has_stale_reads;
     bool serves_appends, serves_deletes;

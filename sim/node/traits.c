@@ -33,6 +33,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .has_scratch_files = program->has_scratch_files,
         .hides_messages = program->hides_messages,
         .hides_images = true,
+        .lacks_learners = program->lacks_learners || program->hides_role,
         .refuses_initial_logs = !program->takes_initial,
         .needs_old_logs = true,
         .orders_applies = true,

@@ -77,6 +77,9 @@ struct sim_traits {
     bool hides_messages;
     /* Its snapshots are in a format that the simulator cannot read. */
     bool hides_images;
+    /* It changes members, but has no learners. A new voter joins at once, and a
+     * node that would begin as a learner begins as a non-member. */
+    bool lacks_learners;
     /* It cannot be started from the logs of /initial. */
     bool refuses_initial_logs;
     /* It may name any log of the run as its own, so none can be freed. */

@@ -36,7 +36,9 @@ cluster__initial_members(const struct sim_scenario *scenario,
             sim_set_add(&members.voters, member->node);
             break;
         case SIM_AS_LEARNER:
-            sim_set_add(&members.learners, member->node);
+            if (!sim_traits_of(type).lacks_learners) {
+                sim_set_add(&members.learners, member->node);
+            }
             break;
         }
     }

@@ -56,6 +56,16 @@ class Declarations(Table):
         "snapshots": (node_class(snapshot=nothing), "features", ["snapshots"]),
         "compact() alone": (node_class(compact=nothing), "", mistake(
             "Mine lacks a method. Write 'def snapshot(self): return the index and term")),
+        "members": (node_class(features=("members", "learners"), change=lambda s, m: 0),
+                    "features", ["members"]),
+        "a helper named change()": (node_class(change=lambda self: 0), "features", []),
+        "other features": (node_class(features={"fast": 1}), "features", []),
+        "members without change()": (node_class(features="members"), "", mistake(
+            "Mine lacks a method. Write 'def change(self, wanted): make the leader")),
+        "an unknown feature": (node_class(features=["transfers"], transfer=nothing), "",
+                               mistake("Mine.features is ['transfers']. Give some of")),
+        "joint alone": (node_class(features=["joint"]), "", mistake(
+            "Mine.features has 'joint', which needs 'members' too.")),
         "an object": (node_class()(), "", mistake(
             "run() takes a class that is derived from raftsim.Node, and not an object: "
             "write 'raftsim.run(MyNode)'.")),

@@ -1,5 +1,5 @@
 # A Raft in C++ for the native kit, beside its settings.
-foreach settings : ['black_box.json', 'with_state.json']
+foreach settings : ['black_box.json', 'changing.json', 'with_state.json']
   configure_file(input: settings, output: settings, copy: true)
 endforeach
 
@@ -22,6 +22,13 @@ native_programs += native_server
 
 native_programs += executable('service', 'service.cc',
   objects: native_server.extract_objects('connection.cc', 'glue.cc', 'raft.cc', 'storage.cc'),
+  include_directories: top,
+  dependencies: dependency('threads'),
+  override_options: native_options,
+)
+
+native_programs += executable('changing', 'changing.cc',
+  objects: native_server.extract_objects('connection.cc', 'raft.cc', 'storage.cc'),
   include_directories: top,
   dependencies: dependency('threads'),
   override_options: native_options,

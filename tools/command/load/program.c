@@ -173,6 +173,9 @@ void program__take_input(struct program_node *node,
         sim_answers_accept(&node->answers, input->proposal.tag,
                            (struct sim_position){node->hard_state.term, 0});
     } else {
+        if (input->kind == SIM_INPUT_CHANGE) {
+            program__doubt_changes(node);
+        }
         program__put_input(node, input);
         ask(node, input);
         program__note_command(node, input);

@@ -22,6 +22,8 @@ const struct help_line program_declaration_keys[] = {
     {"features", "List of `pre_vote`, `check_quorum`, `snapshots`, `members`, "
                  "`joint`, `transfer`, `reads` and `leases`. The program gets "
                  "only the inputs and topics of those that it names."},
+    {"learners", "Boolean, with `members`: `false` if it has none. A new voter "
+                 "then joins at once, and no change has a learner."},
     {"service",
      "List of the calls that [its own service](#a-service-of-its-own) answers: "
      "`write`; with that, `read`; with both, `append` and `delete`."},
@@ -490,6 +492,9 @@ static void take_object(struct program *program, struct sim_json *json,
                         "it is below \"min_nodes\"");
     }
     type->features = read_flags(json, object, "features", features);
+    program->traits.lacks_learners =
+        program__member(json, object, "learners") != NULL &&
+        !program__boolean(json, object, "learners");
     if (program__member(json, object, "offers") != NULL) {
         program->not_offered = ~read_flags(json, object, "offers", features);
     }

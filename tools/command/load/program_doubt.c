@@ -42,6 +42,9 @@
 /* A wrong pattern of the leader has shown by the time of so many writes. */
 #define PROVING_WRITES 8u
 
+/* The operator asks for a change so often in five seconds. */
+#define PATIENCE_CHANGES 500u
+
 static const char *const part_names[PROGRAM_PARTS] = {
     [PROGRAM_PROPOSALS] = "commands",
     [PROGRAM_WRITES] = "writes",
@@ -60,6 +63,8 @@ static const char *const part_names[PROGRAM_PARTS] = {
 static bool has_worked_in_run(const struct program_node *node,
                               enum program_part part)
 {
+    uint32_t done = node->program->traits.hides_role ? node->served->done
+                                                     : node->program->done;
     switch (part) {
     case PROGRAM_PROPOSALS:
         return node->applies->inferred + node->applies->listed > 0 ||
@@ -80,7 +85,7 @@ static bool has_worked_in_run(const struct program_node *node,
     case PROGRAM_TRANSFER:
     case PROGRAM_ADD:
     case PROGRAM_REMOVE:
-        return (node->served->done >> (part - PROGRAM_SNAPSHOTS) & 1u) != 0;
+        return (done >> (part - PROGRAM_SNAPSHOTS) & 1u) != 0;
     case PROGRAM_PARTS:
         break;
     }
@@ -130,10 +135,11 @@ static uint32_t nodes_of_trial(const struct program *program, uint64_t wanted)
     return (uint32_t)(wanted > least ? wanted : least);
 }
 
-/* Returns whether the part is an order to a node that hides its state. */
+/* Returns whether the trial has to give an order that its scenario lacks. */
 static bool is_order(const struct program *program, enum program_part part)
 {
-    return part >= PROGRAM_SNAPSHOTS && program->traits.hides_role;
+    return part > PROGRAM_SNAPSHOTS ||
+           (part == PROGRAM_SNAPSHOTS && program->traits.hides_role);
 }
 
 /* Lets the trial give an order again and again. */
@@ -285,6 +291,22 @@ void program__doubt(struct program_node *node, enum program_part part,
         program__print_problem(program, problem);
     }
     program_child_abandon(&node->child);
+}
+
+/* A file that shows a change as an ordinary entry would make a correct Raft
+ * seem to count the wrong majority. So the trial comes before the first change.
+ */
+void program__doubt_changes(struct program_node *node)
+{
+    if (node->program->shows_variables &&
+        (!node->program->is_on_trial ||
+         ++node->n_changes_asked > PATIENCE_CHANGES)) {
+        program__doubt(node, PROGRAM_REMOVE,
+                       "the leader is asked again and again to remove a "
+                       "follower, but no entry in its log shows a change of "
+                       "the members. Pass the change on to the Raft, and show "
+                       "the members of such an entry.");
+    }
 }
 
 void program__take_doubt(struct program_node *node, struct sim_json *json)

@@ -223,9 +223,10 @@ struct program_node {
     /* These count its calls of each enum sim_write_way. */
     struct program_doubt failed_ways[SIM_WRITE_DELETE + 1];
     uint64_t n_done[SIM_WRITE_DELETE + 1];
-    uint64_t n_written;     /* It has answered so many writes with OK. */
-    struct sim_claim claim; /* It has said this in the current step. */
-    char status[160];       /* It last said this in place of that it leads. */
+    uint32_t n_changes_asked; /* It was asked for so many changes of members. */
+    uint64_t n_written;       /* It has answered so many writes with OK. */
+    struct sim_claim claim;   /* It has said this in the current step. */
+    char status[160];         /* It last said this in place of that it leads. */
     uint64_t unled_us; /* Writes have worked since then without any claim. */
 
     struct sim_kernel *kernel; /* It is NULL if the program makes no calls. */
@@ -420,6 +421,7 @@ void program__doubt(struct program_node *node, enum program_part part,
                     const char *problem);
 
 /* Does that for the "doubt" of an answer, if it has one. */
+void program__doubt_changes(struct program_node *node);
 void program__take_doubt(struct program_node *node, struct sim_json *json);
 
 /* Returns the word for a part in the protocol. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/load/program_internal.h"
 
@@ -89,6 +90,39 @@ void program__free_log(struct program_node *node)
     }
 }
 
+/* Returns the last configuration among the entries, or NULL. */
+static const struct sim_entry *last_members(const struct sim_entry *entries,
+                                            uint64_t count)
+{
+    while (count > 0 && entries[count - 1].kind != SIM_ENTRY_CONFIGURATION) {
+        count--;
+    }
+    return count > 0 ? &entries[count - 1] : NULL;
+}
+
+static struct sim_configuration members_of(const struct program_node *node,
+                                           const struct sim_entry *entry)
+{
+    struct sim_configuration members = node->first_members;
+    if (entry != NULL) {
+        program__read_members(entry->data, entry->size, &members);
+    }
+    return members;
+}
+
+/* Returns whether the node commits without any other. */
+static bool is_alone(const struct program_node *node)
+{
+    if (node->options.n_nodes == 1 || node->role != SIM_LEADER) {
+        return node->options.n_nodes == 1;
+    }
+    struct sim_configuration members =
+        members_of(node, last_members(node->log.entries, node->log.n_entries));
+    struct sim_set self = {{0}};
+    sim_set_add(&self, node->options.id);
+    return sim_configuration_is_quorum(&members, &self);
+}
+
 /* --- snapshots ------------------------------------------------------------ */
 
 const uint8_t *program__image_at(struct program_node *node, uint64_t index,
@@ -121,12 +155,10 @@ static struct sim_snapshot make_snapshot(struct program_node *node)
     size_t size = log->data != NULL ? strlen(log->data) : 0;
     uint8_t *meta = sim_answers_own(&node->answers,
                                     sim_calloc(PROGRAM_MEMBERS_SIZE + size, 1));
-    uint64_t i = log->snapshot.index;
-    while (i > 0 && log->entries[i - 1].kind != SIM_ENTRY_CONFIGURATION) {
-        i--;
-    }
-    if (i > 0) {
-        memcpy(meta, log->entries[i - 1].data, PROGRAM_MEMBERS_SIZE);
+    const struct sim_entry *members =
+        last_members(log->entries, log->snapshot.index);
+    if (members != NULL) {
+        memcpy(meta, members->data, PROGRAM_MEMBERS_SIZE);
     } else {
         program__write_members(&node->first_members, meta);
     }
@@ -259,6 +291,63 @@ static void keep_entries(struct program_change *change, uint64_t first,
     change->from = first > change->from ? first : change->from;
 }
 
+/* Returns the members at the end of the change, as far as that is read. */
+static struct sim_configuration members_so_far(const struct program_node *node)
+{
+    const struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
+    const struct sim_entry *last =
+        last_members(change->entries, change->n_entries);
+    struct sim_entry *installed =
+        last == NULL && program__installs(log)
+            ? node->logs.read(&node->logs, change->snapshot)
+            : NULL;
+    if (installed != NULL) {
+        last = last_members(installed, change->snapshot.index);
+    } else if (last == NULL) {
+        last = last_members(log->entries,
+                            sim_lesser(change->from - 1, log->n_entries));
+    }
+    struct sim_configuration members = members_of(node, last);
+    free(installed);
+    return members;
+}
+
+/* Reads an entry to append. It may name only the voter that comes or goes. */
+static struct sim_entry read_entry(const struct program_answer *answer,
+                                   const struct sim_json_value *item)
+{
+    struct program_node *node = answer->node;
+    struct sim_entry entry = program__entry(answer, item);
+    if (entry.kind != SIM_ENTRY_INTERNAL ||
+        (node->base.type->features & SIM_FEATURE_MEMBERS) == 0) {
+        return entry;
+    }
+    uint32_t n = node->options.n_nodes;
+    struct sim_json *json = answer->json;
+    uint32_t added = program__node(json, program__member(json, item, "add"), n);
+    uint32_t removed =
+        program__node(json, program__member(json, item, "remove"), n);
+    if ((added == SIM_NONE && removed == SIM_NONE) || json->n_problems > 0) {
+        return entry;
+    }
+    struct sim_configuration members = members_so_far(node);
+    if (added != SIM_NONE) {
+        sim_set_add(&members.voters, added);
+        sim_set_remove(&members.learners, added);
+    }
+    if (removed != SIM_NONE) {
+        sim_set_remove(&members.voters, removed);
+        sim_set_remove(&members.learners, removed);
+    }
+    uint8_t *bytes =
+        sim_answers_own(&node->answers, sim_calloc(PROGRAM_MEMBERS_SIZE, 1));
+    program__write_members(&members, bytes);
+    return (struct sim_entry){.kind = SIM_ENTRY_CONFIGURATION,
+                              .data = bytes,
+                              .size = PROGRAM_MEMBERS_SIZE};
+}
+
 bool program__read_change(const struct program_answer *answer)
 {
     struct program_log *log = &answer->node->log;
@@ -301,7 +390,7 @@ bool program__read_change(const struct program_answer *answer)
     }
     PROGRAM_FOR_EACH(item, json, top, "append")
     {
-        struct sim_entry entry = program__entry(answer, item);
+        struct sim_entry entry = read_entry(answer, item);
         entry.term = program__number(json, item, "term");
         entry.data = sim_answers_copy(entry.data, entry.size);
         change->entries =
@@ -347,6 +436,9 @@ void program__append(struct program_node *node, const struct sim_entry *entry)
 {
     sim_answers_append(&node->answers, entry);
     add(&node->log, entry);
+    if (entry->kind == SIM_ENTRY_CONFIGURATION) {
+        node->program->done |= 1u << SIM_ORDER_REMOVE;
+    }
 }
 
 /* Truncates and appends, but keeps the entries that the snapshot covers. */
@@ -382,10 +474,10 @@ void program__take_change(const struct program_answer *answer)
     const struct sim_position end = change->snapshot;
     /* A single node can append, commit and drop an entry within one step, so
      * that its variables never show the entry. */
-    while (node->program->shows_variables && node->options.n_nodes == 1 &&
+    while (node->program->shows_variables &&
            answer->input->kind != SIM_INPUT_START &&
            end.index > log->n_entries &&
-           end.index - log->n_entries < PROGRAM_MAX_SKIPPED) {
+           end.index - log->n_entries < PROGRAM_MAX_SKIPPED && is_alone(node)) {
         program__append(node, &(struct sim_entry){.term = end.term,
                                                   .kind = SIM_ENTRY_INTERNAL});
     }

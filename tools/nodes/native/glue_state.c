@@ -103,6 +103,57 @@ void log_append(struct log *log, struct entry entry)
     log->entries[log->count++] = entry;
 }
 
+/* Reads "1,2,4" or "-". Returns false if that is not a list of nodes. */
+static bool read_nodes(const char **at, uint32_t *set)
+{
+    uint64_t node = 0;
+    *at += strspn(*at, " ");
+    if (**at == '-' || **at == '\0' || **at == '\r') {
+        *at += **at == '-';
+        return true;
+    }
+    do {
+        if (!read_number(at, &node) || node == 0 || node > life.nodes) {
+            return false;
+        }
+        *set |= 1u << node;
+    } while (**at == ',' && *++*at != '\0');
+    return true;
+}
+
+/* Reads the text of an entry, if it is a change of the members. */
+static void read_members(const char *line, const char *at, uint32_t *sets)
+{
+    static const struct {
+        const char *word;
+        enum entry_set first, last;
+    } forms[] = {{" @members ", VOTERS, OLD_VOTERS},
+                 {" @add ", ADDED, ADDED},
+                 {" @remove ", REMOVED, REMOVED}};
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        if (strncmp(at, forms[i].word, strlen(forms[i].word)) != 0) {
+            continue;
+        }
+        if (!settings_has_feature("members")) {
+            kit_fail("the glue shows a change of the members. Add "
+                     "\"features\": [\"members\"].");
+        }
+        bool is_good = true;
+        at += strlen(forms[i].word);
+        for (unsigned set = forms[i].first; set <= forms[i].last; set++) {
+            is_good = is_good && read_nodes(&at, &sets[set]);
+        }
+        uint32_t first = sets[forms[i].first];
+        if (!is_good || first == 0 || at[strspn(at, " \r")] != '\0' ||
+            (forms[i].first != VOTERS && (first & (first - 1)) != 0)) {
+            refuse("remove", line,
+                   "A change should be as \"@members 1,2,4\", \"@add 4\" or "
+                   "\"@remove 4\". Nodes count from 1.");
+        }
+        return;
+    }
+}
+
 /* Returns false if the entry does not follow the last one. */
 static bool read_entry(const char *line, struct log *log)
 {
@@ -121,6 +172,9 @@ static bool read_entry(const char *line, struct log *log)
     }
     const char *digits = glue_find_command(at, &size);
     entry.command = digits != NULL ? strndup(digits, size) : NULL;
+    if (digits == NULL) {
+        read_members(line, at, entry.sets);
+    }
     log_append(log, entry);
     return true;
 }

@@ -11,9 +11,13 @@ struct glue_state {
     uint64_t term, vote, commit;
 };
 
+/* An entry that changes the members has some of these sets of nodes. */
+enum entry_set { VOTERS, LEARNERS, OLD_VOTERS, ADDED, REMOVED, ENTRY_SETS };
+
 struct entry {
     uint64_t term;
-    char *command; /* It has hexadecimal digits, or is NULL. */
+    uint32_t sets[ENTRY_SETS]; /* Each node in one has the bit 1 << node. */
+    char *command;             /* It has hexadecimal digits, or is NULL. */
 };
 
 struct log {

@@ -143,6 +143,12 @@ static void put_words(struct sim_json_writer *line, const char *name,
     sim_json_close_list(line);
 }
 
+/* Returns the word and a space if the file has that feature, or else "". */
+static const char *feature(const char *word)
+{
+    return settings_has_feature(word) ? sim_format("%s ", word) : "";
+}
+
 static void declare(struct sim_json_writer *line)
 {
     bool forms = settings.formed_into != NULL;
@@ -164,13 +170,18 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
     put_words(line, "assumes",
-              settings.has_leases ? "ticks late_messages steady_clocks"
-                                  : "ticks late_messages");
-    put_words(line, "offers", "snapshots reads");
+              sim_words("%sticks late_messages%s", feature("members_at_commit"),
+                        settings.has_leases ? " steady_clocks" : "")
+                  .text);
+    put_words(line, "offers", "snapshots reads members joint transfer");
     put_words(line, "features",
-              settings.has_snapshots && settings.shows_state
-                  ? "snapshots"
+              settings.shows_state
+                  ? sim_words("%s%s%s%s", feature("members"), feature("joint"),
+                              feature("transfer"),
+                              settings.has_snapshots ? "snapshots" : "")
+                        .text
                   : admin_features());
+    sim_json_put_bool(line, "learners", settings_has_feature("learners"));
     put_words(line, "service",
               settings.client != NULL && !forms ? clients_calls() : "");
     sim_json_put_bool(line, "stale_reads",

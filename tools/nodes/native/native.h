@@ -102,6 +102,57 @@ static inline void raftsim_entry(struct raftsim_view *view, uint64_t index,
     fputc('\n', view->out);
 }
 
+/* Each of these sets has the bit 1u << node for each of its nodes. */
+struct raftsim_members {
+    uint32_t voters, learners;
+    uint32_t old_voters; /* in joint consensus */
+};
+
+/* These are for the "features" of the JSON file, and raftsim_serve_with(). Each
+ * goes to the leader, has its own thread, and may block or refuse. */
+struct raftsim_orders {
+    /* Makes one step towards these members. Without the feature "joint", at
+     * most one voter differs. The call is repeated until the log has them, so
+     * the Raft has to refuse a change that is too early. */
+    void (*change)(void *raft, struct raftsim_members wanted);
+
+    /* Transfers the leadership to another voter, or to any if `to` is 0. */
+    void (*transfer)(void *raft, int to);
+};
+
+static inline void raftsim__put_nodes(FILE *out, uint32_t set)
+{
+    const char *before = " ";
+    for (unsigned node = 0; node < 32; node++) {
+        if ((set >> node & 1u) != 0) {
+            fprintf(out, "%s%u", before, node);
+            before = ",";
+        }
+    }
+    fputs(set == 0 ? " -" : "", out);
+}
+
+/* In place of raftsim_entry(), this shows an entry with a configuration. */
+static inline void raftsim_members_entry(struct raftsim_view *view,
+                                         uint64_t index, uint64_t term,
+                                         struct raftsim_members members)
+{
+    fprintf(view->out, "%" PRIu64 " %" PRIu64 " @members", index, term);
+    raftsim__put_nodes(view->out, members.voters);
+    raftsim__put_nodes(view->out, members.learners);
+    raftsim__put_nodes(view->out, members.old_voters);
+    fputc('\n', view->out);
+}
+
+/* This shows an entry that only adds one voter, or else removes one member. */
+static inline void raftsim_change_entry(struct raftsim_view *view,
+                                        uint64_t index, uint64_t term, int node,
+                                        int adds)
+{
+    fprintf(view->out, "%" PRIu64 " %" PRIu64 " @%s %d\n", index, term,
+            adds != 0 ? "add" : "remove", node);
+}
+
 enum raftsim_outcome {
     RAFTSIM_UNKNOWN, /* A write may still take effect. */
     RAFTSIM_OK,
@@ -158,7 +209,7 @@ static inline void raftsim_value(struct raftsim_reply *reply, const void *bytes,
     memcpy(reply->line + 3 + size, "\n", sizeof "\n");
 }
 
-/* The rest of this file up to raftsim_serve() is not for callers. */
+/* The rest of this file up to raftsim_serve_with() is not for callers. */
 
 struct raftsim__work {
     struct raftsim_glue glue;
@@ -166,6 +217,7 @@ struct raftsim__work {
     struct raftsim_service service;
     struct raftsim_changes changes;
     int stream; /* It listens for clients, or leads to one. */
+    struct raftsim_orders orders;
 };
 
 static inline int raftsim__start(void *(*function)(void *),
@@ -182,6 +234,17 @@ static inline int raftsim__start(void *(*function)(void *),
     return 0;
 }
 
+/* Reads " 1,2,4" or " -", and moves on. */
+static inline uint32_t raftsim__read_nodes(char **at)
+{
+    uint32_t set = 0;
+    do {
+        set |= 1u << (strtoul(*at + 1, at, 10) & 31);
+    } while (**at == ',');
+    *at += **at == '-' ? 1 : 0;
+    return set & ~1u;
+}
+
 static inline void *raftsim__carry_out(void *argument)
 {
     struct raftsim__work *work = (struct raftsim__work *)argument;
@@ -190,6 +253,17 @@ static inline void *raftsim__carry_out(void *argument)
     } else if (strcmp(work->line, "compact") == 0 &&
                work->glue.compact != NULL) {
         work->glue.compact(work->glue.raft);
+    } else if (strncmp(work->line, "change ", 7) == 0 &&
+               work->orders.change != NULL) {
+        struct raftsim_members wanted = {0, 0, 0};
+        char *at = work->line + 6;
+        wanted.voters = raftsim__read_nodes(&at);
+        wanted.learners = raftsim__read_nodes(&at);
+        work->orders.change(work->glue.raft, wanted);
+    } else if (strncmp(work->line, "transfer ", 9) == 0 &&
+               work->orders.transfer != NULL) {
+        work->orders.transfer(work->glue.raft,
+                              (int)strtol(work->line + 9, NULL, 10));
     }
     free(work->line);
     free(work);
@@ -313,13 +387,23 @@ static inline void *raftsim__accept(void *argument)
 
 /* Under raftsim, starts a thread that serves the kit for as long as the process
  * lives. Returns 0, or -1 if no thread can be started. */
-static inline int raftsim_serve(struct raftsim_glue glue)
+static inline int raftsim_serve_with(struct raftsim_glue glue,
+                                     struct raftsim_orders orders)
 {
-    struct raftsim__work work = {
-        glue, NULL, {NULL, NULL, NULL}, {NULL, NULL}, -1};
+    struct raftsim__work work;
+    memset(&work, 0, sizeof work);
+    work.glue = glue;
+    work.orders = orders;
     return getenv("RAFTSIM_NODE") != NULL
                ? raftsim__start(raftsim__listen, &work)
                : 0;
+}
+
+/* Does the same for a Raft without changes of members and transfers. */
+static inline int raftsim_serve(struct raftsim_glue glue)
+{
+    struct raftsim_orders none = {NULL, NULL};
+    return raftsim_serve_with(glue, none);
 }
 
 /* Does the same for raftsim's clients. Call it when the server is ready for
@@ -327,9 +411,11 @@ static inline int raftsim_serve(struct raftsim_glue glue)
 static inline int raftsim_serve_clients_with(struct raftsim_service service,
                                              struct raftsim_changes changes)
 {
-    struct raftsim__work work = {
-        {NULL, NULL, NULL, NULL}, NULL, service, changes, -1};
+    struct raftsim__work work;
     struct sockaddr_in own = raftsim__address(2);
+    memset(&work, 0, sizeof work);
+    work.service = service;
+    work.changes = changes;
     if (getenv("RAFTSIM_NODE") == NULL) {
         return 0;
     }

@@ -38,9 +38,11 @@ static uint64_t last_of(const struct log *log)
 
 static bool is_same(const struct entry *a, const struct entry *b)
 {
-    return a->term == b->term && (a->command == NULL || b->command == NULL
-                                      ? a->command == b->command
-                                      : strcmp(a->command, b->command) == 0);
+    return a->term == b->term &&
+           memcmp(a->sets, b->sets, sizeof a->sets) == 0 &&
+           (a->command == NULL || b->command == NULL
+                ? a->command == b->command
+                : strcmp(a->command, b->command) == 0);
 }
 
 /* Returns the first index at which the reported log is not the one seen. */
@@ -60,6 +62,32 @@ static bool has_moved(const struct log *seen)
 {
     return seen->snapshot != state.log.snapshot ||
            seen->snapshot_term != state.log.snapshot_term;
+}
+
+static void put_nodes(struct sim_json_writer *answer, const char *key,
+                      uint32_t set)
+{
+    for (uint32_t node = 1; node <= life.nodes; node++) {
+        if ((set >> node & 1u) != 0) {
+            sim_json_put_number(answer, key, node);
+        }
+    }
+}
+
+static void put_members(struct sim_json_writer *answer, const uint32_t *sets)
+{
+    static const char *const keys[] = {"voters", "learners", "old_voters"};
+    put_nodes(answer, "add", sets[ADDED]);
+    put_nodes(answer, "remove", sets[REMOVED]);
+    if (sets[VOTERS] != 0) {
+        sim_json_open_object(answer, "members");
+        for (unsigned set = VOTERS; set <= OLD_VOTERS; set++) {
+            sim_json_open_list(answer, keys[set]);
+            put_nodes(answer, NULL, sets[set]);
+            sim_json_close_list(answer);
+        }
+        sim_json_close_object(answer);
+    }
 }
 
 /* Adds the log's change to the answer, or all of it after a new snapshot. */
@@ -92,6 +120,7 @@ static void report_log(struct log *seen)
         struct entry *entry = &seen->entries[i];
         sim_json_open_object(answer, NULL);
         sim_json_put_number(answer, "term", entry->term);
+        put_members(answer, entry->sets);
         if (entry->command != NULL) {
             sim_json_put_text(answer, "command", entry->command);
             state.has_seen_command = true;

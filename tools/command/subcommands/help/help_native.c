@@ -41,6 +41,12 @@ static const struct help_line keys[] = {
      "configuration. These files are on each node's disk before its first "
      "start."},
     {"state", "`true` if the program has glue that shows its state."},
+    {"features",
+     "With `state`: a list of `members` and `transfer`, if the glue takes "
+     "those lines. Beside `members`, add `learners` and `joint` if the Raft "
+     "has them, and `members_at_commit` if a change takes effect only when it "
+     "is committed. Give the first members to the command as "
+     "`{members(,){node}}`. Any other node has to wait until it is added."},
     {"shows_vote", "`false` if the glue cannot show the vote."},
     {"snapshots", "`true` if the glue shows snapshots."},
     {"max_command_length",
@@ -207,7 +213,8 @@ static const struct help_line placeholders[] = {
      "`TEXT` once for each node, joined by the separator in the parentheses, "
      "as in `{all(,)127.0.0.1:{7000+node}}`."},
     {"{peers(,)TEXT}", "The same for each other node."},
-    {"{members(,)TEXT}", "For `admin.join`: the same for each current member."},
+    {"{members(,)TEXT}",
+     "The same for each first member; in `admin.join`, for each current one."},
     {"{generation}", "How often the node has been added again, as for the name "
                      "of a new data folder."},
     {"{key}", "In a client's request: the key."},
@@ -241,6 +248,15 @@ static const struct help_line glue[] = {
      "lines without waiting for the commit. With a `client`, this line does "
      "not come."},
     {"compact", "Take a snapshot, or ignore the line."},
+    {"change VOTERS LEARNERS",
+     "With the feature `members`: ask the leader for one step towards these "
+     "members, as in `change 1,2,4 -`, where `-` is none. The line is repeated "
+     "until the log has them. Show such an entry with the `TEXT` `@members "
+     "1,2,4`, perhaps followed by learners and old voters, or as `@add 4` or "
+     "`@remove 4`. In C, see `raftsim_serve_with()`."},
+    {"transfer NODE",
+     "With the feature `transfer`: ask the leader to transfer its leadership "
+     "to that node, or to any if that is 0."},
     {NULL, NULL},
 };
 

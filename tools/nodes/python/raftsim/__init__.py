@@ -7,9 +7,9 @@ locks, threads, sockets and files. What is built on those is Python's own code.
 
 from . import bytecode, environment
 from .life import run
-from .node import Node, Refused
+from .node import Add, Members, Node, Refused, Remove
 
-__all__ = ["Node", "Refused", "run"]
+__all__ = ["Add", "Members", "Node", "Refused", "Remove", "run"]
 
 bytecode.end_imports()
 environment.install()

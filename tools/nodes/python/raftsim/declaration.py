@@ -26,6 +26,8 @@ METHODS = {
     "read": "(self, key): return the value that the server answers",
     "snapshot": "(self): return the index and term of the entry before the log",
     "compact": "(self): take a snapshot",
+    "change": "(self, wanted): make the leader change the members to wanted.voters",
+    "transfer": "(self, to): make the leader transfer its leadership; 0 means any node",
 }
 
 # The optional methods: how many arguments each takes, and which other one it needs.
@@ -44,6 +46,29 @@ def calls_of(kind: type[Node]) -> list[str]:
                 and list(inspect.signature(method).parameters)[1:] == parameters):
             calls.append(name)
     return calls
+
+
+# Each word of Node.features needs this method, or this other word.
+FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
+            "joint": "members", "members_at_commit": "members"}
+
+
+def features_of(kind: type[Node]) -> list[str]:
+    """A class without change() and transfer() may use the name for something else."""
+    given: Any = kind.features
+    words = [given] if isinstance(given, str) else given
+    is_list = isinstance(words, (tuple, list, set, frozenset))
+    known = [word for word in FEATURES if is_list and word in words]
+    if not (known or defines(kind, "change") or defines(kind, "transfer")):
+        return []
+    if not is_list or any(word not in known for word in words):
+        problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "
+                         f"{', '.join(map(repr, FEATURES))}.")
+    for word in known:
+        if FEATURES[word] not in METHODS and FEATURES[word] not in known:
+            problems.mistake(f"{kind.__name__}.features has {word!r}, which needs "
+                             f"{FEATURES[word]!r} too.")
+    return known
 
 
 def timeouts_us(kind: type[Node]) -> list[int]:
@@ -70,7 +95,9 @@ def command_limit(kind: type[Node]) -> Json:
 
 def check_methods(kind: type[Node]) -> None:
     needed = ["start", "state", "entry"] + ["propose"] * (not defines(kind, "write"))
-    for name, (n_arguments, other) in OPTIONAL.items():
+    orders = [FEATURES[word] for word in features_of(kind) if FEATURES[word] in METHODS]
+    needed += orders
+    for name, (n_arguments, other) in (OPTIONAL | dict.fromkeys(orders, (1, ""))).items():
         if not defines(kind, name):
             continue
         needed += [other] if other else []
@@ -91,12 +118,17 @@ def declare(kind: Any) -> Json:
         problems.mistake("run() takes a class that is derived from raftsim.Node, and not "
                          "an object: write 'raftsim.run(MyNode)'.")
     check_methods(kind)
+    words = features_of(kind)
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
-            "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases,
-            "features": ["snapshots"] * defines(kind, "snapshot"),
+            "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases
+            + ["members_at_commit"] * ("members_at_commit" in words),
+            "features": ["snapshots"] * defines(kind, "snapshot")
+            + [word for word in words if word in ("members", "joint", "transfer")],
+            "learners": "learners" in words,
             "service": calls_of(kind),
-            "offers": ["snapshots", "reads"], "opaque_messages": True,
+            "offers": ["snapshots", "reads", "members", "joint", "transfer"],
+            "opaque_messages": True,
             "shows": ["role", "log", "commit"] + ["vote"] * kind.shows_vote,
             "shows_variables": True, "calls": True, "foresees": True,
             "watches": True, "debugs": True,

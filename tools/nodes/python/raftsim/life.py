@@ -13,11 +13,12 @@ from .addresses import addresses
 from .chance import entropy
 from .channels import traffic
 from .clock import wall
-from .declaration import declare, timeouts_us
+from .declaration import declare, features_of, timeouts_us
 from .machine import machine
 from .marks import marks
 from .node import Node
 from .observer import Observer
+from .orders import Orders, members_in
 from .patching import replace
 from .paths import paths
 from .pauses import Pauses
@@ -67,6 +68,9 @@ class Life:
         node.me, node.nodes = me, list(range(1, start["nodes"] + 1))
         node.peers = [other for other in node.nodes if other != me]
         node.first_start = start["life"] == 1
+        has_members = "members" in features_of(kind)
+        if has_members:
+            node.members = members_in(start)
         shortest_us, self.longest_us = timeouts_us(kind)
         self.quiet_us = min(shortest_us, self.longest_us - shortest_us) // QUIET_TICKS
         prints.Prints.node = me
@@ -80,6 +84,8 @@ class Life:
         if node.segment_size != Node.segment_size:
             machine.call("segment", node.segment_size)
         self.observer = Observer(node)
+        self.observer.has_members = has_members
+        self.orders = Orders(self.observer)
         self.proposals = Proposals(self.observer)
         self.service = Service(self.proposals)
         traffic.after_write = self.after_write
@@ -168,6 +174,8 @@ class Life:
             self.answer["rejected"] = 0
         elif kind in ("write", "append", "delete", "read", "snapshot"):
             self.service.take(event)
+        elif kind in ("change", "transfer"):
+            self.orders.take(event, self.answer)
         elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()
         if scheduler.spinning:

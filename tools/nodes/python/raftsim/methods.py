@@ -15,7 +15,8 @@ Ended = Callable[[Any, BaseException | None], None]
 
 # What has to work in a run without faults, if a method is not to be blamed.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
-         "append": "appends", "delete": "deletes", "compact": "snapshots"}
+         "append": "appends", "delete": "deletes", "compact": "snapshots",
+         "change": "remove", "transfer": "transfer"}
 
 # asyncio does not keep its tasks alive.
 tasks: set[Any] = set()
@@ -37,7 +38,7 @@ def may_be_mistake(error: BaseException) -> bool:
     return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
 
 
-def call(node: Any, name: str, arguments: tuple[str, ...], ended: Ended) -> None:
+def call(node: Any, name: str, arguments: tuple[Any, ...], ended: Ended) -> None:
     method = getattr(node, name)
 
     def end(result: Any, error: BaseException | None) -> None:

@@ -4,8 +4,8 @@ import gc
 import os
 import sys
 import types
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Collection, Iterable
+from typing import Any, NamedTuple
 
 from .addresses import Address
 from .busy import compile_file
@@ -14,6 +14,27 @@ from .problems import GLUE
 
 class Refused(Exception):
     """write() raises it if the write can never take effect. raftsim checks that."""
+
+
+class Members(NamedTuple):
+    """A configuration. The kit gives lists of node numbers. In what entry() returns, a
+    node may also have its name from node_id(), or its address."""
+
+    voters: Collection[Any]
+    learners: Collection[Any] = ()
+    old_voters: Collection[Any] = ()  # in joint consensus
+
+
+class Add(NamedTuple):
+    """entry() returns it for an entry that only names the node that becomes a voter."""
+
+    node: Any
+
+
+class Remove(NamedTuple):
+    """entry() returns it for an entry that only names the member that leaves."""
+
+    node: Any
 
 
 class Node:
@@ -52,6 +73,11 @@ class Node:
     # itself. 'raftsim test' then has the topic "corruption".
     detects_damage = False
 
+    # What else to test: "members" with change(), and "transfer" with transfer(). Beside
+    # "members", add "learners" and "joint" if the Raft has them, and "members_at_commit"
+    # if a change takes effect only when its entry is committed.
+    features: Collection[str] = ()
+
     # These exceptions only end their thread or task. Any other one is a finding.
     # (Exception,) gets past such a finding.
     tolerated: tuple[type[BaseException], ...] = (OSError, EOFError)
@@ -64,6 +90,7 @@ class Node:
     me: int
     nodes: list[int]
     peers: list[int]  # all but this one
+    members: Members  # with that feature: the cluster's first ones, at every start
     first_start: bool  # in this run: the disk is empty
 
     # The module of the script that run_script() runs.
@@ -80,7 +107,8 @@ class Node:
         raise NotImplementedError
 
     def entry(self, entry: Any) -> tuple[int, Any]:
-        """Returns the term of a log element, and anything that contains its command."""
+        """Returns the term of a log element, and anything that contains its command. For
+        a change of the members, the second value is a Members, an Add or a Remove."""
         raise NotImplementedError
 
     def propose(self, command: str) -> Any:
@@ -108,6 +136,19 @@ class Node:
     def compact(self) -> Any:
         """Takes a snapshot of what is applied. May do nothing, block, or be
         'async def'."""
+
+    def change(self, wanted: Members) -> Any:
+        """Asks this node, which leads, for one step towards these members. Without
+        "joint", at most one voter differs. False or an exception refuses. The call is
+        repeated until the log has the members, so the Raft has to refuse a change that
+        is too early. May block, or be 'async def'."""
+        raise NotImplementedError
+
+    def transfer(self, to: int) -> Any:
+        """Asks this node, which leads, to transfer its leadership to another voter, or
+        to any if `to` is 0. False or an exception refuses. May block, or be
+        'async def'."""
+        raise NotImplementedError
 
     def address(self, node: int) -> Address | list[Address]:
         """Returns the host and port on which a node listens, or a list of several. Any

@@ -7,11 +7,12 @@ import enum
 import functools
 import operator
 import re
+from collections.abc import Collection
 from typing import Any, NoReturn
 
 from . import problems
 from .addresses import addresses
-from .node import Node, defines
+from .node import Add, Members, Node, Remove, defines
 from .pipe import Json, pipe
 from .scheduler import scheduler
 
@@ -75,6 +76,7 @@ class Observer:
     def __init__(self, node: Node) -> None:
         self.node = node
         self.compacts = defines(type(node), "snapshot")
+        self.has_members = False  # whether the class has that feature
         self.routes = dict(addresses.routes)  # as address() has given them
         self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTES, 0)
         self.votes.update((str(node.node_id(other)), other) for other in node.nodes)
@@ -164,11 +166,45 @@ class Observer:
         self.shown.add(role)
         return role
 
+    def node_named(self, value: Any) -> int | None:
+        if self.votes.get(str(value)) is None:
+            self.votes = self.names_of_addresses() | self.votes
+        return self.votes.get(str(value))
+
+    def member_of(self, value: Any) -> int:
+        """A number is raftsim's own, unless node_id() gives numbers too."""
+        node = self.node_named(value)
+        if node is None and type(value) is int and value in self.node.nodes and (
+                type(self.node.node_id(value)) is not int):
+            node = value
+        if not node:
+            self.refuse_members(f"{value!r:.80} as a member, which names no node",
+                                "Define node_id(self, node) to return what your Raft "
+                                "calls node 1, 2, ...")
+        return node
+
+    def refuse_members(self, what: str, advice: str) -> NoReturn:
+        problems.doubt("remove", f"entry() returned {what}. {advice}")
+        problems.invalid(f"entry() returned {what}")
+
+    def members_of(self, change: Members | Add | Remove) -> Json:
+        if not self.has_members:
+            problems.mistake(f"entry() returned {change!r:.80}, so add 'members' to "
+                             f"{type(self.node).__name__}.features.")
+        if not isinstance(change, Members):
+            kind = "add" if isinstance(change, Add) else "remove"
+            return {kind: self.member_of(change.node)}
+        if not all(isinstance(nodes, Collection) and not isinstance(nodes, (str, bytes))
+                   for nodes in change) or not change.voters:
+            self.refuse_members(f"{change!r:.120}", "Give lists of nodes, with at least "
+                                "one voter, as in raftsim.Members([1, 2, 3]).")
+        return {"members": {key: sorted(map(self.member_of, nodes))
+                            for key, nodes in change._asdict().items()}}
+
     def vote_of(self, value: Any) -> int:
         vote = self.votes.get(str(value)) if self.node.shows_vote else 0
         if vote is None:
-            self.votes = self.names_of_addresses() | self.votes
-            vote = self.votes.get(str(value))
+            vote = self.node_named(value)
         if vote is None:
             self.refuse(
                 self.is_untried("vote"),
@@ -201,6 +237,8 @@ class Observer:
                 "If that is a placeholder, leave it out: log[1:]. If your first leader "
                 "has term 0, add 1 to the terms in state() and entry().")
         self.shown.add("entry")
+        if isinstance(content, (Members, Add, Remove)):
+            return {"term": term, **self.members_of(content)}
         command = command_in(content)
         if command is None:
             return {"term": term}
