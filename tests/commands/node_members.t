@@ -103,5 +103,5 @@ The Python kit and the native glue pass on changes of the members and transfers.
   /features: "joint" needs "members" too
   [2]
   $ mistake 's/"state": true/"client": {"protocol": "redis"}/'
-  /features needs "state". A black box has "admin".
+  /features needs "state". Without it, give "admin".
   [2]
