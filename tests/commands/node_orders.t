@@ -4,7 +4,7 @@ each order without a program; here real threads make them.
   $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then
   >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
   > fi
-  $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,store_raft,threaded_raft}.py .
+  $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,lossy_raft,store_raft,threaded_raft}.py .
   $ scenario '"nodes": 3, "workload": {"clients": 2, "rate": "30/s", "sessions": false},
   >   "snapshots": {"every": 5, "keep": 0}, "disk": {"fsync": {"uniform": ["1ms", "15ms"]}},
   >   "nemeses": [{"every": "450ms", "isolate": "leader", "for": "400ms"}],

@@ -326,7 +326,7 @@ After many right values, that is the server's defect.
   >     }
   >     return s.list(key), nil
   > }
-  > func (s *Server) add(key, value string) error { return s.put(key+"+", value) }
+  > func (s *Server) extend(key, value string) error { return s.put(key+"+", value) }
   > func (s *Server) remove(key string) error { return s.put(key, "") }
   > func (s *Server) list(key string) (all string) {
   >     for _, e := range s.log[:s.commit+1] {
@@ -351,7 +351,7 @@ After many right values, that is the server's defect.
 
 It may also append and delete.
 
-  $ sed -i 's/Get: s.get/&, Append: s.add, Delete: s.remove/; s/"get"/&, "append", "delete"/' store/raftsim.go
+  $ sed -i 's/Get: s.get/&, Append: s.extend, Delete: s.remove/; s/"get"/&, "append", "delete"/' store/raftsim.go
   $ raftsim build-go store -o go-store 2>&1 | without_build_notices
   $ node=./go-store run deposed.json --trace trace | pick -o '^AS EXP.*'; grep -q 'read v[0-9]*+v' trace && grep -q 'deleted the key' trace
   AS EXPECTED

@@ -176,7 +176,9 @@ Test(kv_command, decoding_refuses_other_operations_and_sizes)
         uint8_t value;
     } cases[] = {
         {"operation 0", &a_set, 0, 0},
-        {"operation 4", &a_set, 0, 4},
+        {"operation 6", &a_set, 0, 6},
+        {"a delete with a value", &a_set, 0, SIM_COMMAND_DELETE},
+        {"an append that expects", &a_swap, 0, SIM_COMMAND_APPEND},
         {"operation 257", &a_set, 1, 1},
         {"operation 2^24 + 1", &a_set, 3, 1},
         {"no key", &a_set, 16, 0},
@@ -228,16 +230,16 @@ Test(kv_command, decoding_adds_sizes_without_overflow)
 
 Test(kv_command, decoding_accepts_only_what_encoding_gives)
 {
-    uint32_t accepted[4] = {0};
-    for (uint64_t seed = 0; seed < 60000; seed++) {
+    uint32_t accepted[6] = {0};
+    for (uint64_t seed = 0; seed < 84000; seed++) {
         struct sim_prng prng = sim_prng_stream(seed, SIM_STREAM_CLIENT, 0, 0);
         uint8_t bytes[64] = {0};
         size_t size = (size_t)sim_prng_between(&prng, 28, 46);
-        bytes[0] = (uint8_t)sim_prng_below(&prng, 5);
+        bytes[0] = (uint8_t)sim_prng_below(&prng, 7);
         bytes[4] = (uint8_t)sim_prng_next(&prng);
         bytes[8] = (uint8_t)sim_prng_next(&prng);
         bytes[16] = (uint8_t)sim_prng_below(&prng, 6);
-        if (bytes[0] != SIM_COMMAND_GET) {
+        if (bytes[0] != SIM_COMMAND_GET && bytes[0] != SIM_COMMAND_DELETE) {
             bytes[20] = (uint8_t)sim_prng_below(&prng, 6);
         }
         bytes[24] = (uint8_t)sim_prng_below(&prng, 6);
@@ -246,11 +248,11 @@ Test(kv_command, decoding_accepts_only_what_encoding_gives)
         }
         bytes[28] = (uint8_t)(sim_prng_below(&prng, 8) == 0);
         if (decodes(bytes, size)) { /* compares the bytes */
-            cr_assert(bytes[0] >= 1 && bytes[0] <= 3);
+            cr_assert(bytes[0] >= 1 && bytes[0] <= 5);
             accepted[bytes[0]]++;
         }
     }
-    for (uint32_t op = 1; op <= 3; op++) {
+    for (uint32_t op = 1; op <= 5; op++) {
         cr_assert_gt(accepted[op], 100, "operation %u", op);
     }
 }

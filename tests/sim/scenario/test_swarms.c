@@ -15,6 +15,7 @@
 #define SPAN 10u
 
 #define BEYOND_RAFT "Raft does not survive it, so no node could pass."
+#define NO_SERVICE "raft/ has no service of its own."
 #define SCRIPTED "It is for scripts; a nemesis draws its moments."
 
 /* A path stands for the keys below it too; PATH=WORD for one word. A key that
@@ -38,6 +39,10 @@ static const struct excuse {
      "It is a topic of its own, or it would hide all else in most programs."},
     {"disk.fsync_keeps_names", "It matters only with loses_unsynced."},
     {"host.preempts", "raft/ has no threads."},
+    {"workload.once", NO_SERVICE},
+    {"workload.appends", NO_SERVICE},
+    {"workload.deletes", NO_SERVICE},
+    {"faults.propose.as", NO_SERVICE},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.crash=minority without leader",
