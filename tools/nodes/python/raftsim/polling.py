@@ -91,15 +91,12 @@ class Epoll:
         if self.closed:
             raise ValueError("I/O operation on closed epoll object")
 
-    def forget_closed(self) -> None:
-        for number in [number for number, interest in self.interests.items()
-                       if machine.readiness.get(number) is not interest.state]:
-            del self.interests[number]
-
     def control(self, file: Any, is_new: bool, mask: int | None) -> None:
         number = number_of(file) - FIRST
         self.check_open()
-        self.forget_closed()
+        interest = self.interests.get(number)
+        if interest is not None and machine.readiness.get(number) is not interest.state:
+            del self.interests[number]  # It was closed.
         if number < -FIRST:
             raise ValueError("file descriptor cannot be a negative integer (-1)")
         if number < 0:
