@@ -79,6 +79,7 @@ const struct test_topic test_topics[] = {
                    {.name = "snapshot-over-conflict", ON(5), WITH_STATE},
                    {.name = "installed-state",
                     .needs = SIM_FEATURE_SERVICE,
+                    .takes_a_seed = true,
                     ON(3),
                     EARLY}},
      .owns = {"snapshot_of_committed", "snapshot_equals_replay"}},

@@ -42,6 +42,8 @@ struct test_scenario {
     uint32_t min_nodes; /* It needs so many nodes; 0 means any number. */
     uint32_t max_nodes; /* It allows so many; 0 means any number. */
     bool is_once;       /* The floor has only seed 1, which draws 3 nodes. */
+    /* If it runs, its topic's first scenario has one seed less in the floor. */
+    bool takes_a_seed;
     enum test_rank rank;
     enum test_sight sight;
 };
