@@ -18,6 +18,9 @@
 #define LAST_TIMEOUTS 4u
 #define MAX_LAST_STEPS 512u
 
+/* Each watched step walks the stacks of all threads, and a leak has many. */
+#define LAST_STEPS_OF_LEAK 4u
+
 const char *sim_state_change_name(enum sim_state_change_kind kind)
 {
     static const char *const names[SIM_STATE_CHANGE_KINDS] = {
@@ -451,12 +454,15 @@ static void add_last_steps(const struct sim_recorder *rec,
                               : 0;
         span_us = own_us > span_us ? own_us : span_us;
     }
+    bool leaks = rec->check == SIM_CHECK_THREADS_LEAK ||
+                 rec->check == SIM_CHECK_DESCRIPTORS_LEAK;
+    uint32_t most = leaks ? LAST_STEPS_OF_LEAK : MAX_LAST_STEPS;
     blame->stuck_since_us = rec->time_us > span_us ? rec->time_us - span_us : 0;
     for (uint32_t node = 1; node <= rec->n; node++) {
         uint32_t latest = rec->latest[node];
         if (latest != REC_NONE && sim_rec_get(rec, latest)->kind != REC_CRASH) {
             uint64_t step =
-                step_before(rec, latest, MAX_LAST_STEPS, blame->stuck_since_us);
+                step_before(rec, latest, most, blame->stuck_since_us);
             blame->last_steps[node] = step > 0 ? step : 1;
         }
     }

@@ -14,7 +14,9 @@
 #define PILED_UP                                                               \
     100u /* A node with so many more than another gets a remark.               \
           */
-#define MAX_STEPS 200000u
+
+/* A longer watch could be taken for a run that hangs. */
+#define MAX_STEPS 50000u
 
 /* These are seconds of the program. A connect() gives up after 127. A timer
  * that is longer than the last of these is taken for a chore. */

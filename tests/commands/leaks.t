@@ -28,13 +28,12 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   are files or folders, such as journal
   AS EXPECTED
 
-## Threads that wait for ever are a leak
+## Threads that wait for ever are a leak, and their place is named (long)
 
-  $ piles threads
-  the program leaks
-  many threads
-  FAILED
-  [3]
+  $ PILES=threads raftsim explain down.json --node $PYTHONPATH/piling.py 2>&1 | unwrap |
+  >     pick -o 'the program leaks: it has [0-9]+ threads|like hundreds of others: [^ ]*piling.py'
+  the program leaks: it has * threads (glob)
+  like hundreds of others: *piling.py (glob)
 
 ## As many threads that wait for a long time are not (long)
 
@@ -42,6 +41,15 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   no leak was shown
   many threads
   AS EXPECTED
+
+## Goroutines are counted too (long)
+
+  $ command -v go >/dev/null || exit 80
+  $ mkdir mine; cp ../tests/nodes/go/go.mod ../tests/nodes/go/raft/*.go mine
+  $ sed -i 's/^\t\terr := s.transport.Call(peer, "Server.Append".*/&\nfor i := 0; err != nil \&\& i < 3; i++ { go func() { <-make(chan int) }() }/' mine/raft.go
+  $ raftsim explain down.json --node mine 2>&1 | unwrap | pick -o 'the program leaks: it has [0-9]+ threads|like hundreds of others'
+  the program leaks: it has * threads (glob)
+  like hundreds of others
 
 ## A server in C++ leaves the socket of each call that fails
 

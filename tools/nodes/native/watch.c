@@ -117,10 +117,16 @@ static void put_holder(struct sim_json_writer *answer,
     }
 }
 
+/* Of threads that leak, only so many and the last one are worth unwinding. */
+#define MAX_WAITS 128u
+
 static void put_waits(struct sim_json_writer *answer)
 {
     const struct thread *thread;
     for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
+        if (i >= MAX_WAITS && threads_at(i + 1) != NULL) {
+            continue;
+        }
         struct call_stack stack = stacks_of(thread);
         struct places places = stacks_places(&stack);
         const char *deed = deed_of(thread, &stack);

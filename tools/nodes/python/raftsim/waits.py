@@ -1,5 +1,6 @@
 """Says where the Raft's threads and coroutines wait."""
 
+import collections
 import gc
 import sys
 from collections.abc import Iterable
@@ -14,6 +15,9 @@ HOLDS_UP = Scheduler.block.__code__, Scheduler.end_step.__code__
 
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
 PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
+
+# So many threads at one place are pointed out, because they may be a leak.
+CROWD = 500
 
 
 def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
@@ -74,6 +78,10 @@ def of_threads() -> list[Json]:
                       "stack": stack_of(places_of(blocked[task]))})
         if lock is not None:
             items += holder_of(lock, task, blocked)
+    counts = collections.Counter(str(item["stack"]) for item in items)
+    for item in items:
+        if item["what"] == "wait" and counts[str(item["stack"])] >= CROWD:
+            item["text"] += ", like hundreds of others"
     return items
 
 

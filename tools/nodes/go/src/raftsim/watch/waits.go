@@ -8,6 +8,9 @@ import (
 
 const waitsForLock = "waits for a lock"
 
+// So many goroutines at one place are pointed out, because they may be a leak.
+const crowd = 500
+
 // A reason says what a goroutine does that is blocked in a function with such a name.
 type reason struct {
 	prefix, text string
@@ -62,7 +65,10 @@ func waits() (all []*Item) {
 			threads = append(threads, thread{id, isBlocked, lock, stack, reasonOf(callees)})
 		}
 	})
-	told := map[string]bool{}
+	told, counts := map[string]bool{}, map[string]int{}
+	for _, t := range threads {
+		counts[fmt.Sprint(t.text, t.stack)]++
+	}
 	for _, t := range threads {
 		key := fmt.Sprint(t.text, t.stack)
 		if !t.isBlocked || told[key] {
@@ -70,6 +76,9 @@ func waits() (all []*Item) {
 		}
 		told[key] = true
 		all = append(all, &Item{What: "wait", Value: t.value, Text: t.text, Stack: t.stack})
+		if counts[key] >= crowd {
+			all[len(all)-1].Text += ", like hundreds of others"
+		}
 		if t.text == waitsForLock {
 			all = append(all, holderOf(t, threads))
 		}
