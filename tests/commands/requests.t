@@ -1,0 +1,18 @@
+The fate of a write across changes of leader, on a service that relays writes and refuses some for good.
+
+  $ cp ../tests/python/{threaded_raft.py,store_raft.py,relaying.py} .
+  $ verdict() { # SCENARIO [DEFECT]
+  >   DEFECT=$2 raftsim run test/$1 --portable --node relaying.py | unnamed | pick '^(FAILED|AS EXPECTED)'
+  > }
+
+## A deposed leader refuses a write that the next one commits
+
+  $ verdict request-deposed; verdict request-deposed refuses_when_deposed
+
+## A node refuses a write whose entry it has lost, and another commits it
+
+  $ verdict request-truncated; verdict request-truncated refuses_when_replaced
+
+## A follower relays a write again, because the answer was lost
+
+  $ verdict request-relayed; verdict request-relayed relays_again
