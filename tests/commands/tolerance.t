@@ -13,7 +13,7 @@ builds the toy Raft in that way.
   > }
   $ needs_all='s/have > raft->settings.members \/ 2/have == raft->settings.members/'
 
-`found NODE` prints the first failure within the floor, which has at least 58 runs, and its topic.
+`found NODE` prints the first failure within the floor, which has at most 58 runs here, and its topic.
 
   $ found() {
   >   raftsim test --node "$1" --runs 58 --stop-after 1 --no-shrink -j 1 -qv 2>errors |

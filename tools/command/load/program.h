@@ -40,6 +40,8 @@ bool program_stays_alive(const struct sim_node_type *type);
 struct program_limits {
     uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
     uint64_t max_command_bytes;
+    /* These only save time, and stand in for a limit that is 0. */
+    uint64_t usual_commands, usual_value_bytes;
     /* This is the sum of its shortest and longest election timeout. */
     uint64_t timeouts_us;
 };
@@ -50,6 +52,10 @@ struct program_limits program_limits(const struct sim_node_type *type);
  * although its file states no limit. If so, prints the limit on stderr and
  * returns true: a failure then says nothing about its Raft. */
 bool program_print_unstated_limit(const struct sim_node_type *type);
+
+/* Tries whether the native kit stops at a command of this size, because the
+ * glue cuts it. A server that refuses it, or fails, does not count. */
+bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
 
 /* Returns the libraries that its build took in place of others, as it declares.
  * The list is empty for a type that is not a program. */

@@ -103,6 +103,9 @@ const struct help_line program_declaration_keys[] = {
     {"max_commands",
      "Number: roughly the most commands that a portable run sends."},
     {"max_value_bytes", "Number: the largest value in portable runs."},
+    {"usual_commands",
+     "Number: as `max_commands`, but the runs about size exceed it."},
+    {"usual_value_bytes", "Number: the same for `max_value_bytes`."},
     {"max_command_bytes",
      "Number, at least 5: in every run, a longer command or written value is "
      "replaced by a stand-in of this size."},
@@ -473,6 +476,9 @@ static void take_object(struct program *program, struct sim_json *json,
         .max_commands = program__number_or(json, object, "max_commands", 0),
         .max_value_bytes =
             program__number_or(json, object, "max_value_bytes", 0),
+        .usual_commands = program__number_or(json, object, "usual_commands", 0),
+        .usual_value_bytes =
+            program__number_or(json, object, "usual_value_bytes", 0),
         .max_command_bytes =
             program__number_or(json, object, "max_command_bytes", 0)};
     const struct sim_json_value *command_bytes =

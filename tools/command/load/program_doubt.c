@@ -22,8 +22,8 @@
 /* In a trial of lengths, this variable says how many bytes each command has. */
 #define BYTES_VARIABLE "RAFTSIM_TRIAL_BYTES"
 
-/* The longest command of a portable run of the native kit has this size, with
- * two values of 64 bytes. */
+/* The longest command of a usual portable run of the native kit has this size,
+ * with two values of 64 bytes. A server may refuse longer ones. */
 #define LONGEST_COMMAND_BYTES 168u
 
 /* A limit on the length counts only if it is the same with so many seeds. */
@@ -243,11 +243,26 @@ static unsigned length_of_word(uint32_t bytes)
     return 2 * bytes + (unsigned)strlen("cmdx");
 }
 
+static bool may_have_unstated_limit(const struct sim_node_type *type)
+{
+    const struct program *program = (const struct program *)type;
+    return program_is_type(type) && program->limits.max_command_bytes == 0 &&
+           launch_kind_of(program->word) == LAUNCH_NATIVE;
+}
+
+bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes)
+{
+    const struct program *program = (const struct program *)type;
+    return may_have_unstated_limit(type) &&
+           run_trial(program, PROGRAM_PROPOSALS,
+                     nodes_of_trial(program, program->limits.min_nodes), bytes,
+                     1) == EXIT_BAD_INPUT;
+}
+
 bool program_print_unstated_limit(const struct sim_node_type *type)
 {
     const struct program *program = (const struct program *)type;
-    if (!program_is_type(type) || program->limits.max_command_bytes > 0 ||
-        launch_kind_of(program->word) != LAUNCH_NATIVE) {
+    if (!may_have_unstated_limit(type)) {
         return false;
     }
     uint32_t bytes = find_limit(program);
@@ -275,7 +290,8 @@ void program__doubt(struct program_node *node, enum program_part part,
                                                    : node->options.n_nodes);
     bool is_in_run = node->served != NULL;
     if (sim_set_has(&program->proved_sizes[part], n_nodes) ||
-        (is_in_run && has_worked_in_run(node, part))) {
+        (is_in_run && has_worked_in_run(node, part)) ||
+        program__trial_bytes() > LONGEST_COMMAND_BYTES) {
         return;
     }
     int code = is_in_run && !program->is_on_trial

@@ -398,20 +398,32 @@ static void limit_nodes(cJSON *scenario, struct program_limits limits)
     }
 }
 
+/* Returns the limit that holds for a workload, or 0. */
+static uint64_t limit_of(cJSON *workload, uint64_t most, uint64_t usual)
+{
+    bool is_full_size = cJSON_IsTrue(json_member(workload, "full_size"));
+    return most > 0 || is_full_size ? most : usual;
+}
+
 void adapt_to_limits(cJSON *scenario, struct program_limits limits)
 {
     limit_nodes(scenario, limits);
-    if (limits.max_commands == 0 && limits.max_value_bytes == 0) {
+    if (limits.max_commands == 0 && limits.max_value_bytes == 0 &&
+        limits.usual_commands == 0 && limits.usual_value_bytes == 0) {
         return;
     }
     cJSON *workloads = object_at(scenario, "workload");
     FOR_EACH_DRAW(workload, workloads)
     {
-        if (limits.max_commands > 0) {
-            limit_rate(scenario, workload, limits.max_commands);
+        uint64_t commands =
+            limit_of(workload, limits.max_commands, limits.usual_commands);
+        uint64_t bytes = limit_of(workload, limits.max_value_bytes,
+                                  limits.usual_value_bytes);
+        if (commands > 0) {
+            limit_rate(scenario, workload, commands);
         }
-        if (limits.max_value_bytes > 0) {
-            limit_values(workload, limits.max_value_bytes);
+        if (bytes > 0) {
+            limit_values(workload, bytes);
         }
     }
 }

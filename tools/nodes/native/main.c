@@ -32,8 +32,8 @@
 #include "tools/nodes/native/step.h"
 
 /* Many short runs find more than a few long ones. */
-#define MAX_COMMANDS 200
-#define MAX_VALUE_BYTES 64
+#define USUAL_COMMANDS 200
+#define USUAL_VALUE_BYTES 64
 
 #define HAS_FSGSBASE 2u
 #define NAME_SIZE 32
@@ -193,8 +193,8 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_number(line, NULL, settings.timeouts_ms[0] * 1000);
     sim_json_put_number(line, NULL, settings.timeouts_ms[1] * 1000);
     sim_json_close_list(line);
-    sim_json_put_number(line, "max_commands", MAX_COMMANDS);
-    sim_json_put_number(line, "max_value_bytes", MAX_VALUE_BYTES);
+    sim_json_put_number(line, "usual_commands", USUAL_COMMANDS);
+    sim_json_put_number(line, "usual_value_bytes", USUAL_VALUE_BYTES);
     if (settings.max_command_bytes > 0) {
         sim_json_put_number(line, "max_command_bytes",
                             settings.max_command_bytes);

@@ -52,8 +52,9 @@ static const struct help_line keys[] = {
     {"max_command_length",
      "The length of the longest command or `{value}` that the server "
      "accepts, at least 14. Without this key, a test sends up to 340 "
-     "characters, and a scenario with values of over 64 bytes sends more. If "
-     "a test fails only because the server has such a limit, raftsim prints "
+     "characters, and 82,000 in `test/large-values`, which the server may "
+     "refuse. If a test fails only because the server has a lower limit, "
+     "raftsim prints "
      "the limit in place of the failure."},
     {"leases",
      "`true` if the server reads by lease. Tests then do not let the nodes' "

@@ -24,6 +24,7 @@ static bool suits_node(const struct test *test,
                                scope_tests_state(&test->verdict.scope)) &&
            (scenario->needs & test->verdict.lacks) == 0 &&
            (scenario->needs & TEST_OPT_INS & ~test->type->features) == 0 &&
+           !(scenario->has_large_values && test->verdict.cuts_commands) &&
            ((scenario->needs & SIM_FEATURE_SERVICE) == 0 ||
             sim_traits_of(test->type).serves_writes) &&
            (limits.max_nodes == 0 || scenario->min_nodes <= limits.max_nodes) &&

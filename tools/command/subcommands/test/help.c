@@ -118,14 +118,13 @@ static void add_scenario(struct sim_text *text, uint64_t place)
         return;
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
-    if (scenario.is_once) {
-        sim_text_put(text, " (once, on 3 nodes)");
-    } else if (test_floor_seeds(&scenario) == 1) {
-        sim_text_add(text, " (once, on %s)",
-                     sim_count(scenario.min_nodes, "node").text);
-    } else if (scenario.rank == TEST_DENSE) {
-        sim_text_add(text, " (%u seeds)",
-                     (unsigned)test_floor_seeds(&scenario));
+    if (test_floor_seeds(&scenario) != 3) {
+        sim_text_add(text, " (%s)",
+                     sim_count(test_floor_seeds(&scenario), "seed").text);
+    }
+    if (scenario.max_nodes > 0) {
+        sim_text_add(text, " (on %s)",
+                     sim_count(scenario.max_nodes, "node").text);
     } else if (scenario.min_nodes > 0) {
         sim_text_add(text, " (on %u nodes or more)",
                      (unsigned)scenario.min_nodes);

@@ -32,6 +32,8 @@ const struct field test_verdict_fields[] = {
     {"unchecked", FIELD_PROPERTIES, AT(unchecked)},
     {"election_timeout_us", FIELD_NUMBER, AT(election_timeout_us), FIELD_IF_SET,
      .misfit = test_other_node},
+    {"cuts_commands", FIELD_FLAG, AT(cuts_commands), FIELD_IF_SET,
+     .misfit = test_other_node},
     {"rules", FIELD_FLAG, AT(rules)},
     {"settings", FIELD_HASH, AT(settings), FIELD_REQUIRED,
      .misfit = "its test had other options (--runs, --start-from, --set, "

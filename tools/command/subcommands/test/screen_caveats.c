@@ -81,6 +81,12 @@ struct arguments test_caveats(const struct test_verdict *verdict)
     take_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
     take_caveat(&caveats, &text);
+    if (verdict->cuts_commands) {
+        arguments_add(&caveats,
+                      "Large values were not tested, because the glue cuts "
+                      "them. 'raftsim run test/large-values --portable' says "
+                      "more.");
+    }
     add_unchecked(&text, verdict);
     take_caveat(&caveats, &text);
     scope_add_rules_off(&text, &verdict->scope);
@@ -170,6 +176,9 @@ static void list_gaps(struct arguments *gaps,
                 "features");
         add_gap(gaps, count_bits(verdict->unchecked), "property", "properties");
         add_gap(gaps, scope_count_rules_off(scope, false), "rule", "rules");
+    }
+    if (verdict->cuts_commands) {
+        arguments_add(gaps, "large values");
     }
     if (topics == 1) {
         arguments_add(gaps, "the topic %s", name);

@@ -25,6 +25,7 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
             test_scenario_suits(&scenario,
                                 scope_tests_state(&verdict->scope)) &&
             (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
+            !(scenario.has_large_values && verdict->cuts_commands) &&
             !arguments_have(&verdict->left_out, scenario.name)) {
             runs += test_floor_seeds(&scenario);
         }

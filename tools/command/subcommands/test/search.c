@@ -46,24 +46,11 @@ struct floor {
     size_t n_taken;
 };
 
-/* Returns how many seeds of the scenario belong to this node's floor. */
-static uint32_t floor_seeds(const struct test *test, uint64_t place)
-{
-    struct test_scenario scenario = test_scenario_at(place);
-    uint32_t seeds = test_floor_seeds(&scenario);
-    for (uint32_t i = 1;
-         place % TEST_MAX_SCENARIOS == 0 && i < TEST_MAX_SCENARIOS; i++) {
-        seeds -= test_scenario_at(place + i).takes_a_seed &&
-                 test_can_run(test, place + i);
-    }
-    return seeds;
-}
-
 static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
                          uint32_t round)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t seeds = floor_seeds(test, place);
+    uint32_t seeds = test_floor_seeds(&scenario);
     uint32_t share = scenario.rank == TEST_DENSE ? DENSE_SEEDS : 1;
     for (uint32_t i = round * share;
          i < sim_lesser(seeds, (round + 1) * (uint64_t)share); i++) {
@@ -157,7 +144,7 @@ static void add_topics(const struct test *test, struct parts *parts, bool dense)
     for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
          place++) {
         struct test_scenario scenario = test_scenario_at(place);
-        uint32_t made = floor_seeds(test, place);
+        uint32_t made = test_floor_seeds(&scenario);
         struct part part = {{place, .name = scenario.name},
                             made + 1,
                             TEST_TOPIC_SEEDS - made,
@@ -310,6 +297,8 @@ bool test_search(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
     verdict->election_timeout_us = test_find_timeout_us(test);
+    verdict->cuts_commands =
+        program_cuts_commands(test->type, TEST_LARGE_VALUE_BYTES);
     if (!test_leave_out_misfits(test)) {
         return false;
     }

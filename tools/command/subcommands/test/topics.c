@@ -5,9 +5,11 @@
 #include "sim/faults/asks.h"
 
 #define MEMBERS SIM_FEATURE_MEMBERS
+#define SERVICE .needs = SIM_FEATURE_SERVICE
 #define DENSE .rank = TEST_DENSE
 #define EARLY .rank = TEST_EARLY
-#define ONCE .is_once = true
+#define ONCE .seeds = 1
+#define TWICE .seeds = 2
 #define WITH_STATE .sight = TEST_WITH_STATE
 #define BY_ANSWERS .sight = TEST_BY_ANSWERS
 #define ON(nodes) .min_nodes = (nodes), .max_nodes = (nodes)
@@ -23,32 +25,37 @@ const struct test_topic test_topics[] = {
                    {.name = "leader-down"},
                    {.name = "followers-down-long", ON(3)}}},
     {.name = "minority-cut-off",
-     .scenarios = {{.name = "followers-cut-off"},
+     .scenarios = {{.name = "followers-cut-off", ONCE},
                    {.name = "leader-cut-off"},
                    {.name = "silent-from-start", ONCE, WITH_STATE}}},
     {.name = "minority-slow",
-     .scenarios = {{.name = "followers-slow"}, {.name = "leader-slow"}}},
+     .scenarios = {{.name = "followers-slow", ONCE},
+                   {.name = "leader-slow", ONCE}}},
     {.name = "catch-up",
-     .scenarios = {{.name = "catch-up", WITH_STATE},
-                   {.name = "minority-changes"},
+     .scenarios = {{.name = "catch-up", ONCE, WITH_STATE},
+                   {.name = "minority-changes", TWICE},
                    {.name = "slow-install",
                     .needs = SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_PRE_VOTE |
                              SIM_FEATURE_CHECK_QUORUM}}},
     {.name = "elections",
-     .scenarios = {{.name = "elections"},
+     .scenarios = {{.name = "elections", TWICE},
                    {.name = "second-vote", ON(5), EARLY, WITH_STATE},
-                   {.name = "commands-while-deposed", ON(3), WITH_STATE}}},
+                   {.name = "commands-while-deposed", ON(3), WITH_STATE},
+                   {.name = "request-deposed", SERVICE, ON(3), EARLY}}},
     {.name = "replication",
-     .scenarios = {{.name = "replication"},
-                   {.name = "own-service", .needs = SIM_FEATURE_SERVICE, EARLY},
-                   {.name = "stale-entries", ON(3), EARLY, WITH_STATE}}},
+     .scenarios = {{.name = "replication", ONCE},
+                   {.name = "own-service", SERVICE, EARLY},
+                   {.name = "stale-entries", ON(3), EARLY, WITH_STATE},
+                   {.name = "request-relayed", SERVICE, ON(3), EARLY}}},
     {.name = "partitions",
      .scenarios = {{.name = "partitions"},
                    {.name = "leads-again", ON(5), EARLY, WITH_STATE},
                    {.name = "long-logs", ON(3), EARLY}}},
     {.name = "figure-8",
-     .scenarios = {{.name = "figure-8", ONCE, WITH_STATE},
-                   {.name = "figure-8-on-five", ON(5), EARLY, WITH_STATE}}},
+     .scenarios =
+         {{.name = "figure-8", ONCE, WITH_STATE},
+          {.name = "figure-8-on-five", ON(5), EARLY, WITH_STATE},
+          {.name = "request-truncated", SERVICE, ON(5), EARLY, WITH_STATE}}},
     {.name = "crashes",
      .scenarios = {{.name = "crashes"},
                    {.name = "absent-for-every-leader",
@@ -57,9 +64,9 @@ const struct test_topic test_topics[] = {
                     WITH_STATE},
                    {.name = "acknowledged", EARLY, BY_ANSWERS}}},
     {.name = "disks",
-     .scenarios = {{.name = "disks"},
+     .scenarios = {{.name = "disks", ONCE},
                    {.name = "files", .needs = SIM_FEATURE_FILES, EARLY}}},
-    {.name = "determinism", .twice = true},
+    {.name = "determinism", .scenarios = {{ONCE}}, .twice = true},
     {.name = "single-node",
      .scenarios = {{.name = "single-node", ON(1), EARLY}},
      .note = "This run has one node. A program that is not meant to run alone "
@@ -76,10 +83,10 @@ const struct test_topic test_topics[] = {
     {.name = "snapshots",
      .needs = SIM_FEATURE_SNAPSHOTS,
      .scenarios = {{.name = "snapshots"},
+                   {.name = "busy-snapshots", ON(3), TWICE, EARLY},
                    {.name = "snapshot-over-conflict", ON(5), WITH_STATE},
                    {.name = "installed-state",
                     .needs = SIM_FEATURE_SERVICE,
-                    .takes_a_seed = true,
                     ON(3),
                     EARLY}},
      .owns = {"snapshot_of_committed", "snapshot_equals_replay"}},
@@ -131,6 +138,11 @@ const struct test_topic test_topics[] = {
      .note = "This topic flips a bit in a file of one node. That node "
              "may end or repair itself, but must not vote or lead with less "
              "than it had stored."},
+    {.name = "size",
+     .scenarios = {{.name = "large-values", ON(3), .has_large_values = true},
+                   {.name = "crowd", ON(3)},
+                   {.name = "crowd-without-restarts", ON(3), BY_ANSWERS},
+                   {.name = "far-behind", .min_nodes = 3, ONCE}}},
     {.name = "follow-up"},
     {.name = "swarms"},
 };
@@ -173,10 +185,10 @@ uint32_t test_floor_seeds(const struct test_scenario *scenario)
 {
     bool is_fixed =
         scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
-    if (is_fixed || scenario->is_once) {
-        return 1;
+    if (scenario->seeds > 0) {
+        return scenario->seeds;
     }
-    return scenario->rank == TEST_DENSE ? 6 : 3;
+    return is_fixed ? 1 : scenario->rank == TEST_DENSE ? 6 : 3;
 }
 
 /* A swarm that draws much gains from more seeds, but a script gains little. A

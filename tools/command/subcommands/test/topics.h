@@ -6,13 +6,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define TEST_MAX_TOPICS 32u
+#define TEST_MAX_TOPICS 40u
 #define TEST_MAX_OWNED 4u
-#define TEST_MAX_SCENARIOS 3u /* One topic has at most so many. */
+#define TEST_MAX_SCENARIOS 4u /* One topic has at most so many. */
 
 /* A scenario that is not dense runs the seeds from 1 to this, if the budget
  * allows. */
 #define TEST_TOPIC_SEEDS 50u
+
+#define TEST_LARGE_VALUE_BYTES 40960u
 
 /* Which scenarios come first in a round of the floor. */
 enum test_rank {
@@ -32,18 +34,18 @@ enum test_sight {
     TEST_BY_ANSWERS, /* It is for nodes whose state is not tested. */
 };
 
-/* The shipped scenario test/NAME.json. The floor has its seeds 1 to 3, which
- * draw three sizes of cluster; 1 to 6 if it is dense; or seed 1 alone if it has
- * a fixed size. The floor must not grow, because scripts name its size in
- * --runs. So a new scenario takes the place of another one's seed. */
+/* The shipped scenario test/NAME.json. In most of them, the seeds 1 to 3 draw
+ * 3, 4 and 5 nodes. No node's floor may grow beyond that of a release, because
+ * scripts name its size in --runs. */
 struct test_scenario {
     const char *name;
     uint32_t needs;     /* It needs these SIM_FEATURE_... beyond its topic's. */
     uint32_t min_nodes; /* It needs so many nodes; 0 means any number. */
     uint32_t max_nodes; /* It allows so many; 0 means any number. */
-    bool is_once;       /* The floor has only seed 1, which draws 3 nodes. */
-    /* If it runs, its topic's first scenario has one seed less in the floor. */
-    bool takes_a_seed;
+    /* The floor has the seeds from 1 to this. The default is 1 for a fixed
+     * size, 6 for a dense scenario, and otherwise 3. */
+    uint32_t seeds;
+    bool has_large_values; /* They have TEST_LARGE_VALUE_BYTES. */
     enum test_rank rank;
     enum test_sight sight;
 };

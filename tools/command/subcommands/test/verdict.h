@@ -91,7 +91,8 @@ struct test_verdict {
     uint32_t unchecked; /* Each property that the node hides has a bit. */
     /* All times were scaled to this timeout, unless it is 0. */
     uint64_t election_timeout_us;
-    bool rules; /* A deviation fails the test. */
+    bool cuts_commands; /* Its glue cuts large values, so it gets none. */
+    bool rules;         /* A deviation fails the test. */
     /* This is a hash of the options that shards must share. */
     uint64_t settings;
     struct shards shards;

@@ -9,10 +9,9 @@ from . import problems
 from .node import Node, defines
 from .pipe import Json
 
-# Many short runs find more than a few long ones, and few Rafts that are written for
-# study are meant for large values.
-MAX_COMMANDS = 200
-MAX_VALUE_BYTES = 64
+# Many short runs find more than a few long ones. Only the runs about size exceed these.
+USUAL_COMMANDS = 200
+USUAL_VALUE_BYTES = 64
 
 # raftsim's shortest commands have five bytes, and a word has two digits for each.
 MIN_COMMAND_LENGTH = 14
@@ -135,6 +134,6 @@ def declare(kind: Any) -> Json:
             "storage": "files", "election_timeout_us": timeouts_us(kind),
             "min_nodes": kind.min_nodes, "stays_alive": True,
             "detects_damage": kind.detects_damage is True,
-            "max_commands": MAX_COMMANDS, "max_value_bytes": MAX_VALUE_BYTES,
+            "usual_commands": USUAL_COMMANDS, "usual_value_bytes": USUAL_VALUE_BYTES,
             **command_limit(kind),
             **({"max_nodes": kind.max_nodes} if kind.max_nodes else {})}

@@ -60,7 +60,7 @@ class Node:
     max_nodes: int | None = None
 
     # The most characters that the Raft takes in a command or a value, from 14. Without
-    # it, they have up to 340 in 'raftsim test'.
+    # it, they have up to 340 in 'raftsim test', and 82,000 in one scenario of it.
     max_command_length: int | None = None
 
     # False if state() cannot tell the vote, which is then not checked.

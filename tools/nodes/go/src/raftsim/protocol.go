@@ -139,19 +139,19 @@ func (o *Options) declaration() map[string]interface{} {
 	}
 	features, service := splitFeatures(o.Features)
 	declared := map[string]interface{}{
-		"features":        features,
-		"service":         service,
-		"assumes":         append([]string{"ticks", "late_messages"}, o.Assumes...),
-		"shows":           shows,
-		"stays_alive":     true,
-		"watches":         true,
-		"storage":         "files",
-		"calls":           o.Storage != "raftsim",
-		"scratch_files":   o.ScratchFiles,
-		"detects_damage":  o.DetectsDamage,
-		"takes_initial":   o.TakesInitial,
-		"max_commands":    usualCommands,
-		"max_value_bytes": usualValueBytes,
+		"features":          features,
+		"service":           service,
+		"assumes":           append([]string{"ticks", "late_messages"}, o.Assumes...),
+		"shows":             shows,
+		"stays_alive":       true,
+		"watches":           true,
+		"storage":           "files",
+		"calls":             o.Storage != "raftsim",
+		"scratch_files":     o.ScratchFiles,
+		"detects_damage":    o.DetectsDamage,
+		"takes_initial":     o.TakesInitial,
+		"usual_commands":    usualCommands,
+		"usual_value_bytes": usualValueBytes,
 	}
 	if o.MaxCommands != 0 {
 		declared["max_commands"] = o.MaxCommands

@@ -31,8 +31,8 @@ type Options struct {
 	MinNodes     int      // the smallest cluster that it supports
 
 	// Limits for the runs of 'raftsim test'.
-	MaxCommands      int // about so many in a run (default: 200)
-	MaxCommandLength int // digits of one, from 10 (default: 336)
+	MaxCommands      int // about so many in a run (default: 200, but 1,500 in a few)
+	MaxCommandLength int // digits of one, from 10 (default: 336, but 82,000 in a few)
 
 	// ScratchFiles keeps files off the simulated disk, so that each life begins
 	// without any. It is for a Raft that has another store, and logs to files.

@@ -1,0 +1,55 @@
+The topic `size`: large values, many waiting requests and a long lag.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ ln -s ../build/tests/nodes/native/{single,server} .
+  $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
+  $ verdict() { # SCENARIO SETTINGS DEFECT
+  >   sed '1a"environment": {"DEFECT": "'"$3"'"},' ../build/tests/nodes/native/$2.json >mine.json
+  >   raftsim run test/$1 --portable --node mine.json --set expect.progress_within=3s 2>&1 |
+  >     unnamed | pick '^(FAILED|AS EXPECTED)'
+  > }
+
+## Only a workload of full size exceeds a program's usual limits, and none exceeds those that it states
+
+  $ bytes() { # LIMIT WORKLOAD
+  >   sed 's/"stays_alive": True/&, "'$1'": 8/' ../tools/nodes/template.py >small.py
+  >   scenario '"workload": {"value_bytes": 100'"$2"'}' >s.json; rm -rf f
+  >   raftsim run s.json --portable --node 'python3 -S small.py' --failures f --set expect.elections_at_most=0 >/dev/null
+  >   pick -o '"value_bytes":\s*[0-9]+' <f/*.json | tr -d ' \t'
+  > }
+  $ bytes usual_value_bytes; bytes usual_value_bytes ', "full_size": true'; bytes max_value_bytes ', "full_size": true'
+  "value_bytes":8
+  "value_bytes":100
+  "value_bytes":8
+
+## A leader that hangs when it steps down with hundreds of waiting writes
+
+  $ verdict crowd with_state; verdict crowd with_state full_queue
+  $ verdict crowd-without-restarts black_box full_queue
+
+## A follower that is never sent what lies over a thousand entries back
+
+  $ verdict far-behind with_state; verdict far-behind with_state short_cache
+
+## A server may refuse large values
+
+  $ verdict large-values black_box page_buffer
+
+## A Raft that cannot read a long record again (long)
+
+  $ cp ../tests/python/threaded{,_raft}.py .
+  $ large() { raftsim run test/large-values --portable --node threaded.py | unnamed | pick '^(FAILED|AS EXPECTED)'; }
+  $ large
+  $ sed -i 's/for line in self.file:/for line in iter(lambda: self.file.readline(65536), b""):/' threaded_raft.py
+  $ large
+
+## Glue that cuts large values gets none, and the verdict says so
+
+  $ check() {
+  >   echo '{"command": "./single", "election_timeout_ms": [150, 300], "nodes": [1, 1], "state": true,
+  >     "addresses": ["127.0.0.1:7001"], "environment": {'"$1"'}}' >mine.json
+  >   raftsim test --node mine.json --runs 1 -qv 2>&1 | unwrap | grep -c 'Large values were not tested'
+  > }
+  $ check; check '"CUTS": "1000"'
+  0
+  1
