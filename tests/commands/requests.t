@@ -8,11 +8,20 @@ The fate of a write across changes of leader, on a service that relays writes an
 ## A deposed leader refuses a write that the next one commits
 
   $ verdict request-deposed; verdict request-deposed refuses_when_deposed
+  AS EXPECTED
+  FAILED: linearizability was violated
+  [1]
 
 ## A node refuses a write whose entry it has lost, and another commits it
 
   $ verdict request-truncated; verdict request-truncated refuses_when_replaced
+  AS EXPECTED
+  FAILED: linearizability was violated
+  [1]
 
 ## A follower relays a write again, because the answer was lost
 
   $ verdict request-relayed; verdict request-relayed relays_again
+  AS EXPECTED
+  FAILED: linearizability was violated
+  [1]

@@ -1,7 +1,7 @@
 The topic `size`: large values, many waiting requests and a long lag.
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
-  $ ln -s ../build/tests/nodes/native/{single,server} .
+  $ ln -s ../build/tests/nodes/native/server .
   $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes
   $ verdict() { # SCENARIO SETTINGS DEFECT
   >   sed '1a"environment": {"DEFECT": "'"$3"'"},' ../build/tests/nodes/native/$2.json >mine.json
@@ -25,31 +25,44 @@ The topic `size`: large values, many waiting requests and a long lag.
 ## A leader that hangs when it steps down with hundreds of waiting writes
 
   $ verdict crowd with_state; verdict crowd with_state full_queue
+  AS EXPECTED
+  FAILED: progress was violated
+  [1]
   $ verdict crowd-without-restarts black_box full_queue
+  FAILED: progress was violated
+  [1]
 
 ## A follower that is never sent what lies over a thousand entries back
 
   $ verdict far-behind with_state; verdict far-behind with_state short_cache
+  AS EXPECTED
+  FAILED: progress was violated
+  [1]
 
 ## A server may refuse large values
 
   $ verdict large-values black_box page_buffer
+  AS EXPECTED
 
 ## A Raft that cannot read a long record again (long)
 
   $ cp ../tests/python/threaded{,_raft}.py .
   $ large() { raftsim run test/large-values --portable --node threaded.py | unnamed | pick '^(FAILED|AS EXPECTED)'; }
   $ large
+  AS EXPECTED
   $ sed -i 's/for line in self.file:/for line in iter(lambda: self.file.readline(65536), b""):/' threaded_raft.py
   $ large
+  FAILED: committed_on_quorum was violated
+  [1]
 
 ## Glue that cuts large values gets none, and the verdict says so
 
   $ check() {
-  >   echo '{"command": "./single", "election_timeout_ms": [150, 300], "nodes": [1, 1], "state": true,
-  >     "addresses": ["127.0.0.1:7001"], "environment": {'"$1"'}}' >mine.json
-  >   raftsim test --node mine.json --runs 1 -qv 2>&1 | unwrap | grep -c 'Large values were not tested'
+  >   sed '1a"environment": {"DEFECT": "'"$1"'"},' ../build/tests/nodes/native/with_state.json >mine.json
+  >   raftsim test --node mine.json --runs 1 -qv 2>&1 | unwrap | pick -o 'Large values were not tested|UNDECIDED: 1 run'
   > }
-  $ check; check '"CUTS": "1000"'
-  0
-  1
+  $ check; check cuts_at_1000
+  UNDECIDED: 1 run
+  Large values were not tested
+  UNDECIDED: 1 run
+  [1]
