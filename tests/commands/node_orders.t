@@ -23,7 +23,7 @@ each order without a program; here real threads make them.
 
 ## A leader that takes a higher term and goes on leading is found
 
-  $ DEFECT=role_changed_later run any_order.py test/churn --portable --seed 3
+  $ DEFECT=role_changed_later run any_order.py test/churn --portable --set host.preempts=false --seed 3
   FAILED: election_safety was violated
   [1]
 
@@ -41,7 +41,7 @@ each order without a program; here real threads make them.
 
 ## A truncation that is saved before the entries that replace it is found
 
-  $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --seed 1
+  $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --set host.preempts=false --seed 1
   FAILED: committed_on_quorum was violated
   [1]
 

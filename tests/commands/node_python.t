@@ -168,7 +168,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
 ## A rule is checked without the messages
 
   $ changed 's/if reply\["ok"\] and self.term ==/if self.term ==/'
-  $ raftsim explain test/elections --seed 1 --node ./mine.py --json | pick -o '"rule":"[a-z_]*"' | uniq
+  $ raftsim explain test/elections --seed 1 --set host.preempts=false --node ./mine.py --json | pick -o '"rule":"[a-z_]*"' | uniq
   "rule":"majority_elects"
 
 ## The time of day does not go back at a restart, though a start skips its sleeps
@@ -191,7 +191,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   $ finds forgotten_vote crashes
   FAILED: durable_before_acknowledged was violated (--node ../tests/python/threaded.py)
   [1]
-  $ finds even_majority elections --seed 2
+  $ finds even_majority elections --set host.preempts=false --seed 2
   FAILED: election_safety was violated (--node ../tests/python/threaded.py)
   [1]
   $ raftsim run test/figure-8 test/crashes --node $threaded --portable --rules 2>&1 | tail -n 1

@@ -99,7 +99,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
 
   $ raftsim help example-node >mine.py
   $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
-  $ save test/churn --portable --seed 3 --rules
+  $ save test/churn --portable --set host.preempts=false --seed 3 --rules
   [1]
   $ raftsim help example >my_raft.py; answer
   FIXED: the guilty step now keeps the rule

@@ -4,7 +4,7 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
   $ raft() { cp ../tests/python/threaded.py .; sed "$1" ../tests/python/threaded_raft.py >threaded_raft.py; }
   $ found() { raftsim explain --node threaded.py "$@" 2>/dev/null | sed -n '/^  In the source\|^  The threads/,/^$/p' | plain; }
   $ plain() { sed -E 's/step [0-9]+/step N/; s/py:[0-9]+/py:N/; s/^( +>?) +[0-9]+  /\1 /; /^$/d'; }
-  $ churn='test/churn --portable --seed 2'
+  $ churn='test/churn --portable --set host.preempts=false --seed 2'
   $ quiet() { scenario '"workload": {"clients": 0}, "expect": {"progress_within": "2s"}' >quiet.json; }
 
 ## The statement that made the guilty change is shown with its callers
@@ -118,7 +118,7 @@ Node 2 campaigns twice, so that its variable does not change, and then hears fro
 
 A vote that is cleared for a new term is none of these, nor is one that only a log for people follows.
 
-  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty test/churn --portable
+  $ raft 's/self.vote not in (None, request."from".)/False/'; guilty test/churn --portable --set host.preempts=false
       In step N, node N votes for N:
         >     self.vote = request["from"]
   $ sed -i 's|"rate": "50/s"}|"clients": 0}, "expect": {"progress_within": "never"}|' restart.json
@@ -131,7 +131,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
   $ places() { found "$@" | grep -E '^    [A-Z]|^ +>' | sed -E 's/[0-9]+/N/g; s/^ +>/at/' | squeeze | tail -n +3; }
   $ raft '/size += len(line)/d
   > s/^        self.log.append.*/&; print("added", file=open(f"raft-{self.me}.jsonl.log", "a"))/'
-  $ places test/churn --portable
+  $ places test/churn --portable --set host.preempts=false
   It then writes to raft-N.jsonl:
   at self.file.flush()
   The crash loses no write, and the restart reads raft-N.jsonl:
@@ -139,7 +139,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
   $ raft ''; DEFECT=no_fsync places test/unsynced --portable
   It then writes to raft-N.jsonl:
   at self.file.flush()
-  $ raft '/self.file.write(json.dumps(.term/{n;d}'; places test/churn --portable
+  $ raft '/self.file.write(json.dumps(.term/{n;d}'; places test/churn --portable --set host.preempts=false
   Without a system call that writes to it, it then syncs raft-N.jsonl:
   at os.fsync(self.file.fileno())
 
@@ -222,7 +222,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
 ## The verdict, its JSON and JUnit, GitHub and a merged report have that line (long)
 
   $ raft 's/self.commit = index/&  # <b>\x1b[31m/'; export DEFECT=even_majority
-  $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 -qv --json v.json --junit v.xml >out
+  $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 --set host.preempts=false -qv --json v.json --junit v.xml >out
   [1]
   $ line=$(grep -n 'self.commit = index' threaded_raft.py | cut -d: -f1)
   $ { grep -E 'Cause|^ +> |^::' out; grep -E '<testcase.*file|^ +&gt; ' v.xml; raftsim merge -v v.json | grep '^ *> '; } |
@@ -244,7 +244,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
 
 `causes` merges a real report, with more findings that differ from its first one so.
 
-  $ raft ''; DEFECT=even_majority raftsim test --node threaded.py --runs 2 -j 1 -qv --no-shrink --json v.json >out
+  $ raft ''; DEFECT=even_majority raftsim test --node threaded.py --runs 2 -j 1 --set host.preempts=false -qv --no-shrink --json v.json >out
   [1]
   $ members first_rule <v.json
   "first_rule":"majority_commits"

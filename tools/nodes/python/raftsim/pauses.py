@@ -66,6 +66,11 @@ class Hold(NamedTuple):
     places: list[Place]
     until_us: int
     rested_us: int  # by then, the thread's pauses have taken only their share
+    before: Any = None  # the state when it began
+    after: Any = None  # None until the thread has gone on
+
+    def item(self) -> Json:
+        return {"what": "held", "stack": stack_of(self.places)}
 
 
 class Pauses:
@@ -174,23 +179,26 @@ class Pauses:
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
         rested_us = max(now_us, self.holds.pop(task, Hold([], 0, 0)).rested_us)
         self.holds[task] = Hold(places_of(frame), now_us + pause_us,
-                                rested_us + int(pause_us / PAUSED_SHARE))
+                                rested_us + int(pause_us / PAUSED_SHARE), self.state())
         self.n_held += 1
         scheduler.pause(pause_us)
+        self.holds[task] = self.holds[task]._replace(after=self.state())
         self.n_held -= 1
 
     def watched(self) -> list[Json]:
-        """Returns where the current thread was held within the last election timeout, or
-        else where another one still is."""
-        now_us, hold = scheduler.now_us, self.holds.get(scheduler.current)
-        if hold is None or hold.until_us + scheduler.timeout_us < now_us:
-            hold = next((each for each in reversed(self.holds.values())
-                         if each.until_us > now_us), None)
-        return [{"what": "held", "stack": stack_of(hold.places)}] if hold else []
+        """Returns where the current thread was held within the last election timeout, if
+        other threads changed the state meanwhile."""
+        hold = self.holds.get(scheduler.current)
+        if hold is None or hold.until_us + scheduler.timeout_us < scheduler.now_us:
+            return []
+        return [hold.item()] if hold.before != (hold.after or self.state()) else []
 
     def report_crash(self, answer: Json) -> None:
+        """A crash can come of any variable, and of another thread that is still held."""
+        recent = [hold for task, hold in self.holds.items() if hold.until_us
+                  + scheduler.timeout_us * (task is scheduler.current) > scheduler.now_us]
         if "watched" in answer:
-            answer["watched"][:0] = self.watched()
+            answer["watched"][:0] = [hold.item() for hold in recent]
 
     def report(self, answer: Json) -> None:
         """Ends a step."""
