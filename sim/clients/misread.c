@@ -30,11 +30,12 @@ bool sim_clients_is_list(const struct sim_clients *clients, uint64_t key)
     return false;
 }
 
-uint32_t clients__find_part(const struct sim_clients *clients, uint64_t value,
+uint32_t clients__find_part(const struct sim_clients *clients, uint64_t list,
                             uint64_t part)
 {
-    uint32_t size, part_size;
-    const uint8_t *bytes = sim_clients_value(clients, value, &size);
+    uint32_t size;
+    uint32_t part_size;
+    const uint8_t *bytes = sim_clients_value(clients, list, &size);
     const uint8_t *wanted = sim_clients_value(clients, part, &part_size);
     uint32_t count = 0;
     for (; size >= part_size; size -= part_size) {

@@ -349,7 +349,8 @@ static bool take_list(const struct program_answer *answer, uint64_t key,
     struct program_node *node = answer->node;
     struct sim_command command;
     uint8_t *list = NULL;
-    size_t length = 0, capacity = 0;
+    size_t length = 0;
+    size_t capacity = 0;
     uint32_t at = 0;
     while (at < size) {
         uint32_t n =
