@@ -89,7 +89,7 @@ The effects of a State do not reach the run.
   $ wrong() { rm -rf wrong found; cp -r ../tests/nodes/lab/ wrong; sed -i "$2" "wrong/raft/$1"; }
   $ lines() { sed -En 's/^ +> +[0-9]+ +//p; s/^ +(Cause: Node) [0-9]/\1/p; s/.*(which its restart|holds the lock).*/\1/p'; }
   $ blamed() {
-  >     raftsim run "test/$1" --portable --seeds 1..40 --until-failure --node wrong --failures found >/dev/null 2>&1
+  >     raftsim run "test/$1" --portable --set host.preempts=false --seeds 1..40 --until-failure --node wrong --failures found >/dev/null 2>&1
   >     raftsim explain found/*.json 2>/dev/null | lines
   > }
 
@@ -142,7 +142,8 @@ The holder of a lock is shown once, however many threads wait for it.
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/; batch.Settled < end {/; false {/' wrong/raft/replication.go
   $ raftsim build-go wrong -o lab 2>/dev/null
   $ raftsim test --node './lab figure-8' --runs 10 -j 1 -qv --no-shrink |
-  >     sed -En 's/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
+  >     sed -En '/raftsim held a thread/,/^ +>/d
+  >         s/^\[[0-9]\] ([A-Za-z]+).*/\1/p; s/^ +> +[0-9]+ +//p; s/.*called from.* (Raft.(count|Extend))/\1/p'
   UNSAFE
   r.settled = index
   Raft.Extend

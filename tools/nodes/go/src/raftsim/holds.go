@@ -53,6 +53,7 @@ func (h *holds) begin(t *turns) {
 
 func (t *turns) reach(s *sites.Site) {
 	h, isLocked := &t.holds, hasMutex()
+	watch.GoesOn()
 	if isLocked || h.switches != watch.Switches() {
 		h.changed = false
 	}
@@ -91,7 +92,7 @@ func (t *turns) offerHold(s *sites.Site) {
 		h.rested = now
 	}
 	h.isOn = true
-	h.rested += holdShare * t.delay(longest, 2<<t.chance.Intn(4))
+	h.rested += holdShare * t.delay(longest, 2<<t.chance.Intn(4), s.Talks)
 	h.isOn = false
 	watch.Before()
 }

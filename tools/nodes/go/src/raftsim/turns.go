@@ -137,19 +137,20 @@ func (t *turns) visit(p *place) {
 		p.visits++
 	}
 	if t.chance.Intn(1+p.visits) == 0 {
-		took := t.delay(the.ElectionMin/8, 2)
+		took := t.delay(the.ElectionMin/8, 2, false)
 		t.rested = the.clock.now + took*(delayShare-1)
 	}
 }
 
 // delay blocks the goroutine until a later step, and returns how long that took.
-func (t *turns) delay(longest time.Duration, odds int) int64 {
+func (t *turns) delay(longest time.Duration, odds int, talks bool) int64 {
 	since := the.clock.now
 	t.delayed, t.odds = the.clock.alarm(longest), odds
 	if sites.Offer != nil { // without host.preempts, the hash of a run must not depend on this
-		the.step.answer.Held = watch.Holds()
+		the.step.answer.Held = watch.Holds(talks)
 	}
 	<-t.delayed.rung
+	watch.GoesOn()
 	t.delayed, t.holds.shown = nil, the.clock.now+int64(longest)
 	return the.clock.now - since
 }

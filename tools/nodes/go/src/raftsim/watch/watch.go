@@ -60,7 +60,9 @@ func Begin() {
 		setChannel(applyCh, make([]uintptr, maxCalls))
 		handlers, results = map[uint64]*handler{}, map[uint64][]frame{}
 		look(noStatement)
-		noteHold()
+		if hold.talks {
+			noteHold()
+		}
 	})
 }
 
@@ -94,20 +96,33 @@ func Sends(to, position int, mayReply bool) {
 	})
 }
 
-// The last hold may have begun before the watched step, so all steps keep it.
+// The last hold may have begun before the watched step, so all steps keep it. It counts when
+// its goroutine goes on, and also before that if it keeps a value from a channel.
 var hold struct {
-	calls [maxCalls]uintptr
-	count int
+	calls     [maxCalls]uintptr
+	count     int
+	goroutine uint64
+	talks     bool
 }
 
 // Holds notes that the goroutine is held up, and returns its file and line, or "".
-func Holds() string {
-	hold.count = runtime.Callers(1, hold.calls[:])
-	aside(noteHold)
+func Holds(talks bool) string {
+	hold.count, hold.goroutine, hold.talks = runtime.Callers(1, hold.calls[:]), goroutine(), talks
+	if talks {
+		aside(noteHold)
+	}
 	if stack := stackOf(hold.calls[:hold.count]); stack != nil {
 		return path.Base(stack[0].File) + ":" + strconv.Itoa(stack[0].Line)
 	}
 	return ""
+}
+
+// GoesOn is called by a goroutine that may have been held up.
+func GoesOn() {
+	if on && hold.goroutine == goroutine() {
+		hold.goroutine = 0
+		aside(noteHold)
+	}
 }
 
 func noteHold() { add(Item{What: "held", Stack: stackOf(hold.calls[:hold.count])}) }
