@@ -45,6 +45,10 @@ static void add_nodes(struct sim_text *words, const cJSON *nodes)
 static void add_request(struct sim_text *words, const cJSON *what,
                         const char *verb)
 {
+    const char *way = cJSON_GetStringValue(get(what, "as"));
+    if (way != NULL && strcmp(way, "set") != 0) {
+        verb = strcmp(way, "append") == 0 ? " appends to " : " deletes ";
+    }
     if (get(what, "client") != NULL) {
         sim_text_add(words, "client %.0f", get(what, "client")->valuedouble);
     } else {
