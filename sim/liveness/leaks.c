@@ -79,6 +79,9 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
                     enum sim_resource resource, const struct sim_growth *growth)
 {
     uint32_t count = count_of(cluster, node, resource);
+    if (resource == SIM_DESCRIPTORS && census_of(cluster, node).ended >= MOST) {
+        return true;
+    }
     if (count <= growth->last || count <= growth->first + LEAKED) {
         return false;
     }

@@ -10,7 +10,8 @@
  * outlast the program's longest timeout, and that of a connect(). The latter
  * does not matter if few streams are open or pending, for descriptors and for
  * as many threads as the kits can hold. For so many descriptors without
- * streams, neither matters. Anything less is a remark.
+ * streams, neither matters, and so many sockets whose connection has ended need
+ * not even grow. Anything less is a remark.
  */
 #ifndef SIM_LEAKS_H
 #define SIM_LEAKS_H

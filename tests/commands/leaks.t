@@ -20,6 +20,15 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   FAILED
   [3]
 
+## Thousands of dead sockets need not grow any more (long)
+
+  $ piles sockets
+  the program leaks
+  many descriptors
+  are sockets whose connection has failed
+  FAILED
+  [3]
+
 ## A pool that fills is only a remark
 
   $ piles pool --strict

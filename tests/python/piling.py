@@ -1,6 +1,7 @@
 """threaded.py, but each failed call leaves something behind, as PILES says."""
 
 import os
+import socket
 import threading
 
 import raftsim
@@ -14,9 +15,14 @@ def wait(seconds):
     threading.Event().wait(seconds)
 
 
-def pile_up():
+def pile_up(address):
     if PILES == "files" or PILES == "pool" and len(kept) < 200:
         kept.append(os.open("journal", os.O_CREAT))
+    elif PILES == "sockets":
+        while len(kept) < 3000:
+            kept.append(socket.socket())
+            kept[-1].setblocking(False)
+            kept[-1].connect_ex(address)
     elif PILES == "threads":
         threading.Thread(target=wait, args=(None,)).start()
     elif PILES == "timeouts":
@@ -27,7 +33,7 @@ class Connection(threaded_raft.Connection):
     def call(self, request):
         reply = super().call(request)
         for _ in range(5 if reply is None else 0):
-            pile_up()
+            pile_up(self.address)
         return reply
 
 
