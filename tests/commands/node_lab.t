@@ -467,7 +467,7 @@ The field with that end is found, and is not taken for the commit index.
 ## A wrong condition in a helper is shown with the statement that relied on it (long)
 
   $ copy stale; sed -i 's/r.meet(epoch); epoch < r.Epoch {/r.meet(epoch); false {/' stale/raft/replication.go
-  $ raftsim run test/churn --portable --seeds 1..12 --until-failure --node stale --failures raftsim-failures >/dev/null 2>&1
+  $ raftsim test --node stale --runs 12 --stop-after 1 -j 1 -qv --no-shrink >/dev/null 2>&1
   [1]
   $ raftsim explain raftsim-failures/*.json --node stale --json 2>/dev/null | python3 -c 'import json, sys
   > statement = json.load(sys.stdin)["diagnosis"]["statement"]

@@ -167,7 +167,7 @@ The deposed leader says OK when another entry is committed at the index of the w
   $ pick -o 'to a client is lost|key lost: client 1 wrote' <trace | head -n 2
   to a client is lost
   key lost: client 1 wrote
-  $ DEFECT=by_index run test/own-service --portable --set host.preempts=false --seed 1 | pick '^FAILED'
+  $ DEFECT=by_index run test/own-service --portable --seed 1 | pick '^FAILED'
   FAILED: linearizability was violated
   [1]
 
