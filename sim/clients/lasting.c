@@ -23,14 +23,16 @@ static const uint8_t *bytes_of(const struct sim_history_contents *contents,
                             value, size);
 }
 
-void sim_clients_offer(struct sim_clients *clients, bool appends, bool deletes)
+void sim_clients_offer(struct sim_clients *clients,
+                       const struct sim_lasting *lasting, bool appends,
+                       bool deletes)
 {
-    struct sim_workload *workload = &clients->workload;
+    clients->lasting = *lasting;
     clients->service_appends = appends;
     clients->service_deletes = deletes;
-    workload->appends_ppm = appends ? workload->appends_ppm : 0;
-    workload->deletes_ppm = deletes ? workload->deletes_ppm : 0;
-    clients->has_lasting = appends || deletes || workload->once_ppm > 0;
+    clients->lasting.appends_ppm = appends ? lasting->appends_ppm : 0;
+    clients->lasting.deletes_ppm = deletes ? lasting->deletes_ppm : 0;
+    clients->has_lasting = appends || deletes || lasting->once_ppm > 0;
     if (appends) {
         clients->contents =
             (struct client_contents){{bytes_of}, clients->values};
@@ -76,18 +78,18 @@ static bool draw(struct client *client, uint32_t ppm)
 bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
                            bool writes, struct sim_words *key)
 {
-    const struct sim_workload *workload = &clients->workload;
+    const struct sim_lasting *lasting = &clients->lasting;
     client->write_way = SIM_WRITE_SET;
     client->writes_once = false;
-    if (draw(client, workload->appends_ppm)) {
+    if (draw(client, lasting->appends_ppm)) {
         clients->n_appends += writes;
         uint64_t before = clients->n_appends > 0 ? clients->n_appends - 1 : 0;
         client->write_way = SIM_WRITE_APPEND;
         *key = sim_words("a%" PRIu64, before / LIST_LENGTH);
         return true;
     }
-    bool deletes = draw(client, workload->deletes_ppm);
-    if (!deletes && !draw(client, workload->once_ppm)) {
+    bool deletes = draw(client, lasting->deletes_ppm);
+    if (!deletes && !draw(client, lasting->once_ppm)) {
         return false;
     }
     if (!writes && client->n_own_keys == 0) {

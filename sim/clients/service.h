@@ -14,9 +14,17 @@ void sim_clients_use_service(struct sim_clients *clients, bool reads);
 void sim_clients_allow_stale_reads(struct sim_clients *clients,
                                    uint64_t patience_us);
 
-/* Says what else a service that reads can do, and lets the workload's `once`
+/* Says what else a service that reads can do, and lets the `lasting` shares
  * take effect. Call it after the two above, and before the clients start. */
-void sim_clients_offer(struct sim_clients *clients, bool appends, bool deletes);
+void sim_clients_offer(struct sim_clients *clients,
+                       const struct sim_lasting *lasting, bool appends,
+                       bool deletes);
+
+/* Does what sim_clients_order() does, and a write in that way. */
+void sim_clients_order_as(struct sim_clients *clients, uint64_t now_us,
+                          const struct sim_client_order *order,
+                          enum sim_write_way way,
+                          struct sim_client_action *action);
 
 /* Returns whether clients may write what only the last reads will look at. */
 bool sim_clients_leave_lasting_state(const struct sim_clients *clients);

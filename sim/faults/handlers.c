@@ -1,5 +1,6 @@
 /* What each action does, and what is left when it ends: see the table at the
  * end. Faults overlap freely, so an undo looks at those that remain. */
+#include "sim/clients/service.h"
 #include "sim/faults/injector_internal.h"
 
 /* --- machines ------------------------------------------------------------- */
@@ -292,14 +293,13 @@ static bool ask(struct sim_injector *injector, const struct sim_action *action,
     struct sim_client_order order = {
         .operation = operation_of(action),
         .node = node,
-        .write_way = action->write_way,
         .key = action->key,
         .value = action->value,
         .name = action->client,
         .step = step_of(injector->cluster->scenario, action),
     };
-    sim_clients_order(injector->clients, injector->cluster->now_us, &order,
-                      &what);
+    sim_clients_order_as(injector->clients, injector->cluster->now_us, &order,
+                         action->write_way, &what);
     sim_cluster_carry_out(injector->cluster, &what);
     return true;
 }

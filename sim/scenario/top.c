@@ -181,7 +181,7 @@ static const struct sim_key top_keys[] = {
      .text = "How late the [hosts](#host) of the nodes are."},
     {"clocks", &scenario__clocks, .drawn = true,
      .text = "The [clocks](#clocks) that are wrong; the others are exact."},
-    {"workload", &scenario__workload, AT(workload), .drawn = true,
+    {"workload", &scenario__workload, .drawn = true,
      .text = "The [clients](#workload) and their commands."},
     {"initial", &scenario__initial,
      .text = "What is [on the disks](#initial) before the start; disks that "

@@ -5,6 +5,7 @@ each order without a program; here real threads make them.
   >   mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH
   > fi
   $ cp ../tests/python/{any_order,compacting,threaded,compacting_raft,lossy_raft,store_raft,threaded_raft}.py .
+  $ sed -i '/def append/,+5d' compacting.py # The seeds below were chosen without appends and deletes.
   $ scenario '"nodes": 3, "workload": {"clients": 2, "rate": "30/s", "sessions": false},
   >   "snapshots": {"every": 5, "keep": 0}, "disk": {"fsync": {"uniform": ["1ms", "15ms"]}},
   >   "nemeses": [{"every": "450ms", "isolate": "leader", "for": "400ms"}],

@@ -23,7 +23,8 @@ static void begin(const struct sim_workload *workload, bool is_stale)
     if (is_stale) {
         sim_clients_allow_stale_reads(clients, 100 * MS);
     }
-    sim_clients_offer(clients, true, true);
+    sim_clients_offer(clients, &(struct sim_lasting){.once_ppm = 1000000}, true,
+                      true);
 }
 
 static void begin_script(bool is_stale)
@@ -47,9 +48,9 @@ static void answer(uint64_t tag, enum sim_answer how)
 
 static struct call send_write(enum sim_write_way way)
 {
-    const struct sim_client_order order = {
-        .operation = SIM_OPERATION_SET, .key = "k", .write_way = way};
-    sim_clients_order(clients, ++now_us, &order, &action);
+    const struct sim_client_order order = {.operation = SIM_OPERATION_SET,
+                                           .key = "k"};
+    sim_clients_order_as(clients, ++now_us, &order, way, &action);
     struct call call = {.tag = action.tag};
     memcpy(call.value, command_of(&action).value,
            command_of(&action).value_size);
@@ -207,7 +208,6 @@ Test(clients_lasting, a_key_whose_write_was_refused_late_is_left_alone_and_read)
 {
     struct sim_workload workload = workload_of(1);
     workload.interval_us = 0;
-    workload.once_ppm = 1000000;
     begin(&workload, false);
     sim_clients_start(clients, 0, &action);
     sim_clients_wake(clients, 0, 0, &action);
