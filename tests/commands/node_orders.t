@@ -36,7 +36,7 @@ each order without a program; here real threads make them.
 
 ## A vote that is saved before its term is found
 
-  $ DEFECT=vote_saved_first run any_order.py test/files --portable --seed 2
+  $ DEFECT=vote_saved_first run any_order.py test/files --portable --set workload.once=0% --set snapshots.every=1000 --seed 2
   FAILED: durable_before_acknowledged was violated
   [1]
 
