@@ -234,6 +234,11 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
     return true;
 }
 
+bool sim_clients_may_fail(const struct sim_clients *clients, uint32_t client)
+{
+    return clients->items[client].may_fail;
+}
+
 bool sim_clients_is_done(const struct sim_clients *clients, uint32_t client)
 {
     return clients->items[client].phase == CLIENT_FINISHED;

@@ -44,6 +44,9 @@ void sim_clients_note_answer(struct sim_clients *clients,
 bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
                            uint64_t *key, struct sim_client_action *action);
 
+/* Returns whether the client will give up by itself if it gets no answer. */
+bool sim_clients_may_fail(const struct sim_clients *clients, uint32_t client);
+
 /* Returns whether the client has nothing more to do. */
 bool sim_clients_is_done(const struct sim_clients *clients, uint32_t client);
 

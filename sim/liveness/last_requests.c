@@ -88,7 +88,8 @@ bool sim_audit_reads_back(struct sim_audit *audit)
     }
     if (audit->key == 0 || sim_clients_is_done(audit->clients, audit->reader)) {
         audit->has_read_back = !audit__is_fair(audit) || !read_next(audit);
-    } else if (cluster->now_us >= audit->deadline_us) {
+    } else if (cluster->now_us >= audit->deadline_us &&
+               !sim_clients_may_fail(audit->clients, audit->reader)) {
         uint32_t size;
         const uint8_t *key = sim_clients_key(audit->clients, audit->key, &size);
         audit->has_read_back = true;

@@ -54,7 +54,7 @@ static const struct sim_key host_keys[] = {
     {"preempts", &scenario__flag, SIM_FIELD(struct sim_scenario, preempts),
      .text =
          "Whether a kit may also hold up a thread that has no lock: when it "
-         "starts, before it sends, and in Python and Go before any "
+         "starts, before it sends, and in Python and Go before a "
          "statement. Other nodes ignore it."},
     {"by_node", &exceptions,
      .text = "[Hosts that differ](#settings-that-differ-between-nodes), each "

@@ -66,6 +66,13 @@ A helper of the user's own is not called, although it has such a name.
   Not tested: appends
   [1]
 
+Nor is one that the file uses itself.
+
+  $ sed 's/^    def start(self):/&\n        self.forget = self.delete/' compacting.py >helper.py
+  $ run calm.json --node ./helper.py --trace trace; calls
+  AS EXPECTED
+  appended wrote
+
 ## A call that never works is a mistake in the file (long)
 
   $ sed 's/return self.write(key, "")/return False/' compacting.py >deaf.py

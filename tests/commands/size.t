@@ -43,6 +43,7 @@ The topic `size`: large values, many waiting requests and a long lag.
 
   $ verdict large-values black_box page_buffer
   AS EXPECTED
+  $ raftsim run test/large-values --portable --node mine.json --json | members without_large_value
 
 ## A Raft that cannot read a long record again (long)
 

@@ -187,6 +187,22 @@ Test(clients_lasting, stale_reads_have_to_show_a_delete_in_the_end)
     cr_assert_not(holds());
 }
 
+Test(clients_lasting, a_deleted_key_may_fail_after_a_stale_last_read)
+{
+    begin_script(true);
+    struct call set = do_write(SIM_WRITE_SET, SIM_ANSWER_DONE);
+    do_write(SIM_WRITE_DELETE, SIM_ANSWER_DONE);
+    uint64_t key = 0;
+    cr_assert(sim_clients_read_back(clients, ++now_us, &key, &action));
+    uint32_t reader = action.client;
+    give_list(&set, 1);
+    cr_assert_not(sim_clients_is_done(clients, reader));
+    for (int i = 0; i < 20 && !sim_clients_is_done(clients, reader); i++) {
+        sim_clients_wake(clients, reader, action.wake_at_us, &action);
+    }
+    cr_assert(sim_clients_is_done(clients, reader));
+}
+
 Test(clients_lasting, a_stale_read_is_judged_again_if_its_write_is_refused)
 {
     begin_script(true);

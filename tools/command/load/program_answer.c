@@ -85,7 +85,8 @@ const struct help_line program_answer_keys[] = {
      "Number, with `calls`: the code with which the server has exited "
      "on purpose. raftsim restarts it after an election timeout."},
     {"watched",
-     "For an input with `watch`, also beside the next two keys: list of what "
+     "For an input with `watch`, also beside `crashed` or `invalid`: list of "
+     "what "
      "statements did, in order. Each has `what`, a `value`, and a `stack` of "
      "the Raft's own frames with `file`, `line` and `function`, innermost "
      "first. `term`, `vote`, `role` (0 to 3, as listed above), `commit` and "
@@ -113,8 +114,9 @@ const struct help_line program_answer_keys[] = {
     {"crashed",
      "String: the error with which the Raft has crashed. The process is then "
      "ended, unless the answer also has `\"stays_alive\": true`."},
-    {"invalid", "String, as the only key: a state of the Raft that no answer "
-                "can show, such as a commit index of -1. The run fails."},
+    {"invalid",
+     "String, in place of the state: a state of the Raft that no answer "
+     "can show, such as a commit index of -1. The run fails."},
     {"error", "String, as the only key: why it cannot run, although the Raft "
               "is not at fault. raftsim prints it, and exits with 2."},
     {"doubt",

@@ -83,7 +83,7 @@ struct arguments test_caveats(const struct test_verdict *verdict)
     take_caveat(&caveats, &text);
     if (verdict->cuts_commands) {
         arguments_add(&caveats,
-                      "Large values were not tested, because the glue cuts "
+                      "Large values were not tested, because the kit stops at "
                       "them. 'raftsim run test/large-values --portable' says "
                       "more.");
     }
@@ -177,7 +177,8 @@ static void list_gaps(struct arguments *gaps,
         add_gap(gaps, count_bits(verdict->unchecked), "property", "properties");
         add_gap(gaps, scope_count_rules_off(scope, false), "rule", "rules");
     }
-    if (verdict->cuts_commands) {
+    if (verdict->cuts_commands ||
+        test_sum(verdict->counts[RUN_COUNT_NO_LARGE_VALUE]) > 0) {
         arguments_add(gaps, "large values");
     }
     if (topics == 1) {

@@ -6,6 +6,7 @@ from my_raft import ELECTION_TIMEOUT_S, Raft
 
 class MyNode(raftsim.Node):
     election_timeout = ELECTION_TIMEOUT_S
+    max_command_length = 500  # Many have to fit into one datagram.
 
     def start(self) -> None:
         addresses = {node: ("127.0.0.1", 9000 + node) for node in self.nodes}

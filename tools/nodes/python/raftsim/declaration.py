@@ -1,6 +1,7 @@
 """Checks the user's class, and says what raftsim needs to know of it."""
 
 import inspect
+import linecache
 import os
 import re
 from typing import Any
@@ -37,12 +38,19 @@ OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
 FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 
+def is_helper(method: Any) -> bool:
+    """Returns whether the method's own file uses it."""
+    source = "".join(linecache.getlines(method.__code__.co_filename))
+    return re.search(rf"\bself\.{method.__name__}\b(?!\.)", source) is not None
+
+
 def calls_of(kind: type[Node]) -> list[str]:
     calls = [name for name in ("write", "read") if defines(kind, name)]
     for name, parameters in FURTHER_CALLS.items():
         method = getattr(kind, name, None)
         if ("read" in calls and inspect.isfunction(method)
-                and list(inspect.signature(method).parameters)[1:] == parameters):
+                and list(inspect.signature(method).parameters)[1:] == parameters
+                and not is_helper(method)):
             calls.append(name)
     return calls
 
@@ -53,12 +61,12 @@ FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
 
 
 def features_of(kind: type[Node]) -> list[str]:
-    """A class without change() and transfer() may use the name for something else."""
+    """A class may use the name for something else, if it has none of these words."""
     given: Any = kind.features
     words = [given] if isinstance(given, str) else given
     is_list = isinstance(words, (tuple, list, set, frozenset))
     known = [word for word in FEATURES if is_list and word in words]
-    if not (known or defines(kind, "change") or defines(kind, "transfer")):
+    if not known:
         return []
     if not is_list or any(word not in known for word in words):
         problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "

@@ -152,6 +152,8 @@ class Pauses:
     def await_switch(self, frame: FrameType, event: str, argument: Any) -> None:
         """Follows a thread to where CPython could switch. The kit's clocks stand for
         functions in C, which do not let go of the GIL before they have read the time."""
+        if scheduler.current is scheduler.observer:
+            return
         path = frame.f_code.co_filename
         if event == "call":
             is_there = is_own(frame) or (is_own(frame.f_back) and path not in INSERTED
@@ -163,7 +165,7 @@ class Pauses:
         else:
             is_there = (event == "c_return" and is_own(frame)
                         and argument.__name__ not in UNCHECKED)
-        if is_there and scheduler.current is not scheduler.observer:
+        if is_there:
             sys.setprofile(None)
             self.hold()
 
