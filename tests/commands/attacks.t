@@ -103,4 +103,4 @@ This one campaigns only after it has heard from all the others, as if it waited 
   "check":"progress.minority_not_tolerated"
   [1]
   $ raftsim help --table test floor | pick -o '`silent-from-start`[^)]*.'
-  `silent-from-start` (once, on 3 nodes)
+  `silent-from-start` (1 seed)

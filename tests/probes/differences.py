@@ -139,8 +139,9 @@ DIFFERENCES = [
                "Limits, priorities, affinities and `mlock` have no effect. In Rust, "
                "taking a free lock never switches threads."),
     Difference(ALL, REFUSAL, "There are no child processes or named Unix sockets."),
-    Difference(ALL, MISS, "Computing takes no time, and threads switch only where they "
-               "block or lock, so races between other statements are not found."),
+    Difference(ALL, MISS, "Computing takes no time. Races are not found within a "
+               "statement or a library, or in native code between locks and system "
+               "calls."),
     Difference(PYTHON, ACCUSATION,
                "A `while` loop is treated as a busy wait after 30,000 turns, or after "
                "3 million if it has a counter. It is then paused until the next event."),
