@@ -106,6 +106,8 @@ const struct test_topic test_topics[] = {
      .owns = {"progress.transfer_does_not_work"}},
     {.name = "members",
      .needs = MEMBERS,
+     .scenarios = {{.name = "members"},
+                   {.name = "lost-change", ON(3), EARLY, WITH_STATE}},
      .owns = {"progress.change_does_not_work", "one_change_at_a_time",
               "configuration_matches_log"}},
     {.name = "joint-consensus",
