@@ -19,7 +19,7 @@ each order without a program; here real threads make them.
 
 ## It is not accused in any topic (long)
 
-  $ raftsim test --node ./any_order.py --runs 80 --rules | tail -n 1 | pick -o '^[A-Z]+'
+  $ raftsim test --node ./any_order.py --runs 80 --rules -q | tail -n 1 | pick -o '^[A-Z]+'
   PASSED
 
 ## A leader that takes a higher term and goes on leading is found

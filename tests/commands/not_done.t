@@ -73,7 +73,6 @@ If raftsim is the storage, the checksums are its own.
   single-node not tested --set does not fit its scenarios
   witnesses not tested --set does not fit its scenarios
   priorities not tested --set does not fit its scenarios
-  swarms not tested no budget was left for them
   All scenarios were changed by --set nodes=3, except those that it does not fit, which were left out: churn-members, second-vote, leads-again, figure-8-on-five, single-node, snapshot-over-conflict, joint-minority, witnesses, priorities, swarm, swarm-hosts, swarm-leases, swarm-long PASSED: 100 runs; 13 scenarios left out by --set (raftsim's built-in library)
   $ raftsim merge -v r.json | cmp - out
   $ raftsim test -qv --runs 1 --set raft.pre_vote=false | pick '^pre-vote'

@@ -43,7 +43,8 @@ The topic `size`: large values, many waiting requests and a long lag.
 
   $ verdict large-values black_box page_buffer
   AS EXPECTED
-  $ raftsim run test/large-values --portable --node mine.json --json | members without_large_value
+  $ raftsim run test/large-values --portable --node mine.json --json --brief | members without_large_value
+  "without_large_value":true
 
 ## A Raft that cannot read a long record again (long)
 

@@ -24,31 +24,32 @@ The lines of causes, without the numbers that depend on the swarms.
   
   churn             passed      21 runs
   minority-down     passed      10 runs
-  minority-cut-off  passed      10 runs
-  minority-slow     passed      8 runs
+  minority-cut-off  passed      8 runs
+  minority-slow     passed      4 runs
   catch-up          passed      9 runs
-  elections         passed      5 runs
+  elections         passed      7 runs
   replication       passed      4 runs
-  partitions        passed      5 runs
+  partitions        passed      7 runs
   figure-8          passed      2 runs
-  crashes           passed      3 runs
-  disks             passed      3 runs
-  determinism       passed      3 runs
+  crashes           passed      2 runs
+  disks             passed      1 run
+  determinism       passed      1 run
   single-node       passed      1 run
   pre-vote          passed      3 runs
   check-quorum      passed      3 runs
-  snapshots         passed      4 runs
+  snapshots         passed      6 runs
   sessions          passed      3 runs
   reads             passed      3 runs
   leases            passed      3 runs
   transfers         passed      5 runs
-  members           passed      3 runs
+  members           passed      4 runs
   joint-consensus   passed      6 runs
   witnesses         passed      3 runs
   priorities        passed      3 runs
   back-pressure     passed      3 runs
   little-memory     passed      3 runs
-  swarms            passed      11 runs
+  size              passed      3 runs
+  swarms            passed      12 runs
   
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
@@ -61,16 +62,26 @@ The lines of causes, without the numbers that depend on the swarms.
   > done
   absent-for-every-leader.json nodes:3
   acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
+  busy-snapshots.json nodes:3
   commands-while-deposed.json nodes:3
   corrupted-log.json nodes:3
   corrupted-snapshot.json nodes:3
   corrupted-start.json nodes:3
+  crowd-without-restarts.json nodes:3
+  crowd.json nodes:3
+  far-behind.json nodes:5 nodes:3
   figure-8-on-five.json nodes:5
   followers-down-long.json nodes:3
+  installed-state.json nodes:3
   joint-minority.json nodes:4 nodes:5
+  large-values.json nodes:3
   leads-again.json nodes:5
   long-logs.json nodes:3
+  lost-change.json nodes:3
   probe.json nodes:5
+  request-deposed.json nodes:3
+  request-relayed.json nodes:3
+  request-truncated.json nodes:5
   second-vote.json nodes:5
   single-node.json nodes:1
   snapshot-over-conflict.json nodes:5
@@ -85,28 +96,28 @@ The lines of causes, without the numbers that depend on the swarms.
 ## The manual counts the runs of the floor
 
   $ for node in $tick builtin; do raftsim test --node $node --runs 1 --json - 2>/dev/null | pick -o '"floor":\{[^}]*'; done
-  "floor":{"runs":58,"made":1
-  "floor":{"runs":118,"made":1
+  "floor":{"runs":43,"made":1
+  "floor":{"runs":106,"made":1
   [1]
   $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
-  That is 58 runs for a Raft without features, and 118
+  That is 43 runs for a Raft without features, and 106
 
 ## A budget that ends before the floor is no pass, and its advice works
 
-  $ check --node $tick --runs 57 --junit junit.xml >out
+  $ check --node $tick --runs 42 --junit junit.xml >out
   [1]
   $ tail -n 3 out | unwrap; pick -o '<failure type="[a-z]+" message="A pass needs' <junit.xml
-  A pass needs a floor of 58 runs, but the budget ended after 57. Leave out --time, and give --runs 58 or more, or neither option. UNDECIDED: 57 runs
+  A pass needs a floor of 43 runs, but the budget ended after 42. Leave out --time, and give --runs 43 or more, or neither option. UNDECIDED: 42 runs
   <failure type="undecided" message="A pass needs
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
-  PASSED: 58 runs
+  PASSED: 43 runs
 
 ## The floor has only the sizes of cluster that a program supports
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
   $ check --node "$python three.py" --runs 1 | pick -o '^single-node.*|floor of [0-9]+ runs'
   single-node not tested the node does not run in a cluster of that size
-  floor of 54 runs
+  floor of 39 runs
   [1]
 
 ## No swarm gives a program more nodes than it supports
@@ -145,9 +156,10 @@ swarm-joiners needs four nodes or more.
 ## What a node lacks takes one line, and is no failure
 
   $ check --node $tick --runs 66 >out; sed -n '/^determinism/,/^$/p' out | squeeze
-  determinism passed 3 runs
+  determinism passed 1 run
   single-node passed 1 run
-  swarms passed 7 runs
+  size passed 3 runs
+  swarms passed 9 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
   The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
@@ -223,6 +235,7 @@ This Raft declares transfers, and refuses each.
   $ raftsim merge -v late.json | pick '^(shrunk|size|shrink)'
   size 362 steps; more shrinking may make it smaller
   shrink raftsim shrink raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
+  size not tested the test ended before any of its runs did
   [1]
 
 ## A stall is traced to its rule without shrinking
@@ -289,8 +302,8 @@ This one saves no vote while it is the only voter.
 ## With a budget of time, scenarios that only repeat a known failure get no more runs
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 400 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE 251
-  crashes UNSAFE 3
+  churn UNSAFE 228
+  crashes UNSAFE 4
   [1]
 
 ## A forgotten vote is followed up, even if the budget is small (long)
@@ -416,7 +429,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended 113 runs early
+  PASSED: 118 runs; 1 check waived by --allow, which ended 112 runs early
 
 ## A broken contract and a hang are broken too
 
@@ -460,9 +473,9 @@ Runs on 3 nodes have a waived crash, and the first on 4 does not end.
 
   $ DOES='case $input in *\"nodes\":4*) sleep 60 ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" -j 1 --time 3s --allow contract | unwrap |
-  >   pick -o 'declares stays_alive|A pass needs a floor of 58 runs|Leave out --time|PASSED|UNDECIDED'
+  >   pick -o 'declares stays_alive|A pass needs a floor of 43 runs|Leave out --time|PASSED|UNDECIDED'
   declares stays_alive
-  A pass needs a floor of 58 runs
+  A pass needs a floor of 43 runs
   Leave out --time
   UNDECIDED
   [1]
@@ -494,7 +507,7 @@ That finds a stall which does not repeat.
   $ twice() { check --node $variants/logged-twice.so --runs 58 --no-shrink "$@"; }
   $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
   [1] allowed: exactly_once.logged_without_request, in 58 runs
-  crashes allowed 3 runs: 3 with [1]
+  crashes allowed 2 runs: 2 with [1]
   PASSED: 58 runs; 1 check waived by --allow, which ended 58 runs early
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1
@@ -560,7 +573,7 @@ That finds a stall which does not repeat.
   PASSED: 200 runs (raftsim's built-in library)
   $ check --runs 200 --json one.json >/dev/null; cmp one.json all.json
   $ check --runs 60 --shard 2/2 | tail -n 3 | unwrap
-  A pass needs a floor of 118 runs, 59 of them here, but the budget ended after 30. Leave out --time, and give --runs 118 or more, or neither option. UNDECIDED: 30 runs
+  A pass needs a floor of 106 runs, 53 of them here, but the budget ended after 30. Leave out --time, and give --runs 106 or more, or neither option. UNDECIDED: 30 runs
   [1]
   $ check --node $tick --runs 58 --shard 60/60 | tail -n 2
   This shard made no run. Use fewer shards, or a larger budget.

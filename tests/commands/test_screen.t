@@ -20,11 +20,11 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 ## A pass says what held and what was not tested, and -q only that it passed
 
   $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 12 <out
-  Safety and progress held in 13 topics: churn, minority-down, minority-cut-off,
+  Safety and progress held in 15 topics: churn, minority-down, minority-cut-off,
   minority-slow, catch-up, elections, replication, partitions, figure-8, crashes,
-  disks, determinism, single-node.
+  disks, determinism, single-node, size, swarms.
   Not tested: its reads, its answers to clients, its state machine, 13 features, 2
-  properties, 4 rules and the topic swarms. -v has the details.
+  properties and 4 rules. -v has the details.
   PASSED: 58 runs (--node ./tick.so)
   $ raftsim merge r.json | cmp - out
   $ raftsim test --node ./tick.so --runs 58 -q 2>&1
@@ -54,9 +54,9 @@ It stays that short with many findings and long names, and its last line keeps t
 ## An undecided test says only why
 
   $ raftsim test --runs 5 2>&1
-  A pass needs a floor of 118 runs, but the budget ended after 5. Leave out
-  --time, and give --runs 118 or more, or neither option.
-  UNDECIDED: 5 runs; 25 topics not reached (raftsim's built-in library)
+  A pass needs a floor of 106 runs, but the budget ended after 5. Leave out
+  --time, and give --runs 106 or more, or neither option.
+  UNDECIDED: 5 runs; 26 topics not reached (raftsim's built-in library)
   [1]
 
 ## A failed test ends with its cause and a command that works
@@ -69,7 +69,7 @@ It stays that short with many findings and long names, and its last line keeps t
   
   Saved in raftsim-failures/churn-1.json
   Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
-  FAILED: 1 cause in 1 run; 12 topics not reached (--node ./logged-twice.so)
+  FAILED: 1 cause in 1 run; 13 topics not reached (--node ./logged-twice.so)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null
 
 ## The worst cause comes last, with as much source as fits
@@ -91,7 +91,7 @@ It stays that short with many findings and long names, and its last line keeps t
   at 100 pass
   at 200 pass
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
-  FAILED: 2 causes in 1 run; 12 topics not reached (--node ./logged-twice.so)
+  FAILED: 2 causes in 1 run; 13 topics not reached (--node ./logged-twice.so)
   $ raftsim merge -v two.json | pick -c 'called from'
   4
   [1]
