@@ -164,7 +164,9 @@ static bool hear_all_is_stored(struct broken_node *self,
 {
     struct raft_message message;
     if (broken__hears(self, input, RAFT_MESSAGE_APPEND_RESPONSE, &message)) {
+        uint64_t sequence = message.append_response.sequence;
         memset(&message.append_response, 0, sizeof message.append_response);
+        message.append_response.sequence = sequence;
         message.append_response.success = true;
         message.append_response.match_index = self->before.last.index;
         broken__replace(self, input, &message);

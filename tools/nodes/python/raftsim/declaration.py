@@ -61,12 +61,13 @@ FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
 
 
 def features_of(kind: type[Node]) -> list[str]:
-    """A class may use the name for something else, if it has none of these words."""
+    """A class may use the name for something else. Only with change() or transfer()
+    is a list of other words taken for a mistake."""
     given: Any = kind.features
     words = [given] if isinstance(given, str) else given
     is_list = isinstance(words, (tuple, list, set, frozenset))
     known = [word for word in FEATURES if is_list and word in words]
-    if not known:
+    if not (known or is_list and (defines(kind, "change") or defines(kind, "transfer"))):
         return []
     if not is_list or any(word not in known for word in words):
         problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "
