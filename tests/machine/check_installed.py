@@ -204,7 +204,7 @@ def check_completions(at: Installed) -> None:
         ("raftsim run --trace-format j", "jsonl"),
         ("raftsim run --node bu", "builtin"),
         ("raftsim check mine", "mine.json"),
-        ("raftsim view wiped", "wiped-disk"),
+        ("raftsim view wiped-d", "wiped-disk"),
     ):
         words = f"COMP_WORDS=({line}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1))"
         script = f". {bash}; {words}; _raftsim; printf '%s\\n' \"${{COMPREPLY[@]}}\""

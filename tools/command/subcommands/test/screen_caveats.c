@@ -131,6 +131,27 @@ static uint64_t count_bits(uint32_t bits)
     return count;
 }
 
+static void list_gaps_of_black_box(struct arguments *gaps,
+                                   const struct scope *scope, uint32_t lacks)
+{
+    arguments_add(gaps, "the %svotes and logs that the server hides",
+                  scope->claims_term ? "" : "roles, terms, ");
+    if ((scope->untested & SCOPE_READS) != 0) {
+        arguments_add(gaps, "whether writes last");
+    }
+    if ((scope->untested & SCOPE_FRESH_READS) != 0) {
+        arguments_add(gaps, "whether its reads are up to date");
+    }
+    if ((scope->untested & SCOPE_APPENDS) != 0) {
+        arguments_add(gaps, "appends");
+    }
+    if ((scope->untested & SCOPE_DELETES) != 0) {
+        arguments_add(gaps, "deletes");
+    }
+    add_gap(gaps, scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
+            "feature", "features");
+}
+
 static void list_gaps(struct arguments *gaps,
                       const struct test_verdict *verdict)
 {
@@ -146,23 +167,7 @@ static void list_gaps(struct arguments *gaps,
         }
     }
     if (!scope_tests_state(scope)) {
-        arguments_add(gaps, "the %svotes and logs that the server hides",
-                      scope->claims_term ? "" : "roles, terms, ");
-        if ((scope->untested & SCOPE_READS) != 0) {
-            arguments_add(gaps, "whether writes last");
-        }
-        if ((scope->untested & SCOPE_FRESH_READS) != 0) {
-            arguments_add(gaps, "whether its reads are up to date");
-        }
-        if ((scope->untested & SCOPE_APPENDS) != 0) {
-            arguments_add(gaps, "appends");
-        }
-        if ((scope->untested & SCOPE_DELETES) != 0) {
-            arguments_add(gaps, "deletes");
-        }
-        add_gap(gaps,
-                scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
-                "feature", "features");
+        list_gaps_of_black_box(gaps, scope, lacks);
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;

@@ -36,7 +36,7 @@ def result_of_write(returned: Any, error: BaseException | None,
             "reason": f"{name}() returned {reprlib.repr(returned)}, not True"}
 
 
-def result_of_read(key: str, returned: Any, error: BaseException | None,
+def result_of_read(key: str, returned: Any, error: BaseException | None, *,
                    has_lists: bool = False) -> Json:
     if isinstance(error, KeyError) and error.args == (key,):
         return {"outcome": "ok"}
