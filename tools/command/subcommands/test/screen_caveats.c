@@ -131,8 +131,8 @@ static uint64_t count_bits(uint32_t bits)
     return count;
 }
 
-static void list_gaps_of_black_box(struct arguments *gaps,
-                                   const struct scope *scope, uint32_t lacks)
+static void list_gaps_by_answers(struct arguments *gaps,
+                                 const struct scope *scope, uint32_t lacks)
 {
     arguments_add(gaps, "the %svotes and logs that the server hides",
                   scope->claims_term ? "" : "roles, terms, ");
@@ -167,7 +167,7 @@ static void list_gaps(struct arguments *gaps,
         }
     }
     if (!scope_tests_state(scope)) {
-        list_gaps_of_black_box(gaps, scope, lacks);
+        list_gaps_by_answers(gaps, scope, lacks);
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
