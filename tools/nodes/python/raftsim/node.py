@@ -45,7 +45,8 @@ class Node:
     Beside write() and read(), it may define append(self, key, value), which adds the
     value to the end of what the key has, if anything, and delete(self, key). Both return
     what write() returns. read() then returns all values of the key in their order, in
-    one text or in a list. Methods with other names for their parameters are not called.
+    one text or in a list. Such a method is taken for a helper, and is not called, if its
+    parameters have other names, or if its file uses self.append or self.delete.
     """
 
     # The Raft's shortest and longest election timeout, in seconds.
