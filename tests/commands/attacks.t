@@ -12,13 +12,13 @@ Each safety rule has an attack that is known to work.
   >   echo $1: $(pick -o '^\[1\] [A-Za-z]+' <out) $(members rule <json | sed -n '1s/.*://p')
   > }
 
-## Each safety rule has a case, or a reason why the template cannot break it
+## Each safety rule has a case, or a reason why the template cannot break it (all)
 
   $ raftsim help --table rules | sed -n 's/^| `\([a-z_]*\)` | Safety\..*/\1/p' | sort >rules
   $ broken all | sort | diff rules -
   $ for rule in $(broken cases); do broken $rule >/dev/null; done
 
-## A follower that commits beyond the request is unsafe
+## A follower that commits beyond the request is unsafe (all)
 
   $ attack commit_within_request
   commit_within_request: [1] UNSAFE "commit_within_request"
@@ -61,7 +61,7 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
   "check":"leader_completeness.new_leader_lacks_entry"
   "verdict":"as_expected"
 
-## Votes that are counted a term late are found in a Raft whose messages cannot be read
+## Votes that are counted a term late are found in a Raft whose messages cannot be read (all)
 
   $ cp ../tests/python/threaded{,_raft}.py .
   $ late() { raftsim run test/leads-again --portable --node "$python threaded.py" --json | members verdict check | uniq; }
@@ -72,7 +72,7 @@ This one sends its new entry with the old ones, up to 64 in a message, whatever 
   "check":"election_safety.leader_without_majority"
   [1]
 
-## A broken safety rule without harm is in the last line, in JUnit and on GitHub
+## A broken safety rule without harm is in the last line, in JUnit and on GitHub (all)
 
   $ [ -d ../build/tests/variants ] || exit 80
   $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md

@@ -10,7 +10,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   >     sed -e '1a"detects_damage": true,' -e "s/{nodes}/& $1/" $RAFTSIM_NODES/native/black_box.json >$node
   > }
 
-## A node may refuse to start, and the others go on without it
+## A node may refuse to start, and the others go on without it (all)
 
   $ run snapshot --rules --trace - | unnamed | pick -o 'a bit is flipped at|of snapshot, which|node 2 gives up after[^:]*|^(FAILED|AS EXPECTED)'
   a bit is flipped at
@@ -19,13 +19,13 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   node 2 gives up after it has read a corrupted byte
   AS EXPECTED
 
-## A node may lose entries if it does not vote until it has them again
+## A node may lose entries if it does not vote until it has them again (all)
 
   $ DEFECT=repairs run log --rules --trace - | unnamed | pick -o 'a bit is flipped|node 2 gives up|^(FAILED|AS EXPECTED)'
   a bit is flipped
   AS EXPECTED
 
-## A node must not take damage for the torn end of its log
+## A node must not take damage for the torn end of its log (all)
 
   $ DEFECT=damage_is_torn raftsim explain test/corrupted-log --portable --node $PYTHONPATH/checking.py 2>&1 | unwrap |
   >     pick -o 'a bit is flipped|Leader Completeness|Node 2 had read the corrupted byte at offset [0-9]+ of log-0'
@@ -33,13 +33,13 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   Leader Completeness
   Node 2 had read the corrupted byte at offset * of log-0 (glob)
 
-## A node must not load a damaged value
+## A node must not load a damaged value (all)
 
   $ DEFECT=unchecked_snapshot run snapshot --seeds 1..3 --until-failure | unwrap | pick -o '[a-z_]+ was violated' | sort -u
   linearizability was violated
   [1]
 
-## A node must not take a damaged file for a missing one
+## A node must not take a damaged file for a missing one (all)
 
   $ DEFECT=damaged_vote_is_missing verdict start
   FAILED: durable_before_acknowledged was violated
@@ -48,7 +48,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   FAILED: leader_completeness was violated
   [1]
 
-## A black box shows the harm by a lost write
+## A black box shows the harm by a lost write (all)
 
   $ native checksums; verdict log
   AS EXPECTED
@@ -56,7 +56,7 @@ The action "corrupt" flips a bit in the files of a program that declares detects
   FAILED: linearizability was violated
   [1]
 
-## Only a node that declares it gets the topic
+## Only a node that declares it gets the topic (all)
 
   $ topic() { raftsim test --node "$1" --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"corruption"[^}]*'; }
   $ topic $PYTHONPATH/checking.py

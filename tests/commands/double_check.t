@@ -67,7 +67,7 @@ A saved failure of it is replayed twice as well.
   UNDECIDED: the run may have taken another way (raftsim's built-in library)
   The failure was a run that was not reproducible, so it was run twice from its
 
-## It is a part of a sweep
+## It is a part of a sweep (all)
 
   $ sixty() { sweep good.json --seeds 1..60 "$@"; }
   $ sixty --double-check 20 | pick -A 1 'runs as expected'

@@ -30,7 +30,7 @@
   $ lease --seed 2 | pick ', seed 2 '
   ../scenarios/lease-beyond-drift.json, seed 2 (raftsim's built-in library)
 
-## The step to blame is the last that breaks the rule, with the request that it follows
+## The step to blame is the last that breaks the rule, with the request that it follows (all)
 
   $ raftsim help template | sed 's/if self.term_at(before + 1 + i) != entry\["term"\]:/if True:/' >cuts.py
   $ scenario '"network": {"delay": {"exponential": "10ms"}}, "workload": {"rate": "500/s"}' >cuts.json
@@ -40,7 +40,7 @@
   >       any(step.get("message") == "append_request" for step in steps))'
   no_match_is_deleted True True
 
-## A broken rule is explained by what came before it, and is stated once
+## A broken rule is explained by what came before it, and is stated once (all)
 
   $ raftsim help template | sed 's/min(m\["commit"\], match)/min(m["commit"], len(self.log))/' >commits.py
   $ raftsim explain test/churn --seed 61 --portable --rules --node commits.py | unwrap |
@@ -51,7 +51,7 @@
   breaks it in step
   [1]
 
-## The logging of a Raft is left to `run`
+## The logging of a Raft is left to `run` (all)
 
   $ raftsim help template | sed 's/^import sys$/&; print("chatter", file=sys.stderr, flush=True)/' >loud.py
   $ scenario '"nodes": 1, "workload": {"clients": 0}' >calm.json
@@ -60,7 +60,7 @@
   Nothing
   [1]
 
-## A stall has a clue
+## A stall has a clue (all)
 
   $ raftsim help template | sed 's/else min(len(self.log), before - 1)/else len(self.log)/' >stalls.py
   $ scenario '"workload": {"clients": 0, "sessions": false}, "expect": {"progress_within": "1s"}, "faults": [
@@ -72,7 +72,7 @@
   "clue":"Node N rejected the same append_request from node N, for the entries from N on, N times."
   "exchange":"append_request rejected"
 
-## A vote that arrives twice is shown twice
+## A vote that arrives twice is shown twice (all)
 
   $ raftsim help template | sed 's/self.votes.add(sender)/self.votes.add(-len(self.votes))/' >twice.py
   $ scenario '"nodes": 5, "network": {"duplicate": "100%"}, "faults": [{"at": "0s", "crash": [3, 4, 5]},
@@ -99,7 +99,7 @@
   "violation":null,"property":null,"unmet":[{"pointer":"/expect/commits_at_least",
   [1]
 
-## It tells when the failure was decided
+## It tells when the failure was decided (all)
 
 Which server is elected is up to chance until one is; a million commits are out of
 reach, whatever chance does.

@@ -25,14 +25,14 @@ A follower whose write has failed may take the entries back from the log in its 
   "verdict":"as_expected"
   fails with EIO
 
-## It may not, if it has acknowledged them, and no majority is left
+## It may not, if it has acknowledged them, and no majority is left (all)
 
   $ raft 'threading.Thread(target=self.store, args=(index,)).start()'; verdict '"isolate": 2'
   "verdict":"unexpected"
   "check":"committed_on_quorum.dropped_by_majority"
   fails with EIO
 
-## It may not while its disk works
+## It may not while its disk works (all)
 
   $ raft 'self.save(index); self.me == 3 and threading.Timer(0.3, self.log.pop).start()'
   $ errors=0% verdict '"heal": "network"'

@@ -49,7 +49,7 @@ A command or a topic keeps its name.
   $ for page in measure native protocol; do raftsim help $page | sed -n 1p; done | uniq
   NAME
 
-## It describes a check, a property or a rule
+## It describes a check, a property or a rule (all)
 
   $ raftsim help election_safety.second_leader_in_term | sed -n 1,6p
   CHECK
@@ -70,7 +70,7 @@ A command or a topic keeps its name.
   > done | uniq
   1
 
-## Each option on a page is known to its command
+## Each option on a page is known to its command (all)
 
 A command refuses an option that is on its page and that it does not know, but says
 nothing: no other mistake is silent. The last word keeps a command from starting.

@@ -6,7 +6,7 @@
 
   $ third() { mutant a "$1" "good; good; $2"; }
 
-## It names what gave a mutant away
+## It names what gave a mutant away (all)
 
   $ row() { third "$@"; hunt | pick -o '^a 2 of 2 .* [0-9]+ T'; }
   $ row log_matching 'bad log_matching'
@@ -84,7 +84,7 @@ It hangs in t.json, long before it would count as silent.
   $ hunt --starts 1 --only ab | pick 'mutants found'
   1 of 1 mutants found in at least 1 of 1 trials.
 
-## With --once, one find is enough
+## With --once, one find is enough (all)
 
 The first trial escapes, the second finds it, and the third is not needed.
 
@@ -118,7 +118,7 @@ The second scenario has no nemeses to leave out.
   run --json --until-failure --seeds=1000000000000..1999999999999 -- s.json t.json
   run --json --until-failure --seeds=2000000000000..2999999999999 -- s.json t.json
 
-## It finds the nemeses that were required
+## It finds the nemeses that were required (all)
 
   $ required() { third "$@"; hunt | tee out | sed -n 's/^a .* T  *//p'; }
   $ required progress 'bad progress'

@@ -122,7 +122,7 @@ A scenario that raft/ itself fails would find every mutant.
   FALSE ALARM: raft/ fails without a change (/expect/commits_at_least), so no mutant was run. To reproduce it:
   [1]
 
-## It refuses what it cannot do
+## It refuses what it cannot do (all)
 
   $ refused raftsim hunt -b so --only reads.c-1-1-drop
   raftsim: --only: there is no mechanical mutant 'reads.c-1-1-drop' of today's raft/; the nearest is 'reads.c-*' (glob)

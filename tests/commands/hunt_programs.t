@@ -88,7 +88,7 @@ Mechanical mutants of a Raft in Python or Go: `raftsim hunt --node`.
   f.go-17-25-always f if n = []int{3}[0]; true || (ok) { g() }
   f.go-17-25-never f if n = []int{3}[0]; false && (ok) { g() }
 
-## Mutants in Python are classed, and the sources stay as they are
+## Mutants in Python are classed, and the sources stay as they are (all)
 
 The first cannot start, the second commits alone, and the third has no effect.
 
@@ -127,7 +127,7 @@ The first cannot start, the second commits alone, and the third has no effect.
   threaded_raft.py
   $ patch -s --binary -o changed raft/odd.py raft/mutants/*.patch && cmp changed raft/mutants/*-false/odd.py
 
-## A Raft that fails without a change is a false alarm
+## A Raft that fails without a change is a false alarm (all)
 
   $ copy; commits_if True
   $ hunt $threaded --draw 1 | pick -o 'FALSE ALARM: .* fails'
@@ -155,7 +155,7 @@ The statement that commits is in another function, and relies on the changed one
   The function is shown for 1 of 1 unsafe ones.
   Of 1 that are found, 1 have exactly one cause.
 
-## It refuses what it cannot change
+## It refuses what it cannot change (all)
 
   $ copy; echo 'def f(:' >raft/broken.py; touch other.py
   $ refused hunt --draw 1 --node raft/threaded.py

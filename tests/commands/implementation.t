@@ -10,7 +10,7 @@ no vote but its own. The names have characters that a shell, XML and Markdown wo
   $ scenario '"workload": {"clients": 0}' >calm.json
   $ scenario '"shrunk_with": "touch ran", "workload": {"clients": 0}' >shrunk.json
 
-## The first and the last line of run name it
+## The first and the last line of run name it (all)
 
   $ raftsim run calm.json | sed -n '1p; $p'
   calm.json, seed 1 (raftsim's built-in library)
@@ -25,7 +25,7 @@ no vote but its own. The names have characters that a shell, XML and Markdown wo
   $ raftsim run calm.json --json --node "$good" | pick -o '"node":"[^]]*]'
   "node":"python3 good.py","substituted":["a.org/<b> 1.1 instead of v1.7"]
 
-## A sweep names it in each of its reports, and so does merge
+## A sweep names it in each of its reports, and so does merge (all)
 
   $ export GITHUB_STEP_SUMMARY=summary.md
   $ raftsim sweep calm.json --seeds 1..2 -j 1 --node "$good" --json a.json --junit a.xml 2>/dev/null | tail -n 1
@@ -74,7 +74,7 @@ Shards that were built with other libraries do not belong together.
   $ sed -i 's/"substituted": \[/&7, /' good.py; refused raftsim run calm.json --node "$good"
   raftsim: --node 'python3 good.py': /declare/substituted/0: 7 is not a library; write its name and versions as a string
 
-## A shrunk file records its node, and the command that it prints works
+## A shrunk file records its node, and the command that it prints works (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >rivals.json
   $ raftsim shrink rivals.json --node "$bad" -j 1 --time 10m -o small.json 2>&1 | sed -n 1p
@@ -143,7 +143,7 @@ A user who gives another node has chosen it.
   $ scenario '"shrunk_with": 3' >odd.json; refused raftsim run odd.json | pick shrunk_with
   odd.json:1:55: /shrunk_with: 3 is not an implementation; write the value of --node as a string
 
-## A failure that is replayed with another node is not taken for fixed
+## A failure that is replayed with another node is not taken for fixed (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": [1, 2]}]' >rivals.json
   $ raftsim run rivals.json --node "$bad" --failures f >/dev/null

@@ -33,7 +33,7 @@ A signal ends each command whatever its node does, and leaves no process behind.
   $ ends HUP run x.json --seeds 1..9
   129
 
-## Commands with workers end in good order
+## Commands with workers end in good order (all)
 
   $ hangs 2 'exec sleep 9999'; ends TERM sweep x.json --seeds 1..9 -j 1
   130

@@ -11,7 +11,7 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   $ piles nothing
   AS EXPECTED
 
-## Files that are never closed are a leak
+## Files that are never closed are a leak (all)
 
   $ piles files
   the program leaks
@@ -29,7 +29,7 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   FAILED
   [3]
 
-## A pool that fills is only a remark
+## A pool that fills is only a remark (all)
 
   $ piles pool --strict
   no leak was shown
@@ -60,7 +60,7 @@ The key expect.no_leaks, which reports descriptors and threads that grow without
   the program leaks: it has * threads (glob)
   like hundreds of others
 
-## A server in C++ leaves the socket of each call that fails
+## A server in C++ leaves the socket of each call that fails (all)
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
   $ export XDG_CACHE_HOME=$PWD/.cache RAFTSIM_NODES=$PWD/../build/tests/nodes

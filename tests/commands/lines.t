@@ -21,7 +21,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   $ [ ! -x /usr/bin/python3 ] || { mkdir .bin; ln -s /usr/bin/python3 .bin; PATH=$PWD/.bin:$PATH; }
   $ told() { raftsim "$@" --node 'python3 told.py'; }
 
-## The verdict, its page and its files have the lines of all runs
+## The verdict, its page and its files have the lines of all runs (all)
 
   $ told test --runs 2 -j 2 -v --html page --json all.json --lcov all.info 2>&1 | pick 'reached [0-9]|Never'
   The runs reached 3 of 6 lines (50%) of the Raft's own code.
@@ -45,7 +45,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   </figure>
   </details>
 
-## Shards add up, and a damaged report is refused
+## Shards add up, and a damaged report is refused (all)
 
   $ for shard in 1 2; do told test --runs 2 --shard $shard/2 --json $shard.json &>/dev/null; done
   [1]
@@ -59,7 +59,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   $ sed -i 's/"ran":\[2/"ran":[-2/' 2.json; refused raftsim merge 1.json 2.json
   raftsim: 2.json: a damaged report
 
-## Lines change no hash, and wrong ones are an invalid answer
+## Lines change no hash, and wrong ones are an invalid answer (all)
 
   $ scenario >s.json
   $ more='{"ran": []}' told run s.json --json | members hash >wanted
@@ -86,7 +86,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   $ refused raftsim run swarm --lines
   raftsim: --lines needs --json
 
-## The Go kit tells the statements of the Raft, without its glue or the lab's own files
+## The Go kit tells the statements of the Raft, without its glue or the lab's own files (all)
 
   $ command -v go >/dev/null || exit 80
   $ scenario '"nodes": 3, "workload": {"rate": "10/s"}, "faults": [{"at": "0s", "expire_timer": 1}]' >calm.json

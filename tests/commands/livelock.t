@@ -14,7 +14,7 @@ down while entries are committed, and a new leader then has to go back through t
   >       max(s for s in (0, 7, 20) if s * 10**6 <= run["virtual_time_us"]), "s or more")' | squeeze
   > }
 
-## A request that is refused again and again is a livelock
+## A request that is refused again and again is a livelock (all)
 
   $ raft 's/self.next\[peer\] = min.*/reply.clear()/'
   $ outcome --portable
@@ -34,19 +34,19 @@ A scenario that does not ask for the promises gets the time that it gives.
   unexpected in a livelock after 0 s or more
   [1]
 
-## A leader may go back by one entry for each heartbeat
+## A leader may go back by one entry for each heartbeat (all)
 
   $ raft 's/self.next\[peer\] = min.*/self.next[peer] -= 1; reply.clear()/; s/^HEARTBEAT = .*/HEARTBEAT = 1.4/'
   $ outcome --portable --set workload.rate=100/s
   as_expected after 20 s or more
 
-## A Raft may sleep for long before it calls a peer again
+## A Raft may sleep for long before it calls a peer again (all)
 
   $ raft 's/^            self.file = None$/&; time.sleep(150)/'
   $ outcome --portable
   as_expected after 7 s or more
 
-## A node that campaigns without waiting is stopped, unless its clock jumps
+## A node that campaigns without waiting is stopped, unless its clock jumps (all)
 
   $ raft 's/monotonic() + random/monotonic() - random/'
   $ raftsim run behind.json --node threaded.py --max-steps 2000 --json | members check
@@ -71,7 +71,7 @@ A Raft may raise its term by more than one.
   unexpected in a livelock after 20 s or more
   [1]
 
-## A long timer of asyncio counts as a sleep
+## A long timer of asyncio counts as a sleep (all)
 
   $ raft 's/^import json/import asyncio, json/
   > s/self.next\[peer\] = min.*/reply.clear(); asyncio.new_event_loop().call_later(150, print)/'

@@ -43,7 +43,7 @@ The samples of one run with these faults; a time stands for its tenths of a seco
   $ pick lacks <text
   ../build/tests/tick.so was measured without pre_vote, check_quorum, which it lacks.
 
-## The limits that a program declares are not those of the node beside it
+## The limits that a program declares are not those of the node beside it (all)
 
   $ raftsim help template | sed 's/"stays_alive": True/&, "max_commands": 20/' >limited.py
   $ raftsim measure s.json --portable --node builtin --node 'python3 limited.py' --seeds 1..1 -q -j 1 | tail -n 1

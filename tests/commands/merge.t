@@ -8,7 +8,7 @@
   $ joined() { raftsim merge "${@:2}" --json "$1" >/dev/null || [ $? = 1 ]; }
   $ shards() { for i in 1 2 3 4; do report $i some.json good.json --seeds 1..260 --shard $i/4; done; }
 
-## It gives the whole, byte for byte
+## It gives the whole, byte for byte (all)
 
   $ slow
   $ shards; report all some.json good.json --seeds 1..260 --junit all.xml
@@ -27,7 +27,7 @@ In another order, in two steps, twice, and with the whole.
   $ joined e a 2; joined f 4 4 2; cmp a e && cmp a f
   $ joined a a; cmp a e
 
-## It names what is missing
+## It names what is missing (all)
 
   $ shards; raftsim merge 1 3 | pick -A 1 Missing
   Missing: shards 2, 4 of 4

@@ -11,6 +11,15 @@ test('transcripts', cram, args: [transcripts, '--quick', meson.current_source_di
   timeout: 3600,
 )
 
+test('transcripts_all', cram,
+  args: [transcripts, '--only', '(all)', meson.current_source_dir()],
+  depends: command_needs,
+  env: transcript_environment,
+  priority: 10,
+  suite: ['commands', 'counts'],
+  timeout: 3600,
+)
+
 test('transcripts_long', cram,
   args: [transcripts, '--only', '(long)', meson.current_source_dir()],
   depends: command_needs,

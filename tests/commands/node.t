@@ -70,7 +70,7 @@ A worker ends with its node, for the sweep to see.
   raftsim: seed 1: SIGABRT in step
   [134]
 
-## It runs libraft, or says why not
+## It runs libraft, or says why not (all)
 
   $ missing=$(left_out libraft)
   $ says=${missing:+built without this adapter: .*$missing}
@@ -140,7 +140,7 @@ libraft knows no time below a millisecond.
   corpus, crash-1.json: still failing: killed by SIGKILL
   [3]
 
-## A node that dies goes the whole way from a sweep to a small scenario
+## A node that dies goes the whole way from a sweep to a small scenario (all)
 
 It dies at its third entry. With twenty, shrinking could go on until its time is up.
 

@@ -24,7 +24,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ declared 's/features=\[\]/features=["snapshots"]/'
   /declare/shows: a black box cannot have "features", because no check could see them
 
-## A run says what is hidden, and claims nothing about it
+## A run says what is hidden, and claims nothing about it (all)
 
   $ run power.json 'forwards hints' --trace trace >out; tail -n 1 out | pick -o '^AS EXPECTED'
   AS EXPECTED
@@ -42,7 +42,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   "leaderless_us":0
   "not_tested":["state"]
 
-## measure and compare give no figure of what is hidden
+## measure and compare give no figure of what is hidden (all)
 
   $ raftsim measure writes.json --node "$box" --seeds 1..1 2>/dev/null | grep -A 1 '^Commits a second'
   Commits a second (the worst is the lowest)
@@ -52,7 +52,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   leaders elected per run N hidden
   commits per run N hidden
 
-## What a scenario expects of the state is not checked, and a remark says so
+## What a scenario expects of the state is not checked, and a remark says so (all)
 
   $ run writes.json '' --set 'expect={"elections_at_least": 1, "answers_at_least": 1}' \
   >   --set 'nemeses=[{"when": {"sent": "vote_request"}, "crash": "it"}]' | pick '^/|^AS EXP' | cut -d'(' -f1 | squeeze
@@ -63,7 +63,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   FAILED
   [1]
 
-## Faults that aim at the leader hit it, also with only two nodes left
+## Faults that aim at the leader hit it, also with only two nodes left (all)
 
   $ scenario "$writes"', "faults": [{"when": {"leader_elected": "any"}, "after": "200ms", "crash": "leader"},
   >   {"when": {"leader_elected": "any"}, "after": "200ms", "crash": "leader"}]' | sed 's/"1s"/"2s"/' >twice.json
@@ -74,7 +74,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ for seed in 1 2; do hits --seed $seed; hits --seed $seed --set nodes=5; done | xargs
   hit hit hit hit hit hit hit hit
 
-## A lost write is found, although the workload never reads
+## A lost write is found, although the workload never reads (all)
 
   $ run power.json never-syncs >out
   [1]
@@ -90,7 +90,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ grep -E "$state" story
   [1]
 
-## A stale read stays one, although its node has crashed since the write
+## A stale read stays one, although its node has crashed since the write (all)
 
   $ scenario '"network": {"delay": "20ms"}, "workload": {"clients": 4, "keys": 1, "rate": "300/s",
   >   "timeout": "100ms", "operations": {"set": 1, "read": 9}},
@@ -99,7 +99,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   "headline":"Stale read
   [1]
 
-## The last reads do not change with the checks, and do not wait long for a node that is down
+## The last reads do not change with the checks, and do not wait long for a node that is down (all)
 
   $ slow=(--set workload.timeout=10s --set 'faults=[{"at": "900ms", "crash": 1}]')
   $ run minority.json '' "${slow[@]}" >out; pick -o '^AS EXPECTED' <out
@@ -113,7 +113,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ raftsim explain alone.json --node "$box never-syncs" | pick '^An ack'
   An acknowledged write was lost
 
-## A stall is judged by answers alone, and quotes why calls failed
+## A stall is judged by answers alone, and quotes why calls failed (all)
 
   $ run minority.json needs-all | says 'no new write was answered with OK|The last write failed at node . with "[^"]*"' | sed 's/[0-9]/N/'
   no new write was answered with OK
@@ -130,7 +130,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   The last read failed at node 1 with "404 Not Found"
   [1]
 
-## Calls that never fit, and reads that never work, are mistakes of the user
+## Calls that never fit, and reads that never work, are mistakes of the user (all)
 
   $ mistake() { refused run "$@" | sed -n 's/^raftsim: --node .*: \(no\|writes\) /\1 /p'; }
   $ mistake writes.json 'wrong-port misfit'
@@ -184,7 +184,7 @@ A black box shows nothing but the results of its service. complete.py is one wit
   $ raftsim view small.json -o page.html --node "$box never-syncs" 2>&1 | pick -o 'shows the run'
   shows the run
 
-## A run without reads does not claim that writes last
+## A run without reads does not claim that writes last (all)
 
   $ run writes.json '' --set expect.progress_within=never | says 'No client read, so lost writes were not looked for|writes last'
   No client read, so lost writes were not looked for

@@ -43,7 +43,7 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   node 1 [-115, [0, 0]]
   node 1 at 5 [0, [0, 8213], 111]
 
-## A program may end after an error of its disk, and only then
+## A program may end after an error of its disk, and only then (all)
 
   $ saves='
   > if kind == "start":
@@ -83,7 +83,7 @@ One that goes on after the error is restarted when the fault ends.
   files of node 1: a write to log fails with ENOSPC
   [ 0.900000] -- restart: node 1
 
-## A call whose result is foreseen needs no reply
+## A call whose result is foreseen needs no reply (all)
 
 The room of a stream is what its own buffer has left. A read of more than a segment is not foreseen.
 
@@ -129,7 +129,7 @@ A program must not miss an error.
   did not wait for a reply that no input had foreseen:
   [3]
 
-## A wrong call is an error of the program
+## A wrong call is an error of the program (all)
 
   $ story '"nodes": 1'
   $ wrong() { echo "$1" | run | unwrap | pick -o 'the program made [^;]*?(; see|them \w+)'; }

@@ -16,7 +16,7 @@ oddity is a finding or nothing. The mistakes that are refused are in node_python
   >   "operations": {"set": 1, "read": 1}}, "faults": [{"at": "0s", "crash": "all", "for": "50ms"}]' \
   >   >restart.json
 
-## A leader may refuse commands until its no-op is committed
+## A leader may refuse commands until its no-op is committed (all)
 
   $ cat >careful.py <<'END'
   > import raftsim, threaded_raft
@@ -42,7 +42,7 @@ A leader that never takes a command is still the mistake of the file.
   exit code 2
   propose() was called
 
-## A garbled value is a finding, even if it is the first that a run reads
+## A garbled value is a finding, even if it is the first that a run reads (all)
 
   $ sed 's/return reply\["value"\]/return reply["value"] if self.first_start else "garbage"/' \
   >   store.py >garbled.py

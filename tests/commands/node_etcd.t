@@ -4,7 +4,7 @@ etcd's Raft library as a node, where Go was there to build it.
   $ run() { raftsim run "../scenarios/$1.json" --node etcd "${@:2}" 2>&1; }
   $ needs_etcd() { [ -z "$missing" ] || exit 80; }
 
-## It runs, or says why not
+## It runs, or says why not (all)
 
   $ says=${missing:+built without this adapter: .*$missing}
   $ { run first-election || true; } | grep -c "${says:-AS EXPECTED}"
@@ -13,7 +13,7 @@ etcd's Raft library as a node, where Go was there to build it.
   $ raftsim help nodes | unwrap | grep -cF "${missing:-$library}"
   1
 
-## It does what scenarios ask for
+## It does what scenarios ask for (all)
 
   $ needs_etcd
   $ for name in leader-crash nodes-1 power-loss chained add-server snapshot-install \
@@ -43,7 +43,7 @@ is held against it. What it does wrong is.
   > unwrap | pick -o '1 of 2 voters; these are the members' | uniq
   1 of 2 voters; these are the members
 
-## It does what was found in it
+## It does what was found in it (all)
 
 See scenarios/etcd/README.md.
 
@@ -51,7 +51,7 @@ See scenarios/etcd/README.md.
   $ raftsim run $(ls ../scenarios/etcd/*.json | grep -v snapshot-ignored) --node etcd 2>&1 | tail -n 1
   11 of 11 scenarios as expected (--node etcd)
 
-## It does what was fixed in version 3.5
+## It does what was fixed in version 3.5 (all)
 
   $ needs_etcd
   $ grep -qs 'Version *= "3\.4\.' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go || exit 80

@@ -44,7 +44,7 @@ Another Raft, the toy of tests/nodes, behind an adapter.
   $ run swarm --seeds 1..20 --rules | tail -n 1
   20 of 20 runs as expected (--node ../build/tests/tick.so)
 
-## Neither is it against libraft
+## Neither is it against libraft (all)
 
   $ [ -z "$(left_out libraft)" ] || exit 80
   $ raftsim run --rules --node libraft ../scenarios/{first-election,one-way-link,snapshot-install}.json |

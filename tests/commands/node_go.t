@@ -23,13 +23,13 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/
   >     "workload": {"rate": "50/s"}, "disk": {"loses_unsynced": true}, "expect": {"commits_at_least": 2},
   >     "faults": [{"at": "600ms", "crash": "leader"}, {"at": "700ms", "restart": "all"}]' >faults.json
 
-## A folder is a node, and its runs repeat
+## A folder is a node, and its runs repeat (all)
 
   $ run faults.json --node $rafts/raft --seeds 1..2 --double-check 1 | tail -n 2
   2 of 2 runs as expected (--node ../tests/nodes/go/raft)
   2 of them run twice and compared step by step
 
-## Each life is a copy of a process that stays, and does not depend on earlier ones
+## Each life is a copy of a process that stays, and does not depend on earlier ones (all)
 
   $ build $rafts/raft -o mine; echo 'echo >>starts; exec ./mine' >counted
   $ hashes() { raftsim run faults.json --node 'sh counted' --json --seeds "$1" | pick -o '"hash":"[^"]*"'; }
@@ -37,7 +37,7 @@ Rafts in Go, which 'raftsim build-go' and --node FOLDER build. See tools/manual/
   4
   $ hashes 3..3 | cmp - third
 
-## TCP, net/rpc, net/http and UDP run on the simulated network
+## TCP, net/rpc, net/http and UDP run on the simulated network (all)
 
   $ build $rafts/sockets
   $ for transport in rpc http udp; do
@@ -56,7 +56,7 @@ Nodes may also have one port on different hosts.
   AS EXPECTED (--node './raftsim-node rpc hosts')
   AS EXPECTED (--node './raftsim-node udp hosts')
 
-## A race between two critical sections is found
+## A race between two critical sections is found (all)
 
 Two candidates ask at once, and a voter lets go of its mutex between the check and the vote. The second
 vote counts once the voter is at rest, and by then it may have made a second leader.
@@ -69,7 +69,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   one_vote_per_term was violated
   [1]
 
-## Defects of storage and of the network are found, and their correct twins pass
+## Defects of storage and of the network are found, and their correct twins pass (all)
 
   $ build $rafts/sockets
   $ verdict() { # SCENARIO VARIANT
@@ -101,7 +101,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   torn:plain: as_expected
   errors:plain: as_expected
 
-## Files are on the simulated disk, and outlast a crash
+## Files are on the simulated disk, and outlast a crash (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd files' | pick '^life 2'
@@ -112,7 +112,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   $ test -e /var/a/state
   [1]
 
-## System calls do what they do on Linux
+## System calls do what they do on Linux (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd system' | pick '^system:|EXPECTED'
@@ -153,7 +153,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   unix: 5 true
   the program uses unix.Sync or unix.Exit, which raftsim cannot simulate. Use those of package syscall
 
-## Waits end after their deadline, and the time of day outlasts a crash
+## Waits end after their deadline, and the time of day outlasts a crash (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd clocks' | pick '^clock:|EXPECTED' | sort -u
@@ -165,7 +165,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   clock: sleep ends late true
   clock: timer ends late true
 
-## A dial during the start succeeds, and connects when its peer listens
+## A dial during the start succeeds, and connects when its peer listens (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd greets' | pick '^greets:|EXPECTED'
@@ -173,14 +173,14 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   greets: hello to 127.0.0.1:7002 <nil>
   AS EXPECTED (--node './odd greets')
 
-## A loop that polls lets time pass
+## A loop that polls lets time pass (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd polls' | pick '^tick|AS EXP' | uniq
   tick
   AS EXPECTED (--node './odd polls')
 
-## Short sleeps cost few steps, and keep their pace
+## Short sleeps cost few steps, and keep their pace (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd counts' | pick '^counted' | uniq
@@ -188,13 +188,13 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   $ raftsim run idle.json --node './odd counts' --max-steps 300 2>&1 | tail -n 1
   AS EXPECTED (--node './odd counts')
 
-## Encode and Decode agree with package gob
+## Encode and Decode agree with package gob (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd gobs' | tail -n 1
   AS EXPECTED (--node './odd gobs')
 
-## Commands are no longer than the Raft allows
+## Commands are no longer than the Raft allows (all)
 
   $ build $rafts/odd -o odd
   $ scenario '"nodes": 1, "workload": {"rate": "20/s"}, "expect": {"progress_within": "never"}' >asks.json
@@ -206,7 +206,7 @@ vote counts once the voter is at rest, and by then it may have made a second lea
   $ refused raftsim run asks.json --node './odd gobs 9'
   raftsim: --node './odd gobs 9': Options.MaxCommandLength is 9, but a command needs 10 digits. With hex.DecodeString it takes half as many bytes
 
-## Clients that repeat their commands do not bury a slow Raft
+## Clients that repeat their commands do not bury a slow Raft (all)
 
 The leader cannot commit, so four clients repeat their commands for a second.
 
@@ -215,7 +215,7 @@ The leader cannot commit, so four clients repeat their commands for a second.
   $ run buried.json --node $rafts/raft --trace - | pick -o '\] 1 writes #[0-9]+: entry [0-9]+' | sed -n '$s/.*: //p'
   entry 6[0-9] (re)
 
-## A panic or an exit is a finding with its place
+## A panic or an exit is a finding with its place (all)
 
   $ build $rafts/odd -o odd
   $ run idle.json --node './odd panics' | unwrap | pick -o 'crashed: panic: .{1,60} in main.go:[0-9]+' | sed 's/[0-9]*$/N/' | uniq
@@ -238,7 +238,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   $ pick -o '"check":"[^"]*"' <out | sort -u | sed 's/:[0-9]\+/:N/'
   "check":"contract.program_crashed: panic in main.go:N"
 
-## What is wrong from the start is refused, and what goes wrong later is a finding
+## What is wrong from the start is refused, and what goes wrong later is a finding (all)
 
   $ build $rafts/odd -o odd
   $ for deed in never-starts no-state no-entry second-fails loses-state last-falls vote-falls; do
@@ -253,7 +253,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   last-falls 3 the program reached an invalid state:
   vote-falls 3 the program gave an invalid answer:
 
-## What cannot be simulated is refused by name, and is no finding
+## What cannot be simulated is refused by name, and is no finding (all)
 
   $ build $rafts/odd -o odd
   $ for deed in locks waits executes forks maps unix links splices raw dials; do refused raftsim run idle.json --node "./odd $deed"; done
@@ -287,7 +287,7 @@ the calls with which the program writes a file of 18 bytes as it starts.
   raftsim: a goroutine keeps running in main.go
   {"error":"a goroutine has run for seconds without blocking. If it polls a variable, the loop needs a lock, a select or a sleep"}
 
-## A package without a module is built, and again when it has changed
+## A package without a module is built, and again when it has changed (all)
 
   $ mkdir 'my raft' && cp $rafts/raft/*.go 'my raft'
   $ run idle.json --node './my raft' | tail -n 1
@@ -313,7 +313,7 @@ the calls with which the program writes a file of 18 bytes as it starts.
   FAILED: * was violated (glob)
   [1]
 
-## A file can be for the versions of a library that declare a name
+## A file can be for the versions of a library that declare a name (all)
 
   $ module mine 'require example.invalid/logger v1.0.0' 'replace example.invalid/logger => ../fork'
   $ library fork; echo 'module example.invalid/logger' >fork/go.mod
@@ -364,7 +364,7 @@ The program now comes from the cache.
   $ build mine | pick -o 'github.com/mattn.*'
   github.com/mattn/go-isatty 0.* from Debian instead of v0.0.1 (glob)
 
-## A module that is replaced is never taken from elsewhere
+## A module that is replaced is never taken from elsewhere (all)
 
 The replacement does not compile: by itself, and behind another module that is missing.
 
@@ -421,7 +421,7 @@ A workspace that appears after a build replaces it, or uses a module of that nam
   $ fails mine
   fork/library.go:2:9: undefined: nothing
 
-## A compile error is shown, although modules are missing
+## A compile error is shown, although modules are missing (all)
 
 The go.mod is one that Go 1.19 cannot read.
 
@@ -441,7 +441,7 @@ A library in vendor/ does not compile.
   $ GOPATH=$PWD/libraries refused build mine | tail -n 1
   vendor/example.invalid/logger/library.go:2:9: undefined: nothing
 
-## What cannot be built is explained
+## What cannot be built is explained (all)
 
   $ mkdir empty plain newer missing
   $ echo 'package raft' | tee plain/raft.go >newer/raft.go
@@ -462,7 +462,7 @@ A library in vendor/ does not compile.
   raftsim: Go is not on the PATH; install Go 1.19 or newer (golang-go in Debian)
   [2]
 
-## A Go whose runtime is different is refused
+## A Go whose runtime is different is refused (all)
 
   $ root=$(go env GOROOT)
   $ mkdir -p other/src/runtime && ln -s "$root"/pkg "$root"/VERSION other

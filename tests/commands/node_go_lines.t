@@ -5,7 +5,7 @@ The statements of a Raft in Go that a watched step names: tools/nodes/go/src/raf
   $ built() { raftsim build-go ../tests/nodes/go/watched -o watched 2>&1 | without_build_notices; }
   $ steps() { ../tests/support/watch_steps.py ./watched "$@"; }
 
-## A change belongs to the statement that has made it
+## A change belongs to the statement that has made it (all)
 
   $ built
   $ steps +Statements
@@ -43,7 +43,7 @@ A reply belongs to the last statement that has set it, or to the return of a han
   $ steps +Fails
   raise 0 panic: wrong | func (r *Raft) Fails() { must(r.leads) } | Raft.Fails
 
-## State may take a lock, and a change that was not seen has no statement
+## State may take a lock, and a change that was not seen has no statement (all)
 
   $ built
   $ steps +StateLocks
@@ -57,7 +57,7 @@ The effects of a State do not reach the run.
   $ steps +StateCounts Statements
   no report
 
-## A goroutine that waits for a lock comes with its holder
+## A goroutine that waits for a lock comes with its holder (all)
 
   $ built
   $ steps SendsLocked +Locks
@@ -75,7 +75,7 @@ The effects of a State do not reach the run.
   wait 1 waits for a lock | func (r *Raft) Locks() { r.mu.Lock() } | Raft.Locks Raft.LocksTwice
   holds 0 waits for it again | func (r *Raft) Locks() { r.mu.Lock() } | Raft.Locks Raft.LocksTwice
 
-## A program that does not compile with marks is built without them
+## A program that does not compile with marks is built without them (all)
 
   $ cp -r ../tests/nodes/go/watched/ mine; echo 'var raftsimWatch int' >>mine/watched.go
   $ raftsim build-go mine -o watched 2>&1 | without_build_notices

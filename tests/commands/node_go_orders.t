@@ -11,7 +11,7 @@ A Raft in Go whose steps end in the middle of a change, and whose service answer
   >     "nemeses": [{"every": "650ms", "isolate": "leader", "for": "600ms"}],
   >     "expect": {"keeps_rules": true, "progress_within": "20s"}' | sed 's/"1s"/"2s"/' >busy.json
 
-## A Raft that assigns its variables in any order is not accused
+## A Raft that assigns its variables in any order is not accused (all)
 
   $ verdict '' busy.json --seeds 1..6
   as_expected
@@ -21,17 +21,17 @@ A Raft in Go whose steps end in the middle of a change, and whose service answer
   $ raftsim test --node ./orders --runs 100 --rules 2>/dev/null | tail -n 1
   PASSED: 100 runs (--node ./orders)
 
-## A leader that takes a higher term and goes on leading is found
+## A leader that takes a higher term and goes on leading is found (all)
 
   $ verdict goes-on-leading busy.json --seeds 1..2
   election_safety.second_leader_in_term
 
-## A log that conflicts with the snapshot is found if the Raft goes on with it
+## A log that conflicts with the snapshot is found if the Raft goes on with it (all)
 
   $ verdict keeps-conflicts busy.json --seeds 1..2
   log_matching.different_entries_before
 
-## A second vote is found, also while an unrelated goroutine holds a lock
+## A second vote is found, also while an unrelated goroutine holds a lock (all)
 
   $ verdict votes-twice test/second-vote --portable --seeds 1..2
   one_vote_per_term.second_vote_in_term
@@ -40,7 +40,7 @@ A Raft in Go whose steps end in the middle of a change, and whose service answer
   $ verdict 'holds-a-lock votes-twice' test/second-vote --portable --seeds 1..2
   election_safety.second_leader_in_term
 
-## An OK and a refusal count although the client has timed out
+## An OK and a refusal count although the client has timed out (all)
 
 The leader is cut off with a write, and answers it long after it has been deposed. The write is lost
 if it is cut off from the followers, and committed if only their replies are lost. The client goes on

@@ -6,14 +6,14 @@ hashicorp/raft as a node, where Go and the library are installed.
   $ run() { raftsim run "$@" --node hashicorp 2>&1; }
   $ scenario '"nodes": 2, "members": [1], "faults": [{"at": "500ms", "add": 2}]' >grows.json
 
-## It elects, restarts, takes snapshots, changes members and transfers, by the rules
+## It elects, restarts, takes snapshots, changes members and transfers, by the rules (all)
 
 Its candidates ask for votes while they write their own.
 
   $ run ../scenarios/{leader-crash,snapshot-install,add-server,transfer}.json --rules | tail -n 1
   4 of 4 scenarios as expected (--node hashicorp)
 
-## It has pre-vote if the library has it
+## It has pre-vote if the library has it (all)
 
   $ has=$(cat $library/commands.go | grep -c 'type RequestPreVoteRequest' || true)
   $ run ../scenarios/first-election.json --portable --trace - >trace
@@ -21,7 +21,7 @@ Its candidates ask for votes while they write their own.
   $ echo "the library $has, the node $asks"
   the library (.), the node \1 (re)
 
-## A leader that is being removed is elected again, or else no node is
+## A leader that is being removed is elected again, or else no node is (all)
 
 Since version 1.3.10 such a node does not campaign, and the other one lacks an entry.
 
@@ -32,7 +32,7 @@ Since version 1.3.10 such a node does not campaign, and the other one lacks an e
   $ { run removed.json || true; } | unwrap | grep -c "$ends"
   1
 
-## The scripts of 'raftsim test' show three of its defects
+## The scripts of 'raftsim test' show three of its defects (all)
 
   $ harm() { run test/$1 --portable --seeds 1..4 --until-failure --json "${@:2}" | pick -o '"headline":"[^"]*"' | sed -n 1p; }
   $ harm commands-while-deposed
@@ -58,14 +58,14 @@ Since version 1.3.10 such a node does not campaign, and the other one lacks an e
   $ refused raftsim run grows.json --node app/node | pick -o 'this is the fork' | uniq
   this is the fork
 
-## What was found in it
+## What was found in it (all)
 
 See scenarios/hashicorp/README.md.
 
   $ run ../scenarios/hashicorp/*.json | tail -n 1
   6 of 6 scenarios as expected (--node hashicorp)
 
-## A failure is saved, replayed, explained and shown
+## A failure is saved, replayed, explained and shown (all)
 
   $ run grows.json --failures kept | pick '^FAILED'
   FAILED: committed_on_quorum was violated (--node hashicorp)

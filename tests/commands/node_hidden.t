@@ -6,12 +6,12 @@ cannot be read. Both are the template with a few lines changed.
   >     -e 's/^        self.role, self.leader, self.votes = "candidate"/        if self.now < self.due: return self.poll()\n&/' \
   >     -e 's/^    def term_at/    def poll(self): self.answer["deadline_us"] = self.now + 10000\n&/' sound.py >polls.py
 
-## The timeout of a node that only looks at the time can expire
+## The timeout of a node that only looks at the time can expire (all)
 
   $ raftsim run ../scenarios/figure-[78].json --node 'python3 polls.py' --seeds 1..2 2>&1 | tail -n 1
   4 of 4 runs as expected (--node 'python3 polls.py')
 
-## A candidate's look at the time is no campaign
+## A candidate's look at the time is no campaign (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 1, "for": "1s"}]' >alone.json
   $ raftsim run alone.json --node 'python3 polls.py' --trace - | pick -o '1 +timer.*in term [0-9]+'
@@ -21,7 +21,7 @@ cannot be read. Both are the template with a few lines changed.
   1 timer: too few votes, campaigns in term 4
   1 timer: too few votes, campaigns in term 5
 
-## Votes and copies are counted although no message can be read
+## Votes and copies are counted although no message can be read (all)
 
   $ sed -e 's/if self.term_at(index) == self.term:/if True:/' -e 's/m\["kind"\]/m["name"]/' \
   >     -e 's/"kind": kind/"kind": "other", "name": kind/' sound.py >opaque.py

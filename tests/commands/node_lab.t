@@ -15,7 +15,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   >     raftsim run "../scenarios/test/$1.json" --portable --rules --node "$2" 2>errors | pick 'EXPECTED|FAILED'
   > }
 
-## A correct Raft passes from its folder, which stays as it is
+## A correct Raft passes from its folder, which stays as it is (all)
 
   $ copy 'my lab'
   $ passes snapshots 'my lab'
@@ -42,7 +42,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
     election timeouts of 300ms to 600ms
   $ diff -r "$lab/" 'my lab'
 
-## A service on top of the Raft is not taken for a Raft without its glue
+## A service on top of the Raft is not taken for a Raft without its glue (all)
 
   $ copy mine; mkdir mine/kvraft
   $ { echo 'package kvraft'; pick -o '"[^"]*labrpc"' <mine/raft/raft.go | sed 's/^/import _ /'; } >mine/kvraft/server.go
@@ -65,7 +65,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   [1] UNSAFE: leader_completeness
   [1]
 
-## Planted defects are found
+## Planted defects are found (all)
 
   $ built
   $ finds forgotten-vote crashes 1
@@ -101,7 +101,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated (--node './lab old-snapshot')
 
-## Figure 8 is found, replayed, explained and shown
+## Figure 8 is found, replayed, explained and shown (all)
 
   $ built
   $ finds figure-8 figure-8 1
@@ -141,7 +141,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   $ blames snapshots replication.go 's/installsOld && image.Cut >= r.Cut/image.Cut < r.Cut/'
   node N installed a snapshot up to entry N, although it had one
 
-## A request keeps an entry that its sender compacts before it leaves
+## A request keeps an entry that its sender compacts before it leaves (all)
 
   $ built
   $ scenario '"nodes": 3, "snapshots": {"every": 1}, "network": {"delay": "100us"}, "workload": {"clients": 1, "rate": "10/s"},
@@ -355,7 +355,7 @@ With a CondInstallSnapshot of its own kind, no snapshot is taken, and a note say
   $ raftsim build-go src 2>&1 | pick 'note:'
   note: CondInstallSnapshot is not the lab's func(int, int, []byte) bool, so snapshots are not tested
 
-## Since 2025 the persister is in the tester's package, whose modules are not needed
+## Since 2025 the persister is in the tester's package, whose modules are not needed (all)
 
   $ copy src; mkdir src/tester1 src/raftapi; mv src/raft src/raft1
   $ printf 'module 6.5840\ngo 1.22\nrequire example.invalid/checker v1.0.0\n' >src/go.mod
@@ -448,7 +448,7 @@ This log keeps each command in a list.
   $ passes partitions ./lab
   AS EXPECTED (--node ./lab)
 
-## A slice may have leftovers behind the log's end
+## A slice may have leftovers behind the log's end (all)
 
 The field with that end is found, and is not taken for the commit index.
 

@@ -11,7 +11,7 @@ tested in tests/sim/clients/test_clients_lasting.c.
   $ calm() { scenario '"workload": {"clients": 2, "rate": "40/s", "keys": 1, "operations": {"set": 3, "read": 1}}' >calm.json; }
   $ calls() { sed -n 's/.*client [0-9]* \(appended\|deleted\|wrote\) .*/\1/p' trace | sort -u | xargs; }
 
-## The last reads find a write that a snapshot lacks, also if the service only writes and reads
+## The last reads find a write that a snapshot lacks, also if the service only writes and reads (all)
 
   $ scenario '"workload": {"clients": 1, "rate": "30/s", "stop": "200ms", "operations": {"set": 1}, "once": "100%"},
   >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "400ms", "compact": "all"}, {"at": "450ms", "crash": "all", "for": "1ms"}],
@@ -21,7 +21,7 @@ tested in tests/sim/clients/test_clients_lasting.c.
   $ DEFECT=image_lags run once.json --node ./plain.py
   read no value
 
-## A script appends and deletes, and a node that installs a snapshot has to lead
+## A script appends and deletes, and a node that installs a snapshot has to lead (all)
 
   $ scenario '"workload": {"clients": 0}, "expect": {"despite_faults": true, "progress_within": "5s"}, "faults": [
   >   {"at": "0s", "expire_timer": 1}, {"at": "50ms", "propose": {"to": 1, "key": "gone"}},
@@ -50,7 +50,7 @@ A value is only for a plain write.
   $ sed 's/"as": "append"/&, "value": "x"/' install.json >both.json; refused raftsim check both.json | unwrap | pick -o 'with "as".* out'
   with "as", a write has a random value or none; leave "value" and "compare" out
 
-## Each node has to lead, and all keys are read from it
+## Each node has to lead, and all keys are read from it (all)
 
   $ state() { raftsim run test/recovered-state --portable --node ./compacting.py 2>&1 | unnamed | pick '^(FAILED|AS EXPECTED)'; }
   $ state; for node in 1 2 3; do DEFECT=one_forgets FORGETFUL=$node state; done
@@ -68,7 +68,7 @@ Such a read names no key, and needs a service.
   $ all_keys; raftsim run all.json | unwrap | pick -o 'had no effect: [a-z ,]*read'
   had no effect: it selected no node, or it had no key to read
 
-## A service gets the calls that it has, and the verdict names the others
+## A service gets the calls that it has, and the verdict names the others (all)
 
   $ calm; run calm.json --node ./compacting.py --trace trace; calls
   AS EXPECTED

@@ -22,12 +22,12 @@ The Python kit and the native glue pass on changes of the members and transfers.
   >   sed "$1" ../build/tests/nodes/native/changing.json >mine.json
   > }
 
-## A Python Raft without learners adds a node, transfers to it, and removes another
+## A Python Raft without learners adds a node, transfers to it, and removes another (all)
 
   $ outcome all.json --node changing.py
   "verdict":"as_expected"
 
-## Two changes at once fail
+## Two changes at once fail (all)
 
   $ outcome two.json --node changing.py
   "verdict":"as_expected"
@@ -35,7 +35,7 @@ The Python kit and the native glue pass on changes of the members and transfers.
   "check":"one_change_at_a_time.earlier_change_uncommitted"
   [1]
 
-## A transfer that is never given up fails
+## A transfer that is never given up fails (all)
 
   $ outcome test/transfer-to-absent --node changing.py
   "verdict":"as_expected"
@@ -43,20 +43,20 @@ The Python kit and the native glue pass on changes of the members and transfers.
   "check":"progress\.[a-z_]*" (re)
   [1]
 
-## An entry may name only the node that comes or goes
+## An entry may name only the node that comes or goes (all)
 
   $ sed 's/raftsim.Members(content) if isinstance(content, list)/{4: raftsim.Add(4), 3: raftsim.Remove("127.0.0.1:9002")}[len(content)] if isinstance(content, list)/' changing.py >steps.py
   $ outcome all.json --node steps.py
   "verdict":"as_expected"
 
-## A request that waits in a queue while a newer one comes was requested too
+## A request that waits in a queue while a newer one comes was requested too (all)
 
   $ sed 's/^        return self.raft.change(wanted.voters)/        time.sleep(0.5); self.raft.change(wanted.voters)/; 1aimport time' changing.py >late.py
   $ script '"commits_at_least": 1' '{"at": "300ms", "add": 4, "optional": true}, {"at": "305ms", "remove": 2, "optional": true}' >late.json
   $ outcome late.json --node late.py
   "verdict":"as_expected"
 
-## A mistake in the file is not blamed on the Raft
+## A mistake in the file is not blamed on the Raft (all)
 
   $ mistake() { sed "$1" changing.py >mine.py; raftsim run all.json --node mine.py 2>&1 | unwrap | pick -o "'mine.py': .*"; }
   $ mistake 's/raftsim.Members(content)/content/'

@@ -33,7 +33,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   $ trick() { starts "./tricks $1" "${@:2}"; }
   $ error() { refused run "${1:-idle.json}" | sed "s/^raftsim: --node '[^']*': //"; }
 
-## A correct Raft passes with its state, as a black box, and in both ways
+## A correct Raft passes with its state, as a black box, and in both ways (all)
 
   $ settings with_state; verdict test/unsynced --portable --rules
   AS EXPECTED
@@ -57,7 +57,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   leader_completeness was violated
   [1]
 
-## Other defects are found by its state, and the Raft without them passes
+## Other defects are found by its state, and the Raft without them passes (all)
 
   $ finds with_state forgotten_vote test/crashes --portable
   durable_before_acknowledged was violated
@@ -89,7 +89,7 @@ calls are compared with Linux's in tests/probes. RAFTSIM_NODES selects a kit tha
   log_matching was violated
   [1]
 
-## Defects that a client can see are found in a black box
+## Defects that a client can see are found in a black box (all)
 
   $ settings black_box; verdict power.json
   AS EXPECTED
@@ -118,7 +118,7 @@ A follower is killed for a while, and falls behind.
   iostream error
   [3]
 
-## A seed gives one hash, also in a container
+## A seed gives one hash, also in a container (all)
 
 The filter refuses personality(), as Docker's does, and real sockets.
 
@@ -193,7 +193,7 @@ The data of a real run would be on the disk of each node.
   $ trick no_timer; verdict hurried.json
   AS EXPECTED
 
-## A server with leases gets steady clocks
+## A server with leases gets steady clocks (all)
 
   $ scenario '"workload": {"clients": 0},
   >   "faults": [{"at": "0s", "clock": {"nodes": 2, "rate": "900%"}}]' >drifting.json
@@ -353,7 +353,7 @@ It is a violation if the log stays like that.
   $ cp idle.json mine.json; error
   this is a scenario. Give it without --node.
 
-## Settings that do not fit the server are not blamed on its Raft
+## Settings that do not fit the server are not blamed on its Raft (all)
 
   $ wrong() { settings black_box -e "$1"; error short.json; }
   $ wrong 's/{7000+node}/{6000+node}/'
@@ -385,7 +385,7 @@ A server that takes no write may as well be broken, so that fails, with its last
   400 ". No write has worked in this run, which a wrong port
   [1]
 
-## Settings may have a byte order mark and CR LF, or be UTF-16
+## Settings may have a byte order mark and CR LF, or be UTF-16 (all)
 
   $ settings black_box; run short.json | pick '^hash' >plain
   $ settings black_box -e '1s/^/\xef\xbb\xbf/; s/$/\r/'; run short.json | pick '^hash' | cmp - plain
@@ -431,7 +431,7 @@ Its lines may end in CR LF, and an empty one does not end the log.
   $ glue 'follower 1 0 0|1 1 first||3 1 third'
   the glue has told "3 1 third". The next entry is 2. Show all entries from the index that it is given, or else the snapshot that covers them.
 
-## A failure is swept, replayed, explained and viewed
+## A failure is swept, replayed, explained and viewed (all)
 
   $ examine() {
   >   plant "$1" no_fsync

@@ -71,7 +71,7 @@ A black box of the native kit gets requests for snapshots, transfers and changes
   node 1 has exited N times
   [1]
 
-## A removed node may exit, but not if the removal was refused, or once it takes writes again
+## A removed node may exit, but not if the removal was refused, or once it takes writes again (all)
 
   $ exits() { # STEPS
   >   script 4 4s "$1"', {"at": "3500ms", "compact": 3}'; run | pick -o '^AS EXPECTED|node .: the program ended[^:]*'
@@ -108,7 +108,7 @@ The server refuses a number of two digits.
   $ settings "$members"; run | pick -o '^AS EXPECTED'
   AS EXPECTED
 
-## A request that never works is a mistake in the file
+## A request that never works is a mistake in the file (all)
 
   $ script 3 1s '{"at": "500ms", "transfer": 3}, {"after": "0s", "compact": 1}, {"after": "0s", "remove": 2}, {"after": "200ms", "add": 2}'
   $ for verb in snapshot transfer remove add; do
@@ -129,7 +129,7 @@ The server refuses a number of two digits.
   $ settings "$snapshot"; sed -i '1a"state": true,' mine.json; refused run
   raftsim: --node 'mine.json': /admin works only without "state". Leave one of them out, or keep a file for each.
 
-## A test has the topics of the requests, and says what it has seen of them
+## A test has the topics of the requests, and says what it has seen of them (all)
 
   $ settings "$transfer"; raftsim test --node mine.json --runs 1 -v --json report.json 2>/dev/null >out
   [1]

@@ -71,7 +71,7 @@ With `until`, a reply has several frames. A frame that is cut short is no reply.
   $ sed -i 's/"raw"/"lines"/' mine.json; error
   /client/frame: this needs the protocol "raw"
 
-## Glue takes the writes and reads, with and without the state
+## Glue takes the writes and reads, with and without the state (all)
 
   $ glue() {
   >   echo '{"command": "./service {node} {nodes}", "election_timeout_ms": [150, 300], "environment": {"DEFECT": "'"$1"'"},

@@ -18,7 +18,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   >   raftsim test --node mine.json -j 1 --runs 1 --no-shrink -qv 2>&1
   > }
 
-## A kill keeps all stores to a mapped file, and a loss of power does not
+## A kill keeps all stores to a mapped file, and a loss of power does not (all)
 
   $ scenario '"nodes": 1, "workload": {"clients": 2, "rate": "50/s", "sessions": false, "timeout": "30ms"},
   >   "nemeses": [{"when": {"writing": "any"}, "odds": "50%", "crash": "it", "for": "20ms"}]' >kill.json
@@ -61,13 +61,13 @@ A cut below a limit that the file states is a finding.
   invalid state: it was given a command of 78 characters, but its entry has only the first 63
   [3]
 
-## What is unsafe is reported, whatever limit the Raft has
+## What is unsafe is reported, whatever limit the Raft has (all)
 
   $ floor with_state 'forgotten_vote page_buffer' | pick -o '^\[1\] [A-Z]+'
   [1] UNSAFE
   [1]
 
-## A Raft that aborts at a long command is told the length, in place of a failed test
+## A Raft that aborts at a long command is told the length, in place of a failed test (all)
 
   $ error floor with_state small_buffer
   without any fault, a command of 90 characters works, but one of 92 does not. If that is the server's limit, add "max_command_length": 90. If it should take all of raftsim's commands, give 340 to see how it fails.

@@ -95,7 +95,7 @@ Glue is not asked after the exit.
   In step N, node 2 gets a signal, and exits with code 11:
   at *nothing = 1; /* the store */
 
-## The verdict of a test has them too
+## The verdict of a test has them too (all)
 
   $ needs_places
   $ settings './ends abort'
@@ -136,7 +136,7 @@ Glue is not asked after the exit.
   called from ends.c:N, in end
   called from ends.c:N, in main
 
-## A panic in Rust has its message and its place, also in a thread
+## A panic in Rust has its message and its place, also in a thread (all)
 
   $ needs_places; command -v rustc >/dev/null || exit 80
   $ rustc -g ../tests/nodes/native/rust/panics.rs
@@ -145,7 +145,7 @@ Glue is not asked after the exit.
   node panics: index out of bounds: the len is 0 but the index is 1: panics.rs:N, in panics::work
   a thread panics: index out of bounds: the len is 0 but the index is 2: panics.rs:N, in panics::work
 
-## A panic in Go has them, even in a stripped program, and its exit code is not excused
+## A panic in Go has them, even in a stripped program, and its exit code is not excused (all)
 
   $ command -v go >/dev/null || exit 80
   $ go build -ldflags=-s ../tests/nodes/native/go/panics/panics.go

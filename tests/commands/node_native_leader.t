@@ -15,7 +15,7 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   $ scenario '"nodes": 4, "faults": [{"at": "0s", "partition": [[1, 2], [3, 4]]}], '"$writes" >halves.json
   $ scenario "$writes" | sed 's/"duration": "[^"]*"/"duration": "3s"/' >calm.json
 
-## Two leaders in a term violate Election Safety, and the correct server passes
+## Two leaders in a term violate Election Safety, and the correct server passes (all)
 
   $ for leader in "$line" "$status"; do
   >   defect=even_majority settings "$leader"; run halves.json | unwrap | pick -o 'node . said that it leads term 1, but node . said the same'

@@ -37,7 +37,7 @@ programs run in an interpreter.
   /dev/urandom: works
   clock 0: 17000000* (glob)
 
-## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning
+## Go's runtime works, its vDSO has the simulated time, and what the machine lacks gets an error and a warning (all)
 
   $ command -v go >/dev/null || exit 80
   $ CGO_ENABLED=0 go build -o static "$sources/go/needs/needs.go"

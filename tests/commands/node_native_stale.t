@@ -38,7 +38,7 @@ The verdict says what was not checked.
   linearizability was not checked
   [1]
 
-## An acknowledged write that is lost fails, with and without the state
+## An acknowledged write that is lost fails, with and without the state (all)
 
   $ script "$leads"', {"at": "300ms", "isolate": 1, "for": "650ms"}, {"at": "310ms", "propose": {"to": 1, "key": "a"}},
   >   {"at": "400ms", "expire_timer": 2}, {"at": "700ms", "propose": {"to": 2, "key": "b"}}'

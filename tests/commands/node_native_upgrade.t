@@ -32,14 +32,14 @@ in another format. `new_format` still reads the old one, and `only_new_format` d
   upgrade: node 1 runs the new version from now on (/faults/1)
   upgrade: node 2 runs the new version from now on (/faults/3)
 
-## A compatible version passes, and each run repeats
+## A compatible version passes, and each run repeats (all)
 
   $ upgrade black_box new_format; verdict test/upgrade --portable --double-check 1
   AS EXPECTED
   $ upgrade with_state new_format; verdict test/upgrade-half-way --portable
   AS EXPECTED
 
-## A version that misreads the old file fails, and the failure names the versions
+## A version that misreads the old file fails, and the failure names the versions (all)
 
 The run of a seed differs between compilers and C libraries.
 
@@ -61,7 +61,7 @@ The run of a seed differs between compilers and C libraries.
   $ raftsim explain small.json --node mine.json | pick -o 'upgrade: node . runs the new version'
   upgrade: node 1 runs the new version
 
-## A test has the topic only with a new version
+## A test has the topic only with a new version (all)
 
   $ topic() { raftsim test --node mine.json --runs 1 -j 1 --json - 2>/dev/null | pick -o '"name":"upgrade"[^}]*'; }
   $ upgrade black_box new_format; topic

@@ -12,7 +12,7 @@ each order without a program; here real threads make them.
   >   "expect": {"keeps_rules": true, "progress_within": "20s"}' | sed 's/"1s"/"2s"/' >busy.json
   $ run() { raftsim run "${@:2}" --node "./$1" 2>&1 | unnamed | pick '^(AS EXP|FAILED)'; }
 
-## A Raft that assigns its variables in any order is not accused
+## A Raft that assigns its variables in any order is not accused (all)
 
   $ run any_order.py busy.json --seed 1
   AS EXPECTED
@@ -22,38 +22,38 @@ each order without a program; here real threads make them.
   $ raftsim test --node ./any_order.py --runs 80 --rules -q | tail -n 1 | pick -o '^[A-Z]+'
   PASSED
 
-## A leader that takes a higher term and goes on leading is found
+## A leader that takes a higher term and goes on leading is found (all)
 
   $ DEFECT=role_changed_later run any_order.py test/churn --portable --set host.preempts=false --seed 3
   FAILED: election_safety was violated
   [1]
 
-## A vote that is cleared after the next one was given is found
+## A vote that is cleared after the next one was given is found (all)
 
   $ DEFECT=vote_cleared_later run any_order.py test/second-vote --portable --seed 2
   FAILED: one_vote_per_term was violated
   [1]
 
-## A vote that is saved before its term is found
+## A vote that is saved before its term is found (all)
 
   $ DEFECT=vote_saved_first run any_order.py test/files --portable --set workload.once=0% --set snapshots.every=1000 --seed 2
   FAILED: durable_before_acknowledged was violated
   [1]
 
-## A truncation that is saved before the entries that replace it is found
+## A truncation that is saved before the entries that replace it is found (all)
 
   $ DEFECT=truncation_saved_first run any_order.py test/churn --portable --set host.preempts=false --seed 1
   FAILED: committed_on_quorum was violated
   [1]
 
-## A snapshot that keeps the term of the one before it is found
+## A snapshot that keeps the term of the one before it is found (all)
 
   $ sed -i 's/self.term_at(self.commit))/self.log.base_term)/' any_order.py
   $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'its snapshot has[^;.]*term 1' | sed -n 1p
   its snapshot has the term 0, but ends with an entry of term 1
   [3]
 
-## A second vote is seen while an unrelated thread holds a lock
+## A second vote is seen while an unrelated thread holds a lock (all)
 
   $ cat >busy.py <<'END'
   > import threading, time
@@ -82,7 +82,7 @@ each order without a program; here real threads make them.
   $ scenario >calm.json; run named.py calm.json
   AS EXPECTED
 
-## A program that reports changes, and not variables, is read by the same principle
+## A program that reports changes, and not variables, is read by the same principle (all)
 
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >script.json
   $ half() {

@@ -11,7 +11,7 @@ This is the interpreter itself, since a wrapper of it takes long to start.
 
   $ interpreter() { python3 -c 'import sys; print(sys.executable)'; }
 
-## The template elects and commits
+## The template elects and commits (all)
 
   $ scenario '"faults": [{"at": "400ms", "crash": "leader", "for": "200ms"}]' >y.json
   $ run y.json --double-check 1 --node "$(interpreter) $template" |
@@ -104,7 +104,7 @@ A line of a log is not taken for the error.
         3 "contract":"node 1: the program ended with exit code 1: disk is full"
   [3]
 
-## A program that never gives a first answer ends each command at once
+## A program that never gives a first answer ends each command at once (all)
 
   $ echo 'def f(:' >syntax.py; echo 'import nowhere' >module.py; echo 'print("hi")' >prints.py; : >empty.py
   $ sed 's/Random(start\["seed"\])/Random(seed)/' $template >declares.py
@@ -242,7 +242,7 @@ If it ends at some time of its own, that is what is wrong with it.
   raftsim: --node 'sh mine.sh': the program ended
   [2]
 
-## Answers of the usual mistakes say what to write
+## Answers of the usual mistakes say what to write (all)
 
   $ answers() { echo "$1" >answer; DOES='case $input in *node??1,*) cat answer; read -r x ;; esac' run x.json --node "sh $follower" |
   >   unwrap | pick -o 'node .: .*' | sed -n '1s/ The last .*//;1s/ FAILED.*//;1p'; }
@@ -288,7 +288,7 @@ If it ends at some time of its own, that is what is wrong with it.
   holds Monotonic Commit
   AS EXPECTED
 
-## Deadlines that are relative or missing are named
+## Deadlines that are relative or missing are named (all)
 
   $ sed 's/= self.now + /= /' $template >relative.py
   $ run x.json --node "$(interpreter) relative.py" | unwrap | pick -o 'deadline_us is [^.]*\.[^.]*duration' | uniq
@@ -299,7 +299,7 @@ If it ends at some time of its own, that is what is wrong with it.
   no node ever set a deadline (deadline_us), so no timer could expire
   [1]
 
-## Crashes are told apart, and can be waived
+## Crashes are told apart, and can be waived (all)
 
   $ sed 's/^    def on_timer.*/&\n        {}[self.id] if self.id == 1 else 1 \/ 0/' $template >raises.py
   $ raftsim run x.json --seeds 1..4 --json --node "$(interpreter) raises.py" 2>/dev/null | pick -o '"check":"[^"]*"' | sort -u
@@ -364,7 +364,7 @@ Another node stays in the command that repeats the run.
   raftsim: --node 'sh ../tests/nodes/follower.sh': /declare/storage: 1 is not known here; write raftsim, immediate, synced or files
   raftsim: --node 'sh ../tests/nodes/follower.sh': /declare/show: unknown key; did you mean "shows"?
 
-## A program that is not reproducible is shown with both answers
+## A program that is not reproducible is shown with both answers (all)
 
   $ sed 's/Random(start\["seed"\])/Random()/' $template >unseeded.py
   $ run x.json --double-check 1 --node "$(interpreter) unseeded.py" >out
@@ -373,7 +373,7 @@ Another node stays in the command that repeats the run.
   random numbers from "seed"
   2
 
-## Scripts, variables and kits are found
+## Scripts, variables and kits are found (all)
 
   $ mkdir bin; ln -s "$(interpreter)" bin/python3; PATH=$PWD/bin:$PATH
   $ cp $template mine.py; chmod -x mine.py; run x.json --node mine.py | pick 'AS EXP'

@@ -49,7 +49,7 @@ it; its arguments choose variants and plant defects.
   installed AS EXPECTED
   installed AS EXPECTED
 
-## What is not seen is not evaluated
+## What is not seen is not evaluated (all)
 
   $ story "$power"
   $ unseen() { run "$1" | pick 'Durable|not evaluated: it does not show its (log|vote)'; }
@@ -67,7 +67,7 @@ it; its arguments choose variants and plant defects.
   $ story '"faults": []'; unseen ''
   ? Durable before Acknowledged (paper, Figure 2) never evaluated
 
-## A restart is held against what was promised
+## A restart is held against what was promised (all)
 
   $ story "$power"
   $ run forgets-vote | unwrap | pick -o 'node . restarted with[^.]*'
@@ -96,7 +96,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"committed_on_quorum.dropped_by_majority"
   [1]
 
-## A list of changes is atomic
+## A list of changes is atomic (all)
 
   $ story '"snapshots": {"every": 3, "keep": 0}, "nemeses": [
   > {"when": {"writing": "any", "what": "snapshot"}, "odds": "50%", "crash": "it", "for": "5ms"}]'
@@ -123,7 +123,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   unsynced UNSAFE
   In this run, the power failed, which loses what was written without fsync, and closes no connection
 
-## The state machine gets each entry once, in order
+## The state machine gets each entry once, in order (all)
 
   $ story '"faults": []'
   $ run skips-entry | unwrap | pick -o 'node . applied entry . out of order[^.]*'
@@ -141,7 +141,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"monotonic_commit.commit_index_went_back"
   [1]
 
-## Late answers are held to what they say
+## Late answers are held to what they say (all)
 
   $ story '"faults": []'; check refuses-logged
   "check":"exactly_once.logged_without_request"
@@ -154,7 +154,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"linearizability.no_valid_order"
   [1]
 
-## Members change one at a time
+## Members change one at a time (all)
 
   $ story '"nodes": 5, "members": [1, 2, 3], "raft": {"catch_up": false},
   > "network": {"delay": "20ms"}, "faults": [{"at": "600ms", "add": [4, 5], "joint": false}]'
@@ -165,7 +165,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"one_change_at_a_time.earlier_change_uncommitted"
   [1]
 
-## Joint consensus needs both majorities
+## Joint consensus needs both majorities (all)
 
   $ story '"nodes": 5, "members": [1, 2, 3], "raft": {"catch_up": false}, "faults": [
   > {"at": "600ms", "isolate": "followers", "for": "100ms"},
@@ -177,7 +177,7 @@ A follower whose disk hangs acknowledges what it has not stored.
   "check":"committed_on_quorum.committed_by_minority"
   [1]
 
-## Members can be in the first entry, and change when they are committed
+## Members can be in the first entry, and change when they are committed (all)
 
   $ story '"nodes": 4, "members": [1, 2, 3], "raft": {"catch_up": false}, "faults": [
   > {"at": "600ms", "add": 4}, {"at": "900ms", "remove": "leader"}]'
@@ -195,7 +195,7 @@ Node 2 names node 1 for ever. That one knows no leader, and a client then tries 
   $ check keeps-leader
   "verdict":"as_expected"
 
-## A lease serves reads, and has to end in time
+## A lease serves reads, and has to end in time (all)
 
   $ load='"workload": {"clients": 4, "rate": "80/s", "keys": 1, "timeout": "50ms", "sessions": false,
   > "operations": {"set": 1, "read_lease": 9}}'
@@ -208,7 +208,7 @@ Node 2 names node 1 for ever. That one knows no leader, and a client then tries 
   "check":"linearizability.no_valid_order"
   [1]
 
-## It is held to what it promises
+## It is held to what it promises (all)
 
   $ story '"raft": {"max_entries_per_message": 1}, "expect": {"keeps_promises": true},
   > "faults": [{"at": "500ms", "crash": "a follower", "for": "300ms"}]'
@@ -220,7 +220,7 @@ Node 2 names node 1 for ever. That one knows no leader, and a client then tries 
   $ check large-messages
   "verdict":"as_expected"
 
-## It is not accused of what messages of the kind "other" hide
+## It is not accused of what messages of the kind "other" hide (all)
 
 This one names its votes, but not its pre-votes.
 
@@ -275,7 +275,7 @@ Nor does raftsim see how far a learner has come.
   $ check raftsim
   "verdict":"as_expected"
 
-## Given logs need a program that can take them
+## Given logs need a program that can take them (all)
 
   $ story '"initial": [{"node": 1, "term": 3, "log": [1, 2, 3]}, {"node": 2, "term": 3, "log": [1, 2, 3]}]'
   $ run '' | pick 'lacks|leaders'
@@ -320,7 +320,7 @@ A swarm names nodes that only its larger clusters have.
   $ story '"faults": []'; run opaque --trace - | pick -o 'other.*vote_request.*' | sed -n 1p
   other: vote_request, term 1
 
-## A process that stays alive is started once for all lives and seeds
+## A process that stays alive is started once for all lives and seeds (all)
 
   $ story "$power"; echo "echo >>starts; exec $complete" >counted
   $ raftsim run x.json --seeds 1..2 --node 'sh counted' >out; wc -l <starts
@@ -328,14 +328,14 @@ A swarm names nodes that only its larger clusters have.
   $ run '' --double-check 1 | pick 'double check'
   double check run twice, identical in every step
 
-## Programs of release 30b4cc7 have the hashes that it gave them
+## Programs of release 30b4cc7 have the hashes that it gave them (all)
 
   $ raftsim run ../tests/released/program.json --node "'$python' -S ../tests/released/template.py" | pick '^hash'
   hash abd0afcac96a83b1
   $ raftsim run ../tests/released/program.json --node "'$python' -S ../tools/nodes/template.py" | pick '^hash'
   hash abd0afcac96a83b1
 
-## A candidate must not lose both its term and the log with which it asked
+## A candidate must not lose both its term and the log with which it asked (all)
 
 Node 2's disk hangs. It asks for votes with entries that are not durable, and crashes.
 

@@ -43,7 +43,7 @@ The distribution's Python starts several times as fast as one behind a script of
   $ all='machine clocks busy_loops chance threads tcp udp full_buffers closing epoll imports
   >   addresses http asyncio'
 
-## The standard library works, repeats, and leaves real files alone
+## The standard library works, repeats, and leaves real files alone (all)
 
   $ checks python3 $all
   files holds machine holds clocks holds busy_loops holds chance holds threads holds tcp holds udp holds full_buffers holds closing holds epoll holds imports holds addresses holds http holds asyncio holds recovery holds AS EXPECTED
@@ -74,12 +74,12 @@ The distribution's Python starts several times as fast as one behind a script of
   $ checks "$python" aiohttp fastapi
   files holds aiohttp holds fastapi holds recovery holds AS EXPECTED
 
-## A correct Raft survives crashes and the loss of what it has not synced
+## A correct Raft survives crashes and the loss of what it has not synced (all)
 
   $ run test/unsynced --portable --rules | tail -n 1
   AS EXPECTED (--node ../tests/python/threaded.py)
 
-## A missing fsync and a race are found
+## A missing fsync and a race are found (all)
 
   $ finds no_fsync unsynced
   FAILED: committed_on_quorum was violated (--node ../tests/python/threaded.py)
@@ -91,7 +91,7 @@ The distribution's Python starts several times as fast as one behind a script of
   log_matching was violated
   [1]
 
-## A thread that dies of a refusal, and a read that takes a part for the whole, are found
+## A thread that dies of a refusal, and a read that takes a part for the whole, are found (all)
 
 A follower is killed for a while, and falls behind.
 
@@ -114,7 +114,7 @@ A follower is killed for a while, and falls behind.
   crashed: JSONDecodeError
   [3]
 
-## A crash is not blamed for a vote that the Raft clears when it starts
+## A crash is not blamed for a vote that the Raft clears when it starts (all)
 
   $ changed 's/^        self.role, self.commit = .*/&; self.vote = None/'
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "0s", "expire_timer": 1},
@@ -123,7 +123,7 @@ A follower is killed for a while, and falls behind.
   ; it does not recover its vote for 1 in term 1, although the crash lost none of its writes
   No step was seen to break a rule, but
 
-## A lost vote is followed through a temporary file of any name
+## A lost vote is followed through a temporary file of any name (all)
 
   $ changed 's/^        self.file.write(json.dumps(.term, vote.*/        with open("part", "w") as part:\
   >             print(json.dumps([term, None, 0, self.log]), file=part, flush=True)  # here\
@@ -134,7 +134,7 @@ A follower is killed for a while, and falls behind.
   > # here
   to part, which becomes raft-1.jsonl:
 
-## A thread keeps catching only what it does catch
+## A thread keeps catching only what it does catch (all)
 
 It is no sign of a defect if a timer is cancelled, or if an exception leaves a `with`.
 
@@ -197,7 +197,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   $ raftsim run test/figure-8 test/crashes --node $threaded --portable --rules 2>&1 | tail -n 1
   2 of 2 scenarios as expected (--node ../tests/python/threaded.py)
 
-## PySyncObj forgets its term
+## PySyncObj forgets its term (all)
 
   $ python_with pysyncobj >/dev/null || exit 80
   $ node=pysyncobj run pysyncobj/term-forgotten | tail -n 1
@@ -217,7 +217,7 @@ It is no sign of a defect if a timer is cancelled, or if an exception leaves a `
   breaks the rule own_term_commits
   [1]
 
-## A defect is named as what it is, and not as a mistake in the user's file
+## A defect is named as what it is, and not as a mistake in the user's file (all)
 
 A candidate gives its vote to another. The module logging holds a lock during each fork.
 
@@ -279,7 +279,7 @@ An answer takes 0.4 s by the Raft's clock. The network is faster after the durat
   availability 1.000000 s without a leader
   AS EXPECTED (--node ./mine.py)
 
-## The repetitions of clients do not bury a slow leader
+## The repetitions of clients do not bury a slow leader (all)
 
 It takes one command at a time, and the others wait in a queue.
 
@@ -300,7 +300,7 @@ It logs them at once, and commits one at a time.
   $ node=./mine.py run busy.json | pick '^backlog|AS EXPECTED|FAILED'
   AS EXPECTED (--node ./mine.py)
 
-## One worker makes all runs, and imports libraries once
+## One worker makes all runs, and imports libraries once (all)
 
   $ changed 's/^import json/import json, http.server/'
   $ sed -i '/^from threaded_raft/d; s/^    def start(self):/&\
@@ -314,7 +314,7 @@ It logs them at once, and commits one at a time.
   $ wc -l <starts
   4
 
-## The kit is compiled once, also if Python is to write no bytecode beside sources
+## The kit is compiled once, also if Python is to write no bytecode beside sources (all)
 
   $ unset PYTHONPYCACHEPREFIX; cp $threaded mine.py; scenario '"workload": {"clients": 0}' >idle.json
   $ XDG_CACHE_HOME=$PWD/cache PYTHONDONTWRITEBYTECODE=1 node=./mine.py run idle.json | pick -o '^AS EXPECTED'
@@ -339,7 +339,7 @@ It logs them at once, and commits one at a time.
   node 1 restarted with term 1 and no vote, but it had given its vote in that term to node 1
   $ [ -n "$(left_out view)" ] || { raftsim view kept/*.json --node $threaded -o page.html &>/dev/null; test -s page.html; }
 
-## What a Raft prints is hidden, and changes no run
+## What a Raft prints is hidden, and changes no run (all)
 
   $ changed 's/^    def save(self, kept=None):/&\n        print("saves"); logging.error("too")/
   >   s/^import json/import json, logging/'
@@ -352,7 +352,7 @@ It logs them at once, and commits one at a time.
   [3 1] ERROR:root:too
   $ [ "$(pick '^hash' <shown)" = "$(run first-election | pick '^hash')" ]
 
-## An exception is a finding, unless it is one of the network
+## An exception is a finding, unless it is one of the network (all)
 
   $ raises() {
   >   changed "s/^    def ask_for_vote.*/&\n        if peer == 1: raise $1/"
@@ -380,14 +380,14 @@ Its text does not tell causes apart.
   FAILED: 1 cause in 3 runs
   [3]
 
-## A failure of the kit in a thread ends the process, and does not leave it waiting
+## A failure of the kit in a thread ends the process, and does not leave it waiting (all)
 
   $ changed 's/^    def campaign.*/&\n        os.close(2); raise ConnectionError/'
   $ RAFTSIM_PRINTS=1 node=./mine.py run first-election | unwrap | pick -o 'ended with exit code 1' | uniq
   ended with exit code 1
   [3]
 
-## A mistake in the class says what to write
+## A mistake in the class says what to write (all)
 
   $ glue 's/1.5, 3.0/1500, 3000/'
   Threaded.election_timeout is (1500, 3000). Set it to the shortest and the longest election timeout of your Raft, in seconds, as in 'election_timeout = 0.15, 0.3'.
@@ -404,7 +404,7 @@ Its text does not tell causes apart.
   $ glue 's/Raft(self.me, /Raft(/'
   start() raised TypeError in mine.py:9 in start: Raft.__init__() missing 1 required positional argument: 'addresses'
 
-## A mistake in state() or entry() says what to write
+## A mistake in state() or entry() says what to write (all)
 
   $ glue 's/raft.vote/raft.vote and raft.vote - 1/'
   node 3 campaigns, and its vote in state() is 2. raftsim numbers nodes from 1. Define node_id(self, node) to return what your Raft calls them, such as node - 1.
@@ -431,7 +431,7 @@ Its text does not tell causes apart.
   invalid state: state() raised TypeError in mine.py
   [3]
 
-## A Raft that fails to start only as node 2 has a defect
+## A Raft that fails to start only as node 2 has a defect (all)
 
   $ changed 's/^    def serve.*/&\n        assert self.me != 2/'
   $ node=./mine.py run short.json | pick -o 'node 2: the program crashed: [A-Za-z]*' | uniq
@@ -440,7 +440,7 @@ Its text does not tell causes apart.
   $ changed 's/^    def serve.*/&\n        [0, 1, 2][self.me]/'; glue '' | cut -d' ' -f1-3
   start() raised IndexError
 
-## Wrong addresses and lost commands are mistakes, and not stalls
+## Wrong addresses and lost commands are mistakes, and not stalls (all)
 
   $ glue 's/self.address(node)/("localhost", 7000 + node)/' | sed 's/[0-9]\+/N/g'
   node N reaches no other node: it has tried N.N.N.N:N, N.N.N.N:N, but address(N) is ('N.N.N.N', N). Define address(self, node) to return the host and port of each node.
@@ -461,7 +461,7 @@ Its text does not tell causes apart.
   $ imports 'open("state", "w")'
   your Raft writes state while it is imported in mine.py:2 in <module>, but the imports at the top of your file run once for all nodes. Move that import into start().
 
-## What cannot be simulated is refused by name
+## What cannot be simulated is refused by name (all)
 
   $ starts 'import zmq; zmq.Context()'
   ZeroMQ cannot be simulated; it is used in mine.py:9 in start. In your file, replace the functions that send and receive by ones that use socket or xmlrpc.

@@ -63,7 +63,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   >   echo "$1 passes"
   > }
 
-## Files, maps and databases behave as on Linux, and each function is translated or refused
+## Files, maps and databases behave as on Linux, and each function is translated or refused (all)
 
   $ checks
   descriptors holds names holds streams holds locks holds maps holds sqlite_locks holds sqlite_threads holds sqlite_files holds walk holds
@@ -95,7 +95,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   $ find * -newermt 2000-01-01 -perm -u+r | sort | unwrap
   config empty moved old old/deep old/deep/one replaced
 
-## What start() sets up survives a power failure, even at that moment
+## What start() sets up survives a power failure, even at that moment (all)
 
   $ touch stale
   $ setup='os.remove("stale"); os.mkdir("etc"); Path("etc/config").write_text("kept")'
@@ -106,7 +106,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   > done | uniq -c
         4 kept etc
 
-## A run is alike in any real folder
+## A run is alike in any real folder (all)
 
   $ code='db = sqlite3.connect(os.path.abspath("data/db")); db.execute("create table t (x)")
   > Path("log").resolve().write_text(str(os.stat(".").st_ino)); os.path.exists("../none")'
@@ -114,7 +114,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   $ (whole "$code" ''; cd deeper; whole "$code" '') | pick '^hash' | uniq -c | awk '{print $1}'
   2
 
-## What is not translated is refused by name
+## What is not translated is refused by name (all)
 
   $ lives 'os.symlink("a", "b")' ''
   os.symlink() cannot be simulated; it is used in .node.py:11 in start. In start(), replace it by os.link() or shutil.copy().
@@ -132,7 +132,7 @@ second one after each crash. `$early` runs before the lives, `$setup` in the fir
   $ lives 'Path("state").write_text(Path("state").read_text())' ''
   your Raft reads and writes state in .node.py:11 in start, which exists on the real disk. Each node must begin without state. Delete the file, or hide it in start(): 'if self.first_start: os.remove(...)'.
 
-## A killed process keeps the changes of a map, in their order
+## A killed process keeps the changes of a map, in their order (all)
 
 The count at the start of the file is written after the byte that it counts.
 
@@ -174,7 +174,7 @@ The count may also be in another file.
   > done | sort -u
   ('ok',) (0.0,)
 
-## Syncing the wrong file is found, and a correct Raft with sqlite3 passes
+## Syncing the wrong file is found, and a correct Raft with sqlite3 passes (all)
 
   $ verdict SyncsWrongFile .power.json
   SyncsWrongFile: a property was violated

@@ -274,7 +274,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ kit "$PWD/mine.py" 1 | unwrap | pick -o 'crashed: [_A-Za-z]* in mine.py' | uniq
   crashed: _InactiveRpcError in mine.py
 
-## A module that cannot be simulated is refused when it is used, and not when it is imported
+## A module that cannot be simulated is refused when it is used, and not when it is imported (all)
 
   $ uses 'import zmq.asyncio; from zmq.error import Again' 'class Own(zmq.Socket): pass' \
   >   'try: raise KeyError(zmq.REQ)' 'except (Again, KeyError): pass' 'zmq.asyncio.Context()'
@@ -288,7 +288,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   $ uses 'import grpc' 'grpc.protos("raft.proto")'
   gRPC's protos cannot be simulated; it is used in mine.py:2 in <module>. In your file, replace the function that uses it.
 
-## psutil does not look for the node among real processes
+## psutil does not look for the node among real processes (all)
 
   $ python=$(python_with psutil) || exit 80
   $ uses 'import os, psutil' 'assert psutil.pid_exists(os.getpid())' 'psutil.Process()'
@@ -314,7 +314,7 @@ Node 2 is silent from 1 s to 10 s of the nodes' clocks.
   FAILED: (durable_before_acknowledged|committed_on_quorum) was violated (re)
   [1]
 
-## A node for Maelstrom runs behind a file that carries its messages
+## A node for Maelstrom runs behind a file that carries its messages (all)
 
   $ raftsim run first-election --portable --node ../tests/python/maelstrom.py 2>&1 | tail -n 1 | unnamed
   AS EXPECTED

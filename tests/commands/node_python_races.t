@@ -14,7 +14,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   $ racing() { raftsim "$1" "$2.json" --node ./racing.py "${@:3}" 2>&1; }
   $ files() { pick -o '"file":"[^"]*"' | sed 's,".*[/"]\(.*\)",\1,' | unwrap; }
 
-## A vote without the lock is found, and the explanation says where the thread was held
+## A vote without the lock is found, and the explanation says where the thread was held (all)
 
   $ DEFECT=unlocked_vote racing explain rivals --seed 3 | pick -A1 '^In step.*votes|raftsim held'
   In step 84, node 4 votes for 2:
@@ -23,7 +23,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   Before that, raftsim held a thread up here, as a busy machine can:
   threaded_raft.py:96, in Raft.term_at
 
-## A late thread is found, but only with the key
+## A late thread is found, but only with the key (all)
 
   $ DEFECT=late_thread racing explain busy | pick -A1 'sets its commit|raftsim held'
   In step 105, node 1 sets its commit index to 1:
@@ -34,7 +34,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   $ DEFECT=late_thread racing run busy --set host.preempts=false | tail -n 1 | unnamed
   AS EXPECTED
 
-## The correct Raft passes and repeats, also if the kit does not see its lock
+## The correct Raft passes and repeats, also if the kit does not see its lock (all)
 
   $ racing run rivals --seed 3 --double-check 1 --trace trace | tail -n 1 | unnamed
   AS EXPECTED
@@ -49,7 +49,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   $ sed -n 's/^\[ *\([0-9.]*\)\].*held up.*/\1/p' trace | awk 'END { print (NR > 0), ($1 <= 0.3) }'
   1 1
 
-## A defect behind a threshold passes, and is shown as code that no run reached
+## A defect behind a threshold passes, and is shown as code that no run reached (all)
 
   $ DEFECT=long_log raftsim test --node ./racing.py --runs 1 -j 1 --html page --lcov out.info &>/dev/null
   [1]
@@ -60,7 +60,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   SF:racing_raft.py
   SF:threaded_raft.py
 
-## An installed Raft counts, and other packages and the user's class do not
+## An installed Raft counts, and other packages and the user's class do not (all)
 
   $ mkdir -p site-packages/{raft,other}; mv racing_raft.py threaded_raft.py site-packages/raft
   $ echo 'def append_entries(): return "vote"' >site-packages/raft/messages.py
@@ -74,7 +74,7 @@ The places at which a thread may be held are tested in tests/kits/python.
   cache
   $ racing run rivals --json --lines | pick -o '"hash":"[^"]*"|"lines".*}]' | cmp - <(pick -o '"hash":"[^"]*"|"lines".*}]' <first)
 
-## A Raft in the user's file counts, and so does the step in which a Raft crashes
+## A Raft in the user's file counts, and so does the step in which a Raft crashes (all)
 
   $ ran() { # prints the last line with code, and those with `raise` that have run
   >   raftsim run busy.json --node "./$1" --json --lines 2>/dev/null | python3 -c 'import json, sys

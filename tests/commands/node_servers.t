@@ -28,7 +28,7 @@ What packaged servers need of the native kit.
   $ cc -static -o old old.c; starts ./old; prints
   node 1: 17000
 
-## A program in Go collects garbage, takes signals, and repeats its run
+## A program in Go collects garbage, takes signals, and repeats its run (all)
 
   $ command -v go >/dev/null || exit 80
   $ cat >main.go <<'END'
@@ -114,7 +114,7 @@ What packaged servers need of the native kit.
   raftsim: --node 'nomad': there is no program nomad on the PATH. Install conda-forge's nomad.
   raftsim: --node 'ovsdb-server': there is no program ovsdb-server on the PATH. Install Debian's openvswitch-common.
 
-## A folder that is not synced is a deviation, and a file that is not is a failure
+## A folder that is not synced is a deviation, and a file that is not is a failure (all)
 
   $ cp ../tests/python/threaded.py .
   $ sed '/os.fsync(folder)/d' ../tests/python/threaded_raft.py >threaded_raft.py

@@ -21,7 +21,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   $ scenario "$clients"', "faults": [{"when": {"leader_elected": "any"}, "after": "150ms",
   >   "isolate": "it"}]' | sed 's/"1s"/"1400ms"/' >deposed.json
 
-## A correct service passes, although it has no sessions and calls writes failed that commit later
+## A correct service passes, although it has no sessions and calls writes failed that commit later (all)
 
   $ scenario "$clients"', "faults": [{"when": {"leader_elected": "any"}, "after": "100ms",
   >   "clog": {"from": "rest", "to": "it"}, "for": "450ms"}]' >late.json
@@ -33,7 +33,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   answers the write of a client: ok
   answers the write of a client: unknown (write() returned False, not True)
 
-## A stale read at a deposed leader
+## A stale read at a deposed leader (all)
 
   $ DEFECT=deposed_read explain
   The rule A leader answers a read only after a majority has confirmed that it still leads
@@ -44,7 +44,7 @@ What the Python kit makes of each returned value is tested in tests/kits/python.
   with connection, connection.makefile("rwb") as file:
   return {"value": self.look_up(key)}
 
-## A server that reads by lease says so, and its clocks then stay together
+## A server that reads by lease says so, and its clocks then stay together (all)
 
 Without that, the followers' clocks jump over their promises, and the explanation has the remedy.
 
@@ -78,7 +78,7 @@ A lease that lasts too long is still found.
   $ DEFECT=long_lease node=./leasing.py explain
   The rule A lease has to end before another node can be elected
 
-## A read at a follower, which the glue calls directly
+## A read at a follower, which the glue calls directly (all)
 
   $ sed -i 's/Client(self.clients).call(\[key\])/self.raft.execute(key)/' store.py
   $ DEFECT=follower_read explain
@@ -88,14 +88,14 @@ A lease that lasts too long is still found.
   return {"value": self.look_up(key)}
   follower_read
 
-## A dirty read
+## A dirty read (all)
 
   $ DEFECT=dirty_read explain
   The rule A read returns only what is committed
   $ says 'v[0-9]+ is entry [0-9]+ of term [0-9]+, which is never committed'
   vN is entry N of term N, which is never committed
 
-## OK before the commit
+## OK before the commit (all)
 
   $ DEFECT=early_ok explain
   The rule A server answers a write with OK only after its entry is committed
@@ -105,7 +105,7 @@ A lease that lasts too long is still found.
   answers the write of client N. The defect may be elsewhere, but its code last wrote to a local socket here
   return {"ok": True} if is_done else {"error": "failed"}
 
-## Without read(), reads may be stale, and a lost write is still found
+## Without read(), reads may be stale, and a lost write is still found (all)
 
   $ sed -i 's/def read(/def stale(/' store.py
   $ DEFECT=follower_read run calm.json | unwrap | pick -o 'for its writes; raftsim reads|AS EXPECTED'
@@ -114,7 +114,7 @@ A lease that lasts too long is still found.
   $ DEFECT=early_ok explain
   The rule A server answers a write with OK only after its entry is committed
 
-## A write that is called refused must not take effect
+## A write that is called refused must not take effect (all)
 
   $ sed -i 's/^        return Client(self.clients).call(\[key, value\]) .*/        done = Client(self.clients).call([key, value]) == {"ok": True}\
   >         if len(self.raft.log) % 3 == 0:\
@@ -125,7 +125,7 @@ A lease that lasts too long is still found.
   $ says 'although its write was refused'
   although its write was refused
 
-## An answer counts although it is late, or lost on its way back
+## An answer counts although it is late, or lost on its way back (all)
 
 The deposed leader says OK when another entry is committed at the index of the write.
 
@@ -171,7 +171,7 @@ The deposed leader says OK when another entry is committed at the index of the w
   FAILED: linearizability was violated
   [1]
 
-## Mistakes in write() and read() accuse no Raft
+## Mistakes in write() and read() accuse no Raft (all)
 
   $ mistake 's/return reply\["value"\]/return reply.get("value")/'
   read() returned None. Return the value that write() was given, or "" if the server says that the key has none. Raise an exception if the server refuses, fails or does not answer.
@@ -197,7 +197,7 @@ After many right values, that is the server's defect.
   FAILED: linearizability was violated
   [1]
 
-## A reply of None is a call that failed, and any other TypeError is a mistake
+## A reply of None is a call that failed, and any other TypeError is a mistake (all)
 
   $ sed -i 's/ or {}$/; reply = reply if "value" in reply else None/' store.py
   $ run calm.json --trace trace | pick '^AS EXP|^raftsim'
@@ -214,7 +214,7 @@ After many right values, that is the server's defect.
   $ cp ../tests/python/store.py .; mistake 's/reply\["value"\]/reply["val"]/'
   writes work, but no read has returned a value. The leader's last one failed with: read() raised KeyError in store.py:28 in read: 'val'. Let the read return the value that the server answers.
 
-## write() and read() may be async
+## write() and read() may be async (all)
 
   $ sed -i -e 's/^import threading/import asyncio, threading/; s/def \(start\|write\|read\)(/async &/' \
   >   -e 's/self.raft.serve()/threading.Thread(target=self.raft.serve).start()/' \
@@ -223,7 +223,7 @@ After many right values, that is the server's defect.
   by its service
   AS EXPECTED
 
-## A server may forward writes and reads to another one
+## A server may forward writes and reads to another one (all)
 
   $ sed -i -e 's/^    def state(self):/    def address(self, node):\
   >         return [("127.0.0.1", 9000 + node), ("127.0.0.1", 8000 + node)]\n\n&/' \
@@ -276,7 +276,7 @@ After many right values, that is the server's defect.
   $ pick -o 'refused \(by raftsim.*' <trace | uniq
   refused (by raftsim, because the node has a backlog)
 
-## A Python Raft takes, sends and recovers snapshots
+## A Python Raft takes, sends and recovers snapshots (all)
 
   $ node=./compacting.py
   $ scenario '"workload": {"clients": 3, "rate": "40/s", "keys": 8, "timeout": "100ms",
@@ -302,7 +302,7 @@ After many right values, that is the server's defect.
   churn UNSAFE
   churn UNSAFE
 
-## The service of a Raft in Go
+## The service of a Raft in Go (all)
 
   $ command -v go >/dev/null || exit 80
   $ mkdir store; cp ../tests/nodes/go/go.mod ../tests/nodes/go/raft/*.go store

@@ -3,7 +3,7 @@ What raftsim did not do is not reported as done.
   $ python=$(python3 -c 'import sys; print(sys.executable)')
   $ complete="$python -S ../tests/nodes/complete.py"
 
-## The data that a program stores itself is not corrupted in its place
+## The data that a program stores itself is not corrupted in its place (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "corrupt": 2, "what": "hard_state"}, {"at": "700ms", "restart": 2}]' >s.json
   $ raftsim run s.json --node "$complete files" --trace - | pick -o 'refuses to start|corruption \(required\)|the step .*|^(FAILED|AS EXPECTED)'
@@ -21,7 +21,7 @@ If raftsim is the storage, the checksums are its own.
   refuses to start
   AS EXPECTED
 
-## Such a program loses no durable writes, and gets no initial logs
+## Such a program loses no durable writes, and gets no initial logs (all)
 
   $ scenario '"workload": {"clients": 0}, "faults": [{"at": "600ms", "crash": 2, "lost_writes": "all"}]' >s.json
   $ raftsim run s.json --node "$complete" | pick -o 'the step [^:]*|^(FAILED|AS EXPECTED)'
@@ -35,7 +35,7 @@ If raftsim is the storage, the checksums are its own.
   no fsync lied all disks began empty FAILED
   AS EXPECTED
 
-## A setting wins over the limits of a program, and over what --portable changes
+## A setting wins over the limits of a program, and over what --portable changes (all)
 
   $ scenario '"workload": {"value_bytes": 100}, "expect": {"commits_at_least": 1000}' >s.json
   $ sed 's/"stays_alive": True/&, "max_value_bytes": 8, "max_commands": 10, "min_nodes": 3, "assumes": ["fifo"]/' ../tools/nodes/template.py >small.py
@@ -66,7 +66,7 @@ If raftsim is the storage, the checksums are its own.
   --set fits only
   a test needs half of them
 
-## The test leaves out the scenarios that a setting does not fit, and names them
+## The test leaves out the scenarios that a setting does not fit, and names them (all)
 
   $ raftsim test -qv --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
   churn passed 14 runs (without a scenario that --set does not

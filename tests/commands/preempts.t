@@ -29,7 +29,7 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ lives '"host": {"preempts": false}'
   until never
 
-## Go: a vote without a lock is found, and the trace says where it was held
+## Go: a vote without a lock is found, and the trace says where it was held (all)
 
   $ command -v go >/dev/null || exit 80
   $ raftsim build-go ../tests/nodes/go/sockets 2>&1 | without_build_notices
@@ -49,7 +49,7 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ verdicts --node './raftsim-node rpc'
   24 of 24
 
-## The lab: a new goroutine is overtaken by the next message
+## The lab: a new goroutine is overtaken by the next message (all)
 
   $ command -v go >/dev/null || exit 80
   $ raftsim build-go ../tests/nodes/lab -o lab 2>/dev/null

@@ -199,7 +199,7 @@ Some seeds have a turn.
   $ check "$(nemesis '"every": {"one_of": ["20s", "1s"]}')"
   standard input: ok
 
-## Remarks are counted over seeds and shards
+## Remarks are counted over seeds and shards (all)
 
 Some seeds have to transfer leadership, so that step is needed, and no remark names it.
 

@@ -11,7 +11,7 @@ A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from 
 
   $ commits() { mend "s/min(m\[\"commit\"\], match)/min(m[\"commit\"], len(self.log) if $1 else match)/"; }
 
-## A true fix is fixed, and the answer says what that rests on
+## A true fix is fixed, and the answer says what that rests on (all)
 
   $ mend 's/ and self.vote in (0, sender)$//'; save test/churn --portable --seed 6 --rules
   [1]
@@ -35,7 +35,7 @@ It is undecided without a search, with a rule that cannot be checked, or with a 
   $ sed -i '/"guilty"/d' f/*.json; answer
   UNDECIDED: the run took another way
 
-## A true fix whose run takes another way before the guilty step is undecided
+## A true fix whose run takes another way before the guilty step is undecided (all)
 
 This one also leaves out some replies.
 
@@ -46,7 +46,7 @@ This one also leaves out some replies.
   UNDECIDED: the run took another way
   The run does not fail, and keeps the rule commit_within_request, but it did not reach the guilty step, which was step 188. A true fix may have that effect too. A search of its scenario did not find the same failure in 2 runs, with the seeds from 62 on. So it cannot be told whether the defect is still there. Delete the file if 'raftsim test' passes.
 
-## A defect that has moved to a later step is not fixed
+## A defect that has moved to a later step is not fixed (all)
 
 There are rivals in two elections. After the change, nodes vote twice only in the second one.
 
@@ -59,7 +59,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ votes False; answer
   FIXED: the guilty step now keeps the rule
 
-## A defect that has moved to other seeds is not fixed
+## A defect that has moved to other seeds is not fixed (all)
 
   $ commits True; save test/stale-entries --portable --seed 1
   [1]
@@ -67,7 +67,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   STILL FAILING with another seed
   [1]
 
-## A rule that is still broken is not fixed, although no run fails
+## A rule that is still broken is not fixed, although no run fails (all)
 
   $ commits True; save test/churn --portable --seed 61 --rules
   [1]
@@ -84,7 +84,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ raftsim merge report | pick -o '^corpus, .*failure;'
   corpus, churn-61.json: undecided: it did not fail, but it still breaks the rule that led to the failure;
 
-## A stall is fixed if the leader now goes back after the first rejection that it ignored
+## A stall is fixed if the leader now goes back after the first rejection that it ignored (all)
 
   $ mend 's/else min(len(self.log), before - 1)/else len(self.log)/'
   $ save test/churn --portable --seed 1 --set expect.progress_within=2s
@@ -95,7 +95,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
     That step now keeps the rule, and so does the rest of the run. A search of its
     scenario did not find the same failure in 2 runs, with the seeds from 2 on.
 
-## A Raft with threads is fixed, although its vote showed only after an fsync
+## A Raft with threads is fixed, although its vote showed only after an fsync (all)
 
   $ raftsim help example-node >mine.py
   $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
@@ -104,7 +104,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ raftsim help example >my_raft.py; answer
   FIXED: the guilty step now keeps the rule
 
-## A commit of an old term's entry is fixed in a Raft with TCP
+## A commit of an old term's entry is fixed in a Raft with TCP (all)
 
   $ node='python3 ../tests/python/threaded.py'
   $ DEFECT=figure_8 raftsim run test/figure-8 --portable --rules --node "$node" --failures f >/dev/null

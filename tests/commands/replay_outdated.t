@@ -135,7 +135,7 @@ A shrunk file is a scenario, so it keeps its verdict.
   $ raftsim sweep old.json --seeds 1..1 -j 1 --node ./picky 2>/dev/null | pick '^Note'
   Note: raftsim has changed since old.json was shrunk, so this is another run, and a pass does not show a fix.
 
-## Files of the release, for a Raft in Python
+## Files of the release, for a Raft in Python (all)
 
   $ cp ../tests/released/python-*.json ../tests/python/threaded*.py .
   $ with() { DEFECT=$1 raftsim "${@:2}" --node 'python3 threaded.py'; }
@@ -149,7 +149,7 @@ A shrunk file is a scenario, so it keeps its verdict.
   $ with none run python-shrunk.json | pick '^Note'
   Note: raftsim has changed since python-shrunk.json was shrunk, so this is another run, and a pass does not show a fix.
 
-## A file of the release, for a Raft in Go
+## A file of the release, for a Raft in Go (all)
 
 Node 1 wins the first election with some seeds, so the replay itself or the search fails.
 

@@ -10,7 +10,7 @@ is broken first.
   $ sed 's|\[self.id\]) // 2|& + (self.id == 1)|' forgets.py >both.py
   $ scenario '"workload": {"clients": 0}' >s.json
 
-## The summary and JSON name the rule
+## The summary and JSON name the rule (all)
 
   $ raftsim run s.json --node 'python3 forgets.py' | pick 'EXPECTED|FAILED'
   AS EXPECTED (--node 'python3 forgets.py')
@@ -24,7 +24,7 @@ is broken first.
   "failure":{"what":"expectation","kind":"/expect/keeps_rules","rule":"majority_elects"}
   [1]
 
-## A page shows the broken rule
+## A page shows the broken rule (all)
 
   $ raftsim view s.json -o any.html 2>err || ! grep -q zlib err || exit 80
   $ shown() {
@@ -38,7 +38,7 @@ is broken first.
   "rule":"one_vote"
   "verdict":"unexpected"
 
-## It stands for the run beside other unmet expectations
+## It stands for the run beside other unmet expectations (all)
 
   $ scenario '"expect": {"commits_at_least": 100000}' >more.json
   $ raftsim run more.json --node 'python3 forgets.py' --rules --json | pick -o '"failure":[^}]*}|"problem":"[^ ]*'
@@ -66,7 +66,7 @@ is broken first.
   "rule":"majority_elects"
   "rule":"one_vote"
 
-## A replay tells two rules apart, unless the file is older than their names
+## A replay tells two rules apart, unless the file is older than their names (all)
 
   $ cp forgets.py node.py
   $ raftsim run s.json --node 'python3 node.py' --rules --failures saved >/dev/null
@@ -83,7 +83,7 @@ is broken first.
   "end":"same"
   [1]
 
-## Shrinking keeps the rule
+## Shrinking keeps the rule (all)
 
 Without its fault the scenario is smaller, but breaks the other rule.
 

@@ -95,7 +95,7 @@ Two nemeses, each of which acts in any seed.
   "last_steps":["
   [1]
 
-## A line of JSON is one write
+## A line of JSON is one write (all)
 
 Several commands may write their lines to one file: none may be torn, however long it
 is. On this kind of socket, each write is a message.

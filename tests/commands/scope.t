@@ -46,7 +46,7 @@ that are off, and the features that the node lacks.
   "partly":true
   "not_tested":["reads","answers","state_machine","apply_order"]
 
-## A program that lists what it applies decides the order
+## A program that lists what it applies decides the order (all)
 
   $ raftsim run reads.json --node $template >out; service <out
   holds State Machine Safety
@@ -57,7 +57,7 @@ that are off, and the features that the node lacks.
   $ paragraph 'Not tested' <out
   Not tested: its reads, its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
 
-## Declared reads count only if they were called
+## Declared reads count only if they were called (all)
 
   $ raftsim run reads.json --node $complete >out; service <out
   holds State Machine Safety
@@ -75,7 +75,7 @@ that are off, and the features that the node lacks.
   $ paragraph 'Not tested' <out
   Not tested: its reads, its answers to clients and its state machine. raftsim puts the entries into a state machine of its own, and answers the clients from that.
 
-## With --rules, those that are off are named
+## With --rules, those that are off are named (all)
 
   $ raftsim run writes.json --rules --node $python | paragraph 'are off'
   25 of 59 rules are off for this node, 13 of them about safety (*). Because one step of the node may hold several events: told_by_leader*, voters_lead, steps_down_unheard, removed_leader_steps_down. Because a deadline of the node need not be an election timeout: heeds_leader*, timer_runs_on. Because raftsim cannot read the node's messages: higher_term_wins*, pre_votes_suffice, consistency_check*, appends_what_is_sent*, snapshot_by_term*, follower_asks*, read_confirmed*, pre_vote_for_newer_log, campaigns_when_told, snapshot_is_installed, transfer_is_carried_out, leader_replicates*, names_previous*, witness_follows, transfer_to_complete_log, durable_first*, acknowledges_match*, sends_what_is_missing. Because raftsim cannot tell whether the node acts on the vote that it shows: no_vote_in_new_term*.
@@ -85,7 +85,7 @@ that are off, and the features that the node lacks.
   | `voters_lead` | Availability. A server that is not a voter campaigns only as long as it does not know that the change which says so is committed (dissertation, 4.2.2). Off with late_messages. |
   | `late_messages` | Off, because one step of the node may hold several events. |
 
-## The messages of the run count for more than the declaration
+## The messages of the run count for more than the declaration (all)
 
   $ declaring '"opaque_messages": true'
   $ raftsim run writes.json --rules --node mine.py | paragraph 'are off'

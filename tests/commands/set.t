@@ -23,7 +23,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ raftsim run good.json --set nodes=4 --set nodes=5 --set raft.election_timeout=200ms..250ms --json |
   >   members hash | cmp - wanted
 
-## Values are JSON, with or without quotation marks
+## Values are JSON, with or without quotation marks (all)
 
   $ after "['raft']" 'raft={"election_timeout": ["1s", "2s"], pre_vote: false}' raft.max_sessions=7
   {"election_timeout": ["1s", "2s"], "pre_vote": false, "max_sessions": 7}
@@ -45,7 +45,7 @@ The part of the scenario that a setting leads to, as a saved failure holds it.
   $ after "['faults']" faults.0=null 'faults.1={at:1ms,heal:all}' faults.link.drop=0 snapshots.every=null
   [{"at": "500ms", "link": {"from": 1, "to": 2, "drop": 0}}, {"at": "1ms", "heal": "all"}]
 
-## A path leads into a value that is written in short, or not at all
+## A path leads into a value that is written in short, or not at all (all)
 
   $ after "['raft']" raft.election_timeout.1=1s
   {"election_timeout": ["150ms", "1s"]}

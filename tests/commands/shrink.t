@@ -25,7 +25,7 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   $ lease() { raftsim shrink lease.json --seed 3 --time 10m -o min.json "$@"; }
   $ few() { raftsim shrink few.json --seed 3 --time 10m -o min.json "$@"; }
 
-## What is left fails in the same way, without randomness
+## What is left fails in the same way, without randomness (all)
 
   $ slow
   $ lease 2>/dev/null && raftsim check min.json
@@ -61,7 +61,7 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   $ raftsim shrink lost.json --seed 2 --time 10m 2>/dev/null | pick -o '\{"messages": [^]]*\]'
   {"messages": [{"lost": true}]
 
-## A stall is cut down to what comes before it
+## A stall is cut down to what comes before it (all)
 
 No snapshot arrives. Nothing else of this scenario matters.
 
@@ -99,7 +99,7 @@ The first rule alone delays the election by some 20 seconds, which the scenario 
   "nodes": 2
   "keeps_promises": true
 
-## A script keeps the size of values that it needs
+## A script keeps the size of values that it needs (all)
 
 A large entry takes too long on these links.
 
@@ -151,7 +151,7 @@ Otherwise a step would expire a timer.
   $ sed 's/elections_at_most": 0/commits_at_least": 999/' few.json >x; refused raftsim shrink x --seed 1
   raftsim: x: cannot shrink this failure, because any run that does less also misses the expectation; name an implementation that meets it with --control (raftsim's built-in library)
 
-## It keeps only the expectation that failed
+## It keeps only the expectation that failed (all)
 
 Neither clients nor faults are left that could fulfil a lower bound.
 
@@ -172,7 +172,7 @@ Neither clients nor faults are left that could fulfil a lower bound.
   0
   [1]
 
-## It gives a test that correct code passes
+## It gives a test that correct code passes (all)
 
 tick.so makes no snapshots.
 

@@ -9,7 +9,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   >     unnamed | pick '^(FAILED|AS EXPECTED)'
   > }
 
-## Only a workload of full size exceeds a program's usual limits, and none exceeds those that it states
+## Only a workload of full size exceeds a program's usual limits, and none exceeds those that it states (all)
 
   $ bytes() { # LIMIT WORKLOAD
   >   sed 's/"stays_alive": True/&, "'$1'": 8/' ../tools/nodes/template.py >small.py
@@ -22,7 +22,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   "value_bytes":100
   "value_bytes":8
 
-## A leader that hangs when it steps down with hundreds of waiting writes
+## A leader that hangs when it steps down with hundreds of waiting writes (all)
 
   $ verdict crowd with_state; verdict crowd with_state full_queue
   AS EXPECTED
@@ -32,7 +32,7 @@ The topic `size`: large values, many waiting requests and a long lag.
   FAILED: progress was violated
   [1]
 
-## A follower that is never sent what lies over a thousand entries back
+## A follower that is never sent what lies over a thousand entries back (all)
 
   $ verdict far-behind with_state; verdict far-behind with_state short_cache
   AS EXPECTED
@@ -52,14 +52,14 @@ The topic `size`: large values, many waiting requests and a long lag.
   59 answered
   1
 
-## A server may refuse large values
+## A server may refuse large values (all)
 
   $ verdict large-values black_box page_buffer
   AS EXPECTED
   $ raftsim run test/large-values --portable --node mine.json --json --brief | members without_large_value
   "without_large_value":true
 
-## A leader that cannot send a large entry is not rescued by a later crash
+## A leader that cannot send a large entry is not rescued by a later crash (all)
 
   $ verdict large-values with_state small_batch
   FAILED: progress was violated

@@ -7,7 +7,7 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
   $ churn='test/churn --portable --set host.preempts=false --seed 2'
   $ quiet() { scenario '"workload": {"clients": 0}, "expect": {"progress_within": "2s"}' >quiet.json; }
 
-## The statement that made the guilty change is shown with its callers
+## The statement that made the guilty change is shown with its callers (all)
 
   $ raft ''; DEFECT=even_majority found $churn
     In the source
@@ -33,7 +33,7 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
                 if DEFECT == "even_majority":
         >         return 2 * count >= len(self.addresses)
 
-## A return within `with` has its own line, also if both are on one line
+## A return within `with` has its own line, also if both are on one line (all)
 
   $ decision() { DEFECT=even_majority found $churn | sed -n '/relied on/,$s/^ *> *//p'; }
   $ lock='with threading.Lock():'
@@ -42,7 +42,7 @@ Raft with threads by sed, and `found` prints that part of the explanation of a r
   $ raft "s/return 2 \\* count >= /$lock &/"; decision
   with threading.Lock(): return 2 * count >= len(self.addresses)
 
-## A majority that was not there leads to the other node too, if that has just answered
+## A majority that was not there leads to the other node too, if that has just answered (all)
 
   $ reply() { found $churn | sed -n '/The last message/,$p' | grep -v '^        ' | sed 's/[0-9]\+/N/g'; }
   $ raft 's/if index == len(self.log) or .*/if False:/'; reply
@@ -76,7 +76,7 @@ Nor is an earlier answer, if the leader commits a command as soon as it has it.
   $ found one.json | pick -o 'sets its commit index|The last message'
   sets its commit index
 
-## A restart that loses a change names the statement that made it
+## A restart that loses a change names the statement that made it (all)
 
   $ raft '/self.vote = request/{n;d}'
   $ found test/second-vote --portable | sed -n '2,3p; />/p'
@@ -90,7 +90,7 @@ Nothing was written after that statement, so no write is shown.
   0
   [1]
 
-## A vote that does not stand is blamed on the statement that cleared it
+## A vote that does not stand is blamed on the statement that cleared it (all)
 
   $ guilty() { found "$@" | sed -n '2p; /^ *>/{p;q}' | sed -E 's/[0-9]+/N/g'; }
   $ raft 's/if term > self.term:/if term >= self.term:/'; guilty $churn
@@ -126,7 +126,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
       In step N, node N votes for N, which its restart then loses:
         >     self.vote = request["from"]
 
-## A lost change is followed to the disk, and back if the crash lost no write
+## A lost change is followed to the disk, and back if the crash lost no write (all)
 
   $ places() { found "$@" | grep -E '^    [A-Z]|^ +>' | sed -E 's/[0-9]+/N/g; s/^ +>/at/' | squeeze | tail -n +3; }
   $ raft '/size += len(line)/d
@@ -143,7 +143,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
   Without a system call that writes to it, it then syncs raft-N.jsonl:
   at os.fsync(self.file.fileno())
 
-## An entry that a deposed leader appends is blamed on that statement
+## An entry that a deposed leader appends is blamed on that statement (all)
 
   $ raft ''; DEFECT=race found $churn | sed -n '2,3p; />/p'
       In step N, node 4 appends to its log at index 4:
@@ -159,7 +159,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
         threaded_raft.py:N, in Raft.count_vote
         >     self.votes.append(voter)
 
-## A deadlock shows the thread that holds the lock
+## A deadlock shows the thread that holds the lock (all)
 
   $ raft 's/^        self.vote = request.*/&; threading.Event().wait()/'; quiet
   $ found quiet.json
@@ -180,7 +180,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ raftsim explain --node threaded.py quiet.json 2>/dev/null | tr -s ' \n' ' ' | grep -o 'campaigns began\|no node campaigned'
   campaigns began
 
-## A stall shows the exception that a thread keeps catching
+## A stall shows the exception that a thread keeps catching (all)
 
   $ raft 's/json.loads(self.file.readline())/json.loads(self.file.readline()[1:])/'; quiet
   $ found quiet.json | sed -n '1,7p'
@@ -192,7 +192,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
         called from threaded_raft.py:N, in Raft.ask_for_vote
       On nodes 1, 2, 3, a thread waits in accept():
 
-## Errors of the network are no suspects, because a node is down
+## Errors of the network are no suspects, because a node is down (all)
 
   $ raft 's/^                self.commit = index/                pass/'
   $ scenario '"faults": [{"at": "0s", "crash": 3}], "workload": {"clients": 0},
@@ -203,7 +203,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   >     if thread["what"] == "catch": print(thread["text"].split(":")[0], thread["suspect"])'
   ConnectionRefusedError False
 
-## A coroutine that waits is shown too
+## A coroutine that waits is shown too (all)
 
   $ raft 's/^import json/import asyncio, json/
   > s/^    def serve(self):/    async def idle(self):\n        await asyncio.Event().wait()\n\n&\n        threading.Thread(target=asyncio.run, args=(self.idle(),)).start()/
@@ -213,7 +213,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
         threaded_raft.py:N, in Raft.idle
         > await asyncio.Event().wait()
 
-## Nothing is said if watching changes the run
+## Nothing is said if watching changes the run (all)
 
   $ raft 's/^import json/import json, sys/; s/^        self.votes.add(voter)/&; sys.gettrace() and time.sleep(0.001)/'
   $ DEFECT=even_majority raftsim explain --node threaded.py $churn | pick -o 'Cause: .*|In the source'
@@ -240,7 +240,7 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ python3 -c 'import json; print(json.load(open("v.json"))["findings"][0]["diagnosis"]["statement"]["line"])' | grep -c $line
   1
 
-## Findings are one cause only if their explanations agree
+## Findings are one cause only if their explanations agree (all)
 
 `causes` merges a real report, with more findings that differ from its first one so.
 

@@ -197,7 +197,7 @@ Not everything below /dev is a stream.
   To reproduce the first failure: raftsim run some.json --seed 14
   [1]
 
-## All is the same whatever the number of workers
+## All is the same whatever the number of workers (all)
 
 A worker that is killed while it saves a failure may leave a temporary file.
 
@@ -212,7 +212,7 @@ A worker that is killed while it saves a failure may leave a temporary file.
   16
   "complete":true
 
-## It begins no batch after its time
+## It begins no batch after its time (all)
 
   $ report() { sweep good.json "$@" --json -; }
   $ report --time 300ms | pick -o '"by_time":true|"done":[^]]*\]\]'

@@ -83,7 +83,7 @@ So does one that was edited.
   some-36-expectation.json
   some-36.json
 
-## A failure is there once, under the name of its own seed
+## A failure is there once, under the name of its own seed (all)
 
   $ keep; cp -r c before
   $ sweep some.json --seeds 1..40 --corpus c >/dev/null; diff -r c before

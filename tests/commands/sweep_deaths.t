@@ -6,7 +6,7 @@ A sweep whose workers die: each takes one seed with it, and the sweep says how.
   >   sweep good.json --seeds 1..60 --command ./worker --json r | pick ^good.json
   > }
 
-## A death costs one seed
+## A death costs one seed (all)
 
   $ sixty 30 'die SEGV'
   good.json, seed 30: killed by SIGSEGV
@@ -57,7 +57,7 @@ Here comes the report of another seed.
   good.json, seed 30: printed something that is not a report
   [3]
 
-## The seed is run once more alone, for its last steps
+## The seed is run once more alone, for its last steps (all)
 
   $ sixty 30 'die SEGV' >/dev/null
   [3]

@@ -29,7 +29,7 @@ Seeds within a batch learn from those before them.
   $ repeat=$(first_guided some) && grep -cF "$repeat" all
   1
 
-## Its failures can be seen again
+## Its failures can be seen again (all)
 
   $ guided --seeds 1..250 --max-alike 250 --json j >o
   $ repeat=$(first_guided j)
@@ -45,7 +45,7 @@ Seeds within a batch learn from those before them.
   $ ${repeat/ run / explain } | sed '1d;$d' >b; cmp a b && pick 'What was expected' <a
   What was expected
 
-## It goes on without a guide after a death
+## It goes on without a guide after a death (all)
 
 A worker that learnt from a seed that ends its worker would end, too. The draws of that
 seed are known nevertheless.

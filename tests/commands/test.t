@@ -17,7 +17,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
   $ causes() { pick '^\[[0-9]+\] [A-Za-z]+[: ]|^(PASSED|FAILED|UNDECIDED)' | sed 's/, in [0-9]* runs*//'; }
 
-## The library passes every topic, and nothing is left behind
+## The library passes every topic, and nothing is left behind (all)
 
   $ raftsim test -qv --runs 140
   raftsim test (raftsim's built-in library)
@@ -105,7 +105,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ unwrap <../tools/manual/verdict.md | pick -o 'That is [0-9]+ runs for a Raft without features, and [0-9]+'
   That is 45 runs for a Raft without features, and 108
 
-## A budget that ends before the floor is no pass, and its advice works
+## A budget that ends before the floor is no pass, and its advice works (all)
 
   $ check --node $tick --runs 44 --junit junit.xml >out
   [1]
@@ -115,7 +115,7 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
   PASSED: 45 runs
 
-## The floor has only the sizes of cluster that a program supports
+## The floor has only the sizes of cluster that a program supports (all)
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
   $ check --node "$python three.py" --runs 1 | pick -o '^single-node.*|floor of [0-9]+ runs'
@@ -123,7 +123,7 @@ The lines of causes, without the numbers that depend on the swarms.
   floor of 41 runs
   [1]
 
-## No swarm gives a program more nodes than it supports
+## No swarm gives a program more nodes than it supports (all)
 
 swarm-joiners needs four nodes or more.
 
@@ -134,7 +134,7 @@ swarm-joiners needs four nodes or more.
   $ check --node "$python three.py" --runs 80 --no-shrink | pick -o '^(PASSED|FAILED|UNDECIDED)'
   PASSED
 
-## The first and the last line name the implementation
+## The first and the last line name the implementation (all)
 
   $ raftsim test -qv --node $tick --runs 58 --set network.duplicate=1% --junit junit.xml | pick 'tick.so|--set'
   raftsim test (--node ../build/tests/tick.so)
@@ -156,7 +156,7 @@ swarm-joiners needs four nodes or more.
   [1]
   $ raftsim merge part1 part2 --json both >/dev/null; cmp both 1.json
 
-## What a node lacks takes one line, and is no failure
+## What a node lacks takes one line, and is no failure (all)
 
   $ check --node $tick --runs 66 >out; sed -n '/^determinism/,/^$/p' out | squeeze
   determinism passed 1 run
@@ -170,7 +170,7 @@ swarm-joiners needs four nodes or more.
   4 of 59 rules are off
   PASSED: 66 runs
 
-## Rafts of another make pass
+## Rafts of another make pass (all)
 
   $ for right in late-acknowledgement role-not-shown; do
   >   check --node $variants/$right.so --runs 60 --no-shrink | tail -n 1
@@ -241,7 +241,7 @@ This Raft declares transfers, and refuses each.
   size not tested the test ended before any of its runs did
   [1]
 
-## A stall is traced to its rule without shrinking
+## A stall is traced to its rule without shrinking (all)
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink >out
   [1]
@@ -251,7 +251,7 @@ This Raft declares transfers, and refuses each.
   The rule higher_term_wins
   With the same cause: higher_term_wins
 
-## Stalls of different kinds are different causes
+## Stalls of different kinds are different causes (all)
 
 The report's stall is repeated without its explanation, once as it is and once with the headline of another kind.
 
@@ -280,7 +280,7 @@ This one votes for any log.
   FAILED: 1 cause
   [1]
 
-## A broken rule that attacks do not turn into harm is a deviation, unless --rules is given
+## A broken rule that attacks do not turn into harm is a deviation, unless --rules is given (all)
 
 This one saves no vote while it is the only voter.
 
@@ -294,7 +294,7 @@ This one saves no vote while it is the only voter.
   FAILED: 1 cause in 58 runs
   [1]
 
-## A broken rule is followed up before the floor goes on
+## A broken rule is followed up before the floor goes on (all)
 
   $ toy 's/index > raft->committed && term_at(raft, index) == raft->term;/index > raft->committed;/'
   $ check --node ./toy.so --runs 100 --stop-after 1 --no-shrink | pick -o '^follow-up [A-Z]*|^FAILED: 1 cause in . runs?'
@@ -302,7 +302,7 @@ This one saves no vote while it is the only voter.
   FAILED: 1 cause in 1 run
   [1]
 
-## With a budget of time, scenarios that only repeat a known failure get no more runs
+## With a budget of time, scenarios that only repeat a known failure get no more runs (all)
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 400 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
   churn UNSAFE 224
@@ -380,7 +380,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   partitions UNSAFE
   [1]
 
-## A deviation that the time leaves without a follow-up is no pass
+## A deviation that the time leaves without a follow-up is no pass (all)
 
   $ check --node $tick --runs 58 --json whole.json | tail -n 1
   PASSED: 58 runs
@@ -392,7 +392,7 @@ One counts answers of its earlier term, and one keeps what it knew of its follow
   UNDECIDED
   [1]
 
-## One shard's follow-up does not stand in for another's, and a waived rule does not excuse it
+## One shard's follow-up does not stand in for another's, and a waived rule does not excuse it (all)
 
 A run may break a second rule behind the first, and only its own shard knows of that.
 
@@ -418,7 +418,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   The node keeps its own election timeout, about 19s; all times were scaled to it.
   [1]
 
-## A node that dies is broken, and the test goes on
+## A node that dies is broken, and the test goes on (all)
 
   $ export STRANGE=abort
   $ check --node ../build/tests/dies.so --runs 6 --no-shrink | pick '^\[|died:|^saved|^(churn|FAILED)'
@@ -446,7 +446,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   replay raftsim replay raftsim-failures/churn-1-died.json --node 'sh ../tests/nodes/follower.sh'
   [3]
 
-## A waived crash does not waive an invalid answer
+## A waived crash does not waive an invalid answer (all)
 
   $ DOES='case $input in *\"nodes\":4*) echo nonsense ;; *\"start\"*) ;; *) echo "{\"crashed\": \"Bad\"}" ;; esac' \
   >   check --node "$follower" --runs 24 --no-shrink --allow contract.program_crashed | causes
@@ -505,7 +505,7 @@ That finds a stall which does not repeat.
   determinism BROKEN 1 run: 1 with [1]
   [3]
 
-## --allow waives a check or its property, visibly
+## --allow waives a check or its property, visibly (all)
 
   $ twice() { check --node $variants/logged-twice.so --runs 58 --no-shrink "$@"; }
   $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
@@ -531,7 +531,7 @@ That finds a stall which does not repeat.
   $ ls raftsim-failures
   churn-1.json
 
-## A budget in runs gives the same report for any -j, and in shards
+## A budget in runs gives the same report for any -j, and in shards (all)
 
   $ report() { check --node $variants/logged-twice.so --runs 60 --no-shrink --json "$@" >/dev/null; }
   $ report one.json -j 1; report three.json -j 3; cmp one.json three.json
@@ -544,7 +544,7 @@ That finds a stall which does not repeat.
   $ report other.json --start-from 1001; cat one.json other.json | members digest | uniq | wc -l
   2
 
-## Shards that are missing or do not fit are not a verdict
+## Shards that are missing or do not fit are not a verdict (all)
 
   $ for i in 1 2; do check --node $tick --runs 61 --shard $i/2 --json $i.json; done | pick '^(single-node|This|SHARD|PASSED)'
   single-node passed 1 run
@@ -598,7 +598,7 @@ That finds a stall which does not repeat.
   FAILED: 1 cause in 2 runs (--node ./logged-twice.so)
   [1]
 
-## Reports for programs, JUnit, pages and GitHub
+## Reports for programs, JUnit, pages and GitHub (all)
 
   $ [ -z "$(left_out view)" ] || exit 80
   $ export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md

@@ -17,7 +17,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
   > exec(sys.argv[2]); print(json.dumps(report, separators=",:"))' "$@"
   > }
 
-## A pass says what held and what was not tested, and -q only that it passed
+## A pass says what held and what was not tested, and -q only that it passed (all)
 
   $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 12 <out
   Safety and progress held in 15 topics: churn, minority-down, minority-cut-off,
@@ -42,7 +42,7 @@ It stays that short with many findings and long names, and its last line keeps t
   Note: 1 scenario left out by --set.
   PASSED: 58 runs; 5 safety rules were broken, which fails with --rules
 
-## A pass names a broken safety rule in its last line
+## A pass names a broken safety rule in its last line (all)
 
   $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 12 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out

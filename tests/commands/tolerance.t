@@ -28,7 +28,7 @@ builds the toy Raft in that way.
   >   raftsim run lasting.json --seeds 1..5 "${@:3}" | pick -o 'no fault stayed|[0-9]+ of 5 runs as expected' | xargs
   > }
 
-## An adapter that needs every node, to commit or to be elected
+## An adapter that needs every node, to commit or to be elected (all)
 
   $ toy "$needs_all"; found ./toy.so
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
@@ -46,14 +46,14 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## An adapter that takes no command while any follower is far behind
+## An adapter that takes no command while any follower is far behind (all)
 
   $ toy 's/^    add_own(raft, data, size);/for (uint32_t id = 1; id <= raft->settings.members; id++) if (raft->n > raft->stored[id] + 1000) return 0; &/'
   $ found ./toy.so
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## An adapter whose followers do not campaign once they have had a leader, unless they were restarted
+## An adapter whose followers do not campaign once they have had a leader, unless they were restarted (all)
 
   $ toy 's/else if (raft->elapsed >= raft->patience)/else if (raft->elapsed >= raft->patience \&\& raft->leader == 0)/'
   $ found ./toy.so
@@ -76,14 +76,14 @@ builds the toy Raft in that way.
   [1] STALLS: progress.follower_left_behind minority-slow STALLS
   [1]
 
-## A program that never gives up a transfer to a node that is down
+## A program that never gives up a transfer to a node that is down (all)
 
   $ slow; change ../tests/nodes/complete.py 's/self.heir = self.heir if .*/pass/' >mine.py
   $ raftsim run test/transfer-to-absent --portable --node "$python mine.py" --json | members check | uniq
   "check":"progress.minority_not_tolerated"
   [1]
 
-## A correct Raft whose calls time out after a thirtieth of its election timeout gets its first leader
+## A correct Raft whose calls time out after a thirtieth of its election timeout gets its first leader (all)
 
   $ slow; cp ../tests/python/threaded.py .
   $ change ../tests/python/threaded_raft.py 's/^CALL_TIMEOUT = .*/CALL_TIMEOUT = 0.05/' >threaded_raft.py
@@ -119,7 +119,7 @@ builds the toy Raft in that way.
   [1] STALLS: progress.minority_not_tolerated minority-down STALLS
   [1]
 
-## The failure names the fault, and can be explained and shrunk
+## The failure names the fault, and can be explained and shrunk (all)
 
   $ toy "$needs_all"
   $ raftsim test --node ./toy.so --runs 10 -qv >out
@@ -132,7 +132,7 @@ builds the toy Raft in that way.
   "check":"progress.minority_not_tolerated"
   [1]
 
-## A majority has to work while a minority is down, paused, cut off or slow
+## A majority has to work while a minority is down, paused, cut off or slow (all)
 
   $ lasting '"crash": "leader"'
   5 of 5 runs as expected
@@ -182,7 +182,7 @@ campaigns for ever; messages that may be lost.
   verdict:as_expected
   verdict:as_expected no fault stayed
 
-## Faults that heal after a first wait are not blamed for the stall in the second
+## Faults that heal after a first wait are not blamed for the stall in the second (all)
 
 The distant node comes to lead after the end, so its links heal. This Raft never commits.
 

@@ -15,7 +15,7 @@ This Raft gives only commands to its state machine.
   $ scenario '"workload": {"clients": 1, "sessions": false}, "expect": {"progress_within": "2s", "keeps_promises": true}' >own.json
   $ skips='s/self.log\[self.commit:index\], index/[{**e, "index": i + 1} for i, e in enumerate(self.log[:index]) if i >= self.commit and "command" in e], index/'
 
-## An empty entry at the end of the log need not be applied
+## An empty entry at the end of the log need not be applied (all)
 
   $ trails='s/self.write(len(self.log) + 1, \[entry\])/self.write(len(self.log) + 1, [entry, {"term": self.term}])/
   >   s/\["accepted"\] = len(self.log)/& - 1/
@@ -29,7 +29,7 @@ A command has to be, also by followers.
   "check":"progress.not_recovered_in_time"
   [1]
 
-## A leader may append entries of its own all the time
+## A leader may append entries of its own all the time (all)
 
   $ appends='s/return self.send_entries(self.others)/return self.lead_with({"term": self.term})/'
   $ template -e "$skips" -e "$appends"; check own.json
@@ -41,7 +41,7 @@ It has to commit commands all the same.
   "check":"progress.not_recovered_in_time"
   [1]
 
-## A candidate that notes its own vote only when it wins has not voted twice
+## A candidate that notes its own vote only when it wins has not voted twice (all)
 
   $ late='s/self.role, self.term, self.vote = "candidate", self.term + 1, self.me/self.role, self.term = "candidate", self.term + 1/
   >   s/self.vote = request\["from"\]/self.role, self.vote = "follower", request["from"]/'
@@ -52,7 +52,7 @@ It has to commit commands all the same.
   0
   [1]
 
-## A vote of an older term that is still shown is not a first vote
+## A vote of an older term that is still shown is not a first vote (all)
 
 The Raft keeps the term of its vote in a variable of its own. It may hear of
 a term from one node, and then vote for another.
@@ -79,7 +79,7 @@ It does vote twice if it does not look at that variable.
   "verdict":"as_expected"
   [1]
 
-## A role that changes before the term is no mistake of numbering
+## A role that changes before the term is no mistake of numbering (all)
 
   $ threaded 's/^                    if self.role != "leader":/                    if self.role == "follower":\
   >                         self.role, self.deadline = "candidate", self.deadline + 0.1\
@@ -103,7 +103,7 @@ A wrong numbering is still one.
   $ check turns.json --rules
   "verdict":"as_expected"
 
-## A Raft in Go may note its own vote only when it wins
+## A Raft in Go may note its own vote only when it wins (all)
 
   $ command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/go/raft mine; printf 'module mine\ngo 1.19\n' >mine/go.mod

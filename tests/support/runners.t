@@ -40,13 +40,13 @@ The runner of transcripts and the checker of generated blocks fail when they sho
   x.t: no case; begin one with "## TITLE"
   [1]
 
-## Long cases are left out only on request
+## Marked cases are left out only on request
 
-  $ printf '## a\n  $ true\n## b (long)\n  $ false\n' >x.t
+  $ printf '## a\n  $ true\n## b (long)\n  $ false\n## c (all)\n  $ false\n' >x.t
   $ run --quick x.t
   Synthesis: Tested: 1 | Passing: 1
   $ run x.t | tail -n 1
-  Synthesis: Tested: 2 | Passing: 1
+  Synthesis: Tested: 3 | Passing: 1
   [1]
 
 ## An update keeps the patterns that still match, wherever they are now

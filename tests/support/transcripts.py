@@ -3,8 +3,12 @@
 
 The format is cram's. A line "## TITLE" begins a case, which runs in a shell and an
 empty folder of its own, after the commands that stand above the first title. A case
-that ends with `exit 80` is left out, and one whose title ends in "(long)" is left out
-with --quick. One that begins with `slow` is left out of the quick tests under sanitizers.
+that ends with `exit 80` is left out. One that begins with `slow` is left out under
+sanitizers, except with `tools/test --long`.
+
+A title that ends in "(all)" or "(long)" names the option of tools/test that runs the
+case, and --quick leaves such cases out. Mark a case "(all)" if it takes over half a
+processor second, or needs Go or another package that tools/test installs only with --all.
 
 - raftsim and the mutants are on the PATH. ../scenarios, ../tests, ../tools and ../build
   lead to these folders.
@@ -36,7 +40,7 @@ from cram._diff import esc, glob, regex
 
 TOP = Path(__file__).resolve().parents[2]
 TITLE = b"## "
-LONG = b" (long)\n"
+NOT_QUICK = (b" (all)\n", b" (long)\n")
 INDENT = b"  "
 COMMAND = (b"  $ ", b"  > ")
 LAST = [b"  $ echo finished\n", b"  finished\n"]
@@ -196,7 +200,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--update", action="store_true", help="write the new output")
     parser.add_argument("--only", default="", help="cases with this in their title")
-    parser.add_argument("--quick", action="store_true", help="leave out long cases")
+    parser.add_argument("--quick", action="store_true", help="leave out marked cases")
     parser.add_argument("--times", action="store_true", help="print processor times")
     parser.add_argument("build", type=Path, help="the build folder")
     parser.add_argument("paths", type=Path, nargs="+", help="NAME.t, or a folder")
@@ -207,7 +211,7 @@ def main() -> int:
         for file in (sorted(path.rglob("*.t")) if path.is_dir() else [path])
         for case in read_cases(file)
         if options.only.encode() in case.lines[0]
-        and not (options.quick and case.lines[0].endswith(LONG))
+        and not (options.quick and case.lines[0].endswith(NOT_QUICK))
     ]
     tested = passing = 0
     with ProcessPoolExecutor() as pool:
