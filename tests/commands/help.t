@@ -8,7 +8,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   raftsim *.*.* (glob)
   $ raftsim --help | pick SYNOPSIS
   SYNOPSIS
-  $ raftsim help | pick COMMANDS
+  $ raftsim --help | pick COMMANDS
   COMMANDS
   $ raftsim help run | pick -o -e '--(max-steps N|seeds A\.\.B)' | sort -u
   --max-steps N
@@ -17,7 +17,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   EXIT STATUS
   $ raftsim help check | pick '^raftsim check FILE'
   raftsim check FILE... [--set KEY=VALUE] [--json]
-  $ raftsim check -h | pick SYNOPSIS
+  $ raftsim check --help | pick SYNOPSIS
   SYNOPSIS
   $ raftsim help scenario | pick -o election_timeout | uniq
   election_timeout
@@ -27,12 +27,59 @@ The command tells what it is, what it takes, and what was wrong with a line.
   $ raftsim help --help | pick -o 'raftsim help' | uniq
   raftsim help
 
+## The list of commands fits on a screen
+
+  $ raftsim help | pick -o '^[a-z-]+ |.*:$' | xargs
+  raftsim Find failures: test run sweep Understand a failure: explain view shrink replay Other tools: check check-history measure compare merge build-go help Measure raftsim itself: hunt
+  $ raftsim help | sed -n 1p
+  raftsim is a deterministic simulator for Raft.
+  $ raftsim help | awk 'NR == 24 || length > 80'
+  $ raftsim -h | cmp - <(raftsim help)
+  $ refused raftsim | cmp - <(raftsim help)
+  $ for command in $(raftsim help --complete -- '' | cut -f1 | grep -v '^-'); do
+  >   raftsim help | grep -c "^    $command "
+  > done | uniq
+  1
+
+## Each command has usual options and two examples on one screen, and --help has the rest
+
+  $ for command in $(raftsim help --complete -- '' | cut -f1 | grep -v '^-'); do
+  >   raftsim $command -h | awk -v command=$command '
+  >     NR == 24 || length > 80 { print command, "does not fit:", $0 }
+  >     /^Usual options:$/ { getline; has_options = /^    -/ }
+  >     /^[A-Z].*:$/ { is_new = 1 }
+  >     is_new && $0 ~ "^    .*raftsim " command " " { examples++; is_new = 0 }
+  >     END { print has_options && examples == 2 ? "good" : command " lacks a part" }'
+  >   raftsim $command --help | cmp - <(raftsim help $command)
+  > done | uniq
+  good
+
+## Examples keep the tutorial's files apart
+
+my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
+
+  $ for page in $(raftsim help --complete -- help '' | cut -f1); do raftsim help $page; done >all
+  $ cat ../tools/ci/* >>all
+  $ pick -o 'help [a-z-]+ > my_[a-z]+\.py' <all | sort -u
+  help example > my_raft.py
+  help example-node > my_node.py
+  $ grep -E "(--node|RAFT_NODE:|such as) '?(python3 )?my_raft\.py['.]?( --|$)" all
+  [1]
+
+## Each command for CI names the user's Raft
+
+  $ sed -n 's/^\($ \| *- \(run: \)\?\)\?\(raftsim \(test\|run\|sweep\) \)/\3/p' \
+  >   ../tools/manual/ci.md ../tools/ci/*.yml | sed 's/ --start-from git//' >commands
+  $ [ $(wc -l <commands) -ge 6 ]
+  $ while read -r line; do RAFT_NODE=./mine.so refused eval "$line" </dev/null; done <commands | uniq
+  raftsim: --node ./mine.so: No such file or directory
+
 ## It shows each page of the manual
 
   $ for file in ../tools/manual/*.md; do
   >   raftsim help "${file##*/}" | cmp - <(sed '/^<!--.*-->/d; /^<!--/,/-->/d' "$file")
   > done
-  $ raftsim help | unwrap | pick -o 'glossary, |measure\.md'
+  $ raftsim --help | unwrap | pick -o 'glossary, |measure\.md'
   glossary,
   measure.md
   $ raftsim help glossary | cmp - <(raftsim help glossary.md#checks)
@@ -41,6 +88,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   tutorial\tpage of the manual (esc)
   $ refused raftsim help tutorail
   raftsim: unknown help page 'tutorail', did you mean 'tutorial'?
+  Try 'raftsim --help', which lists all pages.
   $ refused raftsim help --man tutorial
   raftsim: 'tutorial' has only one format; leave --man out
 
@@ -111,8 +159,6 @@ nothing: no other mistake is silent. The last word keeps a command from starting
 
 ## It explains wrong usage
 
-  $ refused raftsim
-  raftsim: no command given
   $ refused raftsim runn
   raftsim: unknown command 'runn', did you mean 'run'?
   $ refused raftsim --verison
@@ -123,6 +169,7 @@ nothing: no other mistake is silent. The last word keeps a command from starting
   raftsim: unknown command '../scenarios/figure-8.json'; to run that scenario, use 'raftsim run ../scenarios/figure-8.json'
   $ refused raftsim help chekc
   raftsim: unknown help page 'chekc', did you mean 'check'?
+  Try 'raftsim --help', which lists all pages.
   $ refused raftsim help run check
   raftsim: help shows one page at a time
   $ refused raftsim run

@@ -143,7 +143,7 @@ make_given() {
     cp tests/nodes/tick_node.c "$given/project/adapter.c"
     cp tests/nodes/tick_raft.c "$given/project/raft.c"
     cp tests/nodes/tick_raft.h "$given/project"
-    cp tools/nodes/template.py "$given/project/my_raft.py"
+    cp tools/nodes/template.py "$given/project"
     git init --quiet "$given/project"
     # The same commit each time, and so the same seeds for --start-from git.
     GIT_AUTHOR_DATE='@1000000000 +0000' GIT_COMMITTER_DATE='@1000000000 +0000' \
@@ -224,7 +224,7 @@ try_jobs() {
     for service in gitlab github; do
         job "$service"
         grep -q '^Building raftsim' "$scratch/job" || fail "nothing was built"
-        job "$service" RAFT_BUILD=true 'RAFT_NODE=python3 my_raft.py'
+        job "$service" RAFT_BUILD=true 'RAFT_NODE=python3 template.py'
         grep -q '^Using the build in' "$scratch/job" || fail "the cache was not used"
     done
 }

@@ -57,9 +57,9 @@ class Installed:
 
 def check_files(at: Installed, left_out: str) -> None:
     """The help names what is there, although the prefix is another one."""
-    shown = at.run("raftsim", "help")
+    shown = at.run("raftsim", "--help")
     places = re.findall(r"^    (/\S+)$", shown, re.MULTILINE)
-    at.expect("files in 'raftsim help'", 4, len(places))
+    at.expect("files in 'raftsim --help'", 4, len(places))
     for place in places:
         if place.endswith("playground.html") and "playground|" in left_out:
             continue
@@ -125,8 +125,8 @@ def check_examples(at: Installed) -> None:
     """Those of each page work as typed, in their order, in an empty folder. Some show
     a failure, for which the exit code is 1."""
     count = 0
-    for topic in [[]] + [[name] for name in help_pages(at)]:
-        script = examples(at.run("raftsim", "help", *topic))
+    for topic in [["--help"]] + [["help", name] for name in help_pages(at)]:
+        script = examples(at.run("raftsim", *topic))
         count += script.count("raftsim ")
         worst = 1 if "lost.json" in script or "a.jsonl" in script else 0
         with tempfile.TemporaryDirectory() as folder:

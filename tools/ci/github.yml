@@ -7,7 +7,7 @@ permissions:
 env:
   # The command that builds your Raft; "true" if there is nothing to build.
   RAFT_BUILD: cc -shared -fPIC -I/usr/include/raftsim adapter.c raft.c -o mine.so
-  # Anything that --node takes: an adapter, or a program such as python3 my_raft.py.
+  # Anything that --node takes: an adapter, a folder of Go code, or my_node.py.
   RAFT_NODE: ./mine.so
 jobs:
   raftsim:

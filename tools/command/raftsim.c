@@ -31,7 +31,7 @@ static void refuse_word(const char *word)
 static enum exit_code dispatch(int argc, char **argv)
 {
     if (argc < 2) {
-        options_complain(NULL, "no command given");
+        help_print_brief(&help_overview, stderr);
         return EXIT_BAD_INPUT;
     }
     const struct help_page *command = help_find(help_pages, argv[1]);

@@ -40,6 +40,10 @@ enum exit_code command_run(const struct help_page *command, const char *program,
         help_print(command, &help_as_text, stdout);
         code = EXIT_AS_EXPECTED;
         break;
+    case OPTIONS_BRIEF:
+        help_print_brief(command, stdout);
+        code = EXIT_AS_EXPECTED;
+        break;
     case OPTIONS_WRONG:
         options_hint(*command->name != '\0' ? command->name : NULL);
         break;

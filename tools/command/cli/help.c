@@ -27,6 +27,8 @@ const struct help_line help_environment[] = {
     {NULL, NULL},
 };
 
+const char help_usual_options[] = "Usual options:";
+
 const char help_failing_scenario[] =
     "echo '{\"description\": \"A disk is lost.\", \"faults\": [{\"at\": "
     "\"1s\",";
@@ -102,6 +104,9 @@ void help_print(const struct help_page *page, const struct help_format *format,
     }
     format->begin(page, out);
     for (; section->heading != NULL; section++) {
+        if (section->heading == help_usual_options) {
+            continue;
+        }
         format->heading(section->heading, out);
         format->lines(section->lines, out);
         if (section == page->sections && page->more != NULL) {

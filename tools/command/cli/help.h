@@ -1,5 +1,5 @@
 /* Commands and help pages are data. A command is a help_page beside its code,
- * from which its parsing, --help, man page and shell completions are made. */
+ * from which its parsing, help, man page and shell completions are made. */
 #ifndef TOOLS_HELP_H
 #define TOOLS_HELP_H
 
@@ -62,6 +62,8 @@ struct help_page {
     /* Prints the table of this name, if the page has several. Returns false,
      * after printing an error, if there is none. */
     bool (*table)(const char *name, FILE *out);
+    /* If set, it prints the answer to -h, in place of the usual options. */
+    void (*brief)(FILE *out);
 };
 
 struct help_format {
@@ -79,12 +81,20 @@ extern const struct help_format help_as_man;
 extern const struct help_line help_environment[];
 extern const struct help_line help_run_exit[];
 
+/* Each command has a section with this heading, which only -h prints. Its terms
+ * are names of options, such as "seed", and each text fits on the same line. -h
+ * then prints the first two examples, which are in the last section. */
+extern const char help_usual_options[];
+
 /* These two lines of an example write lost.json, a scenario that fails. */
 extern const char help_failing_scenario[];
 extern const char help_failing_scenario_end[];
 
 void help_print(const struct help_page *page, const struct help_format *format,
                 FILE *out);
+
+/* Prints what -h shows of a command, in at most 24 lines of 80 columns. */
+void help_print_brief(const struct help_page *page, FILE *out);
 
 /* Returns the option's term, such as "-s, --seed N". */
 struct sim_words help_option_term(const struct option_row *option);

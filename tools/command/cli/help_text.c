@@ -1,6 +1,8 @@
 /* This file prints the help pages as text, for a terminal of 80 columns. */
+#undef NDEBUG
 #include "tools/command/cli/help.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"
@@ -113,3 +115,54 @@ const struct help_format help_as_text = {
     .lines = print_lines,
     .item = print_option,
 };
+
+/* --- one screen ----------------------------------------------------------- */
+
+#define BRIEF_EXAMPLES 2u
+
+static void print_usual(const struct help_page *page,
+                        const struct help_line *lines, FILE *out)
+{
+    struct option_table table;
+    options_list(&table, page->options, page->name);
+    for (; lines->term != NULL; lines++) {
+        const struct option_row *row = options_find(&table, lines->term);
+        assert(row != NULL);
+        fprintf(out, "%*s%-*s%s\n", (int)INDENT, "", (int)MAX_TERM,
+                help_option_term(row).text, lines->text);
+    }
+}
+
+static void print_first_examples(const struct help_line *line, FILE *out)
+{
+    unsigned count = 0;
+    for (; line->term != NULL || line->text != NULL; line++) {
+        if (line->term != NULL) {
+            fprintf(out, "%*s%s\n", (int)INDENT, "", line->term);
+        } else if (count++ < BRIEF_EXAMPLES) {
+            print_heading(line->text, out);
+        } else {
+            break;
+        }
+    }
+}
+
+void help_print_brief(const struct help_page *page, FILE *out)
+{
+    const struct help_section *section = page->sections;
+    if (page->brief != NULL) {
+        page->brief(out);
+        return;
+    }
+    fprintf(out, "raftsim %s - %s\nUsage: raftsim %s%s%s [OPTION]...\n",
+            page->name, page->purpose, page->name,
+            page->usage[0] != '\0' ? " " : "", page->usage);
+    for (; section->heading != NULL; section++) {
+        if (section->heading == help_usual_options) {
+            print_heading(section->heading, out);
+            print_usual(page, section->lines, out);
+        }
+    }
+    print_first_examples(section[-1].lines, out);
+    fprintf(out, "\n'raftsim help %s' prints the whole page.\n", page->name);
+}

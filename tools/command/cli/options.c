@@ -46,10 +46,12 @@ static void add_row(struct option_table *table, const struct option_row *row,
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command)
 {
-    static const struct option_row help = {.name = "help",
-                                           .abbreviations = {"h"},
-                                           .letter = 'h',
-                                           .help = "Print this page."};
+    static const struct option_row help = {
+        .name = "help",
+        .abbreviations = {"h"},
+        .letter = 'h',
+        .help = "Print this page. -h prints only a summary that fits on one "
+                "screen."};
     table->count = 0;
     for (; rows != NULL && (rows->name != NULL || rows->group != NULL);
          rows++) {
@@ -63,6 +65,17 @@ void options_list(struct option_table *table, const struct option_row *rows,
         }
     }
     add_row(table, &help, 0, command);
+}
+
+const struct option_row *options_find(const struct option_table *table,
+                                      const char *name)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        if (strcmp(table->rows[i].name, name) == 0) {
+            return &table->rows[i];
+        }
+    }
+    return NULL;
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -207,7 +220,7 @@ enum options_result options_parse(const struct option_table *table, int argc,
             return OPTIONS_WRONG;
         }
         if (row->type == NULL) {
-            return OPTIONS_HELP;
+            return key == row->letter ? OPTIONS_BRIEF : OPTIONS_HELP;
         }
         if (!row->type->read(row, optarg, (char *)values + row->offset)) {
             return OPTIONS_WRONG;

@@ -79,9 +79,14 @@ struct option_table {
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command);
 
+/* Returns the row with this name, such as "seed", or NULL. */
+const struct option_row *options_find(const struct option_table *table,
+                                      const char *name);
+
 enum options_result {
     OPTIONS_GOOD,
     OPTIONS_HELP,  /* --help was given, and what follows it is not read. */
+    OPTIONS_BRIEF, /* The same holds for -h. */
     OPTIONS_WRONG, /* The reason is on stderr. */
 };
 

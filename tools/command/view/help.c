@@ -48,10 +48,16 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section view_page[] = {
-    {"DESCRIPTION", description},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"node", "the Raft to run; a saved failure names its own"},
+    {"seed", "use this seed instead of the scenario's own"},
+    {"set", "change a key of the scenario, such as nodes=3"},
+    {"output", "write the page to this file"},
     {NULL, NULL},
+};
+
+const struct help_section view_page[] = {
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

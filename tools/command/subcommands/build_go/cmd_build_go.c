@@ -81,8 +81,8 @@ static const struct help_line description[] = {
     {"import \"raftsim\"", NULL},
     {"func init() { raftsim.Run(raftsim.Options{}, start) }", NULL},
     {"func start(n *raftsim.Node) raftsim.Raft { ... }", NULL},
-    {NULL, "go.md in the manual has a whole example and the library's "
-           "interface. 'raftsim help' says where it is installed."},
+    {NULL,
+     "'raftsim help go' has a whole example and the library's interface."},
     {0},
 };
 
@@ -119,11 +119,28 @@ static const struct help_line files[] = {
     {0},
 };
 
+static const struct help_line examples[] = {
+    {NULL, "Build the package in the folder raft, and test it:"},
+    {"raftsim build-go raft -o raft-node", NULL},
+    {"raftsim test --node ./raft-node", NULL},
+    {NULL, "Name a field that raftsim does not find by itself:"},
+    {"raftsim build-go raft --field log=entries", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line usual[] = {
+    {"output", "write the program to FILE"},
+    {"field", "name a field of a Raft for the MIT labs"},
+    {NULL, NULL},
+};
+
 static const struct help_section page[] = {
     {"DESCRIPTION", description},
+    {help_usual_options, usual},
     {"MEANINGS OF --field", fields},
     {"EXIT STATUS", exit_status},
     {"FILES", files},
+    {"WITH YOUR CODE", examples},
     {0},
 };
 

@@ -44,10 +44,14 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section check_page[] = {
-    {"DESCRIPTION", description},
-    {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"set", "change a key of the scenario, such as nodes=3"},
+    {"json", "print a line of JSON for each file"},
     {NULL, NULL},
+};
+
+const struct help_section check_page[] = {
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"JSON OUTPUT", json},        {"EXIT STATUS", exit_status},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -58,14 +58,28 @@ static const struct help_line exit_status[] = {
 static const struct help_line examples[] = {
     {NULL,
      "Compare a Raft in Python with the built-in one, with ten seeds each:"},
-    {"raftsim help template > my_raft.py", NULL},
-    {"raftsim compare first-election leader-crash \\", NULL},
-    {"    --node builtin --node 'python3 my_raft.py'", NULL},
+    {"raftsim help template > template.py", NULL},
+    {"raftsim compare first-election --node builtin --node template.py", NULL},
+    {NULL, "Compare them on three nodes, and save the tables:"},
+    {"raftsim compare leader-crash --node builtin --node template.py \\", NULL},
+    {"    --set nodes=3 --seeds 1..3 -o tables.md", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line usual[] = {
+    {"node", "a Raft to compare; give it once for each"},
+    {"seeds", "run each of these seeds (default: 1..10)"},
+    {"set", "change a key of the scenario, such as nodes=3"},
+    {"output", "also write the tables as Markdown"},
     {NULL, NULL},
 };
 
 const struct help_section compare_page[] = {
-    {"DESCRIPTION", description}, {"OUTPUT", output},
-    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},       {NULL, NULL},
+    {"DESCRIPTION", description},
+    {help_usual_options, usual},
+    {"OUTPUT", output},
+    {"EXIT STATUS", exit_status},
+    {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
 };

@@ -141,12 +141,18 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section explain_page[] = {
-    {"DESCRIPTION", description},
-    {"OUTPUT", output},
-    {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"node", "the Raft to run; a saved failure names its own"},
+    {"seed", "use this seed instead of the scenario's own"},
+    {"all", "print every step that led to the failure"},
+    {"when", "also find the moment that decided the failure"},
+    {"format", "print text, json or mermaid"},
     {NULL, NULL},
+};
+
+const struct help_section explain_page[] = {
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"OUTPUT", output},           {"JSON OUTPUT", json},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -40,7 +40,8 @@ static const struct help_line description[] = {
            "the current folder wins. 'scenarios' stands for the folder of all "
            "of them, unless the current folder has one of that name."},
     {NULL, "'raftsim help COMMAND' prints the page about a command, as does "
-           "'raftsim COMMAND --help'."},
+           "'raftsim COMMAND --help'. 'raftsim COMMAND -h' prints only the "
+           "usual options and two examples."},
     {NULL, "Numbers may be hexadecimal with 0x; durations, sizes and shares "
            "are written as 1.5s, 512MiB and 90%. If an option is given "
            "twice, the last value counts. Only --allow, --set, --vary, "
@@ -140,10 +141,25 @@ static void print_option_table(FILE *out)
     help_print_option_table(help_pages, out);
 }
 
+static void print_commands(FILE *out)
+{
+    fputs("raftsim is a deterministic simulator for Raft.\n\n", out);
+    for (size_t i = 0; help_pages[i]->run != NULL; i++) {
+        const struct help_page *command = help_pages[i];
+        if (help_group_from(command) != NULL) {
+            fprintf(out, "%s:\n", help_group_from(command));
+        }
+        fprintf(out, "    %-15s%s\n", command->name, command->purpose);
+    }
+    fputs("\nTry 'raftsim COMMAND -h' or 'raftsim help tutorial'. All pages: "
+          "'raftsim --help'\n",
+          out);
+}
+
 const struct help_page help_overview = {
     .name = "",
     .chapter = '1',
-    .purpose = "run real Raft code through simulated faults and check it",
+    .purpose = "a deterministic simulator for Raft",
     .usage = "COMMAND [ARGUMENT]... | --version",
     .run = print_version,
     .options = overview_options,
@@ -151,6 +167,7 @@ const struct help_page help_overview = {
     .sections = overview_sections,
     .more = print_overview_more,
     .markdown = print_option_table,
+    .brief = print_commands,
 };
 
 /* --- raftsim help --------------------------------------------------------- */
@@ -182,7 +199,8 @@ static const struct option_row options[] = {
 
 static const struct help_line help_description[] = {
     {NULL, "Prints the page about a command or another topic; without PAGE, "
-           "the overview, which lists all pages."},
+           "the list of commands. 'raftsim --help' lists all pages, and says "
+           "where the manual and the shipped scenarios are installed."},
     {NULL, "PAGE may also be a page of the manual, such as tutorial or python. "
            "If a command or a topic has the same name, add the ending: "
            "native.md. A link in the manual, such as failures.md, can be given "
@@ -200,9 +218,25 @@ static const struct help_line help_exit[] = {
     {NULL, NULL},
 };
 
+static const struct help_line help_examples[] = {
+    {NULL, "Read the tutorial:"},
+    {"raftsim help tutorial | more", NULL},
+    {NULL, "Look up a check that a failure names:"},
+    {"raftsim help election_safety.second_leader_in_term", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line usual[] = {
+    {"man", "print the source of the man page"},
+    {"table", "print the page's table as Markdown"},
+    {NULL, NULL},
+};
+
 static const struct help_section help_sections[] = {
     {"DESCRIPTION", help_description},
+    {help_usual_options, usual},
     {"EXIT STATUS", help_exit},
+    {"EXAMPLES", help_examples},
     {NULL, NULL},
 };
 
@@ -264,7 +298,9 @@ static enum exit_code cmd_help(const struct command_line *line)
     if (page == NULL) {
         return print_other(command, line->operands[0]);
     }
-    if (!command->markdown) {
+    if (page == &help_overview && !command->man && !command->markdown) {
+        help_print_brief(page, stdout);
+    } else if (!command->markdown) {
         help_print(page, command->man ? &help_as_man : &help_as_text, stdout);
     } else if (names_table) {
         const char *name = line->n_operands > 1 ? line->operands[1] : "";

@@ -37,11 +37,13 @@ static const struct help_line description[] = {
                 "./mine.so"},
     {"PROGRAM", "any other file that can be run, such as ./my_raft: each node "
                 "is a process, which answers lines of JSON"},
-    {"FILE.py", "such a program, run by python3"},
+    {"FILE.py", "such a program, run by python3. For an ordinary Raft such as "
+                "my_raft.py, give the file that starts it with the Python kit, "
+                "such as my_node.py; see 'raftsim help python'"},
     {"FOLDER", "a Raft in Go, which is built first"},
     {"FILE.json", "a server in C, C++ or Rust, whose binary runs as it is; see "
                   "'raftsim help native'"},
-    {"'COMMAND ...'", "a program with arguments, such as 'python3 my_raft.py'. "
+    {"'COMMAND ...'", "a program with arguments, such as 'ruby my_raft.rb'. "
                       "A text with a space in it is a command line, unless it "
                       "is the name of a file. Quotes and variables work as in "
                       "a shell; pipes do not."},
@@ -133,12 +135,13 @@ static const struct help_line environment[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Save a Raft in Python, and print the trace of a run with it:"},
-    {"raftsim help template > my_raft.py", NULL},
-    {"raftsim run first-election --node 'python3 my_raft.py' --verbose", NULL},
+    {NULL,
+     "Save a Raft that speaks the protocol, and print the trace of a run:"},
+    {"raftsim help template > template.py", NULL},
+    {"raftsim run first-election --node template.py --verbose", NULL},
     {NULL, "Run seeds for a minute, and save failures that can be replayed, "
            "shrunk and explained:"},
-    {"raftsim sweep swarm --node 'python3 my_raft.py' --time 60s", NULL},
+    {"raftsim sweep swarm --node template.py --time 60s", NULL},
     {NULL, NULL},
 };
 

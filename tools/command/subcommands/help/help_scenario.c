@@ -37,7 +37,7 @@ static const struct help_line editors[] = {
     {"raftsim help schema > scenario.schema.json", NULL},
     {"\"$schema\": \"./scenario.schema.json\"", NULL},
     {NULL, "The schema is also installed with the example scenarios, in "
-           "schema/scenario.schema.json; 'raftsim help' says where."},
+           "schema/scenario.schema.json; 'raftsim --help' says where."},
     {NULL, NULL},
 };
 

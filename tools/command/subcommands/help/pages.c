@@ -11,19 +11,38 @@ extern const struct help_page help_build_go, help_check, help_check_history,
     help_template, help_test, help_view;
 
 const struct help_page *const help_pages[] = {
-    &help_test,          &help_run,        &help_check,
-    &help_sweep,         &help_merge,      &help_replay,
-    &help_shrink,        &help_explain,    &help_view,
-    &help_measure,       &help_compare,    &help_hunt,
-    &help_check_history, &help_build_go,   &help_help,
-    &help_nodes,         &help_native,     &help_protocol,
-    &help_scenario,      &help_schema,     &help_properties,
-    &help_rules,         &help_situations, &help_example,
-    &help_example_node,  &help_template,   NULL,
+    &help_test,         &help_run,        &help_sweep,
+    &help_explain,      &help_view,       &help_shrink,
+    &help_replay,       &help_check,      &help_check_history,
+    &help_measure,      &help_compare,    &help_merge,
+    &help_build_go,     &help_help,       &help_hunt,
+    &help_nodes,        &help_native,     &help_protocol,
+    &help_scenario,     &help_schema,     &help_properties,
+    &help_rules,        &help_situations, &help_example,
+    &help_example_node, &help_template,   NULL,
 };
 
 _Static_assert(sizeof help_pages / sizeof(void *) <= HELP_MAX_PAGES,
                "too many pages");
+
+const char *help_group_from(const struct help_page *command)
+{
+    static const struct {
+        const struct help_page *first;
+        const char *title;
+    } groups[] = {
+        {&help_test, "Find failures"},
+        {&help_explain, "Understand a failure"},
+        {&help_check, "Other tools"},
+        {&help_hunt, "Measure raftsim itself"},
+    };
+    for (size_t i = 0; i < sizeof groups / sizeof *groups; i++) {
+        if (groups[i].first == command) {
+            return groups[i].title;
+        }
+    }
+    return NULL;
+}
 
 void help_refuse(const char *name, bool commands_only)
 {
@@ -41,5 +60,9 @@ void help_refuse(const char *name, bool commands_only)
     options_unknown(commands_only ? "command" : "help page", name, known.argv,
                     known.count);
     arguments_free(&known);
-    options_hint(NULL);
+    if (commands_only) {
+        options_hint(NULL);
+    } else {
+        fputs("Try 'raftsim --help', which lists all pages.\n", stderr);
+    }
 }

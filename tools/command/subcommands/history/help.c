@@ -127,12 +127,16 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section check_history_page[] = {
-    {"DESCRIPTION", description},
-    {"FORMATS", formats},
-    {"VALUES", values},
-    {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"initial-value", "the value that every key has at first"},
+    {"max-steps", "limit the search for each key to N steps"},
+    {"json", "print a line of JSON for each file"},
     {NULL, NULL},
+};
+
+const struct help_section check_history_page[] = {
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"FORMATS", formats},         {"VALUES", values},
+    {"JSON OUTPUT", json},        {"EXIT STATUS", exit_status},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

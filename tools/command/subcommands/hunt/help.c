@@ -130,8 +130,7 @@ static const struct help_line exit_status[] = {
 
 static const struct help_line examples[] = {
     {NULL,
-     "Mutants are built from the sources of raftsim, by 'ninja -C build', and "
-     "are not installed. Hunt all of them, with ten trials of a minute each:"},
+     "Build the mutants with 'ninja -C build' in a checkout, and hunt all:"},
     {"raftsim hunt --mutants tests/mutants --build build/tests/mutants", NULL},
     {NULL, "Hunt two of them, in a few seconds:"},
     {"raftsim hunt -m tests/mutants -b build/tests/mutants \\", NULL},
@@ -148,9 +147,23 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
+static const struct help_line usual[] = {
+    {"mutants", "the folder of the mutants' patches"},
+    {"build", "the folder in which the mutants are built"},
+    {"only", "hunt only these mutants"},
+    {"budget", "processor time for each trial (default: 60s)"},
+    {"draw", "draw N mechanical mutants instead"},
+    {NULL, NULL},
+};
+
 const struct help_section hunt_page[] = {
-    {"DESCRIPTION", description}, {"MUTANTS", mutants},
-    {"OUTPUT", output},           {"MECHANICAL MUTANTS", mechanical},
-    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
-    {"IN A CHECKOUT", examples},  {NULL, NULL},
+    {"DESCRIPTION", description},
+    {help_usual_options, usual},
+    {"MUTANTS", mutants},
+    {"OUTPUT", output},
+    {"MECHANICAL MUTANTS", mechanical},
+    {"EXIT STATUS", exit_status},
+    {"ENVIRONMENT", help_environment},
+    {"IN A CHECKOUT", examples},
+    {NULL, NULL},
 };

@@ -98,10 +98,10 @@ static const struct help_line json[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Which election timeout for five servers in three regions?"},
+    {NULL, "Compare election timeouts for five servers in three regions:"},
     {"raftsim measure recipes/three-regions --html regions.html \\", NULL},
     {"    --vary raft.election_timeout=100ms,150ms,300ms,500ms,1s", NULL},
-    {NULL, "Figure 16 of the Raft paper, with its figures beside:"},
+    {NULL, "Repeat figure 16 of the Raft paper, beside the paper's results:"},
     {"raftsim measure recipes/figure-16 --beside recipes/paper/figure-16",
      NULL},
     {NULL, "A grid, for a spreadsheet:"},
@@ -111,9 +111,23 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
+static const struct help_line usual[] = {
+    {"vary", "make a row for each of these values"},
+    {"node", "a Raft to measure; may be repeated"},
+    {"seeds", "run each row with these seeds (default: 1..100)"},
+    {"csv", "write the figures for a spreadsheet"},
+    {"html", "write a page with plots"},
+    {NULL, NULL},
+};
+
 const struct help_section measure_help[] = {
-    {"DESCRIPTION", description}, {"KEYS AND VALUES", keys},
-    {"FIGURES", figures},         {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},       {NULL, NULL},
+    {"DESCRIPTION", description},
+    {help_usual_options, usual},
+    {"KEYS AND VALUES", keys},
+    {"FIGURES", figures},
+    {"JSON OUTPUT", json},
+    {"EXIT STATUS", exit_status},
+    {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
 };

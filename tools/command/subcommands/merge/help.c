@@ -42,11 +42,21 @@ static const struct help_line examples[] = {
     {"raftsim sweep swarm --seeds 1..1000 --shard 1/2 --json 1.json", NULL},
     {"raftsim sweep swarm --seeds 1..1000 --shard 2/2 --json 2.json", NULL},
     {"raftsim merge 1.json 2.json --json all.json", NULL},
+    {NULL, "Turn a report into one for CI:"},
+    {"raftsim merge all.json --junit junit.xml", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line usual[] = {
+    {"json", "write the joined report"},
+    {"junit", "write a report for CI"},
+    {"verbose", "for tests, print every cause and topic"},
     {NULL, NULL},
 };
 
 const struct help_section merge_page[] = {
     {"DESCRIPTION", description},
+    {help_usual_options, usual},
     {"EXIT STATUS", exit_status},
     {"EXAMPLES", examples},
     {NULL, NULL},

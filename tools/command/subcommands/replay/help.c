@@ -98,21 +98,28 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Save the failures of ten seeds:"},
+    {NULL, "Save the failures of ten seeds, and see which of them still fail:"},
     {help_failing_scenario, NULL},
     {help_failing_scenario_end, NULL},
     {"raftsim run lost.json --seeds 1..10 --failures failures", NULL},
-    {NULL, "After a change to the code, see which of them still fail:"},
     {"raftsim replay failures", NULL},
+    {NULL, "Read the steps of one of them:"},
+    {"raftsim replay failures/lost-7.json --trace - | more", NULL},
+    {NULL, NULL},
+};
+
+static const struct help_line usual[] = {
+    {"node", "the Raft to run; a saved failure names its own"},
+    {"debug", "stop in pdb or gdb at the guilty step"},
+    {"trace", "write every step to FILE; '-' prints them"},
+    {"strict", "exit with 0 only if every failure is fixed"},
+    {"json", "print the results as JSON"},
     {NULL, NULL},
 };
 
 const struct help_section replay_page[] = {
-    {"DESCRIPTION", description},
-    {"RESULTS", results},
-    {"DEBUGGING", debugging},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
-    {NULL, NULL},
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"RESULTS", results},         {"DEBUGGING", debugging},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

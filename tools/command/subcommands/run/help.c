@@ -131,12 +131,19 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section run_page[] = {
-    {"DESCRIPTION", description},
-    {"READS AND WAITS", waits},
-    {"JSON OUTPUT", json},
-    {"EXIT STATUS", help_run_exit},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"node", "the Raft to run (default: raftsim's own)"},
+    {"seed", "use this seed instead of the scenario's own"},
+    {"seeds", "run each of these seeds"},
+    {"set", "change a key of the scenario, such as nodes=3"},
+    {"trace", "write every step to FILE; '-' prints them"},
+    {"json", "print the summary as JSON"},
     {NULL, NULL},
+};
+
+const struct help_section run_page[] = {
+    {"DESCRIPTION", description},   {help_usual_options, usual},
+    {"READS AND WAITS", waits},     {"JSON OUTPUT", json},
+    {"EXIT STATUS", help_run_exit}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},         {NULL, NULL},
 };

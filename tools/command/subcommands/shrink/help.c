@@ -68,6 +68,8 @@ static const struct help_line examples[] = {
     {help_failing_scenario_end, NULL},
     {"raftsim run lost.json --seed 7 --failures failures", NULL},
     {"raftsim shrink failures/lost-7.json -o min.json --time 5s", NULL},
+    {NULL, "Shrink the run of a scenario and a seed:"},
+    {"raftsim shrink lost.json --seed 7 -o min.json --runs 100", NULL},
     {NULL, "See it fail:"},
     {"raftsim run min.json", NULL},
     {NULL, "See why it fails:"},
@@ -75,10 +77,17 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
-const struct help_section shrink_page[] = {
-    {"DESCRIPTION", description},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
+static const struct help_line usual[] = {
+    {"node", "the Raft to run; a saved failure names its own"},
+    {"seed", "use this seed instead of the scenario's own"},
+    {"output", "write the scenario to FILE instead of printing it"},
+    {"time", "stop after this time (default: 60s)"},
+    {"runs", "stop after N runs, the same on any machine"},
     {NULL, NULL},
+};
+
+const struct help_section shrink_page[] = {
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

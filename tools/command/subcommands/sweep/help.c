@@ -147,8 +147,19 @@ static const struct help_line examples[] = {
     {NULL, NULL},
 };
 
+static const struct help_line usual[] = {
+    {"node", "the Raft to run (default: raftsim's own)"},
+    {"seeds", "run each of these seeds"},
+    {"time", "run seeds for this long"},
+    {"set", "change a key of the scenario, such as nodes=3"},
+    {"jobs", "use N workers (default: one for each processor)"},
+    {"junit", "write a report for CI"},
+    {NULL, NULL},
+};
+
 const struct help_section sweep_page[] = {
     {"DESCRIPTION", description},
+    {help_usual_options, usual},
     {"CORPUS", corpus},
     {"GUIDED SWEEPS", guided},
     {"WHAT A CLEAN SWEEP PROVES", proof},

@@ -56,9 +56,13 @@ static const struct help_line description[] = {
     {NULL,
      "A failure does not end the test. Failures are grouped by cause: the "
      "statement of the Raft's source that led there, or else the broken rule, "
-     "or else the check that failed. Each cause is saved and shrunk. The "
+     "or else the check that failed. Each cause is saved, and printed as soon "
+     "as it is known. The "
      "verdict ends with the worst one: its sentence, that statement if it is "
      "known ('raftsim help explain'), and the command to type next."},
+    {NULL, "Every failure is explained, even after the time is up. Shrinking "
+           "takes up to 30 seconds for each cause, or up to ten minutes with "
+           "--runs. On a terminal, a bar shows its progress."},
     {NULL, NULL},
 };
 
@@ -92,20 +96,39 @@ static const struct help_line exit_status[] = {
 };
 
 static const struct help_line examples[] = {
-    {NULL, "Test a Raft in Python:"},
-    {"raftsim help template > my_raft.py", NULL},
-    {"raftsim test --node 'python3 my_raft.py' --runs 60", NULL},
-    {NULL, "Make the same runs on any machine, in two shards:"},
+    {NULL, "Test the tutorial's Raft in Python:"},
+    {"raftsim help example > my_raft.py", NULL},
+    {"raftsim help example-node > my_node.py", NULL},
+    {"raftsim test --node my_node.py --runs 70", NULL},
+    {NULL, "Test it with other seeds, and write a report for CI:"},
+    {"raftsim test --node my_node.py --start-from 500 --junit t.xml --runs 70",
+     NULL},
+    {NULL,
+     "Make the same runs of raftsim's own Raft on any machine, in two shards:"},
     {"raftsim test --runs 200 --shard 1/2 --json 1.json", NULL},
     {"raftsim test --runs 200 --shard 2/2 --json 2.json", NULL},
     {"raftsim merge 1.json 2.json", NULL},
     {NULL, NULL},
 };
 
+static const struct help_line usual[] = {
+    {"node", "the Raft to test (default: raftsim's own)"},
+    {"time", "search for this long (default: about a minute)"},
+    {"runs", "make N runs, the same on any machine"},
+    {"start-from", "try other seeds; 'git' takes them from the commit"},
+    {"junit", "write a report for CI"},
+    {"html", "write the verdict as a web page"},
+    {NULL, NULL},
+};
+
 const struct help_section test_page[] = {
-    {"DESCRIPTION", description}, {"RESULTS", results},
-    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},       {NULL, NULL},
+    {"DESCRIPTION", description},
+    {help_usual_options, usual},
+    {"RESULTS", results},
+    {"EXIT STATUS", exit_status},
+    {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},
+    {NULL, NULL},
 };
 
 /* --- tables for the manual ------------------------------------------------ */
