@@ -18,7 +18,7 @@ bool scenario__draws_time(struct scenario_reader *reader,
 {
     const struct sim_json *json = &reader->json;
     struct sim_keys keys;
-    if (value->kind != SIM_JSON_OBJECT ||
+    if ((value->kind != SIM_JSON_OBJECT && !scenario__is_range(value)) ||
         !is_item_of(json, &json->values[value->parent], "faults")) {
         return false;
     }

@@ -1,8 +1,8 @@
 /* A scenario's text with nothing left to draw before its run: what a seed makes
  * of it, said in the text itself. Beside each "one_of" stands which one was
- * "drawn", the "chance" of each nemesis is 1 or 0, the times of steps are
- * fixed, and "seed" is the seed. It is the same scenario for every seed now,
- * but for what happens in its run. */
+ * "drawn", the "chance" of each nemesis is 1 or 0, the times of faults are
+ * fixed, ranges are lists or {"uniform": [...]}, and "seed" is the seed. It is
+ * the same scenario for every seed now, but for what happens in its run. */
 #ifndef SIM_SCENARIO_EXPAND_H
 #define SIM_SCENARIO_EXPAND_H
 

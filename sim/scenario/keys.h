@@ -1,7 +1,7 @@
 /* The scenario format is data: each key is one row, and the rows form a tree.
  *
  * The reader walks the rows, so a plain key needs no code of its own. The JSON
- * Schema, `raftsim help scenario` and the tables of tools/manual/format.md are
+ * Schema, `raftsim help format` and the tables of tools/manual/format.md are
  * made from them too. This header is not installed.
  */
 #ifndef SIM_SCENARIO_KEYS_H

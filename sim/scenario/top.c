@@ -10,7 +10,7 @@ static void read_description(struct scenario_reader *reader,
 {
     const char *text = sim_json_string(value);
     (void)key;
-    if (text == NULL || *text == '\0') {
+    if (text == NULL) {
         sim_json_unfit(&reader->json, value, "a description",
                        "say in a sentence what this scenario claims");
         return;
@@ -113,6 +113,9 @@ static void settle(struct scenario_reader *reader,
     struct scenario_whole *whole = out;
     struct sim_scenario *scenario = reader->scenario;
     (void)value;
+    if (scenario->description == NULL) {
+        scenario->description = scenario__copy(reader, "");
+    }
     scenario->raft.n_nodes = scenario->nodes;
     scenario->disk_write = whole->disk.write;
     scenario->disk_fsync = whole->disk.fsync;
@@ -140,8 +143,9 @@ static const struct sim_key top_keys[] = {
     {"$schema", &scenario__ignored,
      .text = "For editors: the path from this file to the JSON Schema, or its "
              "URL. raftsim ignores it."},
-    {"description", &description, AT(description), .min = 1, .required = true,
-     .text = "What the scenario claims, in a sentence."},
+    {"description", &description, AT(description),
+     .text = "What the scenario claims, in a sentence. If it is missing or "
+             "empty, the name of the file is used."},
     {"shrunk_with", &shrunk_with, AT(shrunk_with), .min = 1,
      .text = "The `--node` that `raftsim shrink` made this file with. It is "
              "never run, and does not change the run. If the built-in library "
@@ -187,7 +191,7 @@ static const struct sim_key top_keys[] = {
      .text = "What is [on the disks](#initial) before the start; disks that "
              "are not listed are empty."},
     {"faults", &scenario__faults,
-     .text = "A [script](#faults) of faults and other actions, step by step."},
+     .text = "A [script](#faults) of faults and other actions."},
     {"nemeses", &scenario__nemeses, .drawn = true,
      .text = "[Random, recurring faults](#nemeses)."},
     {"expect", &scenario__expect, AT(expect),

@@ -16,7 +16,6 @@
   $ refused raftsim run /nowhere/x.json
   raftsim: /nowhere/x.json: No such file or directory
   $ printf '{"nodse": 3}' | refused raftsim run -
-  standard input:1:1: the key "description" is missing
   standard input:1:2: /nodse: unknown key "nodse"; did you mean "nodes"?
   $ printf '{' | raftsim check - 2>/dev/null
   standard input:1:2: the file ends here, where JSON expects a key in quotation marks
@@ -64,3 +63,9 @@
   raftsim: large.json: the file does not fit into memory
   raftsim: out of memory
   [3]
+
+## Each shipped scenario has a description
+
+  $ find -L ../scenarios -name '*.json' ! -path '*/schema/*' ! -path '*/recipes/paper/*' >all
+  $ [ "$(wc -l <all)" -gt 100 ]
+  $ xargs grep -zLE '"description":\s*"[^"]' <all

@@ -42,8 +42,8 @@
   raftsim: hunt reads each scenario many times, which a stream such as standard input does not allow; save it to a file first
   $ refused loud_hunt --scenario no.json
   raftsim: no.json: No such file or directory
-  $ echo '{}' >bad.json; refused loud_hunt --scenario bad.json
-  bad.json:1:1: the key "description" is missing
+  $ echo '{"nodes": 0}' >bad.json; refused loud_hunt --scenario bad.json
+  bad.json:1:11: /nodes: 0 is not a whole number from 1 to 128
   $ refused loud_hunt --control /nowhere/x | pick 'nowhere'
   raftsim: /nowhere/x: could not be started: No such file or directory
 

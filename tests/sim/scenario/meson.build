@@ -1,5 +1,6 @@
 units += {'sim_scenario': files(
   'test_keys.c',
+  'test_ranges.c',
   'test_scenario.c',
   'test_scenario_expand.c',
   'test_scenario_members.c',

@@ -206,7 +206,8 @@ Test(scenario, problems_have_lines_and_columns_in_characters)
         const char *pointer;
     } cases[] = {
         {"", 1, 1, ""},
-        {"{}", 1, 1, ""},
+        {"[]", 1, 1, ""},
+        {"{\"duration\": \"1s\", \"disk\": {\"write\": \"1ms..2\"}}", 1, 44, "/disk/write"},
         {"{\"description\": \"x\",\n  \"nodes\": 0}", 2, 12, "/nodes"},
         {"{\"description\": \"éé\", \"x\": 1}", 1, 23, "/x"},
         {"{\"description\": \"x\"\r\n\r\n,}", 3, 1, ""},

@@ -1,0 +1,197 @@
+/* Finds where a key belongs that is unknown in its object. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/scenario/reader.h"
+
+/* No key of a format has half as many levels above it. */
+#define MAX_LEVELS 12u
+
+/* Each search walks all keys, so it is made only for the first problems. */
+#define MAX_SEARCHES 100u
+
+/* A place is the rows from the top down to a key. */
+struct place {
+    const struct sim_key *rows[MAX_LEVELS];
+    size_t count;
+    size_t n_shared; /* the levels in common with the unknown key's object */
+};
+
+struct search {
+    const char *name;
+    const char *above[SIM_JSON_MAX_DEPTH]; /* the keys that lead to it */
+    size_t n_above;
+    const struct place *first; /* a place that the result is unlike, or NULL */
+    struct place best;
+};
+
+static const struct sim_key *last_of(const struct place *place)
+{
+    return place->rows[place->count - 1];
+}
+
+/* Prefers a place near the unknown key, and then one near the top. */
+static void consider(struct search *search, struct place place)
+{
+    const struct place *first = search->first;
+    const struct place *best = &search->best;
+    if (first != NULL && (first->rows[0] == place.rows[0] ||
+                          last_of(first) == last_of(&place))) {
+        return;
+    }
+    while (place.n_shared < search->n_above &&
+           place.n_shared + 1 < place.count &&
+           strcmp(search->above[place.n_shared],
+                  place.rows[place.n_shared]->name) == 0) {
+        place.n_shared++;
+    }
+    if (best->count == 0 || place.n_shared > best->n_shared ||
+        (place.n_shared == best->n_shared && place.count < best->count)) {
+        search->best = place;
+    }
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
+static void walk(struct search *search, const struct sim_key *key,
+                 struct place place)
+{
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    place.count++;
+    for (size_t i = 0; i < keys.count && place.count <= MAX_LEVELS; i++) {
+        place.rows[place.count - 1] = keys.rows[i];
+        if (sim_json_same_key(keys.names[i], search->name)) {
+            consider(search, place);
+        }
+        walk(search, keys.rows[i], place);
+    }
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
+static void list_above(const struct sim_json *json,
+                       const struct sim_json_value *value,
+                       struct search *search)
+{
+    if (value != sim_json_top(json)) {
+        list_above(json, &json->values[value->parent], search);
+    }
+    if (value->name != NULL && strcmp(value->name, "one_of") != 0) {
+        search->above[search->n_above++] = value->name;
+    }
+}
+
+/* Returns a search whose best place has no rows if there is none. */
+static struct search find(const struct scenario_reader *reader,
+                          const struct sim_json_value *member,
+                          const struct place *first)
+{
+    const struct sim_json *json = &reader->json;
+    const char *dot = strrchr(member->name, '.'); /* as --set names a key */
+    struct search search = {dot != NULL ? dot + 1 : member->name,
+                            .first = first};
+    if (json->n_problems < MAX_SEARCHES) {
+        list_above(json, &json->values[member->parent], &search);
+        walk(&search, scenario__format(reader)->top, (struct place){0});
+    }
+    return search;
+}
+
+const char *scenario__holder(const struct scenario_reader *reader,
+                             const struct sim_json_value *member)
+{
+    const struct search search = find(reader, member, NULL);
+    const struct place *best = &search.best;
+    return best->n_shared == search.n_above && best->count > search.n_above + 1
+               ? best->rows[search.n_above]->name
+               : NULL;
+}
+
+/* --- the message ---------------------------------------------------------- */
+
+/* Returns the first variant in `outer` that `inner` stands beside, or NULL. */
+static const struct sim_key *variant_of(const struct sim_key *outer,
+                                        const struct sim_key *inner)
+{
+    struct sim_keys keys;
+    struct sim_keys beside;
+    sim_keys_below(outer, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        sim_keys_list(keys.rows[i]->with, &beside);
+        if (sim_keys_hold(&beside, inner)) {
+            return keys.rows[i];
+        }
+    }
+    return NULL;
+}
+
+static struct sim_words where_words(const struct place *place)
+{
+    if (place->count == 1) {
+        return sim_words("at the top level");
+    }
+    const struct sim_key *outer = place->rows[place->count - 2];
+    const struct sim_key *variant = variant_of(outer, last_of(place));
+    return variant != NULL ? sim_words("beside \"%s\"", variant->name)
+                           : sim_words("in \"%s\"", outer->name);
+}
+
+/* Adds the keys that `inner` needs beside it in the value of `key`. */
+static void add_needed(struct sim_text *text, const struct sim_key *key,
+                       const struct sim_key *inner)
+{
+    const struct sim_key *variant = variant_of(key, inner);
+    struct sim_keys keys;
+    sim_keys_below(key, &keys);
+    for (size_t i = 0; i < keys.count; i++) {
+        const struct sim_key *row = keys.rows[i];
+        if (row != inner && (row->required || row == variant)) {
+            sim_text_add(text, "\"%s\": %s, ", row->name,
+                         row->type->form == SIM_FORM_SELECTION ? "\"all\""
+                                                               : "...");
+        }
+    }
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): a place has few levels. */
+static void add_example(struct sim_text *text, const struct place *place,
+                        size_t level, const char *value)
+{
+    const struct sim_key *key = place->rows[level];
+    bool is_list = key->type->form == SIM_FORM_LIST;
+    sim_text_add(text, "\"%s\": ", key->name);
+    if (level + 1 == place->count) {
+        sim_text_put(text, value);
+        return;
+    }
+    sim_text_put(text, is_list ? "[{" : "{");
+    add_needed(text, key, place->rows[level + 1]);
+    add_example(text, place, level + 1, value);
+    sim_text_put(text, is_list ? ", ...}]" : "}");
+}
+
+char *scenario__where(const struct scenario_reader *reader,
+                      const struct sim_json_value *member)
+{
+    const struct place first = find(reader, member, NULL).best;
+    if (first.count == 0) {
+        return NULL;
+    }
+    const struct place places[2] = {first, find(reader, member, &first).best};
+    size_t count = places[1].count > 0 ? 2 : 1;
+    struct sim_text text = {0};
+    struct sim_words value = member->kind == SIM_JSON_LIST ? sim_words("[...]")
+                             : member->kind == SIM_JSON_OBJECT
+                                 ? sim_words("{...}")
+                                 : sim_json_found(&reader->json, member);
+    struct sim_words where = where_words(&places[0]);
+    struct sim_words other = where_words(&places[count - 1]);
+    sim_text_add(&text, "it belongs %s", where.text);
+    if (strcmp(where.text, other.text) != 0) {
+        sim_text_add(&text, " or %s", other.text);
+    }
+    for (size_t i = 0; i < count; i++) {
+        sim_text_put(&text, i == 0 ? ", as in " : " or ");
+        add_example(&text, &places[i], 0, value.text);
+    }
+    return text.bytes;
+}
