@@ -138,16 +138,3 @@ The first election can be meant: without faults, or under one.
   raftsim: test.json: reports of tests and of sweeps cannot be joined; merge each kind separately
   $ refused raftsim merge test.json sweep.json
   raftsim: sweep.json: reports of tests and of sweeps cannot be joined; merge each kind separately
-
-## -j with a number gets a hint where it means --json
-
-  $ scenario >x.json
-  $ refused raftsim run x.json -j 2 | cut -c1-130 | sed '/^{/s/,.*//'
-  raftsim: in this command, -j means --json and takes no number; it means --jobs in 'raftsim sweep' and 'raftsim test'
-  {"scenario":"x.json"
-  raftsim: 2: No such file or directory
-  $ refused raftsim run x.json -j2
-  raftsim: in this command, -j means --json and takes no number; it means --jobs in 'raftsim sweep' and 'raftsim test'
-  raftsim: unknown option '-2'
-  $ cp x.json 2; raftsim run -j 2 2>&1 | members verdict
-  "verdict":"as_expected"

@@ -50,7 +50,7 @@ The command tells what it is, what it takes, and what was wrong with a line.
   >     /^[A-Z].*:$/ { is_new = 1 }
   >     is_new && $0 ~ "^    .*raftsim " command " " { examples++; is_new = 0 }
   >     END { print has_options && examples == 2 ? "good" : command " lacks a part" }'
-  >   raftsim $command --help | cmp - <(raftsim help $command)
+  >   raftsim $command --help >page; raftsim help $command >whole; cmp -n $(wc -c <page) page whole
   > done | uniq
   good
 
@@ -74,14 +74,24 @@ my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
   $ while read -r line; do RAFT_NODE=./mine.so refused eval "$line" </dev/null; done <commands | uniq
   raftsim: --node ./mine.so: No such file or directory
 
-## It shows each page of the manual
+## It shows each page of the manual as text
+
+Code is indented by eight spaces, and is printed as it is.
 
   $ for file in ../tools/manual/*.md; do
-  >   raftsim help "${file##*/}" | cmp - <(sed '/^<!--.*-->/d; /^<!--/,/-->/d' "$file")
+  >   raftsim help "${file##*/}" | grep -v '^        \|^/' | grep -E '`|\]\(|\*\*|^ *[|#]|<!--|.{81}'
   > done
-  $ raftsim --help | unwrap | pick -o 'glossary, |measure\.md'
+  [1]
+
+No word is lost, except for the heads of tables and the languages of code.
+
+  $ words() { grep -oE '[A-Za-z0-9]+' | sort -u; }
+  $ for file in ../tools/manual/*.md; do
+  >   sed '/^<!--.*-->/d; /^<!--/,/-->/d; /```/d; s/\]([^)]*)//g' "$file" | tac | sed '/^|-/,+1d' | words |
+  >     comm -23 - <(raftsim help "${file##*/}" | words)
+  > done
+  $ raftsim --help | unwrap | pick -o 'glossary, '
   glossary,
-  measure.md
   $ raftsim help glossary | cmp - <(raftsim help glossary.md#checks)
   $ raftsim help manual | cmp - <(raftsim help readme)
   $ raftsim help --complete -- help tut
@@ -92,10 +102,59 @@ my_raft.py is the Raft that knows nothing of raftsim, so --node never names it.
   $ refused raftsim help --man tutorial
   raftsim: 'tutorial' has only one format; leave --man out
 
-A command or a topic keeps its name.
+## Each topic has one name, and its other names print the same page
 
-  $ for page in measure native protocol; do raftsim help $page | sed -n 1p; done | uniq
-  NAME
+Only the command `check` and the page on what is checked have nearly the same name.
+
+  $ for page in measure native protocol scenarios; do raftsim help $page | cmp - <(raftsim help $page.md); done
+  $ raftsim help scenario | cmp - <(raftsim help format)
+  $ raftsim help --complete -- help '' | cut -f1 | sed 's/s$//; s/\.md$//' | sort | uniq -d
+  check
+  $ raftsim help measure | pick '^(OPTIONS|Measuring across settings)$'
+  OPTIONS
+  Measuring across settings
+  $ raftsim help seed | cmp - <(raftsim help seeds)
+  $ raftsim help run | unwrap | pick -o "See 'raftsim help set'"
+  See 'raftsim help set'
+  $ raftsim help set | grep '^[A-Z]'
+  Changing a key with --set
+
+A command without its manual still has the tables.
+
+  $ cp "$(command -v raftsim)" alone; ./alone help scenario | grep -c '^ *election_timeout\b' | sed 's/^[1-9].*/found/'
+  found
+
+## It lists the shipped scenarios
+
+The two files that it leaves out are not scenarios.
+
+  $ raftsim help scenarios | sed -n '/^Shipped scenarios/,$p' >list
+  $ grep -A1 -x '    leader-crash' list
+      leader-crash
+          The leader crashes and comes back.
+  $ (cd ../scenarios; find . -name '*.json' | sed 's/^..//; s/.json$//' | sort) |
+  >   comm -23 - <(sed -n 's/^    \([^ ]*\)$/\1/p' list | sort)
+  recipes/paper/figure-16
+  schema/scenario.schema
+
+## The page about nodes has every name that works
+
+  $ raftsim help nodes >page
+  $ for file in ../tools/nodes/servers/*.json ../tools/nodes/{hashicorp,python/*}.kit etcd libraft; do
+  >   name=${file##*/}; grep -cE "^    ([a-z-]+, )*${name%.*}(,| |$)" page
+  > done | uniq
+  1
+  $ mkdir servers; touch servers/nats-server.json
+  $ RAFTSIM_NODES=$PWD refused raftsim run wan --node nats
+  raftsim: --node nats: unknown name, did you mean 'nats-server'?
+  $ refused raftsim run wan --node 5
+  raftsim: --node 5: this option chooses which Raft runs; for the size of the cluster, use --set nodes=5
+
+## A Raft in Python that does not start gets a pointer to the kit (all)
+
+  $ raftsim help example >my_raft.py
+  $ for node in my_raft.py 'python3 my_raft.py'; do refused raftsim test --node "$node" | tail -n 1; done | uniq
+  An ordinary Raft in Python runs with the Python kit: give --node the file that starts it, such as my_node.py. See 'raftsim help python'.
 
 ## It describes a check, a property or a rule (all)
 
@@ -165,6 +224,10 @@ nothing: no other mistake is silent. The last word keeps a command from starting
   raftsim: unknown option '--verison', did you mean '--version'?
   $ refused raftsim schema
   raftsim: unknown command 'schema'; to print the page of that name, use 'raftsim help schema'
+  $ refused raftsim tutorial
+  raftsim: unknown command 'tutorial'; to print the page of that name, use 'raftsim help tutorial'
+  $ refused raftsim leader-crash
+  raftsim: unknown command 'leader-crash'; to run that scenario, use 'raftsim run leader-crash'
   $ refused raftsim ../scenarios/figure-8.json
   raftsim: unknown command '../scenarios/figure-8.json'; to run that scenario, use 'raftsim run ../scenarios/figure-8.json'
   $ refused raftsim help chekc
@@ -184,7 +247,9 @@ nothing: no other mistake is silent. The last word keeps a command from starting
   $ refused run -x
   raftsim: unknown option '-x'
   $ refused run --json=yes
-  raftsim: option '--json' takes no argument
+  raftsim: in run, '--json' takes no argument
+  --json takes FILE in test, sweep, measure, merge and hunt.
+  To save the JSON, redirect it: --json > FILE
   $ refused run --seed
   raftsim: option '--seed' needs an argument: N
   $ refused run --json --trace -

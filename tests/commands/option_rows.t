@@ -121,3 +121,115 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
 
   $ raftsim help --table | pick '^. .--allow' | cut -d '|' -f 2,3
    `--allow CHECK` | test, run, sweep 
+
+## An option of another command is explained, and nothing is run
+
+  $ refused raftsim test --seed 3
+  raftsim: test has no option --seed
+  --seed is an option of run, explain, view, shrink and hunt.
+  To begin at another seed, use --start-from SEED. To repeat one run, use 'raftsim run FILE --seed N'.
+  $ refused raftsim sweep good.json --runs 10
+  raftsim: sweep has no option --runs
+  --runs is an option of test, shrink and hunt.
+  To make N runs, use --seeds 1..N.
+  $ refused raftsim explain good.json --seeds 1..3
+  raftsim: explain has no option --seeds
+  --seeds is an option of run, sweep, measure and compare.
+  For one seed, use --seed N.
+  $ refused raftsim shrink good.json -t 10s
+  raftsim: shrink has no option -t
+  -t means --time TIME in test and sweep.
+  $ refused raftsim --runs 5 test
+  raftsim: write --runs after a command
+  --runs is an option of test, shrink and hunt.
+
+## That holds for every option of every command (all)
+
+  $ commands=$(raftsim help --complete -- '' | cut -f1 | grep -v '^-')
+  $ for command in $commands; do raftsim help --complete -- $command -- | cut -f1 >$command.options; done
+  $ for command in $commands; do
+  >   for option in $(sort -u *.options); do
+  >     grep -q -e "^$option" $command.options ||
+  >       refused raftsim $command $option | grep -c -e "^$option is an option of"
+  >   done
+  > done | uniq
+  1
+
+## A spelling with two meanings is explained, and nothing is run
+
+  $ refused raftsim run good.json --json out.json
+  raftsim: in run, '--json' takes no argument, and 'out.json' is not an input
+  --json takes FILE in test, sweep, measure, merge and hunt.
+  To save the JSON, redirect it: --json > FILE
+  $ echo '{}' >out.json; raftsim sweep good.json --seeds 1..1 --json report.json >/dev/null 2>&1
+  $ for wrong in '--json report.json' --json=out.json '-j 2' -j2 '-t 10s'; do
+  >   refused raftsim run good.json $wrong | sed -n 1,2p
+  > done
+  raftsim: in run, '--json' takes no argument, and 'report.json' is not an input
+  --json takes FILE in test, sweep, measure, merge and hunt.
+  raftsim: in run, '--json' takes no argument
+  --json takes FILE in test, sweep, measure, merge and hunt.
+  raftsim: in run, '-j' means --json and takes no argument, and '2' is not an input
+  -j means --jobs N in test, sweep, shrink, measure, compare and hunt.
+  raftsim: in run, '-j' means --json and takes no argument
+  -j means --jobs N in test, sweep, shrink, measure, compare and hunt.
+  raftsim: in run, '-t' means --trace and needs FILE, not '10s'
+  -t means --time TIME in test and sweep.
+  $ for wrong in 'good.json --json' '--json good.json' 'good.json --json -q' '-j good.json' 'good.json -t trace.txt'; do
+  >   refused raftsim sweep --seeds 1..2 $wrong | sed -n 1p
+  > done
+  raftsim: in sweep, '--json' needs an argument: FILE
+  raftsim: in sweep, '--json' needs FILE, not 'good.json'
+  raftsim: in sweep, '--json' needs FILE, not '-q'
+  raftsim: in sweep, '-j' means --jobs and needs N, not 'good.json'
+  raftsim: in sweep, '-t' means --time and needs TIME, not 'trace.txt'
+  $ refused raftsim test --json --runs 5
+  raftsim: in test, '--json' needs FILE, not '--runs'
+  --json takes no argument in run, explain, shrink, replay, check and check-history.
+  To print the JSON, use --json -
+  $ ls
+  good.json
+  out.json
+  report.json
+  unmet.json
+
+The released meanings stay.
+
+  $ cp good.json 2; raftsim run -j 2 good.json | members verdict
+  "verdict":"as_expected"
+  "verdict":"as_expected"
+  $ scenario | raftsim run good.json --json - | members verdict
+  "verdict":"as_expected"
+  "verdict":"as_expected"
+  $ raftsim run good.json -q -t ./10s && raftsim run good.json -q --trace 20s && raftsim run good.json -q -t 30 && ls ?0*
+  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in library)
+  1 of 1 scenario as expected (raftsim's built-in library)
+  10s
+  20s
+  30
+
+## A key of scenarios is not an option
+
+  $ refused raftsim run good.json --nodes 5
+  raftsim: run has no option --nodes
+  nodes is a key of scenarios; use --set nodes=5
+  To choose which Raft runs, use --node.
+  $ for wrong in --duration=10s '--pre-vote false' '--network.drop 5%' --heartbeat-interval nodes=3 '--crash leader'; do
+  >   refused raftsim run good.json $wrong | sed -n 2p
+  > done
+  duration is a key of scenarios; use --set duration=10s
+  raft.pre_vote is a key of scenarios; use --set raft.pre_vote=false
+  network.drop is a key of scenarios; use --set network.drop=5%
+  raft.heartbeat_interval is a key of scenarios; use --set raft.heartbeat_interval=VALUE
+  nodes is a key of scenarios; use --set nodes=3
+  Faults are written in a scenario file; see 'raftsim help scenarios'.
+  $ cp good.json nodes=3; raftsim run nodes=3 -q
+  1 of 1 scenario as expected (raftsim's built-in library)
+
+## A missing dash or letter is named
+
+  $ refused raftsim run good.json -seed 3
+  raftsim: write --seed, with two dashes
+  $ refused raftsim run good.json --seed 1..3
+  raftsim: --seed takes one seed; for a range, use --seeds 1..3

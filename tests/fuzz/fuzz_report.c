@@ -63,7 +63,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
         char *argv[] = {command, junit, path, path, NULL};
         read_again(&report);
         optind = 0;
-        command_run(help_find(help_pages, command), "raftsim", 4, argv);
+        command_run(help_find(help_pages, command), help_pages, "raftsim", 4,
+                    argv);
     }
     sweep_report_clear(&report);
     close(file);

@@ -182,8 +182,10 @@ def check_manual(at: Installed) -> None:
     """A page for each topic, without a warning."""
     for file in (HERE.parents[1] / "tools/manual").glob("*.md"):
         title = file.read_text(encoding="utf-8").splitlines()[0]
-        at.expect(file.name, title, at.run("raftsim", "help", file.name).split("\n")[0])
+        shown = at.run("raftsim", "help", file.name).splitlines()
+        at.expect(file.name, True, title.removeprefix("# ").replace("`", "") in shown)
     topics = set(help_pages(at)) - {"schema", "template", "example", "example-node"}
+    topics.add("scenario")  # 'raftsim help' lists it as "format".
     pages = sorted(at.find("share/man").rglob("raftsim*.[157]"))
     names = {page.stem for page in pages}
     at.expect("man pages", {"raftsim"} | {f"raftsim-{t}" for t in topics}, names)

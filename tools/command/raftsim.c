@@ -8,17 +8,23 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tools/command/cli/shipped.h"
+#include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 
 /* A word that is no command. A scenario's file is the most likely mistake. */
 static void refuse_word(const char *word)
 {
-    if (access(word, F_OK) == 0) {
+    char *path = shipped_find(word);
+    struct arguments manual = manual_names();
+    bool is_page = help_find(help_pages, word) != NULL ||
+                   arguments_have(&manual, word) || manual_is_alias(word);
+    if (!is_page && access(path, F_OK) == 0) {
         fprintf(stderr,
                 "raftsim: unknown command '%s'; to run that scenario, use "
                 "'raftsim run %s'\n",
                 word, word);
-    } else if (help_find(help_pages, word) != NULL) {
+    } else if (is_page) {
         fprintf(stderr,
                 "raftsim: unknown command '%s'; to print the page of that "
                 "name, use 'raftsim help %s'\n",
@@ -26,6 +32,8 @@ static void refuse_word(const char *word)
     } else {
         help_refuse(word, true);
     }
+    arguments_free(&manual);
+    free(path);
 }
 
 static enum exit_code dispatch(int argc, char **argv)
@@ -36,10 +44,10 @@ static enum exit_code dispatch(int argc, char **argv)
     }
     const struct help_page *command = help_find(help_pages, argv[1]);
     if (command != NULL && command->run != NULL) {
-        return command_run(command, argv[0], argc - 1, argv + 1);
+        return command_run(command, help_pages, argv[0], argc - 1, argv + 1);
     }
     if (argv[1][0] == '-' && strspn(argv[1], "-") < strlen(argv[1])) {
-        return command_run(&help_overview, argv[0], 2, argv);
+        return command_run(&help_overview, help_pages, argv[0], 2, argv);
     }
     refuse_word(argv[1]);
     return EXIT_BAD_INPUT;

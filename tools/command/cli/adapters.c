@@ -39,7 +39,9 @@ static void add_names(struct arguments *all, const char *folder,
     struct arguments names;
     folder_stems(folder, suffix, &names);
     for (size_t i = 0; i < names.count; i++) {
-        if (strcmp(names.argv[i], "go") != 0) { /* That kit builds folders. */
+        /* The kit "go" builds folders. */
+        if (strcmp(names.argv[i], "go") != 0 &&
+            !arguments_have(all, names.argv[i])) {
             arguments_add(all, "%s", names.argv[i]);
         }
     }
@@ -75,6 +77,9 @@ struct arguments adapters_names(void)
     for (size_t i = 0; i < folders.count; i++) {
         add_names(&all, folders.argv[i], ".so");
         add_names(&all, folders.argv[i], ".kit");
+        char *servers = sim_format("%s/servers", folders.argv[i]);
+        add_names(&all, servers, ".json");
+        free(servers);
     }
     arguments_free(&folders);
     return all;

@@ -14,8 +14,8 @@ char *adapters_file(const char *name, const char *suffix);
  * freed. Returns NULL if there is no such file. */
 char *adapters_find(const char *word);
 
-/* Returns "builtin" and the name of each adapter or kit, folder by folder, so a
- * name may come twice. The caller frees the list. */
+/* Returns "builtin" and the name of each adapter, kit or server, to be freed.
+ */
 struct arguments adapters_names(void);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/help.h"
+#include "tools/command/cli/mix_ups.h"
 
 static enum exit_code run_with(const struct help_page *command,
                                const struct command_line *line)
@@ -19,8 +20,9 @@ static enum exit_code run_with(const struct help_page *command,
     return command->run(line);
 }
 
-enum exit_code command_run(const struct help_page *command, const char *program,
-                           int argc, char **argv)
+enum exit_code command_run(const struct help_page *command,
+                           const struct help_page *const *pages,
+                           const char *program, int argc, char **argv)
 {
     struct command_line line = {.program = program,
                                 .command = command->name,
@@ -30,7 +32,9 @@ enum exit_code command_run(const struct help_page *command, const char *program,
     enum exit_code code = EXIT_BAD_INPUT;
     int first = 0;
     options_list(&table, command->options, command->name);
-    switch (options_parse(&table, argc, argv, line.values, &first)) {
+    switch (mix_ups_explain(command, pages, argc, argv)
+                ? OPTIONS_WRONG
+                : options_parse(&table, argc, argv, line.values, &first)) {
     case OPTIONS_GOOD:
         line.operands = argv + first;
         line.n_operands = argc - first;

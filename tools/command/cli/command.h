@@ -29,8 +29,10 @@ struct command_line {
 
 struct help_page;
 
-/* Parses the options that follow argv's first word, and runs the command. */
-enum exit_code command_run(const struct help_page *command, const char *program,
-                           int argc, char **argv);
+/* Parses the options that follow argv's first word, and runs the command.
+ * `pages`, which NULL ends, has the commands that errors compare it with. */
+enum exit_code command_run(const struct help_page *command,
+                           const struct help_page *const *pages,
+                           const char *program, int argc, char **argv);
 
 #endif

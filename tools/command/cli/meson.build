@@ -14,6 +14,7 @@ command_sources += files(
   'help_text.c',
   'input.c',
   'json_tree.c',
+  'mix_ups.c',
   'option_types.c',
   'options.c',
   'output.c',

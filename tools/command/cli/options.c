@@ -2,13 +2,15 @@
 #include "tools/command/cli/options.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <getopt.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/json.h"
+#include "sim/base/memory.h"
 
 /* getopt_long() returns this, which is above all letters, for row 0's name. */
 #define FIRST_ROW 256
@@ -78,21 +80,25 @@ const struct option_row *options_find(const struct option_table *table,
     return NULL;
 }
 
+const struct option_row *options_find_letter(const struct option_table *table,
+                                             int letter)
+{
+    for (size_t i = 0; i < table->count && letter != 0; i++) {
+        if (table->rows[i].letter == letter) {
+            return &table->rows[i];
+        }
+    }
+    return NULL;
+}
+
 /* --- reading -------------------------------------------------------------- */
 
 /* Returns the row for a result of getopt_long(), or NULL if there is none. */
 static const struct option_row *find_row(const struct option_table *table,
                                          int key)
 {
-    if (key >= FIRST_ROW) {
-        return &table->rows[key - FIRST_ROW];
-    }
-    for (size_t i = 0; i < table->count && key != 0; i++) {
-        if (table->rows[i].letter == key) {
-            return &table->rows[i];
-        }
-    }
-    return NULL;
+    return key >= FIRST_ROW ? &table->rows[key - FIRST_ROW]
+                            : options_find_letter(table, key);
 }
 
 /* Explains a word with "--" that is not an option, or is ambiguous. */
@@ -141,12 +147,12 @@ static void explain(const struct option_table *table, int key, const char *word)
 /* getopt_long() wants the table in this form. */
 struct syntax {
     struct option longs[OPTIONS_MAX * (1 + OPTIONS_MAX_ABBREVIATIONS) + 1];
-    char letters[2 * OPTIONS_MAX + 2];
+    char letters[2 * OPTIONS_MAX + 3];
 };
 
 static void describe(const struct option_table *table, struct syntax *syntax)
 {
-    char *end = syntax->letters;
+    char *end = strchr(syntax->letters, '\0');
     struct option *abbreviation = syntax->longs + table->count;
     *end++ = ':';
     for (size_t i = 0; i < table->count; i++) {
@@ -183,24 +189,53 @@ static void set_presets(const struct option_table *table, char *values)
     }
 }
 
-/* Explains -j where it is a flag, if a number follows it that names no file. */
-static void hint_at_jobs(const struct option_table *table, char *const *argv)
+/* Describes the option in `word` for which getopt_long() has returned `key`. */
+static struct option_use use_of(const struct option_table *table, int key,
+                                const char *word)
 {
-    const struct option_row *row = find_row(table, 'j');
-    for (; row != NULL && row->value == NULL && *argv != NULL; argv++) {
-        if (strncmp(*argv, "-j", 2) != 0) {
-            continue;
-        }
-        const char *number = (*argv)[2] != '\0' ? *argv + 2 : argv[1];
-        uint64_t jobs;
-        if (number != NULL && options_number(number, &jobs) &&
-            access(number, F_OK) != 0) {
-            fputs("raftsim: in this command, -j means --json and takes no "
-                  "number; it means --jobs in 'raftsim sweep' and 'raftsim "
-                  "test'\n",
-                  stderr);
-        }
+    bool is_wrong = key == '?' || key == ':';
+    struct option_use use = {.row = find_row(table, is_wrong ? optopt : key)};
+    size_t size = strcspn(word, "=");
+    const char *joined = word[size] == '=' ? word + size + 1 : NULL;
+    if (word[1] != '-') {
+        use.spelling = sim_words("-%c", is_wrong ? optopt : key);
+        joined = isdigit((unsigned char)word[2]) ? word + 2 : NULL;
+    } else if (use.row != NULL) {
+        use.spelling = sim_words("--%s", use.row->name);
+    } else {
+        use.spelling = sim_words("%.*s", (int)size, word);
     }
+    bool has_value = !is_wrong && use.row->value != NULL;
+    use.value = has_value ? optarg : joined;
+    return use;
+}
+
+struct option_use *options_scan(const struct option_table *table, int argc,
+                                char **argv, size_t *count)
+{
+    /* With a leading '-', getopt_long() returns each operand as option 1. */
+    struct syntax syntax = {.letters = "-"};
+    struct option_use *uses = NULL;
+    size_t capacity = 0;
+    int key;
+    describe(table, &syntax);
+    opterr = optind = 0;
+    *count = 0;
+    for (int at = 1; (key = getopt_long(argc, argv, syntax.letters,
+                                        syntax.longs, NULL)) != -1;
+         at = optind) {
+        if (key == 1 && getenv("POSIXLY_CORRECT") != NULL) {
+            break;
+        }
+        uses = sim_grow(uses, &capacity, *count + 1, sizeof *uses);
+        uses[*count] =
+            key == 1 ? (struct option_use){.is_operand = true, .value = optarg}
+                     : use_of(table, key, argv[at]);
+        uses[*count].word = argv[at];
+        uses[(*count)++].is_joined = optind <= at + 1;
+    }
+    optind = 0;
+    return uses;
 }
 
 enum options_result options_parse(const struct option_table *table, int argc,
@@ -210,7 +245,6 @@ enum options_result options_parse(const struct option_table *table, int argc,
     int key;
     describe(table, &syntax);
     set_presets(table, values);
-    hint_at_jobs(table, argv);
     opterr = 0;
     while ((key = getopt_long(argc, argv, syntax.letters, syntax.longs,
                               NULL)) != -1) {

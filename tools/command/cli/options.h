@@ -13,6 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/base/text.h"
 #include "tools/command/cli/arguments.h"
 
 #define OPTIONS_MAX_ABBREVIATIONS 2u
@@ -79,9 +80,28 @@ struct option_table {
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command);
 
-/* Returns the row with this name, such as "seed", or NULL. */
+/* These return the row with this name, such as "seed", or letter, or NULL. */
 const struct option_row *options_find(const struct option_table *table,
                                       const char *name);
+const struct option_row *options_find_letter(const struct option_table *table,
+                                             int letter);
+
+/* A command line has this option or operand. */
+struct option_use {
+    const char *word; /* the word in which it begins */
+    bool is_operand;
+    const struct option_row *row; /* the option; NULL if it is unknown */
+    struct sim_words spelling; /* "-s", or "--seed" even if it is shortened */
+    /* the value or operand, or NULL; also what is joined to a flag, as in -j4
+     */
+    const char *value;
+    bool is_joined; /* whether the value is in the option's word */
+};
+
+/* Returns the options and operands before any "--", in their order, to be
+ * freed. It reads no value, prints nothing, and leaves argv as it is. */
+struct option_use *options_scan(const struct option_table *table, int argc,
+                                char **argv, size_t *count);
 
 enum options_result {
     OPTIONS_GOOD,

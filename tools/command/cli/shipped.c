@@ -110,55 +110,57 @@ struct arguments shipped_swarms(void)
     return swarms;
 }
 
-/* Returns the names of the scenarios in the subfolders, such as "test/churn".
- */
-static struct arguments names_below(void)
+struct arguments shipped_all_names(void)
 {
     struct arguments all = {0};
-    struct arguments entries;
-    char *folder = shipped_folder();
-    folder_list(folder, "", &entries);
-    for (size_t i = 0; i < entries.count; i++) {
-        struct arguments names = {0};
-        char *path = sim_format("%s/%s", folder, entries.argv[i]);
-        if (entries.argv[i][0] != '.') {
-            folder_stems(path, ending, &names);
-        }
-        for (size_t k = 0; k < names.count; k++) {
-            if (strchr(names.argv[k], '.') == NULL) { /* The schema has one. */
-                arguments_add(&all, "%s/%s", entries.argv[i], names.argv[k]);
+    struct arguments folders = {0};
+    char *top = shipped_folder();
+    arguments_add(&folders, "%s", "");
+    for (size_t i = 0; i < folders.count; i++) {
+        struct arguments entries;
+        char *path = sim_format("%s/%s", top, folders.argv[i]);
+        folder_list(path, "", &entries);
+        for (size_t k = 0; k < entries.count; k++) {
+            const char *entry = entries.argv[k];
+            size_t size = strcspn(entry, "."); /* The schema has two dots. */
+            if (entry[size] == '\0') {
+                arguments_add(&folders, "%s%s/", folders.argv[i], entry);
+            } else if (strcmp(entry + size, ending) == 0) {
+                arguments_add(&all, "%s%.*s", folders.argv[i], (int)size,
+                              entry);
             }
         }
-        arguments_free(&names);
+        arguments_free(&entries);
         free(path);
     }
-    arguments_free(&entries);
-    free(folder);
+    arguments_free(&folders);
+    free(top);
     return all;
 }
 
 void shipped_suggest(const char *path)
 {
     struct arguments names = shipped_names();
-    struct arguments below = names_below();
+    struct arguments all = shipped_all_names();
     char *stem = sim_format("%.*s", (int)stem_size(path), path);
     const char *nearest = NULL;
     /* The very name in a subfolder is nearer than one with a typo. */
-    for (size_t i = 0; i < below.count && !arguments_have(&names, stem); i++) {
-        if (strcmp(strchr(below.argv[i], '/') + 1, stem) == 0) {
-            nearest = below.argv[i];
+    for (size_t i = 0; i < all.count && !arguments_have(&names, stem); i++) {
+        const char *slash = strrchr(all.argv[i], '/');
+        if (slash != NULL && strcmp(slash + 1, stem) == 0) {
+            nearest = all.argv[i];
         }
     }
     if (nearest == NULL) {
-        const struct arguments *all =
-            strchr(path, '/') != NULL ? &below : &names;
-        nearest = sim_json_nearest(stem, all->argv, all->count);
+        const struct arguments *known =
+            strchr(path, '/') != NULL ? &all : &names;
+        nearest = sim_json_nearest(stem, known->argv, known->count);
     }
     if (nearest != NULL) {
         fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
                 nearest);
     }
     free(stem);
-    arguments_free(&below);
+    arguments_free(&all);
     arguments_free(&names);
 }

@@ -24,7 +24,10 @@ char *shipped_find(const char *operand);
 /* Returns the names at the top of their folder, in order, to be freed. */
 struct arguments shipped_names(void);
 
-/* Returns those of the names that are swarms. */
+/* Returns those and then the names in subfolders, such as "test/churn". */
+struct arguments shipped_all_names(void);
+
+/* Returns the names of the swarms at the top. */
 struct arguments shipped_swarms(void);
 
 /* Suggests on stderr a shipped scenario with nearly the name of `path`. */

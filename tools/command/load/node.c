@@ -1,4 +1,4 @@
-#define _POSIX_C_SOURCE 200809L
+#define _XOPEN_SOURCE 700
 
 #include "tools/command/load/node.h"
 
@@ -9,11 +9,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "sim/builtin/raft_node.h"
 #include "sim/node/node_type.h"
 #include "tools/command/cli/adapters.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/self.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/launch.h"
 #include "tools/command/load/program.h"
@@ -129,7 +132,7 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
     return EXIT_AS_EXPECTED;
 }
 
-#define NOT_BUILT_YET "'ninja -C build' builds it"
+#define NOT_BUILT_YET "it has not been built yet"
 #ifndef LIBRAFT_MISSING
 #define LIBRAFT_MISSING NOT_BUILT_YET
 #endif
@@ -137,13 +140,64 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
 #define ETCD_MISSING NOT_BUILT_YET
 #endif
 
-/* Returns why an adapter of raftsim is missing, or NULL for another word. */
-static const char *why_missing(const char *word)
+/* Prints why this adapter of raftsim is missing, and the command that adds it.
+ */
+static void explain_missing(const char *word, const char *reason)
 {
-    if (strcmp(word, "libraft") == 0) {
-        return LIBRAFT_MISSING;
+    struct sim_text command = {0};
+    char *build = self_beside("../build.ninja");
+    bool is_built = access(build, F_OK) == 0;
+    char *place = is_built ? self_beside("..") : self_installed(RAFTSIM_PREFIX);
+    char *folder = realpath(place, NULL);
+    if (is_built) {
+        sim_text_add(&command, "meson setup --reconfigure -D%s=enabled", word);
+        quoting_add(&command, folder != NULL ? folder : place);
+        sim_text_put(&command, " && ninja -C");
+    } else {
+        sim_text_put(&command, "tools/install");
     }
-    return strcmp(word, "etcd") == 0 ? ETCD_MISSING : NULL;
+    quoting_add(&command, folder != NULL ? folder : place);
+    fprintf(stderr,
+            "raftsim: --node %s: raftsim was built without this adapter: %s\n"
+            "To add it, run this in a checkout of raftsim:\n"
+            "    tools/dependencies install %s && %s\n",
+            word, reason, word, command.bytes);
+    free(command.bytes);
+    free(folder);
+    free(place);
+    free(build);
+}
+
+/* Explains a word that is neither a file nor a known name. */
+static enum exit_code refuse_name(const char *word)
+{
+    struct arguments names = adapters_names();
+    const char *nearest;
+    uint64_t number;
+    if (strcmp(word, "libraft") == 0) {
+        explain_missing(word, LIBRAFT_MISSING);
+    } else if (strcmp(word, "etcd") == 0) {
+        explain_missing(word, ETCD_MISSING);
+    } else if (options_number(word, &number)) {
+        fprintf(stderr,
+                "raftsim: --node %s: this option chooses which Raft runs; for "
+                "the size of the cluster, use --set nodes=%s\n",
+                word, word);
+    } else if ((nearest = sim_json_nearest(word, names.argv, names.count)) !=
+               NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: unknown name, did you mean '%s'?\n", word,
+                nearest);
+    } else {
+        fprintf(stderr,
+                "raftsim: --node %s: no %s.so in RAFTSIM_NODES or among the "
+                "adapters installed with raftsim; to load a file, give a path "
+                "with a '/', such as ./mine.so\n"
+                "'raftsim help nodes' lists the names.\n",
+                word, word);
+    }
+    arguments_free(&names);
+    return EXIT_BAD_INPUT;
 }
 
 static enum exit_code choose(const char *word,
@@ -166,21 +220,8 @@ static enum exit_code choose(const char *word,
         free(path);
         return EXIT_BAD_INPUT;
     }
-    const char *missing = path == NULL ? why_missing(word) : NULL;
-    if (missing != NULL) {
-        fprintf(stderr,
-                "raftsim: --node %s: raftsim was built without this adapter: "
-                "%s\n",
-                word, missing);
-        return EXIT_BAD_INPUT;
-    }
     if (path == NULL) {
-        fprintf(stderr,
-                "raftsim: --node %s: no %s.so in RAFTSIM_NODES or among the "
-                "adapters installed with raftsim; to load a file, give a path "
-                "with a '/', such as ./mine.so\n",
-                word, word);
-        return EXIT_BAD_INPUT;
+        return refuse_name(word);
     }
     enum exit_code code = load(path, type);
     free(path);
@@ -205,8 +246,18 @@ enum exit_code node_load_saved(const char *word, const char *path,
 
 enum exit_code node_check_start(const struct sim_node_type *type)
 {
-    return !program_is_type(type) || program_check_start() ? EXIT_AS_EXPECTED
-                                                           : EXIT_BAD_INPUT;
+    if (!program_is_type(type) || program_check_start()) {
+        return EXIT_AS_EXPECTED;
+    }
+    /* A program that has declared no name is named after its words. */
+    if (strstr(type->name, ".py") != NULL) {
+        fputs(
+            "An ordinary Raft in Python runs with the Python kit: give --node "
+            "the file that starts it, such as my_node.py. See 'raftsim help "
+            "python'.\n",
+            stderr);
+    }
+    return EXIT_BAD_INPUT;
 }
 
 uint64_t node_patience_us(const struct sim_node_type *type)

@@ -131,7 +131,7 @@ static bool refuse(const struct sim_key *key, const struct arguments *names,
                          keys.names[k]);
         }
     } else {
-        sim_text_put(problem, "'raftsim help scenario' lists the keys");
+        sim_text_put(problem, "'raftsim help format' lists the keys");
     }
     free(meant.bytes);
     return false;

@@ -87,7 +87,7 @@ static const struct option_row run_request_rows[] = {
              "path such as raft.election_timeout or faults.0.at; VALUE is JSON "
              "that needs no quotation marks, such as 300ms, 150ms..300ms or "
              "[1,2], or null to remove the key. May be given several times. "
-             "See 'raftsim help measure'."},
+             "See 'raftsim help set'."},
     {.name = "rules",
      .abbreviations = {"r", "ru"},
      .type = &option_flag,

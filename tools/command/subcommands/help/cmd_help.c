@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "tools/command/cli/option_types.h"
@@ -38,7 +39,9 @@ static const struct help_line description[] = {
     {NULL, "A scenario that comes with raftsim can be given by its name, such "
            "as leader-crash; a file NAME or NAME.json in "
            "the current folder wins. 'scenarios' stands for the folder of all "
-           "of them, unless the current folder has one of that name."},
+           "of them, unless the current folder has one of that name. 'raftsim "
+           "help scenarios' lists them, and 'raftsim help format' lists the "
+           "keys of a scenario."},
     {NULL, "'raftsim help COMMAND' prints the page about a command, as does "
            "'raftsim COMMAND --help'. 'raftsim COMMAND -h' prints only the "
            "usual options and two examples."},
@@ -72,15 +75,28 @@ static const struct help_section overview_sections[] = {
     {NULL, NULL},
 };
 
+/* Fills `pages`, which NULL ends, with those that are listed by their names. */
+static void list_pages(const struct help_page *pages[HELP_MAX_PAGES])
+{
+    for (size_t i = 0; help_pages[i] != NULL; i++) {
+        if (!manual_is_alias(help_pages[i]->name)) {
+            *pages++ = help_pages[i];
+        }
+    }
+    *pages = NULL;
+}
+
 static void print_pages(const struct help_format *format, bool commands,
                         FILE *out)
 {
     struct help_line lines[HELP_MAX_PAGES + 1] = {{NULL, NULL}};
+    const struct help_page *pages[HELP_MAX_PAGES];
     size_t count = 0;
-    for (size_t i = 0; help_pages[i] != NULL; i++) {
-        if ((help_pages[i]->run != NULL) == commands) {
-            lines[count].term = help_pages[i]->name;
-            lines[count++].text = help_pages[i]->purpose;
+    list_pages(pages);
+    for (size_t i = 0; pages[i] != NULL; i++) {
+        if ((pages[i]->run != NULL) == commands) {
+            lines[count].term = pages[i]->name;
+            lines[count++].text = pages[i]->purpose;
         }
     }
     format->lines(lines, out);
@@ -202,13 +218,12 @@ static const struct help_line help_description[] = {
            "the list of commands. 'raftsim --help' lists all pages, and says "
            "where the manual and the shipped scenarios are installed."},
     {NULL, "PAGE may also be a page of the manual, such as tutorial or python. "
-           "If a command or a topic has the same name, add the ending: "
-           "native.md. A link in the manual, such as failures.md, can be given "
-           "as it is."},
+           "'raftsim help scenarios' lists the shipped scenarios, and 'raftsim "
+           "help seeds' says how to repeat a run."},
     {NULL, "If PAGE is the name of a check, a property or a rule, as a failure "
            "prints it, raftsim says what that means."},
     {NULL, "'raftsim help schema' prints the JSON Schema of scenario files. "
-           "See 'raftsim help scenario' for its use in editors."},
+           "See 'raftsim help format' for its use in editors."},
     {NULL, NULL},
 };
 
@@ -251,16 +266,40 @@ static void complete_manual(const char *begins)
     arguments_free(&names);
 }
 
-/* Prints a page of the manual or a check, which have no other format. */
-static enum exit_code print_other(const struct command *command,
+/* Prints all that there is on a topic. Returns false if there is nothing. */
+static bool print_text(const char *topic, FILE *out)
+{
+    const struct help_page *page = help_find(help_pages, topic);
+    if (page == NULL || page->run == NULL) {
+        /* The manual has the tables of such a page, and explains them. */
+        if (manual_print(topic, out)) {
+            return true;
+        }
+        if (page == NULL) {
+            return help_describe_check(topic, out);
+        }
+    }
+    help_print(page, &help_as_text, out);
+    struct output_capture guide;
+    output_capture_begin(&guide);
+    manual_print(topic, guide.file);
+    char *text = output_capture_end(&guide);
+    fprintf(out, "%s%s", text[0] != '\0' ? "\n" : "", text);
+    free(text);
+    return true;
+}
+
+/* Prints a topic as text, or refuses another format of it. */
+static enum exit_code print_topic(const struct command *command,
                                   const char *name)
 {
-    /* A link may lead to a heading of the page. */
-    char *page = sim_format("%.*s", (int)strcspn(name, "#"), name);
+    /* A link of the manual has an ending, and may lead to a heading. */
+    size_t size = strcspn(name, "#");
+    size -= size > 3 && strncasecmp(name + size - 3, ".md", 3) == 0 ? 3 : 0;
+    char *topic = sim_format("%.*s", (int)size, name);
     struct output_capture capture;
     output_capture_begin(&capture);
-    bool is_known = manual_print(page, capture.file) ||
-                    help_describe_check(name, capture.file);
+    bool is_known = print_text(topic, capture.file);
     char *text = output_capture_end(&capture);
     bool is_plain = !command->man && !command->markdown;
     if (!is_known) {
@@ -272,7 +311,7 @@ static enum exit_code print_other(const struct command *command,
         fputs(text, stdout);
     }
     free(text);
-    free(page);
+    free(topic);
     return is_known && is_plain ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
 }
 
@@ -280,8 +319,10 @@ static enum exit_code cmd_help(const struct command_line *line)
 {
     const struct command *command = line->values;
     if (command->complete) {
-        help_complete(&help_overview, help_pages, line->n_operands,
-                      line->operands, stdout);
+        const struct help_page *pages[HELP_MAX_PAGES];
+        list_pages(pages);
+        help_complete(&help_overview, pages, line->n_operands, line->operands,
+                      stdout);
         if (line->n_operands == 2 && strcmp(line->operands[0], "help") == 0) {
             complete_manual(line->operands[1]);
         }
@@ -291,17 +332,18 @@ static enum exit_code cmd_help(const struct command_line *line)
         line->n_operands > 0 ? help_find(help_pages, line->operands[0])
                              : &help_overview;
     bool names_table = command->markdown && page != NULL && page->table != NULL;
+    bool is_plain = !command->man && !command->markdown;
     if (line->n_operands > (names_table ? 2 : 1)) {
         options_complain(NULL, "help shows one page at a time");
         return EXIT_BAD_INPUT;
     }
-    if (page == NULL) {
-        return print_other(command, line->operands[0]);
+    if (page == NULL || (is_plain && page != &help_overview)) {
+        return print_topic(command, line->operands[0]);
     }
-    if (page == &help_overview && !command->man && !command->markdown) {
+    if (is_plain) {
         help_print_brief(page, stdout);
     } else if (!command->markdown) {
-        help_print(page, command->man ? &help_as_man : &help_as_text, stdout);
+        help_print(page, &help_as_man, stdout);
     } else if (names_table) {
         const char *name = line->n_operands > 1 ? line->operands[1] : "";
         return page->table(name, stdout) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;

@@ -5,9 +5,8 @@
 static const struct help_line description[] = {
     {NULL, "--node FILE.json runs a server's binary as it is, with its "
            "threads, timers, sockets and files. The file says how a node "
-           "starts, and has a \"client\", \"state\": true, or both. native.md "
-           "in the manual has examples and the limits, and 'raftsim help' says "
-           "where it is installed."},
+           "starts, and has a \"client\", \"state\": true, or both. "
+           "'raftsim help native' has examples and the limits."},
     {NULL, NULL},
 };
 

@@ -18,7 +18,7 @@
 static const struct help_line synopsis[] = {
     {"raftsim run FILE... --node NAME|FILE|FOLDER|'COMMAND ...'", NULL},
     {NULL, "The other commands that run a scenario or a saved failure have the "
-           "same option, except for hunt."},
+           "same option. That of hunt takes only a Raft in Python or Go."},
     {NULL, NULL},
 };
 
@@ -33,6 +33,10 @@ static const struct help_line description[] = {
     {"libraft", "such an adapter, for libraft " LIBRAFT_VERSIONS NOT_HERE},
     {"etcd",
      "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD},
+    {"hashicorp", "hashicorp/raft, if Go and that library are installed"},
+    {"pysyncobj", "PySyncObj, if that library is installed"},
+    {"etcd-server, consul, nomad, nats-server, ovsdb-server, dqlite-demo",
+     "that server, as it is on your PATH; this needs Linux on x86-64"},
     {"FILE.so", "a shared object; the path must contain a '/', as in "
                 "./mine.so"},
     {"PROGRAM", "any other file that can be run, such as ./my_raft: each node "

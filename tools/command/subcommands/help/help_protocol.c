@@ -7,8 +7,7 @@ static const struct help_line description[] = {
     {NULL, "A node that is a program reads one line of JSON for each input, "
            "and answers each with one line. It prints anything else to "
            "standard error. Nodes and log entries count from 1, and numbers "
-           "are integers. protocol.md in the manual explains these tables, and "
-           "'raftsim help' says where it is installed. "
+           "are integers. 'raftsim help protocol' explains these tables, and "
            "'raftsim help template' prints an example."},
     {NULL, NULL},
 };

@@ -1,5 +1,5 @@
 /* The reference tables of the scenario format, made from the rows of
- * sim/scenario/keys.h: for `raftsim help scenario` and tools/manual/format.md.
+ * sim/scenario/keys.h: for the man page and tools/manual/format.md.
  */
 #ifndef TOOLS_KEY_TABLES_H
 #define TOOLS_KEY_TABLES_H

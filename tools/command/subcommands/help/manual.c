@@ -1,4 +1,4 @@
-#define _POSIX_C_SOURCE 200809L
+#define _XOPEN_SOURCE 700
 
 #include "tools/command/subcommands/help/manual.h"
 
@@ -7,10 +7,36 @@
 #include <strings.h>
 
 #include "tools/command/cli/folder.h"
+#include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/subcommands/help/markdown.h"
 #include "tools/command/subcommands/help/pages.h"
 
 #define ENDING ".md"
+
+/* Each name leads to a page, or to its section with a word in the heading. */
+static const struct alias {
+    const char *name, *page, *word;
+} aliases[] = {
+    {"manual", "README", NULL},    {"scenario", "format", NULL},
+    {"seed", "failures", "seed"},  {"seeds", "failures", "seed"},
+    {"set", "scenarios", "--set"},
+};
+
+static struct alias resolve(const char *name)
+{
+    for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++) {
+        if (strcmp(aliases[i].name, name) == 0) {
+            return aliases[i];
+        }
+    }
+    return (struct alias){.page = name};
+}
+
+bool manual_is_alias(const char *name)
+{
+    return resolve(name).name != NULL;
+}
 
 /* An installation keeps the layout of the source tree. */
 static char *manual_folder(void)
@@ -28,53 +54,87 @@ struct arguments manual_names(void)
     char *folder = manual_folder();
     folder_stems(folder, ENDING, &stems);
     for (size_t i = 0; i < stems.count; i++) {
-        bool is_taken = help_find(help_pages, stems.argv[i]) != NULL;
-        arguments_add(&names, "%s%s", stems.argv[i], is_taken ? ENDING : "");
+        if (help_find(help_pages, stems.argv[i]) == NULL) {
+            arguments_add(&names, "%s", stems.argv[i]);
+        }
     }
     arguments_free(&stems);
     free(folder);
     return names;
 }
 
-/* Opens the page, whose name may be given in small or capital letters. */
-static FILE *open_page(const char *name)
+/* Returns the text of the page, whose name may be given in small or capital
+ * letters, to be freed, or NULL. */
+static char *read_page(const char *folder, const char *name)
 {
-    struct arguments files;
-    char *folder = manual_folder();
-    char *with_ending = sim_format("%s" ENDING, name);
-    FILE *page = NULL;
-    folder_list(folder, ENDING, &files);
-    for (size_t i = 0; i < files.count && page == NULL; i++) {
-        if (strcasecmp(files.argv[i], name) == 0 ||
-            strcasecmp(files.argv[i], with_ending) == 0) {
-            char *path = sim_format("%s/%s", folder, files.argv[i]);
-            page = fopen(path, "r");
+    struct arguments stems;
+    char *text = NULL;
+    size_t size;
+    folder_stems(folder, ENDING, &stems);
+    for (size_t i = 0; i < stems.count && text == NULL; i++) {
+        if (strcasecmp(stems.argv[i], name) == 0) {
+            char *path = sim_format("%s/%s" ENDING, folder, stems.argv[i]);
+            text = input_read_any(path, &size);
             free(path);
         }
     }
-    arguments_free(&files);
-    free(with_ending);
+    arguments_free(&stems);
+    return text;
+}
+
+/* Prints each name with the first sentence of its description. */
+static void print_shipped(FILE *out)
+{
+    struct arguments names = shipped_all_names();
+    char *folder = shipped_folder();
+    fputc('\n', out);
+    for (size_t i = 0; i < names.count; i++) {
+        size_t size = 0;
+        char *path = sim_format("%s/%s.json", folder, names.argv[i]);
+        char *text = input_read_any(path, &size);
+        struct sim_scenario_problems problems = {0};
+        struct sim_scenario *scenario =
+            text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+        if (scenario != NULL) {
+            char *words = sim_format("%s", scenario->description);
+            char *end = strstr(words, ". ");
+            if (end != NULL) {
+                end[1] = '\0';
+            }
+            help_as_text.item(names.argv[i], words, out);
+            free(words);
+            sim_scenario_free(scenario);
+        }
+        sim_scenario_problems_free(&problems);
+        free(text);
+        free(path);
+    }
     free(folder);
-    return page;
+    arguments_free(&names);
 }
 
 bool manual_print(const char *name, FILE *out)
 {
-    FILE *page = open_page(strcmp(name, "manual") == 0 ? "README" : name);
-    if (page == NULL) {
-        return false;
+    struct alias alias = resolve(name);
+    char *folder = manual_folder();
+    char *text = read_page(folder, alias.page);
+    bool is_found = text != NULL && markdown_print(text, alias.word, out);
+    if (text != NULL && !is_found) {
+        is_found = markdown_print(text, NULL, out);
     }
-    char *line = NULL;
-    size_t room = 0;
-    bool is_comment = false; /* A comment says how a part is generated. */
-    while (getline(&line, &room, page) > 0) {
-        is_comment = is_comment || strncmp(line, "<!--", 4) == 0;
-        if (!is_comment) {
-            fputs(line, out);
-        }
-        is_comment = is_comment && strstr(line, "-->") == NULL;
+    if (is_found && alias.word == NULL &&
+        strcasecmp(alias.page, "scenarios") == 0) {
+        print_shipped(out);
     }
-    free(line);
-    fclose(page);
-    return true;
+    char *real = is_found ? realpath(folder, NULL) : NULL;
+    if (real != NULL) {
+        fprintf(out,
+                "\n'raftsim help NAME' prints the page [NAME]. Paths in "
+                "brackets are relative to\n%s\n",
+                real);
+    }
+    free(real);
+    free(text);
+    free(folder);
+    return is_found;
 }

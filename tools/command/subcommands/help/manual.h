@@ -9,12 +9,14 @@
 
 #include "tools/command/cli/arguments.h"
 
-/* Returns the name by which `raftsim help` shows each page, to be freed. That
- * is "tutorial", or "native.md" if a help page has the name without the ending.
- */
+/* Returns the names, such as "tutorial", to be freed. A page is left out if a
+ * command or a help page has its name, because that name prints it. */
 struct arguments manual_names(void);
 
-/* Prints the page NAME or NAME.md. Returns false if there is none. */
+/* Returns whether the name only leads to a page that has another name. */
+bool manual_is_alias(const char *name);
+
+/* Prints the page, whose name has no ending. Returns false if there is none. */
 bool manual_print(const char *name, FILE *out);
 
 #endif

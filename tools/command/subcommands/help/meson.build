@@ -12,6 +12,7 @@ command_sources += files(
   'key_tables.c',
   'key_words.c',
   'manual.c',
+  'markdown.c',
   'pages.c',
   'schema_parts.c',
 )

@@ -7,23 +7,9 @@ static const struct help_line description[] = {
            "times are virtual, so the figures are the same on any machine and "
            "for any -j. Every property is checked as in a sweep, and a run "
            "that is not as expected is a failure."},
-    {NULL, NULL},
-};
-
-static const struct help_line keys[] = {
-    {NULL, "--set, --vary and --with name any key of 'raftsim help scenario' "
-           "by a path with dots. All rows are checked before the first run."},
-    {"raft.election_timeout", "a key in an object"},
-    {"faults.0.at", "a key of the first item of a list"},
-    {"network.links.*.drop", "of every item"},
-    {"nemeses.crash.every", "of every item that has the key 'crash'"},
-    {NULL, "A value is JSON, in which quotation marks may be left out. Quote "
-           "brackets and braces for the shell."},
-    {"300ms, 5, true, leader", "a single value"},
-    {"150ms..300ms", "a range, or a uniform distribution"},
-    {"[1,2], {exponential:2ms}", "a list or an object; --vary does not split "
-                                 "it at its commas"},
-    {"null", "removes the key or the item"},
+    {NULL, "--vary and --with take the keys and values of 'raftsim help set'. "
+           "A list or an object, such as [1,2], is not split at its commas. "
+           "All rows are checked before the first run."},
     {NULL, NULL},
 };
 
@@ -121,13 +107,8 @@ static const struct help_line usual[] = {
 };
 
 const struct help_section measure_help[] = {
-    {"DESCRIPTION", description},
-    {help_usual_options, usual},
-    {"KEYS AND VALUES", keys},
-    {"FIGURES", figures},
-    {"JSON OUTPUT", json},
-    {"EXIT STATUS", exit_status},
-    {"ENVIRONMENT", help_environment},
-    {"EXAMPLES", examples},
-    {NULL, NULL},
+    {"DESCRIPTION", description}, {help_usual_options, usual},
+    {"FIGURES", figures},         {"JSON OUTPUT", json},
+    {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
+    {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -1,0 +1,229 @@
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/subcommands/help/markdown.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "sim/base/text.h"
+#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/terminal.h"
+
+#define WIDTH 80u
+#define INDENT 4u
+
+static bool begins(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
+
+/* --- within a line -------------------------------------------------------- */
+
+static void add_target(struct sim_text *text, const char *target)
+{
+    int size = (int)strcspn(target, "#)");
+    bool is_page = size > 3 && begins(target + size - 3, ".md") &&
+                   memchr(target, '/', (size_t)size) == NULL;
+    if (size > 0) {
+        sim_text_add(text, " [%.*s]", is_page ? size - 3 : size, target);
+    }
+}
+
+/* Returns the words without their markup, to be freed. If `quotes` is set, code
+ * that could be taken for prose gets quotation marks. */
+static char *plain(const char *at, bool quotes)
+{
+    struct sim_text text = {0};
+    sim_text_put(&text, "");
+    while (*at != '\0') {
+        const char *end = at[0] == '`' ? strchr(at + 1, '`') : strchr(at, ')');
+        const char *bracket = strchr(at, ']');
+        if (at[0] == '`' && end != NULL) {
+            const char *mark = quotes && isalpha((unsigned char)at[1]) &&
+                                       at + 1 + strcspn(at + 1, "`'\"") == end
+                                   ? "'"
+                                   : "";
+            sim_text_add(&text, "%s%.*s%s", mark, (int)(end - at - 1), at + 1,
+                         mark);
+            at = end + 1;
+        } else if (begins(at, "](") && end != NULL) {
+            add_target(&text, at + 2);
+            at = end + 1;
+        } else if (begins(at, "**") || begins(at, "![")) {
+            at += 2;
+        } else if (at[0] == '[' && bracket != NULL && bracket[1] == '(') {
+            at++;
+        } else {
+            sim_text_add(&text, "%c", *at++);
+        }
+    }
+    return text.bytes;
+}
+
+/* --- blocks --------------------------------------------------------------- */
+
+/* Each of these prints the block that begins at `line`, and returns the line
+ * after it. NULL follows the last line. */
+
+static const char **print_code(const char **line, FILE *out)
+{
+    for (line++; *line != NULL && strstr(*line, "```") == NULL; line++) {
+        fprintf(out, "%*s%s\n", **line != '\0' ? (int)(2 * INDENT) : 0, "",
+                *line);
+    }
+    return *line != NULL ? line + 1 : line;
+}
+
+static struct arguments cells_of(const char *row)
+{
+    struct arguments cells = {0};
+    for (const char *end; (end = strstr(row + 1, " |")) != NULL;
+         row = end + 1) {
+        int size = (int)(end - row) - 2;
+        char *cell = sim_format("%.*s", size > 0 ? size : 0, row + 2);
+        char *words = plain(cell, cells.count > 0 || cell[0] != '`');
+        arguments_add(&cells, "%s", words);
+        free(words);
+        free(cell);
+    }
+    return cells;
+}
+
+/* Most tables are too wide for columns, so a row becomes a term and its text.
+ * If there are several more cells, the short ones come last, with their heads.
+ */
+static void print_row(const struct arguments *heads,
+                      const struct arguments *cells, FILE *out)
+{
+    struct sim_text text = {0};
+    struct sim_text named = {0};
+    sim_text_put(&text, "");
+    for (size_t i = 1; i < cells->count && i < heads->count; i++) {
+        const char *cell = cells->argv[i];
+        if (cell[0] == '\0') {
+            continue;
+        }
+        if (heads->count == 2 || cell[strlen(cell) - 1] == '.') {
+            sim_text_add(&text, "%s ", cell);
+        } else {
+            sim_text_add(&named, "%s%s: %s", named.size > 0 ? "; " : "",
+                         heads->argv[i], cell);
+        }
+    }
+    if (named.size > 0) {
+        sim_text_add(&text, text.size > 0 ? "(%s)" : "%s", named.bytes);
+    }
+    if (cells->count > 0) {
+        terminal_wrap(out, cells->argv[0], INDENT, WIDTH);
+        terminal_wrap(out, text.bytes, 2 * INDENT, WIDTH);
+    }
+    free(named.bytes);
+    free(text.bytes);
+}
+
+static const char **print_table(const char **line, FILE *out)
+{
+    struct arguments heads = cells_of(*line);
+    for (line++; *line != NULL && **line == '|'; line++) {
+        struct arguments cells = cells_of(*line);
+        print_row(&heads, &cells, out);
+        arguments_free(&cells);
+    }
+    arguments_free(&heads);
+    return line;
+}
+
+/* Returns the width of "- " or "12. " with the spaces before it, or 0. */
+static int marker_width(const char *line)
+{
+    const char *at = line + strspn(line, " ");
+    const char *end = at + strspn(at, "0123456789");
+    return begins(end, end > at ? ". " : "- ") ? (int)(end - line) + 2 : 0;
+}
+
+static const char **print_paragraph(const char **line, FILE *out)
+{
+    int width = marker_width(*line);
+    struct sim_text text = {0};
+    fprintf(out, "%*s%.*s", (int)INDENT, "", width, *line);
+    sim_text_put(&text, *line + width);
+    for (line++; *line != NULL && **line != '\0' && marker_width(*line) == 0 &&
+                 !begins(*line, "<!--") && strstr(*line, "```") == NULL;
+         line++) {
+        sim_text_add(&text, " %s", *line);
+    }
+    char *words = plain(text.bytes, true);
+    terminal_hang(out, TERMINAL_PLAIN, words, INDENT + (unsigned)width, WIDTH);
+    free(words);
+    free(text.bytes);
+    return line;
+}
+
+static const char **print_block(const char **line, FILE *out)
+{
+    if (strstr(*line, "```") != NULL) {
+        return print_code(line, out);
+    }
+    if (**line == '#') {
+        char *words = plain(*line + strspn(*line, "# "), false);
+        fprintf(out, "%s\n", words);
+        free(words);
+        return line + 1;
+    }
+    return **line == '|' ? print_table(line, out) : print_paragraph(line, out);
+}
+
+/* --- pages ---------------------------------------------------------------- */
+
+/* Returns the lines without comments, which say how a part is generated. */
+static struct arguments lines_of(const char *page)
+{
+    struct arguments lines = {0};
+    while (*page != '\0') {
+        const char *end = begins(page, "<!--") ? strstr(page, "-->") : NULL;
+        size_t size = strcspn(end != NULL ? end : page, "\n");
+        arguments_add(&lines, "%.*s", end != NULL ? 0 : (int)size, page);
+        page = (end != NULL ? end : page) + size;
+        page += *page == '\n';
+    }
+    return lines;
+}
+
+static bool is_heading_with(const char *line, const char *word)
+{
+    for (const char *at = line; begins(line, "## ") && *at != '\0'; at++) {
+        if (strncasecmp(at, word, strlen(word)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool markdown_print(const char *page, const char *word, FILE *out)
+{
+    struct arguments lines = lines_of(page);
+    const char **line = lines.argv;
+    while (line != NULL && *line != NULL && word != NULL &&
+           !is_heading_with(*line, word)) {
+        line++;
+    }
+    bool is_found = line != NULL && *line != NULL;
+    const char *above = NULL; /* the first line of the block above */
+    while (is_found && *line != NULL &&
+           (word == NULL || above == NULL || !begins(*line, "## "))) {
+        if (**line == '\0') {
+            line++;
+            continue;
+        }
+        if (above != NULL && line[-1][0] == '\0' &&
+            (*above != '#' || **line == '#')) {
+            fputc('\n', out);
+        }
+        above = *line;
+        line = print_block(line, out);
+    }
+    arguments_free(&lines);
+    return is_found;
+}
