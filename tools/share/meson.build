@@ -59,7 +59,8 @@ foreach file : guides.stdout().strip().split('\n')
 endforeach
 
 # Pages that earlier releases installed, by the page of the manual that replaces
-# them. Each is installed as a link to that.
+# them. Each is installed as a link to that, because its path is released (see
+# tests/released), and because an upgrade would otherwise leave the old text there.
 moved = {
   'adapters': ['tools/nodes/ADAPTERS'],
   'checks': ['sim/PROPERTIES'],

@@ -8,7 +8,7 @@ static const struct help_line description[] = {
     {"FILE:LINE:COLUMN: /pointer/into/the/file: what was expected", NULL},
     {NULL, "After 'ok', it may add remarks: nemeses that can never strike, and "
            "partitions that put each node into a group of its own."},
-    {NULL, "No scenario is run. See 'raftsim help scenario' for the format."},
+    {NULL, "No scenario is run. See 'raftsim help format' for the format."},
     {NULL, NULL},
 };
 
