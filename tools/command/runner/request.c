@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/json.h"
+#include "sim/base/json_write.h"
 #include "sim/base/text.h"
 #include "sim/rules/rules.h"
 #include "sim/scenario/units.h"
@@ -248,6 +249,19 @@ static void set(struct sim_text *text, const char *bytes,
                  bytes + to);
 }
 
+/* Closes `json`, and returns `text` in place of `bytes`, unless it is empty. */
+static char *take_edited(struct sim_json *json, const struct sim_text *text,
+                         char *bytes, size_t *size)
+{
+    sim_json_close(json, NULL);
+    if (text->bytes == NULL) {
+        return bytes;
+    }
+    free(bytes);
+    *size = text->size;
+    return text->bytes;
+}
+
 static char *expect_rules(char *bytes, size_t *size)
 {
     struct sim_json json = {0};
@@ -265,19 +279,38 @@ static char *expect_rules(char *bytes, size_t *size)
                 "\"keeps_rules\": true");
         }
     }
-    sim_json_close(&json, NULL);
-    if (text.bytes == NULL) {
-        return bytes;
+    return take_edited(&json, &text, bytes, size);
+}
+
+/* Gives a scenario without a description the name of its file as one. It goes
+ * into the text, so that a saved failure has it too. */
+static char *describe(const char *path, char *bytes, size_t *size)
+{
+    struct sim_json json = {0};
+    struct sim_text text = {0};
+    if (sim_json_open(&json, bytes, *size) &&
+        sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
+        const struct sim_json_value *top = sim_json_top(&json);
+        const struct sim_json_value *there =
+            sim_json_member(&json, top, "description");
+        if (there == NULL ||
+            (there->string != NULL && *there->string == '\0')) {
+            struct sim_json_writer name = {0};
+            const char *slash = strrchr(path, '/');
+            sim_json_put_text(&name, "description",
+                              slash != NULL ? slash + 1 : input_name(path));
+            sim_json_put_end(&name);
+            set(&text, bytes, top, there, name.text);
+            free(name.text);
+        }
     }
-    free(bytes);
-    *size = text.size;
-    return text.bytes;
+    return take_edited(&json, &text, bytes, size);
 }
 
 static char *adapt(const struct run_request *request, char *bytes, size_t *size)
 {
     struct sim_scenario *valid = sim_scenario_parse(bytes, *size, NULL, NULL);
-    cJSON *tree = valid != NULL ? cJSON_ParseWithLength(bytes, *size) : NULL;
+    cJSON *tree = valid != NULL ? settings_tree(bytes, *size) : NULL;
     sim_scenario_free(valid);
     if (tree == NULL) {
         return bytes;
@@ -350,6 +383,7 @@ char *run_request_edit(const struct run_request *request, const char *path,
     if (bytes == NULL) {
         return NULL;
     }
+    bytes = describe(path, bytes, size);
     if (request->portable || request->election_timeout_us > 0) {
         bytes = adapt(request, bytes, size);
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/json.h"
+#include "sim/scenario/ranges.h"
 #include "sim/scenario/units.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -319,14 +320,16 @@ static void refuse(struct attempt attempt, const char *file,
     free(line.bytes);
 }
 
-/* Returns the tree, or NULL. cJSON alone would accept text that is not JSON. */
-static cJSON *parse(const char *bytes, size_t size)
+cJSON *settings_tree(const char *bytes, size_t size)
 {
-    struct sim_json json = {0};
-    bool is_object = sim_json_open(&json, bytes, size) &&
-                     sim_json_top(&json)->kind == SIM_JSON_OBJECT;
-    sim_json_close(&json, NULL);
-    return is_object ? cJSON_ParseWithLength(bytes, size) : NULL;
+    char *spelled = sim_scenario_spell_ranges(bytes, &size);
+    cJSON *tree = spelled != NULL ? cJSON_ParseWithLength(spelled, size) : NULL;
+    free(spelled);
+    if (!cJSON_IsObject(tree)) {
+        cJSON_Delete(tree);
+        return NULL;
+    }
+    return tree;
 }
 
 static bool is_valid(const char *bytes, size_t size)
@@ -340,7 +343,7 @@ static bool is_valid(const char *bytes, size_t size)
 char *settings_apply(const struct arguments *settings, const char *file,
                      char *bytes, size_t *size)
 {
-    cJSON *scenario = settings->count > 0 ? parse(bytes, *size) : NULL;
+    cJSON *scenario = settings->count > 0 ? settings_tree(bytes, *size) : NULL;
     if (scenario == NULL) {
         return bytes;
     }
@@ -365,7 +368,7 @@ char *settings_apply(const struct arguments *settings, const char *file,
 char *settings_try(const struct arguments *settings, const char *bytes,
                    size_t size)
 {
-    cJSON *scenario = parse(bytes, size);
+    cJSON *scenario = settings_tree(bytes, size);
     const struct attempt attempt = {scenario, settings, SIZE_MAX, NULL};
     struct sim_text problem = {0};
     char *text = scenario != NULL ? make(&attempt, &problem) : NULL;

@@ -38,4 +38,8 @@ char *settings_try(const struct arguments *settings, const char *bytes,
 void settings_restore(const struct arguments *settings, const cJSON *set,
                       cJSON *adapted);
 
+/* Returns a scenario's text as a tree to edit, with its ranges spelled out, or
+ * NULL if the text is not an object of JSON. */
+cJSON *settings_tree(const char *bytes, size_t size);
+
 #endif

@@ -8,7 +8,11 @@ static const struct help_line description[] = {
     {"FILE:LINE:COLUMN: /pointer/into/the/file: what was expected", NULL},
     {NULL, "After 'ok', it may add remarks: nemeses that can never strike, and "
            "partitions that put each node into a group of its own."},
-    {NULL, "No scenario is run. See 'raftsim help format' for the format."},
+    {NULL, "A FILE may also be a server's file for the native kit. Its "
+           "programs, addresses and placeholders are checked only when it is "
+           "run."},
+    {NULL, "Nothing is run. See 'raftsim help format' and 'raftsim help "
+           "native' for the formats."},
     {NULL, NULL},
 };
 
@@ -18,7 +22,7 @@ static const struct help_line json[] = {
     {"  {\"line\": 3, \"column\": 12, \"pointer\": \"/nodes\",", NULL},
     {"   \"message\": \"expected ...\"}]}", NULL},
     {"scenario", "the path as given; \"-\" is standard input"},
-    {"valid", "whether the file is a valid scenario"},
+    {"valid", "whether the file is valid"},
     {"problems", "every problem found; empty if the file is valid"},
     {"  line, column", "position in the file, from 1, in characters; 0 if the "
                        "file cannot be read"},
@@ -31,7 +35,7 @@ static const struct help_line json[] = {
 };
 
 static const struct help_line exit_status[] = {
-    {"0", "Every file is a valid scenario."},
+    {"0", "Every file is valid."},
     {"2", "A file is invalid or cannot be read, or wrong usage."},
     {NULL, NULL},
 };

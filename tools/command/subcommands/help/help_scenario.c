@@ -19,7 +19,7 @@ static const struct help_line synopsis[] = {
 
 static const struct help_line description[] = {
     {NULL,
-     "A scenario is one JSON object. Only \"description\" is required. "
+     "A scenario is one JSON object. No key is required. "
      "Below, each key ends with its kind of value and its default, in "
      "brackets. Unknown keys, duplicate keys, wrong types and impossible "
      "values are errors; 'raftsim check FILE' reports them together. JSON "
@@ -44,6 +44,7 @@ static const struct help_line editors[] = {
 static const struct help_line values[] = {
     {"duration", "`\"150ms\"` or `\"1.5s\"`, in us, ms, s, m or h; exact to "
                  "the microsecond. A space may stand before any unit."},
+    {"[min, max]", "A range: `[\"1ms\", \"5ms\"]` or `\"1ms..5ms\"`."},
     {"chance", "`\"2.5%\"`, `\"300ppm\"`, or the numbers 0 and 1."},
     {"size",
      "A number of bytes, or `\"64KiB\"`, in B, KB, MB, GB, KiB, MiB or GiB."},
@@ -78,8 +79,8 @@ static const struct table {
     const char *introduction; /* or NULL */
 } tables[] = {
     {"distributions", "network.delay", KEYS_OUTLINE, "DISTRIBUTIONS",
-     "A duration, which is always the same, or an object with one of these "
-     "shapes."},
+     "A duration, which is always the same; a range, which is short for "
+     "\"uniform\"; or an object with one of these shapes."},
     {"nodes", "faults.crash", KEYS_WORDS, "NODES",
      "A node is its number, from 1, or a word that selects a single node. "
      "Where a key takes nodes, write a number, any of these words, or a list "
@@ -98,7 +99,7 @@ static const struct table {
     {"initial", "initial", KEYS_ALL, "INITIAL", NULL},
     {"workload", "workload", KEYS_ALL, "WORKLOAD", NULL},
     {"faults", "faults", KEYS_ALL, "FAULTS",
-     "A script: a list of steps. Each step has one action and one moment: "
+     "A script: a list of faults. Each has one action and one moment: "
      "\"at\", \"after\", \"when\", or \"when\" with \"after\"."},
     {"events", "faults.when", KEYS_EVENTS, "EVENTS",
      "An event is an object with one of these keys, each shown with an "

@@ -155,7 +155,11 @@ static cJSON *of_list(cJSON *definitions, const struct sim_key *key, bool open)
         cJSON_AddTrueToObject(schema, "uniqueItems");
     }
     if (type->form == SIM_FORM_RANGE) {
-        return bounded(schema, "minItems", 2, "maxItems", 2);
+        const struct sim_key item = sim_key_item(key);
+        bounded(schema, "minItems", 2, "maxItems", 2);
+        /* A pair of nodes has no form with dots. */
+        return type->is_set ? schema
+                            : combine("anyOf", schema, schema_of_dots(&item));
     }
     bool needs_one = type->form == SIM_FORM_SELECTION || type->if_empty != NULL;
     return bounded(schema, "minItems", needs_one ? 1 : 0, "maxItems", 0);
@@ -330,6 +334,8 @@ static cJSON *of_distribution(cJSON *definitions, const struct sim_key *key)
     cJSON *both =
         combine("anyOf", of_quantity(definitions, &any, SIM_FORM_DURATION),
                 of_object(definitions, key->type, false));
+    append(both, "anyOf",
+           of_list(definitions, sim_key_below(key, "uniform"), false));
     cJSON *schema =
         define(definitions, key_form_name(key->type->form), "", both);
     return key->min == 0

@@ -28,6 +28,7 @@ static cJSON *parse(const char *json)
 #define COMMENT                                                                \
     "'comment': {'description': 'For readers; raftsim ignores it.',"           \
     " 'type': 'string'}"
+#define DOTS " *[.][.] *"
 #define WHOLE "([.]0+)?"
 #define DECIMALS(n) "([.][0-9]{1," #n "}0*)?"
 
@@ -93,6 +94,20 @@ cJSON *schema_of_form(enum sim_form form)
         cJSON_AddItemToObject(schema, "if", parse("{'required': ['comment']}"));
         cJSON_AddNumberToObject(schema, "maxProperties",
                                 SIM_MAX_PERCENTILES + 1);
+    }
+    return schema;
+}
+
+cJSON *schema_of_dots(const struct sim_key *item)
+{
+    bool is_count = item->type->form == SIM_FORM_COUNT;
+    cJSON *schema = parse(
+        is_count ? "{'type': 'string', 'pattern': '^[0-9]+" DOTS "[0-9]+$'}"
+                 : "{'type': 'string', 'examples': ['1ms..5ms'],"
+                   " 'pattern': '^" DURATION DOTS DURATION "$'}");
+    if (item->min > 0) {
+        cJSON_AddItemToObject(schema, "allOf",
+                              parse("[{'pattern': '[1-9].*[.][.]'}]"));
     }
     return schema;
 }

@@ -21,4 +21,7 @@ cJSON *schema_across_keys(const struct sim_key_type *type);
 /* Returns whether the reader knows this key only in order to refuse it. */
 bool schema_leaves_out(const struct sim_key_type *type, const char *name);
 
+/* Returns the schema of the string "A..B", whose ends are values of `item`. */
+cJSON *schema_of_dots(const struct sim_key *item);
+
 #endif
