@@ -21,6 +21,7 @@
   bad.json:1:49: /nodes: 0 is not a whole number from 1 to 128
   $ refused compare --node none crash.json
   raftsim: --node none: no none.so in RAFTSIM_NODES or among the adapters installed with raftsim; to load a file, give a path with a '/', such as ./mine.so
+  'raftsim help nodes' lists the names.
   $ compare --node $nodes/abi.so crash.json
   raftsim: ../build/tests/abi.so: it was built for node interface 2, but this raftsim has 1
   [3]

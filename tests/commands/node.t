@@ -33,6 +33,7 @@ its process in the way that $STRANGE names.
   raftsim: --node ./none.so: No such file or directory
   $ refused run good.json --node none
   raftsim: --node none: no none.so in RAFTSIM_NODES or among the adapters installed with raftsim; to load a file, give a path with a '/', such as ./mine.so
+  'raftsim help nodes' lists the names.
 
 It is the very same run.
 

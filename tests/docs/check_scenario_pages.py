@@ -3,7 +3,7 @@
 
     check_scenario_pages.py RAFTSIM
 
-- Each key of the JSON Schema occurs in `raftsim help scenario` and in
+- Each key of the JSON Schema occurs in the man page raftsim-scenario(5) and in
   tools/manual/format.md: neither leaves out a table.
 - Each key of the schema has one description. Editors show the first they find, and look
   below "$ref" and "anyOf" before they look beside it.
@@ -77,8 +77,8 @@ def check_descriptions(schema: object, root: dict[str, Any], place: str = "") ->
 
 
 def keys_in(text: str) -> set[str]:
-    """Returns the keys that begin a line of help or a table's row, and those of JSON."""
-    found = re.findall(r"^(?:\| `(?:\w+\.)?| {4}| {6})([$\w]+)(?:`|  |$)", text, re.M)
+    """Returns the keys that are terms of a man page, begin a row, or are in JSON."""
+    found = re.findall(r"^(?:\| `(?:\w+\.)?|\\fB)([$\w]+)(?:`|\\fR)", text, re.M)
     return set(found) | set(re.findall(r'"([$\w]+)":', text))
 
 
@@ -87,12 +87,12 @@ def check_keys(raftsim: str) -> int:
     keys = keys_of(schema)
     page = keys_in(FORMAT.read_text(encoding="utf-8"))
     shown = subprocess.run(
-        [raftsim, "help", "scenario"], capture_output=True, text=True, check=True
+        [raftsim, "help", "--man", "scenario"], capture_output=True, text=True, check=True
     ).stdout
     bad = 0
     for place, known in (
         (str(FORMAT), page),
-        ("raftsim help scenario", keys_in(shown)),
+        ("the man page", keys_in(shown)),
     ):
         for key in sorted(keys - known):
             print(f"{place} lacks the key {key!r} of {SCHEMA}")
