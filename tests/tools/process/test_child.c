@@ -74,6 +74,37 @@ Test(child, ends_for_the_first_reason_to_kill_it)
     cr_expect_eq(waitpid(-1, NULL, WNOHANG), -1, "a child is left");
 }
 
+/* Starts a line of descendants, each in a group of its own. */
+static int start_descendants(struct child_work *self)
+{
+    (void)self;
+    for (int i = 0; i < 3 && fork() == 0; i++) {
+        setpgid(0, 0);
+    }
+    pid_t pid = getpid();
+    if (write(STDOUT_FILENO, &pid, sizeof pid) == (ssize_t)sizeof pid) {
+        pause();
+    }
+    return 0;
+}
+
+Test(child, is_reaped_with_its_descendants)
+{
+    struct child_work work = {start_descendants};
+    struct child child;
+    pid_t pids[4];
+    cr_assert(child_start(&child, &(struct child_options){.work = &work,
+                                                          .out = CHILD_PIPE,
+                                                          .own_group = true}));
+    for (size_t size = 0; size < sizeof pids && !child_wait(&child, 1000);) {
+        size += child_read(&child.out, (char *)pids + size, sizeof pids - size);
+    }
+    child_finish(&child, CHILD_STOPPED);
+    for (size_t i = 0; i < sizeof pids / sizeof *pids; i++) {
+        cr_expect_eq(kill(pids[i], 0), -1, "process %zu is left", i);
+    }
+}
+
 Test(child, looks_along_the_path_only_if_asked)
 {
     const char *argv[] = {"cat", NULL};

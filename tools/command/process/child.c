@@ -22,6 +22,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/core.h"
+#include "tools/command/process/tree.h"
 
 /* A process ends some microseconds after its pipes close. The sleeps between
  * two checks begin that short, and double. */
@@ -299,12 +300,67 @@ static void kill_all(const struct child *child)
     kill(child->pid, SIGKILL);
 }
 
+/* These are the descendants of a process, each after its parent. */
+struct family {
+    struct tree_visitor base;
+    pid_t *pids;
+    size_t count, capacity;
+};
+
+static void add_to_family(struct tree_visitor *base, pid_t process,
+                          pid_t thread)
+{
+    struct family *family = (struct family *)base;
+    if (thread == process) {
+        family->pids = sim_grow(family->pids, &family->capacity,
+                                family->count + 1, sizeof *family->pids);
+        family->pids[family->count++] = process;
+    }
+}
+
+/* Sets whether orphans among the descendants become children of this process.
+ * It does so only for a moment, because it has to wait for all that it gets. */
+static void adopt_orphans(bool adopts)
+{
+#ifdef __linux__
+    prctl(PR_SET_CHILD_SUBREAPER, (unsigned long)adopts);
+#else
+    (void)adopts;
+#endif
+}
+
+/* Kills a child with its descendants, and reaps those, so that their processor
+ * time counts as this process's. Each is adopted once its parent has ended. */
+static void kill_family(const struct child *child)
+{
+    struct family family = {.base = {add_to_family}};
+    siginfo_t info;
+    adopt_orphans(true);
+    kill(-child->pid, SIGSTOP); /* It starts nothing more. */
+    tree_visit(child->pid, &family.base);
+    kill_all(child);
+    while (family.count > 1 &&
+           waitid(P_PID, (id_t)child->pid, &info, WEXITED | WNOWAIT) != 0 &&
+           errno == EINTR) {
+    }
+    for (size_t i = 1; i < family.count; i++) {
+        pid_t pid = family.pids[i];
+        /* Only the id of an unreaped child cannot be another process's now. */
+        if (waitpid(pid, NULL, WNOHANG) == 0 && kill(pid, SIGKILL) == 0) {
+            while (waitpid(pid, NULL, 0) < 0 && errno == EINTR) {
+            }
+        }
+    }
+    adopt_orphans(false);
+    free(family.pids);
+}
+
 void child_kill(struct child *child, enum child_end_kind reason)
 {
     if (child->pid > 0 && !child->was_killed) {
         child->was_killed = true;
         child->end.kind = reason;
-        kill_all(child);
+        (child->own_group ? kill_family : kill_all)(child);
     }
 }
 

@@ -2,8 +2,8 @@
  * copy of this one that calls a function.
  *
  * A child is started, may be written to, read from and killed, and is reaped
- * once. There are no signal handlers, and only the given child is waited for.
- */
+ * once. There are no signal handlers, and only the given child and its
+ * descendants are waited for. */
 #ifndef TOOLS_CHILD_H
 #define TOOLS_CHILD_H
 
@@ -107,7 +107,8 @@ void child_close(int *pipe);
 /* Returns its processor time so far, or 0 if the system does not report it. */
 uint64_t child_cpu_us(const struct child *child);
 
-/* Kills it, if it is there, with its group. The first reason given becomes the
+/* Kills it, if it is there, with its group. If it has a group of its own, all
+ * its descendants are killed and reaped too. The first reason given becomes the
  * kind of its end. */
 void child_kill(struct child *child, enum child_end_kind reason);
 
