@@ -243,6 +243,31 @@ The control is a command; one that fails as well; one that does not exist.
   $ cmp 1.json 3.json; pick -o 'because the runs.*--runs' <said
   because the runs ran out (allow more with --runs
 
+## A program's processes serve all changes, also after some have crashed or hung (all)
+
+The template votes twice here, and `counted` notes each start of it. Two starts ask what it
+declares and whether it starts, five make the first run, and each worker needs five.
+
+  $ sed 's/ and self.vote in (0, sender)//' ../tools/nodes/template.py >twice.py
+  $ printf '%s\n' 'echo >>starts' 'exec python3 "$1"' >counted
+  $ scenario '"nodes": 5, "workload": {"clients": 0},
+  >   "faults": [{"at": "0s", "expire_timer": [1, 2]}, {"at": "1ms", "pause": 4, "for": "1ms"}]' >votes.json
+  $ shrunk() { # JOBS MOST_STARTS
+  >   : >starts; raftsim shrink votes.json --node 'sh counted twice.py' --runs 100 -j $1 -o min.json 2>said
+  >   [ "$(wc -l <starts)" -le $2 ] || wc -l <starts
+  > }
+  $ shrunk 1 12; mv min.json one.json; pick -o 'from .* action|in [0-9]+ runs' <said
+  from 23 steps to 8 and 1 action
+  in 58 runs
+  $ shrunk 2 17; cmp one.json min.json
+
+A single node cannot vote twice. The result is the same if it crashes, or if it hangs once.
+
+  $ sed -i 's/^import json/import os, time, json/; s/^        self.start, self.id = .*/&; start["nodes"] > 1 or os._exit(9)/' twice.py
+  $ shrunk 1 16; cmp one.json min.json
+  $ sed -i 's/os._exit(9)/os.path.exists("hung") or os.mkdir("hung") or time.sleep(1000)/' twice.py
+  $ shrunk 1 13; cmp one.json min.json; test -d hung
+
 ## It ends when it is told to, and keeps what it found
 
 On a slow machine, the time may end before the failure has been reproduced. Then it gets more.

@@ -93,7 +93,7 @@ void program_child_end(struct program_child *child)
     (void)child;
 }
 
-void program_child_end_resting(void)
+void program_end_resting(void)
 {
 }
 

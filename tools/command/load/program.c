@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "tools/command/load/program_internal.h"
 
@@ -14,6 +15,7 @@
 /* create() has no parameter that could lead to its type. */
 static struct program *latest;
 static bool shows_errors;
+static unsigned patience_s = PROGRAM_PATIENCE_S;
 
 /* --- a question ----------------------------------------------------------- */
 
@@ -53,7 +55,7 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->base.type = &latest->type;
     node->program = latest;
     node->options = *options;
-    node->child.patience_s = PROGRAM_PATIENCE_S;
+    node->child.patience_s = patience_s;
     node->speed = PROGRAM_SPEED;
     return &node->base;
 }
@@ -259,6 +261,11 @@ void program_show_errors(bool shows)
     shows_errors = shows;
 }
 
+void program_limit_patience(uint64_t seconds)
+{
+    patience_s = (unsigned)sim_lesser(seconds, PROGRAM_PATIENCE_S);
+}
+
 void program_set_watcher(struct program_watcher *watcher)
 {
     latest->watcher = latest->watches || latest->watches_ends ? watcher : NULL;
@@ -383,7 +390,7 @@ const struct sim_node_type *program_type(const char *word,
     program->type.name = program->name;
     program->type.program = &program->traits;
     name_it(program);
-    program_child_end_resting();
+    program_end_resting();
     bool good = program__ask_declaration(program);
     if (program__trial_bytes() > 0) {
         program->limits.max_command_bytes = program__trial_bytes();

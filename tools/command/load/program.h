@@ -77,6 +77,13 @@ uint32_t program_declarable(const struct sim_node_type *type);
  * by default, or when a run is only repeated to learn more about it. */
 void program_show_errors(bool shows);
 
+/* Gives each answer of later nodes at most this long. It never raises the usual
+ * limit. */
+void program_limit_patience(uint64_t seconds);
+
+/* Ends the processes that wait for another run. exit() does that, too. */
+void program_end_resting(void);
+
 /* Asks programs what their source does in some steps. Derive from it. */
 struct program_watcher {
     /* Returns whether the input that the node is about to get is watched. */

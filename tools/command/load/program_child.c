@@ -239,6 +239,7 @@ void program_child_crashed(struct program_child *child, const char *crash)
 void program_child_abandon(struct program_child *child)
 {
     program_child_end(child);
+    program_end_resting();
     fflush(NULL);
     _exit(EXIT_BAD_INPUT);
 }
@@ -353,7 +354,7 @@ static void own_resting(void)
         child_let_go(&resting.processes[resting.count - 1]);
     }
     if (resting.owner == 0) {
-        atexit(program_child_end_resting);
+        atexit(program_end_resting);
     }
     resting.owner = getpid();
 }
@@ -392,7 +393,7 @@ bool program_child_wake(struct program_child *child)
     return false;
 }
 
-void program_child_end_resting(void)
+void program_end_resting(void)
 {
     own_resting();
     while (resting.count > 0) {

@@ -63,7 +63,6 @@ void program_child_abandon(struct program_child *child);
  * returns false if none is kept. `child` still has to be ended. */
 void program_child_rest(struct program_child *child);
 bool program_child_wake(struct program_child *child);
-void program_child_end_resting(void);
 
 /* Kills the process, if there is one, and frees what `child` owns. */
 void program_child_end(struct program_child *child);

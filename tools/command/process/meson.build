@@ -1,6 +1,7 @@
 command_sources += files(
   'child.c',
   'core.c',
+  'crew.c',
   'jobs_option.c',
   'pool.c',
   'stopwatch.c',

@@ -19,6 +19,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/load/program.h"
 #include "tools/command/process/jobs_option.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
@@ -367,6 +368,9 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
                                      ? shrink->started_us + shrinking->limit_us
                                      : UINT64_MAX;
     progress_bar_start(&shrink->bar);
+    shrink->reports_progress =
+        shrinking->json && getenv(POOL_WORKER_VARIABLE) != NULL;
+    shrink->bar.wanted |= shrink->reports_progress;
     enum exit_code code = check_output(shrinking, path)
                               ? read_input(shrinking, path)
                               : EXIT_BAD_INPUT;
@@ -400,6 +404,7 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     runner_catch_interrupt();
     char *path = shipped_find(line->operands[0]);
     enum exit_code code = shrink_input(shrinking, path);
+    trials_end(&shrinking->shrink.trials);
     origin_print(shrinking->origin, stderr);
     free(path);
     cJSON_Delete(shrinking->shrink.best.scenario);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
@@ -32,6 +33,8 @@
 #define SEEDS_TO_TRUST 12u
 #define SEEDS_TO_BE_SURE 200u
 #define FEWEST_SEEDS 3u
+
+#define REPORT_INTERVAL_US UINT64_C(200000)
 
 /* --- sizes ---------------------------------------------------------------- */
 
@@ -115,6 +118,17 @@ bool shrink_is_over(const struct shrink *shrink)
            trials_are_over(&shrink->trials);
 }
 
+static void report_progress(uint64_t done, uint64_t all, const char *text)
+{
+    struct sim_json_writer json = {.text = NULL};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_number(&json, "done", done);
+    sim_json_put_number(&json, "all", all);
+    sim_json_put_text(&json, "text", text);
+    json_print_line(&json, stdout);
+    fflush(stdout);
+}
+
 static void show(struct shrink *shrink)
 {
     char text[128];
@@ -128,13 +142,16 @@ static void show(struct shrink *shrink)
              shrink->stage, shrink->best.run.steps, shrink->n_taken,
              shrink->n_tried, shrink->trials.n_runs);
     const struct trials *trials = &shrink->trials;
-    if (trials->max_runs > 0) {
-        progress_bar_draw(&shrink->bar,
-                          sim_lesser(trials->n_runs, trials->max_runs),
-                          trials->max_runs, text);
+    bool by_runs = trials->max_runs > 0;
+    uint64_t all =
+        by_runs ? trials->max_runs : trials->deadline_us - shrink->started_us;
+    uint64_t done =
+        by_runs ? sim_lesser(trials->n_runs, all) : now_us - shrink->started_us;
+    if (shrink->reports_progress) {
+        report_progress(done, all, text);
+        shrink->bar.next_us = now_us + REPORT_INTERVAL_US;
     } else {
-        progress_bar_draw(&shrink->bar, now_us - shrink->started_us,
-                          trials->deadline_us - shrink->started_us, text);
+        progress_bar_draw(&shrink->bar, done, all, text);
     }
 }
 

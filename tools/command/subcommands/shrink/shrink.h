@@ -78,6 +78,7 @@ struct shrink {
     uint64_t n_tried, n_taken; /* They count changes. */
     const char *stage;         /* The progress bar shows it. */
     struct progress_bar bar;
+    bool reports_progress; /* Lines of JSON take the place of the bar. */
     uint64_t started_us;
 };
 

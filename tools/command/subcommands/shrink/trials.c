@@ -14,7 +14,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/load/program.h"
-#include "tools/command/process/pool.h"
+#include "tools/command/process/crew.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/shrink/script.h"
 #include "tools/command/subcommands/shrink/tree.h"
@@ -83,16 +83,27 @@ void trials_run_child(const struct trials *trials, struct child *child,
     child_finish(child, CHILD_STOPPED);
 }
 
-/* Returns the trial's scenario, or NULL if it is not valid. */
-static struct sim_scenario *parse(struct trials *trials,
-                                  const struct trial *trial)
+/* Returns the trial's scenario as text, to be freed; NULL if it is not
+ * valid. */
+static char *text_of(struct trials *trials, const struct trial *trial)
 {
     char *text = json_print(trial->scenario);
     struct sim_scenario *scenario =
         sim_scenario_parse(text, strlen(text), &trial->seed, NULL);
     trials->spent += strlen(text) / BYTES_READ_IN_A_STEP;
-    free(text);
-    if (scenario != NULL && trial->wait_us > 0 &&
+    if (scenario == NULL) {
+        free(text);
+        return NULL;
+    }
+    sim_scenario_free(scenario);
+    return text;
+}
+
+static struct sim_scenario *parse(const char *text, const struct trial *trial)
+{
+    struct sim_scenario *scenario =
+        sim_scenario_parse(text, strlen(text), &trial->seed, NULL);
+    if (trial->wait_us > 0 &&
         scenario->expect.progress_within_us > trial->wait_us &&
         scenario->expect.progress_within_us != SIM_UNLIMITED) {
         scenario->expect.progress_within_us = trial->wait_us;
@@ -126,6 +137,7 @@ static int run_first(struct child_work *self)
     signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
+    program_end_resting();
     return 0;
 }
 
@@ -151,12 +163,13 @@ bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
 
 /* --- in the process of a trial -------------------------------------------- */
 
-/* A part has some seeds of a trial, in memory shared with their process. */
+/* A part has some seeds of a trial. Its worker cannot follow the pointers to
+ * the crew and to the scenario. */
 struct part {
-    struct child_work base;
-    const struct trials *trials;
-    const struct trial *trial;
-    struct sim_scenario *scenario;
+    struct crew_task base;
+    struct trials trials;
+    struct trial trial;
+    uint64_t first_seed;  /* It is run in place of the trial's. */
     uint32_t from, until; /* They are positions among the trial's seeds. */
     uint64_t budget;      /* This is the part's share. */
     uint64_t runs, spent; /* Runs count when they begin, costs at the end. */
@@ -171,14 +184,20 @@ struct times {
     size_t count, capacity;
 };
 
-static void limit_processor_time(uint64_t more_us)
+/* A program would inherit a limit on processor time, and use it up over many
+ * runs. So each of its answers has the limit instead. */
+static void limit_hang(const struct trials *trials)
 {
     struct rusage used;
     getrusage(RUSAGE_SELF, &used);
-    rlim_t until = (rlim_t)used.ru_utime.tv_sec + (rlim_t)used.ru_stime.tv_sec +
-                   (rlim_t)(more_us / 1000000) + 3; /* Each was rounded down. */
-    struct rlimit limit = {.rlim_cur = until, .rlim_max = RLIM_INFINITY};
-    if (more_us > 0) {
+    uint64_t more_s = trials->hang_us / 1000000 + 3; /* Each is rounded down. */
+    struct rlimit limit = {.rlim_cur = (rlim_t)used.ru_utime.tv_sec +
+                                       (rlim_t)used.ru_stime.tv_sec +
+                                       (rlim_t)more_s,
+                           .rlim_max = RLIM_INFINITY};
+    if (trials->hang_us > 0 && program_is_type(trials->node_type)) {
+        program_limit_patience(more_s);
+    } else if (trials->hang_us > 0) {
         setrlimit(RLIMIT_CPU, &limit);
     }
 }
@@ -196,7 +215,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     run->actions = end->faults + end->wishes + end->proposals;
     run->cost =
         end->bytes_sent / BYTES_SENT_IN_A_STEP +
-        (!program_is_type(part->trials->node_type)
+        (!program_is_type(part->trials.node_type)
              ? COST_OF_A_RUN + run->all_steps
              : COST_OF_PROGRAMS + run->all_steps * COST_OF_A_PROGRAM_STEP);
 }
@@ -235,20 +254,22 @@ static void find_stall(struct sim_simulation *simulation,
 
 /* Returns whether the run fails as wanted. A node may end the process in any
  * event; if that is looked for, `latest` is up to date before each. */
-static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
+static bool run_one(struct part *part, const struct sim_scenario *scenario,
+                    uint64_t seed)
 {
-    const struct trials *trials = part->trials;
+    const struct trials *trials = &part->trials;
+    uint64_t max_steps = part->trial.max_steps;
     const struct sim_options options = options_of(trials, seed, max_steps);
     struct trial_result *run = &part->latest;
     struct times times = {0};
     struct failure failure;
     part->runs++;
     *run = (struct trial_result){.seed = seed, .cost = COST_OF_A_RUN};
-    limit_processor_time(trials->hang_us);
-    struct sim_simulation *simulation =
-        sim_simulation_new(part->scenario, &options);
+    limit_hang(trials);
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     sim_simulation_skip_statistics(simulation);
-    while (sim_simulation_advance(simulation, 1) == SIM_VERDICT_RUNNING) {
+    while (!part->base.is_dropped &&
+           sim_simulation_advance(simulation, 1) == SIM_VERDICT_RUNNING) {
         struct sim_whereabouts now = sim_simulation_whereabouts(simulation);
         times.us =
             sim_grow(times.us, &times.capacity, now.step, sizeof *times.us);
@@ -282,7 +303,7 @@ static bool run_one(struct part *part, uint64_t seed, uint64_t max_steps)
 /* Takes in the latest run. Returns false if the part needs no more. */
 static bool take_run(struct part *part, bool fails)
 {
-    const struct trial *trial = part->trial;
+    const struct trial *trial = &part->trial;
     if (!fails || part->latest.steps > trial->most_steps) {
         part->found = part->found && trial->goal != TRIAL_EVERY;
         return trial->goal != TRIAL_EVERY;
@@ -295,83 +316,108 @@ static bool take_run(struct part *part, bool fails)
     return trial->goal != TRIAL_FIRST;
 }
 
-static int run_part(struct child_work *self)
+static void run_part(struct crew_task *self, const char *text, FILE *reply)
 {
     struct part *part = (struct part *)self;
-    const struct trial *trial = part->trial;
+    const struct trial *trial = &part->trial;
+    struct sim_scenario *scenario = parse(text, trial);
     bool more = true;
-    signal(SIGTERM, SIG_DFL);
+    (void)reply;
     for (uint32_t i = part->from;
-         more && i < part->until && part->spent < part->budget; i++) {
-        uint64_t seed = i == 0 ? trial->seed : trial->next_seed + i - 1;
-        more = take_run(part, run_one(part, seed, trial->max_steps));
+         more && i < part->until && part->spent < part->budget &&
+         !self->is_dropped;
+         i++) {
+        uint64_t seed = i == 0 ? part->first_seed : trial->next_seed + i - 1;
+        more = take_run(part, run_one(part, scenario, seed));
     }
-    return 0;
+    sim_scenario_free(scenario);
+}
+
+/* A run that is recorded replies with its script_log(). */
+struct recorded {
+    struct crew_task base;
+    struct trial trial;
+    struct sim_options options; /* A recording in it is older than the crew. */
+    uint64_t events, end_us;
+    bool dies;                      /* It dies in the event after those. */
+    char last_acts[LAST_ACTS_SIZE]; /* That event leaves these. */
+};
+
+static void run_recorded(struct crew_task *self, const char *text, FILE *reply)
+{
+    struct recorded *recorded = (struct recorded *)self;
+    struct sim_scenario *scenario = parse(text, &recorded->trial);
+    struct sim_options options = recorded->options;
+    struct sim_recording *own = NULL;
+    if (options.recording == NULL) {
+        options.recording = own = sim_recording_new();
+    } else {
+        sim_recording_follow(options.recording);
+    }
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
+    sim_simulation_advance(simulation, recorded->events);
+    recorded->end_us = sim_simulation_whereabouts(simulation).time_us;
+    cJSON *log = script_log(options.recording);
+    char *printed = json_print(log);
+    fputs(printed, reply);
+    fflush(reply);
+    if (recorded->dies) {
+        options.recording->acts = (struct sim_json_writer){
+            .text = recorded->last_acts, .capacity = LAST_ACTS_SIZE - 1};
+        sim_simulation_advance(simulation, 1);
+        return; /* Its worker is not kept. */
+    }
+    free(printed);
+    cJSON_Delete(log);
+    sim_simulation_free(simulation);
+    sim_recording_free(own);
+    sim_scenario_free(scenario);
 }
 
 /* --- in the process that waits -------------------------------------------- */
 
-/* Workers run the parts. Part i is job i of the pool. */
-struct part_workers {
-    struct pool_client client;
-    struct trials *trials;
-    struct pool *pool;
-    struct part *parts;
-    uint32_t n, n_ended;
-    bool is_decided;
-    const struct part *found; /* It is NULL until a part finds something. */
-};
-
-static void stop_all(const struct part_workers *workers)
+/* Workers are kept, and with them the processes of programs. A library may
+ * leave anything behind in its worker, and a death needs a new one anyway. */
+static struct crew *crew_of(struct trials *trials)
 {
-    for (uint32_t job = 0; job < workers->n; job++) {
-        pool_stop(workers->pool, job);
+    if (trials->crew == NULL) {
+        trials->crew = crew_new(&(struct crew_options){
+            .workers = trials->workers,
+            .keeps_workers = program_is_type(trials->node_type) &&
+                             trials->wanted.type != FAILURE_DIED,
+            .task_size =
+                sim_greater(sizeof(struct part), sizeof(struct recorded))});
     }
+    return trials->crew;
 }
 
-/* Takes the end of a part, in their order. Those after the one that decides do
- * not count, because how far they came depends on the number of workers. */
-static void take_end(struct pool_client *self, uint32_t job,
-                     const struct child_end *end)
+void trials_end(struct trials *trials)
 {
-    struct part_workers *workers = (struct part_workers *)self;
-    struct part *part = &workers->parts[job];
-    enum trial_goal goal = part->trial->goal;
-    struct failure death;
-    if (workers->is_decided || end->kind == CHILD_STOPPED ||
-        end->kind == CHILD_INTERRUPTED) {
-        return;
+    crew_free(trials->crew);
+    trials->crew = NULL;
+}
+
+/* Returns false if the trials have to stop before the task has ended. */
+static bool wait_for(struct trials *trials, const struct crew_task *task)
+{
+    while (!crew_wait(trials->crew, task) && !must_stop(trials)) {
     }
+    return task->has_ended;
+}
+
+static void take_end(struct trials *trials, struct part *part)
+{
+    const struct child_end *end = &part->base.end;
+    struct failure death;
     if (end->kind == CHILD_NOT_STARTED) {
-        workers->trials->error = end->code;
+        trials->error = end->code;
     } else if (!end->returned) {
         failure_of_death(&death, end);
-        take_run(part, failure_equal(&death, &workers->trials->wanted));
+        take_run(part, failure_equal(&death, &trials->wanted));
         part->spent += part->latest.cost;
     }
-    workers->trials->n_runs += part->runs;
-    workers->trials->spent += part->spent;
-    if (part->found && (workers->found == NULL ||
-                        (goal == TRIAL_LIGHTEST &&
-                         is_lighter(&part->result, &workers->found->result)))) {
-        workers->found = part;
-    }
-    if (goal == TRIAL_EVERY && !part->found) {
-        workers->found = NULL;
-    }
-    workers->is_decided = ++workers->n_ended == workers->n ||
-                          goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY);
-    if (workers->is_decided) {
-        stop_all(workers);
-    }
-}
-
-static void look_at_clock(struct pool_client *self)
-{
-    struct part_workers *workers = (struct part_workers *)self;
-    if (must_stop(workers->trials)) {
-        stop_all(workers);
-    }
+    trials->n_runs += part->runs;
+    trials->spent += part->spent;
 }
 
 static uint32_t count_parts(const struct trials *trials,
@@ -386,29 +432,48 @@ static uint32_t count_parts(const struct trials *trials,
     return (uint32_t)sim_greater(1, sim_lesser(n, MOST_PARTS));
 }
 
-/* Returns the part that reached the goal, or NULL. `parts` are shared
- * memory. */
+/* Returns a part with all seeds of the trial, whose scenario is `text`. */
+static struct part part_of(const struct trials *trials,
+                           const struct trial *trial, const char *text)
+{
+    return (struct part){
+        .base = {.run = run_part, .size = sizeof(struct part), .text = text},
+        .trials = *trials,
+        .trial = *trial,
+        .first_seed = trial->seed,
+        .budget = trial->budget,
+        .until = trial->n_seeds};
+}
+
+/* Returns the part that reached the goal, or NULL. Those after the one that
+ * decides do not count, because how far they came depends on the workers. */
 static const struct part *run_parts(struct trials *trials, struct part *parts,
                                     uint32_t n)
 {
-    uint32_t n_workers = pool_afford(trials->workers);
-    const struct pool_options options = {
-        .workers = n_workers > 0 ? n_workers : 1, .ordered = true};
-    const struct pool_limits limits = {.memory_bytes = WORKERS_MEMORY_BYTES};
-    struct part_workers workers = {
-        .client = {.end = take_end, .turn = look_at_clock},
-        .trials = trials,
-        .parts = parts,
-        .n = n};
-    workers.pool = pool_new(&options, &workers.client);
+    struct crew *crew = crew_of(trials);
+    const struct part *found = NULL;
     for (uint32_t i = 0; i < n; i++) {
-        parts[i].base.run = run_part;
-        parts[i].trials = trials;
-        pool_submit_work(workers.pool, &parts[i].base, &limits);
+        crew_add(crew, &parts[i].base);
     }
-    pool_run(workers.pool);
-    pool_free(workers.pool);
-    return workers.is_decided ? workers.found : NULL;
+    for (struct part *part = parts; part < parts + n; part++) {
+        enum trial_goal goal = part->trial.goal;
+        if (!wait_for(trials, &part->base)) {
+            found = NULL;
+            break;
+        }
+        take_end(trials, part);
+        if (part->found &&
+            (found == NULL || (goal == TRIAL_LIGHTEST &&
+                               is_lighter(&part->result, &found->result)))) {
+            found = part;
+        }
+        if (goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY)) {
+            found = part->found ? found : NULL;
+            break;
+        }
+    }
+    crew_drop(crew);
+    return found;
 }
 
 /* Does the same, and confirms the find. A node that misuses memory may fail
@@ -418,47 +483,40 @@ static const struct part *run_and_confirm(struct trials *trials,
                                           struct part *parts, uint32_t n)
 {
     const struct part *found = run_parts(trials, parts, n);
-    if (found == NULL || found->runs == 1 ||
-        found->trial->goal == TRIAL_EVERY ||
+    if (found == NULL || found->runs == 1 || found->trial.goal == TRIAL_EVERY ||
         program_is_type(trials->node_type)) {
         return found;
     }
-    struct trial again = *found->trial;
-    struct part *alone = child_share(sizeof *alone);
-    again.seed = found->result.seed;
-    *alone = (struct part){.trial = &again,
-                           .scenario = found->scenario,
-                           .budget = SIM_UNLIMITED,
-                           .until = 1};
-    bool fails = run_parts(trials, alone, 1) != NULL &&
-                 alone->result.steps == found->result.steps;
-    child_unshare(alone, sizeof *alone);
+    struct part alone = part_of(trials, &found->trial, found->base.text);
+    alone.budget = SIM_UNLIMITED;
+    alone.first_seed = found->result.seed;
+    alone.until = 1;
+    bool fails = run_parts(trials, &alone, 1) != NULL &&
+                 alone.result.steps == found->result.steps;
     return fails ? found : NULL;
 }
 
 bool trials_run(struct trials *trials, const struct trial *trial,
                 struct trial_result *result)
 {
-    struct sim_scenario *scenario =
-        trials_are_over(trials) ? NULL : parse(trials, trial);
-    if (scenario == NULL) {
+    char *text = trials_are_over(trials) ? NULL : text_of(trials, trial);
+    if (text == NULL) {
         return false;
     }
     uint32_t n = count_parts(trials, trial);
-    struct part *parts = child_share(n * sizeof *parts);
+    struct part *parts = sim_calloc(n, sizeof *parts);
     for (uint32_t i = 0; i < n; i++) {
-        parts[i] = (struct part){.trial = trial,
-                                 .scenario = scenario,
-                                 .budget = trial->budget / n,
-                                 .from = trial->n_seeds * i / n,
-                                 .until = trial->n_seeds * (i + 1) / n};
+        parts[i] = part_of(trials, trial, text);
+        parts[i].budget = trial->budget / n;
+        parts[i].from = trial->n_seeds * i / n;
+        parts[i].until = trial->n_seeds * (i + 1) / n;
     }
     const struct part *found = run_and_confirm(trials, parts, n);
     if (found != NULL) {
         *result = found->result;
     }
-    child_unshare(parts, n * sizeof *parts);
-    sim_scenario_free(scenario);
+    free(parts);
+    free(text);
     return found != NULL;
 }
 
@@ -469,77 +527,25 @@ const struct trial *trials_run_any(struct trials *trials,
     if (trials_are_over(trials)) {
         return NULL;
     }
-    struct part *parts = child_share(n * sizeof *parts);
+    struct part *parts = sim_calloc(n, sizeof *parts);
     const struct trial *first = NULL;
     uint32_t n_valid = 0;
     for (uint32_t i = 0; i < n; i++) {
-        parts[n_valid] = (struct part){.trial = &each[i],
-                                       .scenario = parse(trials, &each[i]),
-                                       .budget = each[i].budget,
-                                       .until = each[i].n_seeds};
-        n_valid += parts[n_valid].scenario != NULL ? 1 : 0;
+        char *text = text_of(trials, &each[i]);
+        parts[n_valid] = part_of(trials, &each[i], text);
+        n_valid += text != NULL ? 1 : 0;
     }
     const struct part *found = run_and_confirm(trials, parts, n_valid);
     if (found != NULL) {
         *result = found->result;
-        first = found->trial;
+        for (first = each; first->scenario != found->trial.scenario; first++) {
+        }
     }
     for (uint32_t i = 0; i < n_valid; i++) {
-        sim_scenario_free(parts[i].scenario);
+        free((char *)parts[i].base.text);
     }
-    child_unshare(parts, n * sizeof *parts);
+    free(parts);
     return first;
-}
-
-/* --- a run that is recorded ----------------------------------------------- */
-
-/* A recorded run is kept in memory that is shared with its process. */
-struct recorded {
-    struct child_work base;
-    const struct sim_scenario *scenario;
-    struct sim_options options;
-    uint64_t events, end_us;
-    FILE *log;
-    bool dies;                      /* It dies in the event after those. */
-    char last_acts[LAST_ACTS_SIZE]; /* That event leaves these. */
-};
-
-static int run_recorded(struct child_work *self)
-{
-    struct recorded *recorded = (struct recorded *)self;
-    signal(SIGINT, SIG_IGN); /* The parent ends this process. */
-    if (recorded->options.recording == NULL) {
-        recorded->options.recording = sim_recording_new();
-    } else {
-        sim_recording_follow(recorded->options.recording);
-    }
-    struct sim_simulation *simulation =
-        sim_simulation_new(recorded->scenario, &recorded->options);
-    sim_simulation_advance(simulation, recorded->events);
-    recorded->end_us = sim_simulation_whereabouts(simulation).time_us;
-    fputs(json_print(script_log(recorded->options.recording)), recorded->log);
-    fflush(recorded->log);
-    if (recorded->dies) {
-        recorded->options.recording->acts = (struct sim_json_writer){
-            .text = recorded->last_acts, .capacity = LAST_ACTS_SIZE - 1};
-        sim_simulation_advance(simulation, 1);
-    }
-    sim_simulation_free(simulation);
-    return 0;
-}
-
-static cJSON *read_log(FILE *log)
-{
-    long size = fseek(log, 0, SEEK_END) == 0 ? ftell(log) : -1;
-    if (size <= 0) {
-        return NULL;
-    }
-    char *text = sim_calloc((size_t)size, 1);
-    rewind(log);
-    cJSON *tree =
-        cJSON_ParseWithLength(text, fread(text, 1, (size_t)size, log));
-    free(text);
-    return tree;
 }
 
 /* Returns the log with the last acts. A node that dies at once has no log. */
@@ -555,31 +561,28 @@ static cJSON *with_last_acts(cJSON *log, const char *acts)
 cJSON *trials_record(struct trials *trials, const struct trial *trial,
                      struct sim_recording *recording, struct trial_result *run)
 {
-    struct sim_scenario *scenario = parse(trials, trial);
-    struct recorded *recorded = child_share(sizeof *recorded);
-    struct child child;
-    cJSON *log = NULL;
+    char *text = text_of(trials, trial);
+    if (text == NULL) {
+        return NULL;
+    }
+    struct recorded *recorded = sim_calloc(1, sizeof *recorded);
     bool dies = trials->wanted.type == FAILURE_DIED;
     *recorded = (struct recorded){
-        .base = {run_recorded},
-        .scenario = scenario,
+        .base = {.run = run_recorded, .size = sizeof *recorded, .text = text},
+        .trial = *trial,
         .options = options_of(trials, trial->seed, SIM_UNLIMITED),
         .events = dies ? run->events : UINT64_MAX,
-        .dies = dies,
-        .log = scenario != NULL ? tmpfile() : NULL};
+        .dies = dies};
     recorded->options.recording = recording;
-    if (recorded->log != NULL) {
-        trials_run_child(trials, &child,
-                         &(struct child_options){.work = &recorded->base,
-                                                 .err = CHILD_NOWHERE,
-                                                 .no_core = true});
-        log = read_log(recorded->log);
-        log = dies ? with_last_acts(log, recorded->last_acts) : log;
-        fclose(recorded->log);
-        run->end_us = recorded->end_us;
-        trials->spent += run->cost;
-    }
-    child_unshare(recorded, sizeof *recorded);
-    sim_scenario_free(scenario);
+    crew_add(crew_of(trials), &recorded->base);
+    wait_for(trials, &recorded->base);
+    crew_drop(trials->crew);
+    cJSON *log = cJSON_Parse(recorded->base.reply);
+    log = dies ? with_last_acts(log, recorded->last_acts) : log;
+    run->end_us = recorded->end_us;
+    trials->spent += run->cost;
+    free(recorded->base.reply);
+    free(recorded);
+    free(text);
     return log;
 }

@@ -3,7 +3,8 @@
  * A trial runs a scenario with one seed after the other, in processes of their
  * own, and looks for runs that fail in the same way: the same property, by the
  * same check (failure/failure.h). A node that crashes ends only that
- * process, which may be the failure that is looked for.
+ * process, which may be the failure that is looked for. The processes of a
+ * program that stays alive serve one trial after the other.
  *
  * What a trial finds and costs does not depend on the number of workers. */
 #ifndef TOOLS_TRIALS_H
@@ -13,6 +14,7 @@
 #include "tools/command/failure/failure.h"
 
 struct cJSON;
+struct crew;
 
 enum trial_goal {
     TRIAL_FIRST,    /* the first seed that fails */
@@ -64,6 +66,7 @@ struct trials {
     uint64_t hang_us;       /* processor time of a run that hangs; 0: unknown */
     uint64_t n_runs, spent; /* so far; the sum of their costs */
     int error;              /* errno: no process could be started; 0 */
+    struct crew *crew;      /* the workers; NULL before the first trial */
 };
 
 /* Runs the scenario, which was parsed with this seed, to see what is to be
@@ -99,5 +102,8 @@ bool trials_have_all_runs(const struct trials *trials);
 
 /* Returns whether the time or the runs are used up, or an interrupt came. */
 bool trials_are_over(const struct trials *trials);
+
+/* Ends the workers, and the processes of their nodes. */
+void trials_end(struct trials *trials);
 
 #endif

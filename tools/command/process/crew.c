@@ -1,0 +1,216 @@
+#undef NDEBUG
+#define _POSIX_C_SOURCE 200809L
+
+#include "tools/command/process/crew.h"
+
+#include <assert.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/numbers.h"
+#include "tools/command/process/pool.h"
+
+/* A worker's standard input is a socket. It carries each text and each reply,
+ * with a NUL at the end. */
+struct worker {
+    struct child_work base;
+    struct child child;
+    bool is_busy;
+    struct crew_task *task; /* It is NULL if that was dropped. */
+    struct crew_task *copy; /* It is shared with the process. */
+    struct sim_text reply;
+};
+
+struct crew {
+    struct crew_options options;
+    struct crew_task *waiting;
+    struct worker *workers;
+    struct pollfd *polled;
+};
+
+/* --- in a worker ---------------------------------------------------------- */
+
+static int serve(struct child_work *self)
+{
+    struct crew_task *task = ((struct worker *)self)->copy;
+    FILE *in = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "r");
+    FILE *out = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "w");
+    char *text = NULL;
+    size_t capacity = 0;
+    dup2(STDOUT_FILENO, STDIN_FILENO); /* A task reads /dev/null. */
+    signal(SIGTERM, SIG_DFL);
+    while (in != NULL && out != NULL &&
+           getdelim(&text, &capacity, '\0', in) > 0) {
+        task->run(task, text, out);
+        fputc('\0', out);
+        fflush(out);
+    }
+    _exit(EXIT_FAILURE); /* No task has returned. */
+}
+
+/* --- in the process that waits -------------------------------------------- */
+
+struct crew *crew_new(const struct crew_options *options)
+{
+    struct crew *crew = sim_calloc(1, sizeof *crew);
+    uint32_t n = (uint32_t)sim_greater(1, pool_afford(options->workers));
+    crew->options = *options;
+    crew->options.workers = n;
+    crew->workers = sim_calloc(n, sizeof *crew->workers);
+    crew->polled = sim_calloc(n, sizeof *crew->polled);
+    return crew;
+}
+
+void crew_add(struct crew *crew, struct crew_task *task)
+{
+    assert(task->size <= crew->options.task_size);
+    struct crew_task **last = &crew->waiting;
+    while (*last != NULL) {
+        last = &(*last)->next;
+    }
+    *last = task;
+}
+
+static void end_task(const struct crew *crew, struct worker *worker,
+                     bool returned)
+{
+    struct crew_task *task = worker->task;
+    if (worker->is_busy && !(returned && crew->options.keeps_workers)) {
+        child_finish(&worker->child, CHILD_STOPPED);
+    }
+    if (task != NULL) {
+        memcpy(task, worker->copy, task->size);
+        task->has_ended = true;
+        task->end = returned
+                        ? (struct child_end){.returned = true, .complaint = ""}
+                        : worker->child.end;
+        task->reply = worker->reply.bytes;
+    } else {
+        free(worker->reply.bytes);
+    }
+    worker->reply = (struct sim_text){0};
+    worker->task = NULL;
+    worker->is_busy = false;
+}
+
+static void begin_task(struct crew *crew, struct worker *worker)
+{
+    const struct child_options options = {.work = &worker->base,
+                                          .variable = POOL_WORKER_VARIABLE,
+                                          .in = CHILD_PIPE,
+                                          .out = CHILD_NOWHERE,
+                                          .err = CHILD_NOWHERE,
+                                          .own_group = true,
+                                          .no_core = true,
+                                          .memory_bytes = WORKERS_MEMORY_BYTES};
+    struct crew_task *task = worker->task = crew->waiting;
+    crew->waiting = task->next;
+    if (worker->copy == NULL) {
+        worker->base.run = serve;
+        worker->copy = child_share(crew->options.task_size);
+    }
+    memcpy(worker->copy, task, task->size);
+    worker->is_busy =
+        worker->child.pid > 0 || child_start(&worker->child, &options);
+    if (worker->is_busy) {
+        child_write(&worker->child, task->text, strlen(task->text) + 1, true);
+    } else {
+        end_task(crew, worker, false);
+    }
+}
+
+/* Reads what has arrived. Returns whether the reply is complete. */
+static bool read_reply(struct worker *worker)
+{
+    char bytes[4096];
+    struct pollfd said = {.fd = worker->child.in, .events = POLLIN};
+    size_t got;
+    while (poll(&said, 1, 0) > 0 &&
+           (got = child_read(&worker->child.in, bytes, sizeof bytes)) > 0) {
+        if (bytes[0] != '\0') {
+            sim_text_add(&worker->reply, "%.*s", (int)got, bytes);
+        }
+        if (bytes[got - 1] == '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void look_at(const struct crew *crew, struct worker *worker)
+{
+    bool has_died =
+        child_wait(&worker->child, worker->child.in < 0 ? CHILD_TURN_US : 0);
+    bool returned = read_reply(worker);
+    if (has_died) {
+        child_let_go(&worker->child);
+    }
+    if (returned || has_died) {
+        end_task(crew, worker, returned);
+    }
+}
+
+bool crew_wait(struct crew *crew, const struct crew_task *task)
+{
+    uint32_t n = crew->options.workers;
+    int patience_ms = (int)(CHILD_TURN_US / 1000u);
+    for (uint32_t i = 0; i < n && !task->has_ended; i++) {
+        struct worker *worker = &crew->workers[i];
+        if (!worker->is_busy && crew->waiting != NULL) {
+            begin_task(crew, worker);
+        }
+        crew->polled[i] = (struct pollfd){
+            .fd = worker->is_busy ? worker->child.in : -1, .events = POLLIN};
+        if (worker->is_busy && worker->child.in < 0) {
+            patience_ms = 0; /* look_at() waits for its end. */
+        }
+    }
+    if (!task->has_ended) {
+        poll(crew->polled, n, patience_ms);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (crew->workers[i].is_busy) {
+            look_at(crew, &crew->workers[i]);
+        }
+    }
+    return task->has_ended;
+}
+
+void crew_drop(struct crew *crew)
+{
+    crew->waiting = NULL;
+    for (uint32_t i = 0; i < crew->options.workers; i++) {
+        struct worker *worker = &crew->workers[i];
+        worker->task = NULL;
+        if (worker->is_busy && crew->options.keeps_workers) {
+            worker->copy->is_dropped = true;
+        } else if (worker->is_busy) {
+            end_task(crew, worker, false);
+        }
+    }
+}
+
+void crew_free(struct crew *crew)
+{
+    if (crew == NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < crew->options.workers; i++) {
+        struct worker *worker = &crew->workers[i];
+        if (worker->child.pid > 0) {
+            child_finish(&worker->child, CHILD_STOPPED);
+        }
+        if (worker->copy != NULL) {
+            child_unshare(worker->copy, crew->options.task_size);
+        }
+        free(worker->reply.bytes);
+    }
+    free(crew->workers);
+    free(crew->polled);
+    free(crew);
+}

@@ -1,0 +1,55 @@
+/* A crew does tasks in copies of this process, some at the same time.
+ *
+ * A worker may be kept from task to task, with whatever it has started. It is
+ * then older than its task, so a task has its input by value or in its text.
+ * A task that ends its worker does not affect any other: they get a new one.
+ *
+ * As in a pool (pool.h), workers have process groups of their own and limited
+ * memory. What they print is dropped. */
+#ifndef TOOLS_CREW_H
+#define TOOLS_CREW_H
+
+#include "tools/command/process/child.h"
+
+/* Derive from it to add input and results. The worker gets a copy, which
+ * replaces the task when that has ended, also if the worker has died. */
+struct crew_task {
+    /* The worker calls this with its own copy of the text. */
+    void (*run)(struct crew_task *self, const char *text, FILE *reply);
+    size_t size;      /* It is that of the derived struct. */
+    const char *text; /* It has to last until the task has ended. */
+
+    /* A running task should return soon once this is set. */
+    volatile bool is_dropped;
+
+    bool has_ended;
+    struct child_end end; /* Only `returned` is set if run() has returned. */
+    char *reply;          /* The caller frees it. It is NULL if it is empty. */
+    struct crew_task *next; /* The crew links its waiting tasks. */
+};
+
+struct crew_options {
+    uint32_t workers;   /* So many run at the same time, at most. */
+    bool keeps_workers; /* Without this, each task has a new process. */
+    size_t task_size;   /* No task is larger. */
+};
+
+struct crew;
+
+struct crew *crew_new(const struct crew_options *options);
+
+/* Adds a task, which has to last until it has ended or is dropped. Tasks begin
+ * in this order, and only within crew_wait(). */
+void crew_add(struct crew *crew, struct crew_task *task);
+
+/* Lets the crew work for up to CHILD_TURN_US. Returns whether the task has
+ * ended. */
+bool crew_wait(struct crew *crew, const struct crew_task *task);
+
+/* Forgets all tasks that have not ended, without waiting for a kept worker. */
+void crew_drop(struct crew *crew);
+
+/* Ends the workers with all that they have started. `crew` may be NULL. */
+void crew_free(struct crew *crew);
+
+#endif
