@@ -124,6 +124,14 @@ A command without its manual still has the tables.
   $ cp "$(command -v raftsim)" alone; ./alone help scenario | grep -c '^ *election_timeout\b' | sed 's/^[1-9].*/found/'
   found
 
+## A missing adapter comes with the command that adds it
+
+  $ mkdir bin; cp "$(command -v raftsim)" bin; scenario >x.json
+  $ [ ! -e "$(pkg-config --variable=nodedir raftsim 2>/dev/null)/etcd.so" ] || exit 80
+  $ refused bin/raftsim run x.json --node etcd | tail -n 2
+  To add it, run this in a checkout of raftsim:
+      tools/dependencies install etcd && tools/install /* (glob)
+
 ## It lists the shipped scenarios
 
 The two files that it leaves out are not scenarios.

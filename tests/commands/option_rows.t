@@ -195,6 +195,10 @@ A control that refuses its work ends `shrink` as soon as it has a failure to wor
 
 The released meanings stay.
 
+  $ raftsim check --json none.json good.json 2>/dev/null | members valid
+  "valid":false
+  "valid":true
+  [2]
   $ cp good.json 2; raftsim run -j 2 good.json | members verdict
   "verdict":"as_expected"
   "verdict":"as_expected"

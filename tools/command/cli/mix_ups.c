@@ -50,6 +50,7 @@ struct search {
     const struct help_page *const *pages;
     struct option_table table;
     size_t n_operands;
+    bool is_after_operand; /* whether one precedes the option in question */
     struct sim_text notes; /* the lines that follow the error */
 };
 
@@ -308,9 +309,12 @@ static char *flag_with_value(struct search *search,
                              const struct option_use *use, const char *next)
 {
     const char *value = use->value;
-    /* A lone operand gets the command's own error, and nothing else is run. */
-    if (value == NULL && next != NULL && search->n_operands > 1 &&
-        !is_input(next)) {
+    /* A lone operand gets the command's own error. A command that runs no Raft
+     * promises a line of JSON for each file of a list, even a missing one. */
+    bool may_be_value = search->is_after_operand ||
+                        (search->n_operands > 1 &&
+                         options_find(&search->table, "node") != NULL);
+    if (value == NULL && next != NULL && may_be_value && !is_input(next)) {
         value = next;
     }
     if (value == NULL ||
@@ -409,6 +413,23 @@ static char *setting_as_operand(struct search *search, const char *word)
                : NULL;
 }
 
+static char *check_option(struct search *search, const struct option_use *use,
+                          const char *next)
+{
+    char *error = slip(search, use);
+    if (error != NULL) {
+        return error;
+    }
+    if (use->row == NULL) {
+        return unknown_option(search, use, next);
+    }
+    if (!has_other_meaning(search, use->spelling.text)) {
+        return NULL;
+    }
+    return use->row->value == NULL ? flag_with_value(search, use, next)
+                                   : wrong_value(search, use);
+}
+
 bool mix_ups_explain(const struct help_page *command,
                      const struct help_page *const *pages, int argc,
                      char **argv)
@@ -424,23 +445,15 @@ bool mix_ups_explain(const struct help_page *command,
     }
     for (size_t i = 0; i < count && error == NULL; i++) {
         const struct option_use *use = &uses[i];
-        const char *next =
-            i + 1 < count && use[1].is_operand ? use[1].value : NULL;
         if (use->is_operand) {
+            search.is_after_operand = true;
             error = setting_as_operand(&search, use->value);
-        } else if ((error = slip(&search, use)) != NULL) {
-            break;
-        } else if (use->row == NULL) {
-            error = unknown_option(&search, use, next);
-            break;
-        } else if (use->row->type == NULL) {
-            break; /* Help is wanted. */
-        } else if (!has_other_meaning(&search, use->spelling.text)) {
             continue;
-        } else if (use->row->value == NULL) {
-            error = flag_with_value(&search, use, next);
-        } else {
-            error = wrong_value(&search, use);
+        }
+        bool has_next = i + 1 < count && use[1].is_operand;
+        error = check_option(&search, use, has_next ? use[1].value : NULL);
+        if (use->row == NULL || use->row->type == NULL) {
+            break; /* The parser stops at an unknown option, and at --help. */
         }
     }
     bool is_found = error != NULL;

@@ -140,6 +140,15 @@ static enum exit_code load(const char *path, const struct sim_node_type **type)
 #define ETCD_MISSING NOT_BUILT_YET
 #endif
 
+/* Returns why an adapter of raftsim is missing, or NULL for another word. */
+static const char *why_missing(const char *word)
+{
+    if (strcmp(word, "libraft") == 0) {
+        return LIBRAFT_MISSING;
+    }
+    return strcmp(word, "etcd") == 0 ? ETCD_MISSING : NULL;
+}
+
 /* Prints why this adapter of raftsim is missing, and the command that adds it.
  */
 static void explain_missing(const char *word, const char *reason)
@@ -174,10 +183,9 @@ static enum exit_code refuse_name(const char *word)
     struct arguments names = adapters_names();
     const char *nearest;
     uint64_t number;
-    if (strcmp(word, "libraft") == 0) {
-        explain_missing(word, LIBRAFT_MISSING);
-    } else if (strcmp(word, "etcd") == 0) {
-        explain_missing(word, ETCD_MISSING);
+    const char *missing = why_missing(word);
+    if (missing != NULL) {
+        explain_missing(word, missing);
     } else if (options_number(word, &number)) {
         fprintf(stderr,
                 "raftsim: --node %s: this option chooses which Raft runs; for "
