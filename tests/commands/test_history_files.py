@@ -201,6 +201,26 @@ class Damage(unittest.TestCase):
                         ("skipped", "unknown", "ignored_fields", "remarks")]
                 self.assertTrue(each["linearizable"] is not True or any(said), text)
 
+    def test_a_misspelt_field_is_named_with_the_one_that_was_meant(self):
+        read = '{"kind": "read", "value": null, "start": 2, "end": 3}'
+
+        def span(more):
+            return '{"kind": "write", "value": 7, "start": 0, ' + more + "}\n" + read
+
+        events = edn(("write", 1, 1), ("read", "nil", 1))
+        as_json = re.sub(r":(\w+)(?=,)", r'"\1"', events).replace("nil", "null")
+        as_json = re.sub(r":(\w+) ", r'"\1": ', as_json)
+        cases = [(span(f'"{name}": 1'), name, "end")
+                 for name in ("ends", "edn", "end_time", "endTime", "t_end")]
+        cases += [(events.replace("}", ", :kye 1}"), "kye", "key"),
+                  (as_json.replace("}", ', "keys": 1}'), "keys", "key"),
+                  (span('"end": 1, "end_time": 1'), None, None),
+                  (span('"endpoint": 1'), None, None)]
+        for (text, name, meant), found in zip(cases, check_all([c[0] for c in cases])):
+            remark = (f'The field "{name}" probably means "{meant}", but the verdict '
+                      "does not use it; rename it")
+            self.assertEqual(found["remarks"], [remark] if name else [], text)
+
 
 def edn(*steps):
     """Returns one client's operations from steps (f, value invoked, value of the ok)."""
@@ -403,6 +423,7 @@ class Files(unittest.TestCase):
                 (log + "jepsen.util - 1 :invoke :write a b\n", 3, "more than one value"),
                 (log + "jepsen.util - 1 :invoke", 3, "which operation"),
                 (log + "jepsen.core - Analyzing\n" + log, 4, "a file of its own"),
+                (trace.replace('"value"', '"valeu"', 1), 2, 'unknown here: "valeu"'),
                 (trace + trace, 7, "a file of its own"),
                 ("\x1f\x8b\x08\0\0\0", 1, "gunzip -c FILE")):
             with self.subTest(text):

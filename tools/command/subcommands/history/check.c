@@ -45,6 +45,7 @@ void verdict_check(struct verdict *verdict, const char *text, size_t size,
     struct operations *operations = &verdict->operations;
     verdict->is_read =
         formats_read(operations) && settle(operations, &options->initial);
+    fields_remark_misspelt(&operations->notes);
     if (!verdict->is_read || !has_results(operations)) {
         return;
     }

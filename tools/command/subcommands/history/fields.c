@@ -1,5 +1,11 @@
 #include "tools/command/subcommands/history/fields.h"
 
+#include <ctype.h>
+#include <string.h>
+
+#include "sim/base/json.h"
+#include "tools/command/subcommands/history/value.h"
+
 /* The formats that use a field. */
 enum { EVENTS = 1, LINES = 2, TRACE = 4 };
 
@@ -95,6 +101,36 @@ static bool next_ignored(enum format format, struct data_reader *inside,
     return false;
 }
 
+/* Returns whether the name begins or ends with the word, as "endTime" and
+ * "t_end" do with "end". */
+static bool has_word(const char *name, const char *word)
+{
+    size_t size = strlen(word);
+    size_t rest = strlen(name) > size ? strlen(name) - size : 0;
+    return size > 1 && rest > 0 &&
+           ((strncmp(name, word, size) == 0 &&
+             !islower((unsigned char)name[size])) ||
+            (strcmp(name + rest, word) == 0 &&
+             !isalpha((unsigned char)name[rest - 1])));
+}
+
+/* Returns the format's field that the name may stand for, or FIELD_COUNT. */
+static enum field guess(enum format format, const struct data_value *name)
+{
+    const struct sim_words given = sim_words("%.*s", DATA_SHOWN(*name));
+    enum field part = FIELD_COUNT;
+    for (enum field field = 0; field < FIELD_COUNT; field++) {
+        if (!is_used(format, field)) {
+            continue;
+        }
+        if (sim_json_nearest(given.text, &known[field].name, 1) != NULL) {
+            return field;
+        }
+        part = has_word(given.text, known[field].name) ? field : part;
+    }
+    return part;
+}
+
 void fields_note_ignored(struct operations *operations,
                          const struct fields *fields)
 {
@@ -107,7 +143,36 @@ void fields_note_ignored(struct operations *operations,
     struct data_value name;
     while (n_used < fields->n_all &&
            next_ignored(operations->format, &inside, &name)) {
-        notes_ignore(&operations->notes, &name);
+        struct ignored *note = notes_ignore(&operations->notes, &name);
+        if (note != NULL && !note->is_guessed) {
+            note->is_guessed = true;
+            note->like = (int)guess(operations->format, &name);
+        }
+        if (note != NULL && note->like != FIELD_COUNT &&
+            fields->of[note->like].begin == NULL) {
+            note->is_misspelt = true;
+        }
+    }
+}
+
+void fields_remark_misspelt(struct notes *notes)
+{
+    struct sim_text *text = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < notes->n_ignored; i++) {
+        const struct ignored *note = &notes->ignored[i];
+        if (note->is_misspelt) {
+            text = text != NULL ? text : notes_remark(notes);
+            sim_text_put(text, count++ == 0 ? "The field " : ", and ");
+            value_add_quoted(text, note->name.begin,
+                             (size_t)(note->name.end - note->name.begin));
+            sim_text_add(text, " probably means \"%s\"",
+                         known[note->like].name);
+        }
+    }
+    if (text != NULL) {
+        sim_text_add(text, ", but the verdict does not use %s; rename %s",
+                     count == 1 ? "it" : "them", count == 1 ? "it" : "them");
     }
 }
 
@@ -122,16 +187,19 @@ bool fields_need(struct operations *operations, const struct fields *fields,
     struct notes others = {0};
     struct data_reader inside = data_inside(&fields->map);
     struct data_value name;
-    while (operations->format != FORMAT_TRACE &&
-           next_ignored(operations->format, &inside, &name)) {
-        notes_ignore(&others, &name);
+    while (next_ignored(operations->format, &inside, &name)) {
+        /* A trace has many fields that are not about its history. */
+        if (operations->format != FORMAT_TRACE ||
+            guess(FORMAT_TRACE, &name) == field) {
+            notes_ignore(&others, &name);
+        }
     }
     struct sim_text *text = notes_remark(&others);
     sim_text_add(text, "%s needs %s%s%s", what, before, known[field].name,
                  after);
     for (size_t i = 0; i < others.n_ignored; i++) {
         sim_text_add(text, "%s%s%.*s%s", i == 0 ? "; unknown here: " : ", ",
-                     before, DATA_SHOWN(others.ignored[i]), after);
+                     before, DATA_SHOWN(others.ignored[i].name), after);
     }
     operations_refuse(operations, fields->map.begin, "%s", text->bytes);
     notes_free(&others);

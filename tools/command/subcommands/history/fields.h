@@ -46,6 +46,10 @@ struct data_reader fields_read(const struct data_value *map,
 void fields_note_ignored(struct operations *operations,
                          const struct fields *fields);
 
+/* Adds a remark if ignored fields stand where similar known ones are missing.
+ */
+void fields_remark_misspelt(struct notes *notes);
+
 /* Refuses the map unless it has the field, which `what` ("a read") needs. */
 bool fields_need(struct operations *operations, const struct fields *fields,
                  enum field field, const char *what);

@@ -27,21 +27,22 @@ void notes_skip(struct notes *notes, enum skip reason, const char *at)
     }
 }
 
-void notes_ignore(struct notes *notes, const struct data_value *name)
+struct ignored *notes_ignore(struct notes *notes, const struct data_value *name)
 {
     size_t size = (size_t)(name->end - name->begin);
     for (size_t i = 0; i < notes->n_ignored; i++) {
-        const struct data_value *known = &notes->ignored[i];
+        const struct data_value *known = &notes->ignored[i].name;
         if ((size_t)(known->end - known->begin) == size &&
             memcmp(known->begin, name->begin, size) == 0) {
-            return;
+            return &notes->ignored[i];
         }
     }
-    if (notes->n_ignored < NOTES_MOST_IGNORED) {
-        notes->ignored[notes->n_ignored++] = *name;
-    } else {
+    if (notes->n_ignored == NOTES_MOST_IGNORED) {
         notes->ignores_more = true;
+        return NULL;
     }
+    notes->ignored[notes->n_ignored].name = *name;
+    return &notes->ignored[notes->n_ignored++];
 }
 
 struct sim_text *notes_remark(struct notes *notes)

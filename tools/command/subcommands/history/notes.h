@@ -28,7 +28,12 @@ struct notes {
         size_t count;
         const char *first;
     } skipped[SKIP_COUNT];
-    struct data_value ignored[NOTES_MOST_IGNORED];
+    struct ignored {
+        struct data_value name;
+        bool is_guessed;
+        int like;         /* the field with a similar name, once guessed */
+        bool is_misspelt; /* a map with this name and without that field */
+    } ignored[NOTES_MOST_IGNORED];
     size_t n_ignored;
     bool ignores_more;
     struct sim_text
@@ -38,8 +43,10 @@ struct notes {
 
 void notes_skip(struct notes *notes, enum skip reason, const char *at);
 
-/* Notes that a field of this name is ignored. */
-void notes_ignore(struct notes *notes, const struct data_value *name);
+/* Notes that a field of this name is ignored. Returns its note, or NULL if
+ * there are too many. */
+struct ignored *notes_ignore(struct notes *notes,
+                             const struct data_value *name);
 
 /* Returns a new remark, which the caller writes. */
 struct sim_text *notes_remark(struct notes *notes);

@@ -209,7 +209,7 @@ static void add_notes(struct sim_text *text,
         }
     }
     for (size_t i = 0; i < notes->n_ignored; i++) {
-        const struct data_value *name = &notes->ignored[i];
+        const struct data_value *name = &notes->ignored[i].name;
         sim_text_put(text, i == 0 ? "  Ignored fields: " : ", ");
         value_add_quoted(text, name->begin, (size_t)(name->end - name->begin));
     }

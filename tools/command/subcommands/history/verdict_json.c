@@ -137,7 +137,7 @@ static void put_notes(struct sim_json_writer *json,
     sim_json_close_list(json);
     sim_json_open_list(json, "ignored_fields");
     for (size_t i = 0; i < notes->n_ignored; i++) {
-        const struct data_value *name = &notes->ignored[i];
+        const struct data_value *name = &notes->ignored[i].name;
         put_string(json, NULL, name->begin, (size_t)(name->end - name->begin));
     }
     sim_json_close_list(json);
