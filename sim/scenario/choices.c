@@ -171,7 +171,7 @@ void scenario__read_value(struct scenario_reader *reader,
     const struct sim_key_type *type = key->type;
     bool above = reader->choices;
     reader->choices = sim_key_is_open(key, above);
-    if (!scenario__has(reader, value, "one_of")) {
+    if (reader->format != NULL || !scenario__has(reader, value, "one_of")) {
         scenario__read(reader, value, key, out);
     } else if (sim_key_draws(key, above)) {
         read_one_of(reader, value, key, out);

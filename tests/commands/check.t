@@ -47,10 +47,46 @@
   $ scenario '"network": {"delay": "1  ms"}' | refused raftsim check - | pick -o 'is not a duration'
   is not a duration
 
-## The native kit's file is not taken for a scenario
+## A server's file gets the messages of a scenario
 
-  $ echo '{"command": "./server", "addresses": []}' | refused raftsim check -
-  standard input:1:1: this is a server's file for the native kit, not a scenario; use 'raftsim test --node FILE'
+  $ cat >server.json <<'END'
+  > {
+  >   "comand": "./server {node}",
+  >   "election_timeout_ms": [300, 150],
+  >   "adresses": ["127.0.0.1:{7000+node}"],
+  >   "port": "6379",
+  >   "environment": {"LEVEL": 3},
+  >   "client": {"protocol": "htpp", "write": {"requets": "PUT /{key}"}}
+  > }
+  > END
+  $ refused raftsim check server.json
+  server.json:2:3: /comand: unknown key "comand"; did you mean "command"?
+  server.json:3:26: /election_timeout_ms: the minimum must come first, but it is larger than the maximum
+  server.json:4:3: /adresses: unknown key "adresses"; did you mean "addresses"?
+  server.json:5:3: /port: unknown key "port"; it belongs in "client", as in "client": {"protocol": ..., "port": "6379"}
+  server.json:6:28: /environment/LEVEL: 3 is not a string; write text in quotation marks
+  server.json:7:26: /client/protocol: "htpp" is not known; did you mean "http"? (it can be "redis", "http", "lines", "raw" or "glue")
+  server.json:7:44: /client/write/requets: unknown key "requets"; did you mean "request"?
+  $ raftsim check server.json --json | members valid line | xargs
+  valid:false line:2 line:3 line:4 line:5 line:6 line:7 line:7
+  [2]
+
+What releases took beyond JSON is still taken, and lines are still counted.
+
+  $ printf '{"comment": "gr\374n\n\t", "command": "./server", "election_timeout_ms": [0150, 300.],
+  >   "addresses": ["a:1"], "nodes": [3, 5.5], "state": true}' >good.json
+  $ raftsim check good.json
+  good.json: ok
+  $ sed 's/true/1/' good.json | refused raftsim check -
+  standard input:3:53: /state: 1 is not true or false; write one of them, without quotation marks
+  $ sed 's/"command": "..server",//' good.json | refused raftsim check - | pick -o 'the key .* is missing'
+  the key "command" is missing
+  $ refused raftsim run good.json | pick -o 'this is .*'
+  this is a server's file for the native kit, not a scenario; use 'raftsim test --node FILE'
+
+The shipped files are valid.
+
+  $ raftsim check ../tools/nodes/servers ../tests/nodes/native/*.json >/dev/null
 
 ## A want of memory is not a mistake in the file
 
@@ -69,3 +105,48 @@
   $ find -L ../scenarios -name '*.json' ! -path '*/schema/*' ! -path '*/recipes/paper/*' >all
   $ [ "$(wc -l <all)" -gt 100 ]
   $ xargs grep -zLE '"description":\s*"[^"]' <all
+
+## Without a description, a scenario has the name of its file
+
+  $ mkdir d; echo '{"duration": "1s"}' >'d/a "b".json'; echo '{"description": "", "duration": "1s"}' >d/c.json
+  $ raftsim run d --json | pick -o '"description":"[^,]*'
+  "description":"a \"b\".json"
+  "description":"c.json"
+  $ raftsim run - --json <d/c.json | members description
+  "description":"standard input"
+
+A saved failure keeps it.
+
+  $ raftsim sweep d/c.json --seeds 1..1 --set expect.commits_at_least=100000 --failures kept >/dev/null 2>&1
+  [1]
+  $ raftsim explain kept/c-1.json | sed -n 2p
+    c.json
+  [1]
+
+## The short forms of a range give the run of the long one
+
+  $ ranges() { # DISTRIBUTION RANGE [OPTION...]
+  >   scenario "\"network\": {\"delay\": $1}, \"raft\": {\"election_timeout\": $2},
+  >     \"faults\": [{\"at\": $1, \"pause\": 1, \"for\": $1}]" | raftsim run - --json "${@:3}" | members hash
+  > }
+  $ compare() {
+  >   { ranges '{"uniform": ["1ms", "20ms"]}' '["200ms", "300ms"]' "$@"
+  >     ranges '["1ms", "20ms"]' '"200ms..300ms"' "$@"
+  >     ranges '"1ms..20ms"' '"200ms .. 300ms"' "$@"
+  >   } | uniq -c | awk '{print $1}'
+  > }
+  $ compare
+  3
+  $ compare --election-timeout 1s
+  3
+  $ compare --set raft.election_timeout.1=400ms --set network.delay.uniform.0=5ms
+  3
+  $ for value in 2ms..9ms '[2ms,9ms]' '"2ms..9ms"' '{uniform:2ms..9ms}'; do
+  >   scenario | raftsim run - --json --election-timeout 1s --set "disk.fsync=$value" | members hash
+  > done | uniq -c | awk '{print $1}'
+  4
+
+What is drawn from a range is reported.
+
+  $ scenario '"faults": [{"at": "1ms..20ms", "pause": 1}]' | raftsim run - | pick -o 'faults.0.at=[0-9.]+ms'
+  faults.0.at=13.606ms

@@ -97,11 +97,11 @@ The Python kit and the native glue pass on changes of the members and transfers.
 
   $ mistake() { native "$1"; raftsim run all.json --node mine.json 2>&1 | unwrap | pick -o '/features.*'; }
   $ mistake 's/"transfer"/"transfers"/'
-  /features: there is no "transfers". There are: members, transfer, learners, joint, members_at_commit.
+  /features/1: "transfers" is not known; did you mean "transfer"? (it can be "members", "transfer", "learners", "joint" or "members_at_commit")
   [2]
   $ mistake 's/"members", /"joint", /'
-  /features: "joint" needs "members" too
+  /features/0: "joint" needs "members" too
   [2]
   $ mistake 's/"state": true/"client": {"protocol": "redis"}/'
-  /features needs "state". Without it, give "admin".
+  /features: this needs "state"; without it, give "admin"
   [2]

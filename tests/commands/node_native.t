@@ -311,27 +311,28 @@ It is a violation if the log stays like that.
   mine.json:4:3: found '"', where JSON expects ',' or '}'
   $ wrong '1c[1]
   > 2,$d'
-  the file is not an object of JSON
+  mine.json:1:1: a list is not an object; write {...} with the keys in 'raftsim help native'
   $ wrong '/"command"/d'
-  /command is missing. Write how a node starts, such as "./server --id {node}".
+  mine.json:1:1: the key "command" is missing; write how a node starts, such as "./server --id {node}"
   $ wrong '/"election/d'
-  /election_timeout_ms is missing. Write the shortest and the longest that the server uses, such as [150, 300].
+  mine.json:1:1: the key "election_timeout_ms" is missing; write the shortest and the longest that the server uses, such as [150, 300]
   $ wrong '/"addresses"/d'
-  /addresses is missing. Write where a node listens, such as ["127.0.0.1:{7000+node}"].
+  mine.json:1:1: the key "addresses" is missing; write where a node listens, such as ["127.0.0.1:{7000+node}"]
   $ wrong 's/"body"/"data"/'
-  /client/write/data: there is no such key. Here there are: request, headers, body, ok, missing, refused, encoding.
+  mine.json:8:45: /client/write/data: unknown key "data"; possible here: "request", "headers", "body", "ok", "missing", "refused" or "encoding"
   $ wrong 's/150, 300/300, 150/'
-  /election_timeout_ms: write [least, most], with whole numbers from 1 on
+  mine.json:3:26: /election_timeout_ms: the minimum must come first, but it is larger than the maximum
   $ wrong 's/150, 300/0.15, 0.3/'
-  /election_timeout_ms: write [least, most], with whole numbers from 1 on
+  mine.json:3:27: /election_timeout_ms/0: 0.15 is not a whole number from 1 to 150000
+  mine.json:3:33: /election_timeout_ms/1: 0.3 is not a whole number from 1 to 150000
   $ wrong 's/"{8000+node}"/8000/'
-  /client/port: write a string, in quotes
+  mine.json:7:13: /client/port: 8000 is not a string; write text in quotation marks
   $ wrong 's/{8000+node}/http/' short.json
   /client/port: http is not a port
   $ wrong 's/"http"/"grpc"/'
-  /client/protocol: write "redis", "http", "lines", "raw" or "glue"
+  mine.json:6:17: /client/protocol: "grpc" is not known; write "redis", "http", "lines", "raw" or "glue"
   $ wrong 's/"{value}"/"1"/'
-  /client/write: the request lacks {value}
+  mine.json:8:14: /client/write: the request lacks {value}
   $ wrong 's/{nodes}/{count}/'
   there is no placeholder {count} here. There are sums such as {node}, {nodes} and {7000+node}, {all(,)TEXT}, {peers(,)TEXT}, and in a request {key}, {value} and {id}. To keep the braces, write {literal:count}.
   $ wrong 's/{nodes}/{peers(,){node}/'
@@ -347,11 +348,11 @@ It is a violation if the log stays like that.
   $ wrong 's/{7000+node}/7000/'
   /addresses: the nodes 1 and 2 both have 127.0.0.1:7000. Put {node} into the host or the port.
   $ wrong '1a"command": "./server",'
-  /command: this key is given twice
+  mine.json:3:3: /command: the key "command" appears twice
   $ settings with_state -e 's/true/false/'; error
-  nothing could be checked. Give "state": true, a "client", or both.
+  mine.json:1:1: nothing could be checked; give "state": true, a "client", or both
   $ cp idle.json mine.json; error
-  this is a scenario. Give it without --node.
+  mine.json:1:1: this is a scenario, not a server's file; give it without --node
 
 ## Settings that do not fit the server are not blamed on its Raft (all)
 
@@ -365,7 +366,7 @@ It is a violation if the log stays like that.
   $ settings black_box -e 's/{8000+node}/{9000+node}/'; error short.json | pick -o 'Connection refused'
   Connection refused
   $ settings with_state -e '1a"form": {"others": {"ask_first": {"request": "POST /join"}}},'; error
-  /form/others: a request needs the protocol of a "client"
+  mine.json:2:20: /form/others: a request needs the protocol of a "client"
   $ wrong 's/ {nodes}//'
   usage: server NODE NODES [DEFECT]
   the program ended with exit code 2: usage: server NODE NODES [DEFECT]

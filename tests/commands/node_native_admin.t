@@ -121,13 +121,13 @@ The server refuses a number of two digits.
   $ for admin in '"add": {"request": "a"}' '"snapshot": {}' '"snapshot": {"request": "a", "find": {"request": "b"}}'; do
   >   settings "$admin"; refused run
   > done
-  raftsim: --node 'mine.json': /admin: changes of the members need both "add" and "remove"
-  raftsim: --node 'mine.json': /admin/snapshot: this protocol needs "request"
-  raftsim: --node 'mine.json': /admin/snapshot/find: give the "request", and in "ok" a pattern with {found}
+  mine.json:2:56: /admin: changes of the members need both "add" and "remove"
+  mine.json:2:69: /admin/snapshot: the key "request" is missing
+  mine.json:2:94: /admin/snapshot/find: give the "request", and in "ok" a pattern with {found}
   $ settings "$snapshot"; sed -i 's/"leader": {[^}]*}"},//' mine.json; refused run
-  raftsim: --node 'mine.json': /admin needs "leader", so that raftsim knows which node to ask
+  mine.json:2:2: /admin: this needs "leader", so that raftsim knows which node to ask
   $ settings "$snapshot"; sed -i '1a"state": true,' mine.json; refused run
-  raftsim: --node 'mine.json': /admin works only without "state". Leave one of them out, or keep a file for each.
+  mine.json:3:47: /admin: this works only without "state"; leave one of them out, or keep a file for each
 
 ## A test has the topics of the requests, and says what it has seen of them (all)
 

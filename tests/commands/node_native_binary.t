@@ -67,9 +67,10 @@ With `until`, a reply has several frames. A frame that is cut short is no reply.
   $ raw '@0ok' '@0@v' '@0none' '"until": ["*ok", "*x", "*none"]' ' ok'; works
   works
   $ raw '' '' '' '"frame": {"length": "be24"}'; error
-  /client/frame/length: write "u8", "be16", "be32", "be64", "le16", "le32" or "le64"
+  mine.json:3:52: /client/frame/length: "be24" is not known; did you mean "be64"? (it can be "u8", "be16", "be32", "be64", "le16", "le32" or "le64")
   $ sed -i 's/"raw"/"lines"/' mine.json; error
-  /client/frame: this needs the protocol "raw"
+  mine.json:3:34: /client/frame: this needs the protocol "raw"
+  mine.json:3:54: /client/frame/length: "be24" is not known; did you mean "be64"? (it can be "u8", "be16", "be32", "be64", "le16", "le32" or "le64")
 
 ## Glue takes the writes and reads, with and without the state (all)
 

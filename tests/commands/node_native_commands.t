@@ -12,7 +12,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   $ run() { raftsim run "$1" --node mine.json "${@:2}" 2>&1; }
   $ verdict() { run "$@" | unnamed | pick '^(FAILED|AS EXPECTED|[0-9]+ of [0-9]+ runs)'; }
   $ length() { RAFTSIM_PRINTS=1 run calm.json "$@" | unnamed | pick '^node 1: length|^AS EXPECTED|^FAILED'; }
-  $ error() { refused "$@" | sed -n "s/^raftsim: --node '[^']*': //p"; }
+  $ error() { refused "$@" | sed -n "s/^raftsim: --node '[^']*': //p; s/^mine.json:[0-9:]* //p"; }
   $ floor() { # SETTINGS DEFECT [MORE]
   >   sed '1a"environment": {"DEFECT": "'"$2"'"},'"$3" ../build/tests/nodes/native/$1.json >mine.json
   >   raftsim test --node mine.json -j 1 --runs 1 --no-shrink -qv 2>&1
@@ -46,7 +46,7 @@ Commands of any length under the native kit, and a log in a mapped file. Most ca
   node 1: length 14
   AS EXPECTED
   $ settings '' '"max_command_length": 13'; error run calm.json
-  /max_command_length: the least is 14
+  /max_command_length: 13 is not a whole number from 14 to 9007199254740991
 
 ## A Raft that cuts commands is told the length
 

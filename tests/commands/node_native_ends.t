@@ -52,7 +52,7 @@ Glue is not asked after the exit.
   $ settings './ends' '"restart_on_exit": [2],'; refused run | pick 'exit code'
   raftsim: --node 'mine.json': the program ended with exit code 2
   $ settings './ends once' '"restart_on_exit": [256],'; refused run
-  raftsim: --node 'mine.json': /restart_on_exit: write a list of exit codes, from 0 to 255
+  mine.json:1:123: /restart_on_exit/0: 256 is not a whole number from 0 to 255
 
 ## The earlier name of a bare abort still allows it, and still finds it in a saved failure
 

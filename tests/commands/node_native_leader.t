@@ -59,10 +59,10 @@ A black box of the native kit says when it leads: in a line that it prints, or i
   $ for leader in '' "$line, $status" '"status": {"request": "GET /status"}' '"line": "{term} {term}"'; do
   >   settings "$leader"; refused run calm.json
   > done
-  raftsim: --node 'mine.json': /leader: give either "line" or "status"
-  raftsim: --node 'mine.json': /leader: give either "line" or "status"
-  raftsim: --node 'mine.json': /leader/status: give the "request", and in "ok" a pattern that matches only the reply of a leader
-  raftsim: --node 'mine.json': /leader: a pattern can have {term} only once
+  mine.json:2:11: /leader: give either "line" or "status"
+  mine.json:2:11: /leader: give either "line" or "status"
+  mine.json:2:22: /leader/status: give the "request", and in "ok" a pattern that matches only the reply of a leader
+  mine.json:2:20: /leader/line: a pattern can have {term} only once
 
 ## A claim does not count before it can be durable, or if two threads have printed it
 

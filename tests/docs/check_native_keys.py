@@ -3,8 +3,7 @@
 
     check_native_keys.py RAFTSIM
 
-It reads the kit's source, because the kit is not built on every machine. The working
-folder is the top of the tree.
+It reads the tables in their source. The working folder is the top of the tree.
 """
 
 import re
@@ -13,7 +12,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-SOURCE = Path("tools/nodes/native/settings.c")
+SOURCE = Path("sim/scenario/server_file.c")
 
 # The tables of the page, by those of the source. The keys of any other object stand in
 # the table above it, as in "client.port".
@@ -24,8 +23,8 @@ TABLES = {"top_keys": "keys", "request_keys": "request", "order_keys": "request"
 def read_by_kit(table: str) -> Iterator[str]:
     """Yields the keys of a table of the source."""
     rows = SOURCE.read_text("utf-8").partition(f" {table}[] = {{")[2].partition("};")[0]
-    for key, inner in re.findall(r'\{"(\w+)",\s*\w+,\s*(\w+)\}', rows):
-        if inner == "NULL" or inner in TABLES:
+    for key, inner in re.findall(r'\{"(\w+)",\s*(?:OBJECT\((\w+)\))?', rows):
+        if not inner or inner in TABLES:
             yield key
         else:
             yield from (f"{key}.{below}" for below in read_by_kit(inner))
@@ -43,7 +42,7 @@ def main() -> int:
     for on_page in sorted(set(TABLES.values())):
         read = {key for in_source in TABLES if TABLES[in_source] == on_page
                 for key in read_by_kit(in_source)}
-        known = described(sys.argv[1], on_page)
+        known = described(sys.argv[1], on_page) - {"comment"}  # Any object takes it.
         where = f"the table '{on_page}' of help_native.c"
         faults += [f"{where} lacks '{key}'" for key in sorted(read - known)]
         faults += [f"{where} has '{key}', but {SOURCE} does not"

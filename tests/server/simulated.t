@@ -35,8 +35,8 @@ box. Its cluster forms by joining, and an entry of its log may hold several comm
 
 ## Only the protocol of Redis has pipelines
 
-  $ sed -i 's/"redis"/"http"/' box.json; refused run crashes box.json
-  raftsim: --node 'box.json': /client/pipelines: this needs the protocol "redis"
+  $ sed -i 's/"redis"/"http"/' box.json; refused run crashes box.json | pick -o '/client/pipelines.*'
+  /client/pipelines: this needs the protocol "redis"
 
 ## It passes the floor with its state (long)
 

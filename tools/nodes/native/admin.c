@@ -9,7 +9,6 @@
 #include "tools/nodes/native/captures.h"
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/leader.h"
-#include "tools/nodes/native/protocols.h"
 #include "tools/nodes/native/threads.h"
 
 #define FOUND "{found}"
@@ -30,52 +29,6 @@ static struct {
 static const cJSON *member(const char *key)
 {
     return settings_member(settings_member(settings.top, "admin"), key);
-}
-
-/* --- the settings --------------------------------------------------------- */
-
-static void check_request(const cJSON *request)
-{
-    const cJSON *find = settings_member(request, "find");
-    bool needs_ok =
-        protocol_named(settings_text(settings.client, "protocol", ""))
-            ->write_ok == NULL;
-    if (settings_member(request, "request") == NULL ||
-        (needs_ok && settings_member(request, "ok") == NULL)) {
-        kit_fail("/admin/%s: this protocol needs \"request\"%s",
-                 request->string, needs_ok ? " and \"ok\"" : "");
-    }
-    if (find != NULL &&
-        (settings_member(find, "request") == NULL ||
-         strstr(settings_text(find, "ok", ""), FOUND) == NULL)) {
-        kit_fail("/admin/%s/find: give the \"request\", and in \"ok\" a "
-                 "pattern with " FOUND,
-                 request->string);
-    }
-}
-
-void admin_check(void)
-{
-    const cJSON *item;
-    cJSON_ArrayForEach(item, settings_member(settings.top, "admin"))
-    {
-        if (settings.shows_state) {
-            kit_fail("/admin works only without \"state\". Leave one of them "
-                     "out, or keep a file for each.");
-        }
-        if (settings_member(settings.top, "leader") == NULL) {
-            kit_fail("/admin needs \"leader\", so that raftsim knows which "
-                     "node to ask");
-        }
-        if (cJSON_IsObject(item) != 0) {
-            check_request(item);
-        }
-    }
-    if ((member("add") == NULL) != (member("remove") == NULL) ||
-        (member("join") != NULL && member("add") == NULL)) {
-        kit_fail("/admin: changes of the members need both \"add\" and "
-                 "\"remove\"");
-    }
 }
 
 const char *admin_features(void)

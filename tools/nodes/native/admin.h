@@ -7,9 +7,6 @@
 
 #include "sim/base/json_write.h"
 
-/* Fails if the settings of these requests cannot work. */
-void admin_check(void);
-
 /* Returns the words for "features" in the declaration, separated by spaces. */
 const char *admin_features(void);
 

@@ -90,17 +90,6 @@ static size_t count_of(const cJSON *frame, const char *key)
     return item != NULL ? (size_t)item->valueint : 0;
 }
 
-void binary_check_frame(const cJSON *frame)
-{
-    if (strcmp(settings_text(settings.client, "protocol", ""), "raw") != 0) {
-        kit_fail("/client/frame: this needs the protocol \"raw\"");
-    }
-    if (form_of(frame) == NULL) {
-        kit_fail("/client/frame/length: write \"u8\", \"be16\", \"be32\", "
-                 "\"be64\", \"le16\", \"le32\" or \"le64\"");
-    }
-}
-
 size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
                          struct sim_text *text)
 {

@@ -12,9 +12,6 @@ bool binary_has_placeholder(const char *name, size_t size);
 void binary_add(const char *name, size_t size, const char *text,
                 struct sim_text *result);
 
-/* Fails if the settings of the frame cannot work. */
-void binary_check_frame(const cJSON *frame);
-
 /* If the bytes begin with a whole frame, adds it to `text` and returns its
  * size. Otherwise returns 0. The text has no length, and has "%XX" for '%' and
  * for each byte that is not printable. */

@@ -13,9 +13,6 @@
 #include "sim/node.h"
 #include "tools/nodes/native/settings.h"
 
-/* Fails if the settings of the client cannot work. */
-void clients_check(void);
-
 /* Returns the calls that the settings have, with spaces between them. */
 const char *clients_calls(void);
 

@@ -47,24 +47,6 @@ static const char *pattern(void)
                                   : settings_text(member("status"), "ok", NULL);
 }
 
-void leader_check(void)
-{
-    const cJSON *status = member("status");
-    const char *term = pattern() != NULL ? strstr(pattern(), TERM) : NULL;
-    if (settings_member(settings.top, "leader") != NULL &&
-        (member("line") != NULL) == (status != NULL)) {
-        kit_fail("/leader: give either \"line\" or \"status\"");
-    }
-    if (status != NULL && (settings_member(status, "request") == NULL ||
-                           settings_member(status, "ok") == NULL)) {
-        kit_fail("/leader/status: give the \"request\", and in \"ok\" a "
-                 "pattern that matches only the reply of a leader");
-    }
-    if (term != NULL && strstr(term + 1, TERM) != NULL) {
-        kit_fail("/leader: a pattern can have " TERM " only once");
-    }
-}
-
 const char *leader_claims(void)
 {
     if (pattern() == NULL) {

@@ -5,9 +5,6 @@
 
 #include "sim/base/json_write.h"
 
-/* Fails if the settings of the leader cannot work. */
-void leader_check(void);
-
 /* Returns the words for "claims" in the declaration, separated by spaces. */
 const char *leader_claims(void);
 

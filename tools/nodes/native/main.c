@@ -280,11 +280,6 @@ int main(int argc, char **argv)
     find_inside();
     settings.formed_into = getenv("RAFTSIM_FORMED_INTO");
     settings_read(argv[1]);
-    if (settings.client != NULL) {
-        clients_check();
-        leader_check();
-    }
-    admin_check();
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (was_stopped == MAP_FAILED) {

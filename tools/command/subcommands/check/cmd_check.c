@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "sim/scenario/server_file.h"
 #include "tools/command/cli/arguments.h"
+#include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
@@ -82,6 +84,14 @@ static void print_json(const char *path, int error,
     json_print_line(&json, stdout);
 }
 
+/* Only the file's kind recognizes one whose JSON is broken. */
+static bool is_server_file(const char *text, size_t size)
+{
+    enum file_kind kind = file_kind_of(text, size);
+    return kind == FILE_NATIVE ||
+           (kind == FILE_OTHER && sim_is_server_file(text, size));
+}
+
 static enum exit_code check(const struct command *command, const char *path)
 {
     struct sim_scenario_problems problems = {0};
@@ -90,25 +100,29 @@ static enum exit_code check(const struct command *command, const char *path)
     size_t size = 0;
     char *text = input_read(path, &size);
     int error = text == NULL ? errno : 0;
-    if (text != NULL) {
+    struct sim_scenario *scenario = NULL;
+    bool is_valid = false;
+    if (text != NULL && is_server_file(text, size)) {
+        is_valid = sim_server_file_check(text, size, &problems);
+    } else if (text != NULL) {
         text = run_request_edit(&command->request, path, text, &size);
         error = text == NULL ? EINVAL : 0;
+        scenario = text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+        is_valid = scenario != NULL;
     }
-    struct sim_scenario *scenario =
-        text != NULL ? input_try(text, size, NULL, &problems) : NULL;
     if (scenario != NULL) {
         check_remarks(text, size, &remarks, &places);
     }
     if (command->json) {
         print_json(path, error, &problems, &remarks, &places);
-    } else if (scenario != NULL) {
+    } else if (is_valid) {
         printf("%s: ok%s\n", input_name(path),
                places.count > 0 ? ", with remarks:" : "");
         input_print_problems(path, &places, stdout);
     } else {
         input_print_problems(path, &problems, stdout);
     }
-    enum exit_code code = scenario != NULL ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
+    enum exit_code code = is_valid ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     sim_scenario_free(scenario);
     sim_scenario_problems_free(&problems);
     sim_scenario_problems_free(&places);
