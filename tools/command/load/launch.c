@@ -13,12 +13,12 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "sim/scenario/server_file.h"
 #include "tools/command/cli/adapters.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/process/child.h"
 
@@ -219,10 +219,10 @@ static struct arguments ask_kit(const char *name, const char *folder)
     return words;
 }
 
-/* Returns whether the native kit can parse the file, and prints why if not. The
- * kit checks its keys. */
-static bool can_be_parsed(const char *path)
+/* Returns whether it is a valid server's file, and prints its problems. */
+static bool check_server_file(const char *path)
 {
+    struct sim_scenario_problems problems = {0};
     size_t size = 0;
     char *text = input_read_any(path, &size);
     enum file_kind kind = text != NULL ? file_kind_of(text, size) : FILE_OTHER;
@@ -232,11 +232,10 @@ static bool can_be_parsed(const char *path)
                 file_kind_name(kind), file_kind_name(FILE_NATIVE),
                 file_kind_use(kind));
     }
-    /* Released versions took line breaks, tabs and Latin-1 within strings. */
-    cJSON *tree = text != NULL ? json_parse(text, size) : NULL;
     bool good = text != NULL && !is_other &&
-                (tree != NULL || input_is_json(path, text, size));
-    cJSON_Delete(tree);
+                sim_server_file_check(text, size, &problems);
+    input_print_problems(path, &problems, stderr);
+    sim_scenario_problems_free(&problems);
     free(text);
     return good;
 }
@@ -244,7 +243,7 @@ static bool can_be_parsed(const char *path)
 static struct arguments native_words(const char *settings)
 {
     struct arguments words = {0};
-    if (!can_be_parsed(settings)) {
+    if (!check_server_file(settings)) {
         return words;
     }
     char *kit = adapters_file("native/kit", "");
