@@ -1,6 +1,7 @@
 #include "tests/sim/check/checker_harness.h"
 
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -68,6 +69,20 @@ struct paper *paper_start_with_leader(uint64_t committed)
     return c;
 }
 
+/* The sentence names each node and entry that the headline names. */
+static void expect_agreement(const char *headline, const char *sentence)
+{
+    for (const char *at = strpbrk(headline, "0123456789"); at != NULL;
+         at = strpbrk(at + strspn(at, "0123456789"), "0123456789")) {
+        bool is_entry =
+            strncmp(at - 4, "try ", 4) == 0 || strncmp(at - 4, "dex ", 4) == 0;
+        char words[32];
+        snprintf(words, sizeof words, "%s %d", is_entry ? "" : "ode", atoi(at));
+        cr_expect_not_null(strstr(sentence, words), "%s: %s", headline,
+                           sentence);
+    }
+}
+
 void paper_finish(struct paper *c, enum sim_property property)
 {
     const struct sim_violation *violation = sim_checker_violation(c->checker);
@@ -85,6 +100,7 @@ void paper_finish(struct paper *c, enum sim_property property)
                       property == SIM_LINEARIZABILITY,
                   "no exhibits: %s", violation->text);
         cr_assert_null(strchr(evidence->headline, '{'));
+        expect_agreement(evidence->headline, violation->text);
         const char *title = sim_property_title(property);
         cr_assert_eq(strncmp(violation->text, title, strlen(title)), 0);
         cr_assert_gt(sim_checker_evaluated(c->checker, property), 0);

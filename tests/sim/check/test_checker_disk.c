@@ -3,6 +3,7 @@
 #include "tests/sim/check/checker_harness.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 /* --- One Vote per Term ---------------------------------------------------- */
 
@@ -65,6 +66,26 @@ Test(checker_disk, one_vote_per_term_of_messages)
         paper_grant(c, 3, 1, 3);
         paper_grant(c, 3, second, 3);
         paper_finish(c, second == 2 ? SIM_ONE_VOTE_PER_TERM : HOLDS);
+    }
+}
+
+/* The first vote binds last, because its answer leaves late. One that a crash
+ * has taken back is not the first. */
+Test(checker_disk, two_votes_are_named_in_the_order_in_which_they_were_cast)
+{
+    for (int crashes = 0; crashes <= 1; crashes++) {
+        struct paper *c = paper_start(3);
+        paper_vote(c, 3, 3, 1);
+        if (crashes)
+            paper_restart(c, 3);
+        paper_vote(c, 3, 3, 2);
+        paper_store(c, 3);
+        paper_grant(c, 3, 1, 3);
+        cr_expect_not_null(strstr(sim_checker_violation(c->checker)->text,
+                                  crashes
+                                      ? "first for node 2, then for node 1"
+                                      : "first for node 1, then for node 2"));
+        paper_finish(c, SIM_ONE_VOTE_PER_TERM);
     }
 }
 
