@@ -121,17 +121,17 @@ uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
     if (ignored > 0) {
         return ignored;
     }
-    for (uint32_t at = 0; at < rec->n_records; at++) {
+    uint32_t first = REC_NONE;
+    for (uint32_t at = 0; at < rec->n_records && first == REC_NONE; at++) {
         const struct sim_rule *broken = sim_rules_check_record(rec, at, NULL);
-        if (broken != NULL && strcmp(broken->name, rule) == 0) {
-            return first_step_of(rec, at);
-        }
+        first = broken != NULL && strcmp(broken->name, rule) == 0 ? at : first;
     }
-    for (uint32_t i = 0; i < rec->n_messages; i++) {
+    for (uint32_t i = 0; i < rec->n_messages && rec->messages[i].made < first;
+         i++) {
         const struct sim_rule *broken = sim_rules_check_message(rec, i, NULL);
         if (broken != NULL && strcmp(broken->name, rule) == 0) {
-            return first_step_of(rec, rec->messages[i].made);
+            first = rec->messages[i].made;
         }
     }
-    return 0;
+    return first != REC_NONE ? first_step_of(rec, first) : 0;
 }

@@ -1,4 +1,4 @@
-A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from the template.
+A fix changes the run from the first step that broke the rule. `mend SCRIPT` makes mine.py from the template.
 
   $ mend() { raftsim help template | sed "$1" >mine.py; }
   $ save() { raftsim run "$@" --node mine.py --failures f >/dev/null; }
@@ -16,7 +16,7 @@ A fix changes the run from the guilty step on. `mend SCRIPT` makes mine.py from 
   $ mend 's/ and self.vote in (0, sender)$//'; save test/churn --portable --seed 6 --rules
   [1]
   $ mend ''; replay --strict | sed -n '2,5p'
-  FIXED: the guilty step now keeps the rule (--node mine.py)
+  FIXED: the run now keeps the rule (--node mine.py)
     The replay reached step 8, which first broke the rule one_vote. That step now
     keeps the rule, and so does the rest of the run. A search of its scenario did
     not find the same failure in 2 runs, with the seeds from 7 on.
@@ -44,7 +44,7 @@ This one also leaves out some replies.
   $ mend 's/^    def send(self.*/&\n        if kind == "append_response" and self.now % 7 == 0: return/'
   $ replay | unwrap | pick -o 'UNDECIDED[^(]*way|The run does not.*passes.'
   UNDECIDED: the run took another way
-  The run does not fail, and keeps the rule commit_within_request, but it did not reach the guilty step, which was step 188. A true fix may have that effect too. A search of its scenario did not find the same failure in 2 runs, with the seeds from 62 on. So it cannot be told whether the defect is still there. Delete the file if 'raftsim test' passes.
+  The run does not fail, and keeps the rule commit_within_request, but it did not reach step 188, which first broke it. A true fix may have that effect too. A search of its scenario did not find the same failure in 2 runs, with the seeds from 62 on. So it cannot be told whether the defect is still there. Delete the file if 'raftsim test' passes.
 
 ## A defect that has moved to a later step is not fixed (all)
 
@@ -57,7 +57,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   STILL FAILING in the same way
   [1]
   $ votes False; answer
-  FIXED: the guilty step now keeps the rule
+  FIXED: the run now keeps the rule
 
 ## A defect that has moved to other seeds is not fixed (all)
 
@@ -90,7 +90,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ save test/churn --portable --seed 1 --set expect.progress_within=2s
   [1]
   $ mend ''; replay | sed -n '2,5p'
-  FIXED: the guilty step now keeps the rule (--node mine.py)
+  FIXED: the run now keeps the rule (--node mine.py)
     The replay reached step 81, which first broke the rule sends_what_is_missing.
     That step now keeps the rule, and so does the rest of the run. A search of its
     scenario did not find the same failure in 2 runs, with the seeds from 2 on.
@@ -101,8 +101,11 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
   $ save test/churn --portable --set host.preempts=false --seed 3 --rules
   [1]
-  $ raftsim help example >my_raft.py; answer
-  FIXED: the guilty step now keeps the rule
+  $ raftsim explain f/*.json --node mine.py | unwrap | pick -o 'breaks it in step [0-9]+'
+  breaks it in step 255
+  $ raftsim help example >my_raft.py; replay | unwrap | pick -o 'FIXED[^(]*rule|The guilty step.*the rule one_vote'
+  FIXED: the run now keeps the rule
+  The guilty step was 255, but the code already went wrong in step 184, so a fix changes the run from there on. The replay reached step 184, which first broke the rule one_vote
 
 ## A commit of an old term's entry is fixed in a Raft with TCP (all)
 
@@ -110,7 +113,7 @@ There are rivals in two elections. After the change, nodes vote twice only in th
   $ DEFECT=figure_8 raftsim run test/figure-8 --portable --rules --node "$node" --failures f >/dev/null
   [1]
   $ raftsim replay f --node "$node" --search 1 | pick -o '^FIXED: [a-z ]*rule'
-  FIXED: the guilty step now keeps the rule
+  FIXED: the run now keeps the rule
 
 ## A correct leader that repeats a rejected request is not guilty of a stall
 

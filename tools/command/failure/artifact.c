@@ -154,6 +154,7 @@ static void read_guilt(struct sim_json *json, struct guilt *guilt)
     const char *rule = newer_text_of(json, object, "rule");
     if (object != NULL && rule != NULL) {
         read_number(json, object, "step", &guilt->step);
+        read_number(json, object, "shown_in", &guilt->shown_in);
         snprintf(guilt->rule, sizeof guilt->rule, "%s", rule);
         terminal_make_plain(guilt->rule, TERMINAL_ONE_LINE);
     }

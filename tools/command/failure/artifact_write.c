@@ -298,6 +298,9 @@ static void put_guilt(struct sim_json_writer *writer, const struct guilt *guilt)
     sim_json_open_object(writer, "guilty");
     sim_json_put_number(writer, "step", guilt->step);
     json_put_if_any(writer, "rule", guilt->rule);
+    if (guilt->shown_in > guilt->step) {
+        sim_json_put_number(writer, "shown_in", guilt->shown_in);
+    }
     sim_json_close_object(writer);
 }
 

@@ -40,6 +40,7 @@ struct guilt guilt_find(struct sim_simulation *simulation)
     }
     if (rule != NULL) {
         guilt.step = sim_simulation_first_breach(simulation, rule);
+        guilt.shown_in = blame.led_there ? blame.step : 0;
         snprintf(guilt.rule, sizeof guilt.rule, "%s", rule);
     }
     return guilt;

@@ -1,5 +1,5 @@
-/* The guilty step is where a failed run first went wrong. A saved failure names
- * it, because the code that made it is gone when a fix is checked. */
+/* A saved failure names the rule behind it, and where the run first broke that
+ * rule, because the code that did so is gone when a fix is checked. */
 #ifndef TOOLS_GUILT_H
 #define TOOLS_GUILT_H
 
@@ -8,6 +8,7 @@
 struct guilt {
     uint64_t step;                /* It is 0 if no step is to blame. */
     char rule[FAILURE_WHAT_SIZE]; /* The step was the first to break it. */
+    uint64_t shown_in; /* The guilty step of the explanation; 0 if unknown. */
 };
 
 /* Returns whether whole runs of the scenario are short enough to be explained,
@@ -15,7 +16,7 @@ struct guilt {
 bool guilt_is_affordable(const struct sim_scenario *scenario,
                          const struct sim_result *result);
 
-/* Finds the guilty step of a run with `explain` that has ended. */
+/* Finds that step of a run with `explain` that has ended. */
 struct guilt guilt_find(struct sim_simulation *simulation);
 
 /* Returns whether the rule was checked in a later run. If it was off, that run

@@ -299,12 +299,20 @@ static bool misses_guilty_step(const struct replay *replay)
     return diverged != 0 && diverged <= replay->guilt.step;
 }
 
-/* Adds what became of the guilty step and its rule in a run without failure. */
+/* Adds what became of the rule in a run without failure, and of the step that
+ * first broke it. */
 static void add_guilt(struct sim_text *text, const struct replay *replay)
 {
     const struct guilt *guilt = &replay->guilt;
     if (guilt->step == 0 || replay->end != REPLAY_PASSED) {
         return;
+    }
+    if (guilt->shown_in > guilt->step) {
+        sim_text_add(text,
+                     " The guilty step was %" PRIu64
+                     ", but the code already went wrong in step %" PRIu64
+                     ", so a fix changes the run from there on.",
+                     guilt->shown_in, guilt->step);
     }
     if (replay->breach_step > 0) {
         sim_text_add(text,
@@ -312,12 +320,12 @@ static void add_guilt(struct sim_text *text, const struct replay *replay)
                      " breaks the rule %s, as step %" PRIu64 " did before.",
                      replay->breach_step, guilt->rule, guilt->step);
     } else if (misses_guilty_step(replay)) {
-        sim_text_add(
-            text,
-            " The run does not fail, and keeps the rule %s, but it did "
-            "not reach the guilty step, which was step %" PRIu64
-            ". A true fix may have that effect too.",
-            guilt->rule, guilt->step);
+        sim_text_add(text,
+                     " The run does not fail, and keeps the rule %s, but it "
+                     "did not reach step %" PRIu64
+                     ", which first broke it. A true fix may have that effect "
+                     "too.",
+                     guilt->rule, guilt->step);
     } else {
         sim_text_add(text,
                      " The replay reached step %" PRIu64
@@ -367,7 +375,7 @@ static void print_grounds(const struct artifact *artifact,
 static const char *how_fixed(const struct replay *replay)
 {
     if (replay->guilt.rule[0] != '\0') {
-        return "FIXED: the guilty step now keeps the rule";
+        return "FIXED: the run now keeps the rule";
     }
     return replay->parting.parted ? "FIXED: the run went past the failing step"
                                   : "FIXED: the same steps no longer fail";

@@ -13,7 +13,8 @@
 /* --- the guilty step ------------------------------------------------------ */
 
 struct found {
-    uint64_t step; /* It is 0 if no step is to blame. */
+    uint64_t step;        /* It is 0 if no step is to blame. */
+    uint64_t guilty_step; /* The one that 'explain' names, or 0. */
     bool has_passed;
 };
 
@@ -67,11 +68,12 @@ static enum exit_code find(struct died_work *self)
     struct diagnosis diagnosis =
         diagnosis_make(scenario, &finding->options, &outcome);
     uint64_t step = take_statement(finding->stop, &diagnosis);
+    uint64_t guilty_step = diagnosis.led_there ? diagnosis.step : 0;
     diagnosis_clear(&diagnosis);
     struct failure failure;
     failure_of(&failure, &outcome.result, false);
     *finding->found = (struct found){step > 0 ? step : step_to_blame(&outcome),
-                                     failure.type == FAILURE_NONE};
+                                     guilty_step, failure.type == FAILURE_NONE};
     return runner_is_interrupted() ? EXIT_INTERRUPTED : EXIT_AS_EXPECTED;
 }
 
@@ -102,6 +104,11 @@ static enum exit_code find_stop(struct program_stop *stop,
         *problem = "this run no longer fails; name a step with --step N";
     } else if (finding.found->step == 0) {
         *problem = "no single step is to blame; name one with --step N";
+    } else if (finding.found->guilty_step > finding.found->step) {
+        printf("The mistake shows in the guilty step, %" PRIu64
+               ", but its code runs in step %" PRIu64 ".\n",
+               finding.found->guilty_step, finding.found->step);
+        fflush(stdout);
     }
     stop->step = finding.found->step;
     child_unshare(finding.found, sizeof(struct found));
