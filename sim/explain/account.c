@@ -41,6 +41,7 @@ static void add_fact(struct why_account *account, struct why_fact fact,
     struct sim_text text = text_of(line);
     why__note_fact(&line->line, &fact);
     why__words(&walk, &fact, &text);
+    why__add_wait(&text, account->rec, fact.record);
 }
 
 /* --- faults --------------------------------------------------------------- */
@@ -85,29 +86,33 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
     return text_of(line);
 }
 
-/* Adds the faults at the start of an account that leaves out what came
- * before. */
-static void add_beginning(struct why_account *account)
+/* Adds the clocks that are wrong without a fault, and so have no event. */
+static void add_clocks(struct why_account *account)
 {
     uint64_t from_us = account->time.from_us;
     const struct sim_epoch *epoch =
         sim_timeline_at(&account->rec->timeline, from_us);
-    struct sim_set all = sim_epoch_nodes(epoch, 0);
-    if (sim_epoch_has_faults(epoch, &all)) {
-        struct sim_text text = add_line_at(account, SIM_NONE, from_us);
-        sim_text_put(&text, "at this time, ");
-        why__add_faults(&text, account->rec, from_us, &all);
+    for (uint32_t node = 1; node <= epoch->n; node++) {
+        if (sim_epoch_has_wrong_clock(epoch, node) &&
+            (epoch->of[node].states & SIM_STATE_CLOCK_FAULTY) == 0) {
+            struct sim_text text = add_line_at(account, SIM_NONE, from_us);
+            sim_text_add(&text, "at this time, the clock of %" PRIu32 " ",
+                         node);
+            sim_rec_add_clock(&text, account->rec, node, from_us);
+        }
     }
 }
 
+/* Adds the events of the account's time, and the faults that last into it. */
 static void add_faults(struct why_account *account, uint64_t until_us)
 {
     const struct sim_recorder *rec = account->rec;
     bool answer_lost = false; /* Only the first lost answer gets a line. */
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
-        if (r->kind != REC_EVENT || r->time_us < account->began_us ||
-            r->time_us > until_us) {
+        if (r->kind != REC_EVENT || r->time_us > until_us ||
+            (r->time_us < account->began_us &&
+             why__until_us(rec, at) <= account->began_us)) {
             continue;
         }
         enum sim_world_event_kind kind = r->rare->event->kind;
@@ -199,6 +204,7 @@ static void add_step_down(struct why_account *account, uint32_t record)
                    sim_rec_view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": it has not heard from a majority of the voters");
     }
+    why__add_wait(&text, rec, record);
 }
 
 /* Adds the leaders, from the last before that time to the first after it. */
@@ -325,6 +331,7 @@ static void add_elections(struct why_account *account)
             text_of(why__add_line(account, round.record,
                                   n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
         why__add_round(&text, rec, &round);
+        why__add_wait(&text, rec, round.record);
     }
     for (size_t i = 0; i < n; i++) {
         struct why_account_line *line = &account->lines[kinds[i].line];
@@ -366,7 +373,7 @@ void why__take_account(struct why_account *account,
     account->n = 0;
     account->began_us = account->time.from_us;
     if (account->brief) {
-        add_beginning(account);
+        add_clocks(account);
     } else {
         account->began_us =
             find_beginning(&account->rec->timeline, account->began_us);

@@ -100,8 +100,10 @@ static void add_groups(struct sim_text *text, const struct sim_epoch *epoch,
     }
 }
 
-void why__add_cuts(struct sim_text *text, const char *before,
-                   const struct sim_epoch *epoch, const struct sim_set *among)
+/* Adds the cut links after the words `before`, or nothing if none is cut. The
+ * sides of a split name all nodes that run. */
+static void add_cuts(struct sim_text *text, const char *before,
+                     const struct sim_epoch *epoch, const struct sim_set *among)
 {
     struct sim_set all = sim_epoch_nodes(epoch, 0);
     all = sim_epoch_running(epoch, &all);
@@ -119,6 +121,46 @@ void why__add_cuts(struct sim_text *text, const char *before,
         sim_text_put(text, "no message passes");
         add_directions(text, epoch, true, &running);
     }
+}
+
+static void add_clients(struct sim_text *text, const char *words,
+                        const struct sim_set *nodes)
+{
+    if (!sim_set_is_empty(nodes)) {
+        sim_text_put(text, words);
+        sim_rec_add_set(text, nodes);
+    }
+}
+
+void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
+                    uint32_t n_nodes)
+{
+    struct sim_timeline timeline = sim_timeline_new(n_nodes, false);
+    struct sim_epoch *alone = sim_timeline_draft(&timeline, 0);
+    struct sim_set all = sim_epoch_nodes(alone, 0);
+    struct sim_set unreached = {{0}};
+    struct sim_set unheard = {{0}};
+    bool cuts = sim_action_effect(fault->action) != SIM_EFFECT_LINK;
+    for (uint32_t i = 0; i < fault->n_links; i++) {
+        struct sim_pair link = fault->links[i];
+        struct sim_epoch_node *from = &alone->of[link.a];
+        if (link.a == SIM_NONE) {
+            sim_set_add(&unreached, link.b);
+        } else if (link.b == SIM_NONE) {
+            sim_set_add(&unheard, link.a);
+        } else {
+            sim_set_add(cuts ? &from->blocked : &from->degraded, link.b);
+        }
+    }
+    if (cuts) {
+        add_cuts(text, ": ", alone, &all);
+    } else {
+        sim_text_put(text, ":");
+        add_directions(text, alone, false, &all);
+    }
+    add_clients(text, "; no client reaches ", &unreached);
+    add_clients(text, "; no client hears ", &unheard);
+    sim_timeline_free(&timeline);
 }
 
 /* --- nodes ---------------------------------------------------------------- */
@@ -171,5 +213,5 @@ void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
         add_directions(text, epoch, false, &running);
         separator = "; ";
     }
-    why__add_cuts(text, separator, epoch, &running);
+    add_cuts(text, separator, epoch, &running);
 }

@@ -163,6 +163,9 @@ static void put_message(const struct sim_recorder *rec,
 {
     const struct sim_message *message = &sent->message;
     const struct rec_record *made = sim_rec_get(rec, sent->made);
+    /* The run may end before the network has dropped the message. */
+    bool is_cut = sim_rec_is_cut(
+        rec, sent, sent->left_us != SIM_NEVER ? sent->left_us : made->time_us);
     sim_json_open_object(json, name);
     sim_json_put_number(json, "from", sent->from);
     sim_json_put_number(json, "to", sent->to);
@@ -176,10 +179,12 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_put_number(json, "place_term", message->place.term);
     sim_json_put_number(json, "log", made->tip);
     sim_json_put_number(json, "made_us", made->time_us);
-    sim_json_put_bool(json, "lost", sent->fate > REC_NEVER_LEFT);
+    sim_json_put_bool(json, "lost",
+                      sent->fate > REC_NEVER_LEFT ||
+                          (arrived == REC_NONE && is_cut));
     if (arrived != REC_NONE) {
         sim_json_put_number(json, "arrived_us",
-                            sim_rec_get(rec, arrived)->time_us);
+                            sim_rec_arrival_us(rec, arrived));
     }
     sim_json_close_object(json);
 }
@@ -286,6 +291,30 @@ static void put_record(const struct sim_recorder *rec,
     }
 }
 
+static void put_event(const struct sim_recorder *rec, uint32_t record,
+                      struct sim_json_writer *json)
+{
+    const struct sim_world_event *event = sim_rec_get(rec, record)->rare->event;
+    uint64_t until_us = why__until_us(rec, record);
+    bool cuts = event->kind == SIM_WORLD_FAULT &&
+                sim_action_effect(event->action) == SIM_EFFECT_CUT;
+    char caption[SIM_WHY_LINE_SIZE];
+    struct sim_text text = sim_text_in(caption, sizeof caption);
+    why__caption_of_event(rec, record, &text);
+    sim_json_put_text(json, "caption", caption);
+    if (until_us != SIM_NEVER) {
+        sim_json_put_number(json, "until_us", until_us);
+    }
+    sim_json_open_list(json, "cuts");
+    for (uint32_t i = 0; cuts && i < event->n_links; i++) {
+        sim_json_open_list(json, NULL);
+        sim_json_put_number(json, NULL, event->links[i].a);
+        sim_json_put_number(json, NULL, event->links[i].b);
+        sim_json_close_list(json);
+    }
+    sim_json_close_list(json);
+}
+
 static void put_step(const struct why_case *failure,
                      const struct sim_why_line *line,
                      struct sim_json_writer *json, const char *name)
@@ -313,11 +342,7 @@ static void put_step(const struct why_case *failure,
     } else if (line->node != SIM_NONE) {
         put_record(rec, line, json);
     } else if (tells(line, REC_OF_EVENT)) {
-        char caption[SIM_WHY_LINE_SIZE];
-        struct sim_text text = sim_text_in(caption, sizeof caption);
-        sim_json_put_bool(json, "cuts",
-                          why__caption_of_event(rec, line->record, &text));
-        sim_json_put_text(json, "caption", caption);
+        put_event(rec, line->record, json);
     }
     sim_json_close_object(json);
 }

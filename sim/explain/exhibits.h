@@ -8,8 +8,9 @@
  *            record that the line tells. It has the node's state "before" and
  *            "after", the message that it "received" or "sent", the "votes"
  *            that a new leader counted, the client's "operation", or the
- *            "caption" of an event and whether it "cuts" links. A breach that
- *            changes nothing has the messages that it "made"
+ *            "caption" of an event, the links that it "cuts", and "until_us"
+ *            if it ended. A breach that changes nothing has the messages that
+ *            it "made"
  *   cause    the breach of a rule that is to blame, or null: its "step" in the
  *            same form, the "line" of the text if it is one, its "headline",
  *            its "exhibits" (sim/check/evidence.h), and all "nodes" then

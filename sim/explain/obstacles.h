@@ -45,9 +45,9 @@ void why__add_round(struct sim_text *text, const struct sim_recorder *rec,
 void why__add_faults(struct sim_text *text, const struct sim_recorder *rec,
                      uint64_t time_us, const struct sim_set *among);
 
-/* Adds only the cut links, after the words `before`; nothing if none is cut.
- * The sides of a split name all nodes that run. */
-void why__add_cuts(struct sim_text *text, const char *before,
-                   const struct sim_epoch *epoch, const struct sim_set *among);
+/* Adds the links that this fault affects, whatever other faults do: ": the
+ * network is split into 1, 2 | 3". */
+void why__add_links(struct sim_text *text, const struct sim_world_event *fault,
+                    uint32_t n_nodes);
 
 #endif

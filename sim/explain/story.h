@@ -20,10 +20,9 @@ void why__tell_first_breach(const struct sim_recorder *rec, size_t max_lines,
 void why__add_breach(const struct sim_recorder *rec, bool safety_only,
                      struct sim_why_story *story);
 
-/* Chooses the step to blame, and makes it one of the lines. Call this once,
- * when the story has all the others. */
-void why__blame(const struct sim_recorder *rec, size_t max_lines,
-                struct sim_why_story *story);
+/* Makes the step to blame one of the lines. Call this when the story has all
+ * the others. */
+void why__list_breach(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */
 void why__tell_breach(const struct sim_recorder *rec,

@@ -76,6 +76,20 @@ const struct rec_message *sim_rec_input(const struct sim_recorder *rec,
     return sent == REC_NONE ? NULL : &rec->messages[sent];
 }
 
+uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record)
+{
+    const struct rec_message *sent = sim_rec_input(rec, record);
+    uint64_t time_us = sim_rec_get(rec, record)->time_us;
+    /* A cut that begins at the time of a step may follow that step. */
+    while (sent != NULL && time_us > sent->left_us &&
+           sim_rec_is_cut(rec, sent, time_us) &&
+           sim_rec_is_cut(rec, sent, time_us - 1)) {
+        time_us = sim_timeline_at(&rec->timeline, time_us - 1)->from_us;
+        time_us = time_us > sent->left_us ? time_us - 1 : sent->left_us;
+    }
+    return time_us;
+}
+
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
                      uint32_t what)
 {

@@ -159,6 +159,20 @@ uint32_t sim_rec_crash_between(const struct sim_recorder *rec, uint32_t node,
 const struct rec_message *sim_rec_input(const struct sim_recorder *rec,
                                         uint32_t record);
 
+/* Returns whether the message's link lets nothing pass at that time. */
+static inline bool sim_rec_is_cut(const struct sim_recorder *rec,
+                                  const struct rec_message *sent,
+                                  uint64_t time_us)
+{
+    const struct sim_epoch *epoch = sim_timeline_at(&rec->timeline, time_us);
+    return sim_set_has(&epoch->of[sent->from].blocked, sent->to);
+}
+
+/* Returns the latest time at which the record's input message can have reached
+ * the machine. It is before the step if the link was cut while the message
+ * waited there for a paused or busy node. */
+uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record);
+
 /* Returns whether the node's type assumes any of these (SIM_ASSUMES_...). */
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
                      uint32_t what);

@@ -140,7 +140,7 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
         why__add_breach(simulation->cluster->recorder,
                         simulation->scenario->expect.keeps_rules, story);
     }
-    why__blame(simulation->cluster->recorder, max_lines, story);
+    why__list_breach(max_lines, story);
     return true;
 }
 

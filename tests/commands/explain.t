@@ -12,9 +12,9 @@
   time, s step node
   To see the whole run: raftsim run ../scenarios/lease-beyond-drift.json --seed 1 --trace -
   $ unwrap <out | pick -o -e '1 becomes leader of term 1 with an empty log, elected' \
-  >   -e '-- isolate: 1 \(4 links\) \(/faults/1\): the network is' -e 'already leads term 2' | uniq
+  >   -e '-- isolate: 1 \(4 links\) \(/faults/1\), until [0-9.]+ s: the network is' -e 'already leads term 2' | uniq
   1 becomes leader of term 1 with an empty log, elected
-  -- isolate: 1 (4 links) (/faults/1): the network is
+  -- isolate: 1 (4 links) (/faults/1), until 3.000000 s: the network is
   already leads term 2
   $ pick -A 1 --no-group-separator '^(What was violated|The property says|The rule$)' <out
   What was violated, in step 3114
@@ -40,12 +40,24 @@
   >       any(step.get("message") == "append_request" for step in steps))'
   no_match_is_deleted True True
 
+## The guilty step and the violation name one node, and its votes in their order (all)
+
+  $ raftsim help example-node >mine.py
+  $ raftsim help example | sed '/and self.voted_for in (None, candidate)/d' >my_raft.py
+  $ scenario '"nodes": 2, "workload": {"clients": 0}, "faults": [{"at": "10ms", "expire_timer": [1, 2]}]' >rivals.json
+  $ raftsim explain rivals.json --node mine.py | unwrap |
+  >   pick -o 'Guilty step: Node .|. votes for . in term 1, though|node . voted twice[^.]*'
+  Guilty step: Node 2
+  2 votes for 1 in term 1, though
+  1 votes for 2 in term 1, though
+  node 2 voted twice in term 1: first for node 2, then for node 1
+
 ## A broken rule is explained by what came before it, and is stated once (all)
 
   $ raftsim help template | sed 's/min(m\["commit"\], match)/min(m["commit"], len(self.log))/' >commits.py
   $ raftsim explain test/churn --seed 61 --portable --rules --node commits.py | unwrap |
-  >   pick -o 'Cause: Node|sends entries to node 2[^[]*commit index 2|cover at most 1|What was expected|breaks it in step'
-  Cause: Node
+  >   pick -o 'Guilty step: Node|sends entries to node 2[^[]*commit index 2|cover at most 1|What was expected|breaks it in step'
+  Guilty step: Node
   sends entries to node 2 in term 4: 1..1, after no entry, commit index 2
   cover at most 1
   breaks it in step
@@ -183,8 +195,8 @@ What would end a statement, or begin markup, is written as a number.
   raftsim: explain needs exactly one failure or scenario file
   $ refused raftsim explain /nowhere
   raftsim: /nowhere: No such file or directory
-  $ echo '{}' | refused raftsim explain -
-  standard input:1:1: the key "description" is missing
+  $ echo '{"nodes": 0}' | refused raftsim explain -
+  standard input:1:11: /nodes: 0 is not a whole number from 1 to 128
   $ refused lease --seed x
   raftsim: --seed 'x': expected a number from 0 to 18446744073709551615, decimal or 0x hexadecimal
   $ refused lease --everything

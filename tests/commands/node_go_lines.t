@@ -87,7 +87,7 @@ The effects of a State do not reach the run.
 ## A finding in a solution of the lab leads to its statement (long)
 
   $ wrong() { rm -rf wrong found; cp -r ../tests/nodes/lab/ wrong; sed -i "$2" "wrong/raft/$1"; }
-  $ lines() { sed -En 's/^ +> +[0-9]+ +//p; s/^ +(Cause: Node) [0-9]/\1/p; s/.*(which its restart|holds the lock).*/\1/p'; }
+  $ lines() { sed -En 's/^ +> +[0-9]+ +//p; s/^ +(Guilty step: Node) [0-9]/\1/p; s/.*(which its restart|holds the lock).*/\1/p'; }
   $ blamed() {
   >     raftsim run "test/$1" --portable --set host.preempts=false --seeds 1..40 --until-failure --node wrong --failures found >/dev/null 2>&1
   >     raftsim explain found/*.json 2>/dev/null | lines
@@ -99,10 +99,10 @@ A leader does not save its own entries. A follower takes commands. A vote is onl
   which its restart
   r.Tail = append(r.Tail, record{r.Epoch, command})
   $ wrong raft.go 's/if r.role != leader {/if false {/'; blamed churn
-  Cause: Node appends a command although it is not the leader
+  Guilty step: Node appends a command although it is not the leader
   r.Tail = append(r.Tail, record{r.Epoch, command})
   $ wrong election.go '/^\tr.Choice = ballot.From/d'; blamed churn
-  Cause: Node votes a second time in a term
+  Guilty step: Node votes a second time in a term
   if verdict.Refused = behind || * (glob)
 
 A follower obeys a deposed leader. It installs an older snapshot, and the idle threads are not listed.
@@ -121,13 +121,13 @@ Each entry gets a goroutine of its own, so they overtake each other on applyCh.
 A follower clears its vote whenever it hears from the leader.
 
   $ wrong replication.go 's/^\tr.role, r.heard = .*/&\n\tr.Choice = nobody/'; blamed churn
-  Cause: Node forgets its vote within a term
+  Guilty step: Node forgets its vote within a term
   r.Choice = nobody
 
 If Start() never succeeds, the log is not found, so neither its terms nor a statement are named.
 
   $ wrong raft.go 's/return r.end(), r.Epoch, true/return r.end(), r.Epoch, false/'; blamed churn
-  Cause: Node logs what no client asked for
+  Guilty step: Node logs what no client asked for
   $ raftsim explain found/*.json 2>/dev/null | unwrap | pick -o 'entry 1( of term [0-9]+)?' | sort -u
   entry 1
 

@@ -129,15 +129,15 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   >     rm -rf wrong found; copy wrong; sed -i "$3" "wrong/raft/$2"
   >     raftsim run "test/$1" --portable --seeds 1..40 --until-failure --node wrong --failures found >/dev/null 2>&1
   >     raftsim explain found/*.json | unwrap >told
-  >     pick -o 'Cause: Node [0-9] [a-z ]*(replaced|won)|node [0-9] installed [^.]*although it had one|contract|WRITE' <told |
+  >     pick -o 'Guilty step: Node [0-9] [a-z ]*(replaced|won)|node [0-9] installed [^.]*although it had one|contract|WRITE' <told |
   >         sed 's/[0-9][0-9]*/N/g' | uniq
   > }
   $ blames snapshot-over-conflict raft.go 's/ && r.epochAt(index) == epoch {/ {/'
-  Cause: Node N keeps a log that its snapshot replaced
+  Guilty step: Node N keeps a log that its snapshot replaced
   $ pick -o 'installs a snapshot [^,]*, and keeps entries' <told | sed 's/[0-9][0-9]*/N/g' | uniq
   installs a snapshot up to entry N of term N from N, and keeps entries
   $ blames partitions replication.go 's/^\tif !r.leads(epoch) {/\tif false {/'
-  Cause: Node N acts as the leader of a term that it has not won
+  Guilty step: Node N acts as the leader of a term that it has not won
   $ blames snapshots replication.go 's/installsOld && image.Cut >= r.Cut/image.Cut < r.Cut/'
   node N installed a snapshot up to entry N, although it had one
 

@@ -216,8 +216,8 @@ Node 3 campaigns on, and shows each new term a step before its role.
 ## Nothing is said if watching changes the run (all)
 
   $ raft 's/^import json/import json, sys/; s/^        self.votes.add(voter)/&; sys.gettrace() and time.sleep(0.001)/'
-  $ DEFECT=even_majority raftsim explain --node threaded.py $churn | pick -o 'Cause: .*|In the source'
-  Cause: Node 2 commits without a majority
+  $ DEFECT=even_majority raftsim explain --node threaded.py $churn | pick -o 'Guilty step: .*|In the source'
+  Guilty step: Node 2 commits without a majority
 
 ## The verdict, its JSON and JUnit, GitHub and a merged report have that line (long)
 
@@ -225,9 +225,9 @@ Node 3 campaigns on, and shows each new term a step before its role.
   $ GITHUB_ACTIONS=true raftsim test --node threaded.py --runs 2 -j 1 --set host.preempts=false -qv --json v.json --junit v.xml >out
   [1]
   $ line=$(grep -n 'self.commit = index' threaded_raft.py | cut -d: -f1)
-  $ { grep -E 'Cause|^ +> |^::' out; grep -E '<testcase.*file|^ +&gt; ' v.xml; raftsim merge -v v.json | grep '^ *> '; } |
+  $ { grep -E 'Guilty step|^ +> |^::' out; grep -E '<testcase.*file|^ +&gt; ' v.xml; raftsim merge -v v.json | grep '^ *> '; } |
   >   sed "s|$PWD|.|; s/$line/LINE/; s/title=.*//; s/^ *>/at/" | squeeze
-  Cause: Node 2 commits without a majority
+  Guilty step: Node 2 commits without a majority
   at LINE self.commit = index # <b>?[31m
   at 100 return 2 * count >= len(self.addresses)
   ::error file=./threaded_raft.py,line=LINE,

@@ -10,6 +10,7 @@ view' repeats a failure many times. Without Chromium there is nothing to test.
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -112,6 +113,41 @@ DARK_SHARE = """(() => {
   const isDark = (_, i) => i % 4 === 0 && data[i] < 100 && data[i + 2] < 100;
   return data.filter(isDark).length / (width * height);
 })()"""
+
+# Each row's time, caption and height, and each arrow that arrives, with its tip's height.
+SEQUENCE = """(() => {
+  const heads = [...document.querySelectorAll("#sequence .heads > *")];
+  const away = (head, x) => Math.abs(parseFloat(head.style.left) - x);
+  const nodeAt = (x) => heads.sort((a, b) => away(a, x) - away(b, x))[0].textContent;
+  const rows = [...document.querySelectorAll("#sequence .row")].map((row) => [
+    parseFloat(row.querySelector("time").textContent),
+    row.querySelector(".caption").textContent, row.offsetTop + row.offsetHeight / 2]);
+  const arrows = [...document.querySelectorAll("#sequence .message")]
+    .filter((one) => one.querySelector("path").getAttribute("d").endsWith("Z"))
+    .map((one) => one.querySelector("line"))
+    .map((line) => ["x1", "x2", "y2"].map((name) => +line.getAttribute(name)))
+    .map(([x1, x2, y2]) => [nodeAt(x1), nodeAt(x2), y2]);
+  return [rows, arrows];
+})()"""
+
+
+def cut_by(caption):
+    """Returns the links that a caption shows as cut, and until when."""
+    words, _, end = caption.partition(", until ")
+    links = set()
+    if words.startswith("network split: "):
+        sides = [re.findall(r"\d+", side) for side in words.split("|")]
+        links = {(a, b) for one in sides for other in sides if one != other
+                 for a in one for b in other}
+    for a, arrow, b in re.findall(r"(\d+)(\u2192|\u2194|->)(\d+)", words):
+        if not words.startswith(("link:", "end of")):
+            links |= {(a, b), (b, a) if arrow == "\u2194" else (a, b)}
+    for some, others in re.findall(r"from ([\d, ]+) to ([\d, ]+)",
+                                   caption.partition("no message passes")[2]):
+        links |= {(a, b) for a in re.findall(r"\d+", some)
+                  for b in re.findall(r"\d+", others)}
+    return links, float(end.split()[0]) if end else float("inf")
+
 
 needs_mutants = unittest.skipIf(MUTANTS is None, "the mutants are not built")
 
@@ -231,11 +267,11 @@ class Causes(unittest.TestCase):
 
     def test_the_button_of_the_view_that_is_shown_is_pressed(self):
         self.open("stall")
-        self.assertEqual(self.texts("[aria-pressed=true]"), ["Cause"])
-        for name in "Timeline", "Timeline", "Cause", "Cause":
-            self.page.evaluate(f"document.getElementById('to-{name.lower()}').click()")
+        self.assertEqual(self.texts("[aria-pressed=true]"), ["Failure"])
+        for view, name in 2 * [("timeline", "Timeline")] + 2 * [("cause", "Failure")]:
+            self.page.evaluate(f"document.getElementById('to-{view}').click()")
             self.assertEqual(self.texts("[aria-pressed=true]"), [name])
-            self.assertEqual(self.texts(".card") != [], name == "Cause")
+            self.assertEqual(self.texts(".card") != [], view == "cause")
 
     def test_terms_that_are_neighbours_in_a_log_differ_in_colour(self):
         self.open("stall-in-term-7")
@@ -262,6 +298,30 @@ class Causes(unittest.TestCase):
         self.open("follower-reads-locally")
         self.assertEqual(self.texts(".card.cause h2"),
                          ["Node 3 answers a read without asking the leader"])
+
+    @needs_mutants
+    def test_no_arrow_crosses_a_link_that_is_shown_as_cut(self):
+        cuts = 0
+        for mutant in "vote-twice", "vote-ignores-log", "commit-old-term":
+            program = f"{MUTANTS}/raftsim-{mutant}"
+            subprocess.run([program, "run", "test/churn", "--seeds", "1..200",
+                            "--failures", mutant],
+                           cwd=self.folder, capture_output=True, check=False)
+            for path in sorted((self.folder / mutant).glob("*.json"))[:4]:
+                name = f"{mutant}-{path.stem}"
+                subprocess.run([program, "view", path, "-o", f"{name}.html"],
+                               cwd=self.folder, capture_output=True, check=True)
+                self.open(name)
+                rows, arrows = self.page.evaluate(SEQUENCE)
+                for _, caption, top in rows:
+                    links, until = cut_by(caption)
+                    cuts += len(links) > 0
+                    # The times of rows are rounded, and an arrow ends short of its row.
+                    bottom = max((y for time, _, y in rows if time < until), default=0)
+                    crossing = [(a, b) for a, b, y in arrows
+                                if (a, b) in links and top < y <= bottom]
+                    self.assertEqual(crossing, [], f"{name}: {caption}")
+        self.assertGreater(cuts, 0)
 
     @needs_mutants
     def test_a_late_vote_is_marked(self):

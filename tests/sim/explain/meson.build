@@ -1,4 +1,5 @@
 units += {'sim_explain': files(
   'test_blame.c',
+  'test_truth.c',
   'test_why.c',
 )}

@@ -300,6 +300,38 @@ Test(why, a_cut_has_its_direction)
     sim_why_story_free(&told.story);
 }
 
+/* A fault has only its own links, although the clog overlaps it. */
+Test(why, a_fault_is_told_with_its_end)
+{
+    struct told told =
+        why_told(BROKEN_STAGE
+                 ", 'faults': [{'at': '10ms', 'expire_timer': 1},"
+                 "{'at': '11ms', 'clog': {'from': 2, 'to': 3}, 'for': '15ms'},"
+                 "{'at': '11ms', 'partition': [3, ['rest', 'clients']]},"
+                 "{'at': '40ms', 'heal': 'network'},"
+                 "{'at': '40ms', 'isolate': 1},"
+                 "{'at': '40ms', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
+    cr_expect_not_null(why_line(
+        &told.story, "partition: (6 links) (/faults/2), until 0.040000 s: the "
+                     "network is split into 1, 2 | 3; no client reaches 3; no "
+                     "client hears 3"));
+    sim_why_story_free(&told.story);
+}
+
+Test(why, a_message_that_waited_for_a_paused_node_did_not_cross_the_cut)
+{
+    struct told told =
+        why_told(BROKEN_STAGE ", 'faults': [{'at': '0s', 'crash': 3},"
+                              "{'at': '10ms', 'expire_timer': [1, 2]},"
+                              "{'at': '12500us', 'pause': 1, 'for': '40ms'},"
+                              "{'at': '40ms', 'isolate': 1}]",
+                 &broken_counts_refusals.base, 1, 24);
+    cr_expect_not_null(why_line(&told.story, "; the message from 2 had arrived "
+                                             "before its link was cut"));
+    sim_why_story_free(&told.story);
+}
+
 /* A lease that lasts too long by the fault of a clock, long before. */
 Test(why, a_clock_that_spoils_a_lease_is_told)
 {
@@ -314,8 +346,8 @@ Test(why, a_clock_that_spoils_a_lease_is_told)
                  NULL, 1, 24);
     cr_assert(told.told);
     cr_expect_not_null(why_line(&told.story,
-                                "clock: 1 (/faults/0): runs 90% too slow, but "
-                                "leases allow for 1%"));
+                                "clock: 1 (/faults/0), until 4.000000 s: runs "
+                                "90% too slow, but leases allow for 1%"));
     cr_expect_not_null(why_line(&told.story, " by its own clock, which runs "
                                              "90% too slow, but leases"));
     sim_why_story_free(&told.story);

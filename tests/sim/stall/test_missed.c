@@ -426,7 +426,8 @@ Test(missed, what_slows_commits_is_told)
                     SIM_CAUSE_WRITE_TIME, SIM_CAUSE_CLIENTS_TIMED_OUT,
                     SIM_CAUSE_FAULTS_MEANWHILE},
          .words = "meanwhile, 2, 3 have disks that are slow or fail",
-         .lines = {"disk: 2 3 (/faults/0): storing an entry takes 0."}},
+         .lines = {"disk: 2 3 (/faults/0), until 4.000000 s: storing an "
+                   "entry takes 0."}},
         {.body = "'duration': '6s', 'nodes': 4, 'faults': [{'at': '2s', "
                  "'partition': [[1, 2], [3, 4]], 'for': '3s'}], 'expect': "
                  "{'during': [{'from': '2s', 'until': '5s', 'reads_at_least': "
@@ -539,7 +540,7 @@ Test(missed, a_leader_is_told_since_it_leads)
          .causes = {SIM_CAUSE_NO_REQUESTS, SIM_CAUSE_NO_CLIENTS},
          .words = "at 2.500000 s, node 5 leads, and no client's request "
                   "reaches it until 5.000000 s: it is cut off from clients",
-         .lines = {"the network is split into 1, 2, clients | 3, 4, 5",
+         .lines = {"split into 1, 2 | 3, 4, 5; no client reaches 3, 4, 5",
                    "steps down as leader of term 1: it has not heard from a "
                    "majority"}},
     };
@@ -683,7 +684,8 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_FAULTS_MEANWHILE},
          .words = "meanwhile, the clock of 1 runs 90% too slow",
-         .lines = {"clock: 1 (/faults/1): runs 90% too slow"}},
+         .lines =
+             {"clock: 1 (/faults/1), until 6.000000 s: runs 90% too slow"}},
     };
     EXPECT_TALES(tales);
 }
@@ -762,7 +764,8 @@ Test(missed, late_answers_are_counted_by_their_reasons)
          .causes = {SIM_CAUSE_LATE_ANSWERS},
          .words = "why they all waited: # because disks were slow or failed, 4 "
                   "because servers were down, 3 because there was no leader",
-         .lines = {"disk: 1 2 3 (/faults/0): storing an entry takes 0.2"}},
+         .lines = {"disk: 1 2 3 (/faults/0), until 5.000000 s: storing an "
+                   "entry takes 0.2"}},
     };
     EXPECT_TALES(tales);
 }

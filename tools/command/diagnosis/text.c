@@ -47,7 +47,7 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
                            FILE *out)
 {
     if (diagnosis->headline != NULL && diagnosis->led_there) {
-        fprintf(out, "%*sCause: ", (int)indent, "");
+        fprintf(out, "%*sGuilty step: ", (int)indent, "");
         terminal_print(out, TERMINAL_TITLE, diagnosis->headline);
         fputc('\n', out);
     }

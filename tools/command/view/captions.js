@@ -204,23 +204,23 @@ function phrasesOf(past, step, after) {
 }
 
 /**
- * Returns "network split: 1 3 | 2 4"
+ * Returns "network split: 1 3 | 2 4, until 0.121 s", if the step cuts links between nodes.
  *
  * @param {Past} past
- * @param {number} time_us
+ * @param {Step} step
  */
-function ofNetwork(past, time_us) {
-  const blocked = past.conditionsAt(time_us)?.blocked ?? [];
-  const cut = new Set(blocked.map((link) => `${link}`));
+function ofCuts(past, { cuts = [], until_us }) {
+  const end = until_us === undefined ? "" : `, until ${(until_us / 1e6).toFixed(3)} s`;
+  const cut = new Set(cuts.map((link) => `${link}`));
   const nodes = Array.from({ length: past.run.nodes }, (_, i) => i + 1);
   const reached = nodes.map((from) => nodes.filter((to) => !cut.has(`${from},${to}`)));
   const sides = [...new Set(reached.map((side) => side.join(" ")))];
   if (sides.join(" ").split(" ").length === nodes.length) {
-    return cut.size === 0 ? undefined : `network split: ${sides.join(" | ")}`;
+    return sides.length === 1 ? undefined : `network split: ${sides.join(" | ")}${end}`;
   }
-  const links = blocked.flatMap(([from, to]) =>
-    !cut.has(`${to},${from}`) ? [`${from}\u2192${to}`] : from < to ? [`${from}\u2194${to}`] : []);
-  return `links cut: ${links.length > 8 ? `${links.length} in all` : links.join(", ")}`;
+  const links = nodes.flatMap((from) => nodes.filter((to) => cut.has(`${from},${to}`)).flatMap((to) =>
+    !cut.has(`${to},${from}`) ? [`${from}\u2192${to}`] : from < to ? [`${from}\u2194${to}`] : []));
+  return `links cut: ${links.length > 8 ? `${links.length} in all` : links.join(", ")}${end}`;
 }
 
 /**
@@ -234,7 +234,7 @@ export function captionOf(past, step) {
     return [`client ${operation.client} ${wordsOfOperation(operation)}`];
   }
   if (!after || past.run.hidesRoles) {
-    return [(step.cuts ? ofNetwork(past, step.time_us) : undefined) ?? step.caption ?? step.text];
+    return [ofCuts(past, step) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {
     /* For a stall, only the elections that failed are shown. */

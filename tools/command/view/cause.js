@@ -108,9 +108,11 @@ function rowsOf(scene, evidence) {
   const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.breach || step.operation ? 3
     : step.sent ? 0 : step.node === 0 ? ofFault : 2;
   const since_us = beginningOf(scene, evidence);
+  /** @param {Step} step */
+  const endOf = ({ about, time_us, until_us = Infinity }) => (about.includes("event") ? until_us : time_us);
   /* The logs show how the followers stand at the end. */
   const recent = rows
-    .filter((row) => row.step.time_us >= since_us || worth(row) > 2)
+    .filter((row) => endOf(row.step) >= since_us || worth(row) > 2)
     .filter(({ step }) => !step.about.includes("state") || step.after?.role === "leader");
   const faults = recent.filter((row) => worth(row) === 1);
   const shown = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));

@@ -32,7 +32,7 @@ export function nodeChip(node, look = "plain") {
 
 /** @param {"cause" | "violation" | "failure"} name */
 export function tag(name) {
-  return make(`span.tag.${name}`, name);
+  return make(`span.tag.${name}`, name === "cause" ? "guilty step" : name);
 }
 
 /**

@@ -88,7 +88,8 @@
  * @property {Message[]} [made]
  * @property {Operation} [operation]
  * @property {string} [caption] of an event
- * @property {boolean} [cuts]
+ * @property {number[][]} [cuts] pairs of a sender and a receiver; 0: the clients
+ * @property {number} [until_us]
  */
 
 /** @typedef {{headline: string, exhibits: Exhibit[], nodes: (State | null)[]}} Finding */

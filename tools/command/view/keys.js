@@ -11,7 +11,7 @@ import { get, make } from "view/dom";
 
 /** @type {Command[]} */
 export const COMMANDS = [
-  { name: "view", keys: ["v"], help: "the cause of a failure, or the timeline of the run" },
+  { name: "view", keys: ["v"], help: "what led to a failure, or the timeline of the run" },
   { name: "side", keys: ["s"], help: "hide or show the text at the side" },
   { name: "previous", keys: ["ArrowLeft"], help: "a step back" },
   { name: "next", keys: ["ArrowRight"], help: "the next step" },

@@ -97,7 +97,7 @@ export function buildStory(scene, choose) {
   }
   if (scene.evidence?.cause) {
     const { node, step, text } = scene.evidence.cause.step;
-    parts.push(make("h2", `Broken in step ${step}`), make("p", `Node ${node} ${text}.`));
+    parts.push(make("h2", `The guilty step, ${step}`), make("p", `Node ${node} ${text}.`));
   }
   if (violation) {
     parts.push(make("h2", "What was violated"), make("p", violation.text));

@@ -157,7 +157,7 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
         words = text;
     } else if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
         words = "No step above breaks a rule of the paper or the "
-                "dissertation; the cause is what was in the way.";
+                "dissertation; the failure comes from what was in the way.";
     }
     print_paragraph("The rule", words, out);
 }
@@ -227,7 +227,7 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     char *story = runner_story(
         explanation->subject.scenario, &explanation->subject.runner,
         &explanation->outcome, REPORT_LAST_STEPS, &differs);
-    fputs("\n  The cause could not be traced back; these are the last "
+    fputs("\n  The failure could not be traced back; these are the last "
           "steps:\n\n",
           out);
     fputs(story != NULL ? story : "", out);
