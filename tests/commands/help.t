@@ -114,6 +114,8 @@ Only the command `check` and the page on what is checked have nearly the same na
   OPTIONS
   Measuring across settings
   $ raftsim help seed | cmp - <(raftsim help seeds)
+  $ raftsim help seed | sed -n 1p
+  Seeds
   $ raftsim help run | unwrap | pick -o "See 'raftsim help set'"
   See 'raftsim help set'
   $ raftsim help set | grep '^[A-Z]'

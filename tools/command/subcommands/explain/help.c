@@ -5,8 +5,8 @@ static const struct help_line description[] = {
     {NULL,
      "Runs the scenario FILE ('-' is standard input) as 'raftsim run' does, or "
      "a saved FAILURE from its recorded decisions as 'raftsim replay' does, up "
-     "to the violation of a property. From there it walks back through the "
-     "causes:"},
+     "to the violation of a property. From there it walks back through "
+     "what each fact rests on:"},
     {"a leader", "the votes that it counted"},
     {"a vote", "the candidate that asked for it"},
     {"a committed entry", "the nodes that stored it"},
@@ -21,7 +21,8 @@ static const struct help_line description[] = {
      "Then it says what was violated, and which rule of the paper or the "
      "dissertation was broken, if a single step can be seen to break one: the "
      "first rule on the way to the violation, or else the first in the run. "
-     "The step to blame is the last one listed that breaks this rule. If a "
+     "The guilty step is the last one near the violation that breaks this "
+     "rule, if possible of the node that the violation names. If a "
      "broken rule is the only failure (--rules), the walk begins at that "
      "step."},
     {NULL,
@@ -33,7 +34,7 @@ static const struct help_line description[] = {
     {NULL,
      "All of that is observed from outside, so it works for every Raft. For "
      "one in Python or Go, the run is then repeated, and the state is read "
-     "after each statement of the step that is to blame. This shows the "
+     "after each statement of the guilty step. This shows the "
      "statement that made the guilty change or sent the guilty message, with "
      "its callers, the lines that led to the call, and the last function with "
      "a boolean result that it relied "
@@ -62,6 +63,8 @@ static const struct help_line output[] = {
     {"Entry 8 of term 3", "the entry with index 8"},
     {"(/nemeses/5)", "the position in the scenario of the fault that caused a "
                      "crash, or a partition that lost one of these messages"},
+    {"until 1.2 s",
+     "when a fault ended; without it, a lasting fault did not end"},
     {"stored by",
      "the nodes that acknowledged an entry, as the leader received "
      "it"},
@@ -79,7 +82,7 @@ static const struct help_line json[] = {
     {"property", "what the violated property promises, or null"},
     {"unmet", "each item can have \"in_the_way\": what was in the way"},
     {"in_the_way", "the same for a cluster that makes no progress"},
-    {"traced", "whether the causes were found; if not, \"steps\" has at most "
+    {"traced", "whether a way back was found; if not, \"steps\" has at most "
                "the step of the violation"},
     {"steps",
      "the steps that led there, in the order in which they happened: "
@@ -92,7 +95,7 @@ static const struct help_line json[] = {
     {"steps_left_out", "how many more --all would show"},
     {"rule", "the rule that was broken, or, for missed expectations, the one "
              "that was in the way; or null"},
-    {"first_breach", "the step to blame, in the same form, or null"},
+    {"first_breach", "the guilty step, in the same form, or null"},
     {"diagnosis",
      "what 'raftsim test' and 'raftsim view' show too; any key may be missing. "
      "The \"step\" and \"node\" to blame, the \"rule\", a \"headline\", and "

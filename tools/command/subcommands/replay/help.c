@@ -22,13 +22,14 @@ static const struct help_line results[] = {
                       "seed of its scenario."},
     {"FAILS DIFFERENTLY", "The replay fails another check."},
     {"FIXED",
-     "The run reached the guilty step, which is the first one that broke the "
-     "rule behind the failure. Now it keeps that rule in every step and does "
+     "The run reached the first step that broke the rule behind the failure, "
+     "which may come before the guilty step. Now it keeps that rule in every "
+     "step and does "
      "not fail, and neither does any run of the search. A failure is also "
      "fixed if the run made all recorded steps without failing, and the search "
      "did not find it."},
     {"UNDECIDED",
-     "The run did not fail, but it took another way before the guilty step, "
+     "The run did not fail, but it took another way before that step, "
      "the file names no such step, the rule is still broken, or the search "
      "was left out or met other failures."},
     {NULL,
@@ -51,14 +52,16 @@ static const struct help_line results[] = {
      "about the replay's own run only: \"same\", \"other\", \"fixed\" for any "
      "run that did not fail, or \"outdated\" in its place if "
      "\"raftsim_changed\". It has \"binary_changed\" if the node names another "
-     "build than the file, \"guilty_step\" if the file names one, and "
+     "build than the file, \"guilty_step\" if the file names such a first "
+     "step, and "
      "\"breaks_rule_in_step\" if the run breaks that step's rule."},
     {NULL, NULL},
 };
 
 static const struct help_line debugging[] = {
     {NULL,
-     "--debug stops the replay at the step that 'raftsim explain' blames, or "
+     "--debug stops the replay at the guilty step, or earlier where its "
+     "statement runs, or "
      "else at the step that fails. After a stall, that is the last one. It "
      "needs a terminal. Virtual time stands still for as long as you look, and "
      "there is no limit on wall-clock time. To debug a scenario, such as a "
