@@ -105,6 +105,24 @@ class Folder(unittest.TestCase):
         return session.said
 
 
+class LateVote(Folder):
+    def test_it_says_why_it_stops_before_the_step_that_explain_names(self):
+        """The second vote shows only when its thread has waited for an fsync."""
+        source = self.raftsim("help", "example").stdout
+        (self.folder / "my_raft.py").write_text(
+            source.replace("and self.voted_for in (None, candidate)", "")
+        )
+        (self.folder / "mine.py").write_text(self.raftsim("help", "example-node").stdout)
+        self.save("mine.py", nodes=2, duration="50ms", **QUIET,
+                  faults=[{"at": "10ms", "expire_timer": [1, 2]}])
+        told = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
+        self.assertRegex(
+            self.debug().said,
+            rf"shows in the guilty step, {told['first_breach']['step']}, but its code "
+            r"runs in step (\d+).\nNode \d is stopped in step \1.\n",
+        )
+
+
 class Pdb(Folder):
     def setUp(self):
         """The Raft crashes at another node's first vote, in a line that ran before."""
