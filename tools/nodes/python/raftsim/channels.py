@@ -36,6 +36,13 @@ def repeatable(data: bytes) -> bytes:
     return data
 
 
+def first_chunk(data: Any) -> bytes:
+    """A caller that does not wait comes again with all the rest, so copying that each
+    time would be quadratic. No view is kept, because the caller may resize its buffer."""
+    view = memoryview(data)
+    return bytes(view[:CHUNK_SIZE] if view.ndim else view)
+
+
 class Traffic:
     """What the life needs to know of the Raft's use of the network."""
 
@@ -123,7 +130,7 @@ class Channel(Description):
             raise error(-reply[0])
         return reply
 
-    def put(self, number: int, data: bytes, to: tuple[int, ...] = (),
+    def put(self, number: int, data: Any, to: tuple[int, ...] = (),
             waits: bool = True) -> int:
         """Sends to the peer, or `to` a node and a port. If the descriptor blocks, it
         sends all, unless an error comes between."""
@@ -131,6 +138,7 @@ class Channel(Description):
             raise error(errno.EPIPE)
         name, node = ("send", to[0]) if to else ("write", self.node)
         seconds, n_sent = self.patience(POLLOUT, waits), 0
+        data = first_chunk(data) if seconds == 0 else bytes(memoryview(data))
         data = repeatable(data) if node else data
         table.held.append(number)
         while True:
@@ -157,7 +165,7 @@ class Channel(Description):
     def write(self, number: int, data: Any) -> int:
         if self.flags & os.O_ACCMODE == os.O_RDONLY:
             raise error(errno.EBADF)
-        return self.put(number, bytes(memoryview(data)))
+        return self.put(number, data)
 
 
 def pipe(flags: int = 0) -> tuple[int, int]:

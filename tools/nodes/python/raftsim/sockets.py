@@ -266,11 +266,12 @@ class Socket:
     def send(self, data: Any, flags: int = 0) -> int:
         if self.type == SOCK_DGRAM and self.end.peer:
             traffic.count_datagram()
-        return self.end.put(self.ready(POLLOUT), bytes(memoryview(data)),
+        return self.end.put(self.ready(POLLOUT), data,
                             waits=not check_flags(flags) & DONTWAIT)
 
     def sendall(self, data: Any, flags: int = 0) -> None:
-        rest, until_us = bytes(memoryview(data)), scheduler.after(self.timeout)
+        rest = memoryview(bytes(memoryview(data)))
+        until_us = scheduler.after(self.timeout)
         while rest := rest[self.send(rest, flags):]:
             self.ready(POLLOUT, until_us)
 
