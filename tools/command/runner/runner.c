@@ -23,6 +23,9 @@
 /* A run's mark comes after so many slices: some seconds of virtual time. */
 #define MARK_SLICES 32u
 
+/* Large messages take as long as many steps, so they bring it forward. */
+#define MARK_BYTES (UINT64_C(16) << 20)
+
 /* timeout(1) signals its command and then its group, so the same signal can
  * come twice. A signal counts as a second one only after this time. */
 #define SAME_SIGNAL_MS 300
@@ -251,7 +254,9 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     death_watch_steps(simulation);
     while (live_run_goes_on(&live,
                             sim_simulation_advance(simulation, SLICE_STEPS))) {
-        if (is_program && live.mark.slices < MARK_SLICES) {
+        if (is_program && live.mark.slices < MARK_SLICES &&
+            (live.mark.slices == 0 ||
+             sim_simulation_result(simulation)->bytes_sent < MARK_BYTES)) {
             live.mark.slices++;
             live.mark.hash = sim_simulation_result(simulation)->hash;
         }
