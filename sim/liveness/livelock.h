@@ -10,6 +10,10 @@
  * So a livelock has to outlast all of these together. A deadline that a Raft
  * polls is not seen, and is covered only by a part of "progress_within".
  *
+ * The others may go on committing, as a new leader does with its no-op. So the
+ * node that is furthest behind is also watched alone, for a flood of messages
+ * or of bytes.
+ *
  * This applies only with "keeps_promises", and only to programs that tell their
  * longest wait, as the kits do.
  */
@@ -28,6 +32,22 @@ struct sim_livelock {
     uint64_t waits_from_us; /* when the wait for progress began */
 };
 
+/* The state when one node last changed its log, or committed or applied
+ * something. */
+struct sim_laggard {
+    uint32_t node;
+    uint64_t since_us;
+    uint64_t position;        /* its sim_laggard_position() */
+    uint64_t messages, bytes; /* that it has received so far */
+};
+
+enum sim_livelock_kind {
+    SIM_LIVELOCK_NONE,
+    SIM_LIVELOCK_OF_ALL,
+    SIM_LIVELOCK_OF_MESSAGES, /* The laggard is flooded with those, */
+    SIM_LIVELOCK_OF_BYTES,    /* or with these. */
+};
+
 /* Returns whether this cluster can be judged so. */
 bool sim_livelock_applies(const struct sim_cluster *cluster);
 
@@ -37,5 +57,21 @@ struct sim_livelock sim_livelock_begin(const struct sim_cluster *cluster);
 /* Returns whether the cluster is in a livelock. Call it now and then. */
 bool sim_livelock_look(struct sim_livelock *livelock,
                        const struct sim_cluster *cluster);
+
+/* Returns a number that grows as the machine catches up. */
+uint64_t sim_laggard_position(const struct sim_machine *machine);
+
+/* Returns whether `node`, which is furthest behind now, is flooded in vain. It
+ * may be SIM_NONE. Call it after sim_livelock_look(). */
+enum sim_livelock_kind sim_laggard_look(struct sim_laggard *laggard,
+                                        uint32_t node,
+                                        const struct sim_livelock *livelock,
+                                        const struct sim_cluster *cluster);
+
+/* Returns whether a node has received more, since it last advanced, than a
+ * program is given. This bounds the cost of a livelock that cannot be proved.
+ * `nodes` has an item for each node's number, and begins as zero. */
+bool sim_livelock_exhausts(struct sim_laggard *nodes,
+                           const struct sim_cluster *cluster);
 
 #endif

@@ -40,7 +40,8 @@ static void begin(struct sim_progress *progress)
     progress->since_us = cluster->now_us;
     progress->next_look_us = 0;
     progress->livelock = sim_livelock_begin(cluster);
-    progress->is_livelocked = false;
+    progress->laggard.node = SIM_NONE;
+    progress->livelocked = SIM_LIVELOCK_NONE;
     progress->is_late = false;
     progress->number++;
     progress->committed = false;
@@ -191,14 +192,38 @@ static bool is_catching_up(const struct sim_progress *progress)
                 progress->seen_applied);
 }
 
+/* Returns the follower that is furthest behind, if the wait depends on it, or
+ * else SIM_NONE. */
+static uint32_t find_laggard(const struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    uint32_t laggard = SIM_NONE;
+    uint64_t least = UINT64_MAX;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        const struct sim_machine *machine = &cluster->machines[node];
+        if (node != cluster->leader && has_to_follow(progress, node) &&
+            (!progress->committed ||
+             machine->last_applied < progress->needs_index) &&
+            sim_laggard_position(machine) < least) {
+            least = sim_laggard_position(machine);
+            laggard = node;
+        }
+    }
+    return laggard;
+}
+
 /* Brings the deadline forward in a livelock. */
 static void look_for_livelock(struct sim_progress *progress)
 {
     struct sim_cluster *cluster = progress->cluster;
     uint64_t soon_us =
         cluster->now_us + cluster->scenario->raft.heartbeat_interval_us;
-    if (sim_livelock_look(&progress->livelock, cluster)) {
-        progress->is_livelocked = true;
+    progress->livelocked =
+        sim_livelock_look(&progress->livelock, cluster)
+            ? SIM_LIVELOCK_OF_ALL
+            : sim_laggard_look(&progress->laggard, find_laggard(progress),
+                               &progress->livelock, cluster);
+    if (progress->livelocked != SIM_LIVELOCK_NONE) {
         progress->next_look_us = UINT64_MAX;
         sim_event_queue_push(cluster->queue, cluster->now_us,
                              SIM_QUEUE_DEADLINE, 0, progress->number);
@@ -279,6 +304,26 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
     }
 }
 
+static uint64_t last_of_straggler(const struct sim_progress *progress)
+{
+    return progress->cluster->machines[find_straggler(progress)]
+        .view.last.index;
+}
+
+/* Returns whether the straggler lacks entries, and not only their commit, and
+ * has got none of them in a flood of bytes or after a further command. Each
+ * further wait would take programs long. */
+static bool is_left_behind(const struct sim_progress *progress)
+{
+    const struct sim_cluster *cluster = progress->cluster;
+    uint64_t last = last_of_straggler(progress);
+    return cluster->traits.answers_in_text && !cluster->traits.hides_log &&
+           cluster->scenario->expect.keeps_promises &&
+           last < progress->needs_index &&
+           (progress->livelocked == SIM_LIVELOCK_OF_BYTES ||
+            (progress->repeats > 0 && last == progress->repeated_last));
+}
+
 /* Returns whether the probe's command was committed by a former leader. The
  * next one may commit nothing before it gets a command of its own term (5.4.2),
  * and need not have a no-op for that. */
@@ -286,7 +331,7 @@ static bool has_to_ask_again(const struct sim_progress *progress)
 {
     return progress->committed && find_straggler(progress) != SIM_NONE &&
            progress->cluster->counts.elections > progress->seen_elections &&
-           progress->repeats < MAX_REPEATS;
+           progress->repeats < MAX_REPEATS && !is_left_behind(progress);
 }
 
 /* Ends the wait without a result, and reports why. */
@@ -357,7 +402,9 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
 {
     const struct sim_cluster *cluster = progress->cluster;
     const struct sim_livelock *livelock = &progress->livelock;
-    if (progress->is_livelocked) {
+    const struct sim_laggard *laggard = &progress->laggard;
+    const struct sim_machine *machine = &cluster->machines[laggard->node];
+    if (progress->livelocked == SIM_LIVELOCK_OF_ALL) {
         sim_text_add(text,
                      ". This looks like a livelock: %" PRIu64
                      " messages have arrived since %s, and nothing was "
@@ -365,6 +412,15 @@ static void add_time(const struct sim_progress *progress, struct sim_text *text)
                      "longer",
                      cluster->counts.messages_delivered - livelock->messages,
                      sim_seconds(livelock->since_us).text);
+    } else if (progress->livelocked != SIM_LIVELOCK_NONE) {
+        sim_text_add(text,
+                     ". This looks like a livelock: since %s, node %" PRIu32
+                     " has received %" PRIu64 " messages with %" PRIu64
+                     " KiB, and has not advanced. A larger \"progress_within\" "
+                     "waits longer",
+                     sim_seconds(laggard->since_us).text, laggard->node,
+                     machine->messages_received - laggard->messages,
+                     (machine->bytes_received - laggard->bytes) / 1024);
     } else {
         sim_text_add(
             text, " %s after %s (\"progress_within\")",
@@ -468,6 +524,7 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         return;
     }
     if (has_to_ask_again(progress)) {
+        progress->repeated_last = last_of_straggler(progress);
         uint32_t repeats = progress->repeats + 1;
         begin(progress);
         progress->repeats = repeats;

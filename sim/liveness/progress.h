@@ -50,7 +50,12 @@ struct sim_progress {
     /* A livelock or the last quarter is looked for then. */
     uint64_t next_look_us;
     struct sim_livelock livelock;
-    bool is_livelocked;
+    struct sim_laggard laggard;
+    enum sim_livelock_kind livelocked;
+    /* The straggler's log ended here when the probe last asked again. */
+    uint64_t repeated_last;
+    /* sim_livelock_exhausts() keeps these, also between the waits. */
+    struct sim_laggard nodes[SIM_MAX_NODES + 1];
     bool is_late;            /* The last quarter of the wait has begun. */
     uint64_t seen_answered;  /* Other clients had so many answers then. */
     struct sim_turn turn;    /* The probe's turn was sampled then. */

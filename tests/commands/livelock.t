@@ -85,3 +85,43 @@ A Raft may raise its term by more than one.
   >   "raft": {"by_node": [{"nodes": 1, "election_timeout": "60s"}]}' >own.json
   $ raftsim run own.json --node threaded.py --set duration=15s --set expect.progress_within=never --json | members verdict
   "verdict":"as_expected"
+
+## A follower that gets no entries is not waited for again after each election (all)
+
+Its campaigns depose one leader after the other, and each new leader might need a command.
+
+  $ raft 's/^                request = json.loads(line)/&\n                if self.me == 3 and len(request.get("entries", "")) > 3: return/'
+  $ raftsim run behind.json --node threaded.py --portable --set expect.progress_within=2s --json --brief | members verdict virtual_time_us
+  "verdict":"unexpected"
+  "virtual_time_us":5400000
+  [1]
+
+## A flood of bytes is a livelock, also while new leaders commit their no-ops (long)
+
+  $ large() { raftsim run test/large-values --portable --node "$@" --json --brief --seeds 1..1; }
+  $ raft 's/^                request = json.loads(line)/                if len(line) > 1 << 18: return\n&/
+  > s/^            self.match = dict.fromkeys(self.peers, 0)/&; self.append("")/'
+  $ large threaded.py --max-virtual-time 15s | pick -o 'livelock: since .* has not advanced' | sed 's/[0-9][0-9.]*/N/g' | uniq
+  livelock: since N s, node N has received N messages with N KiB, and has not advanced
+  [1]
+
+A leader may go back by one entry for each heartbeat, and send all the rest each time. It may
+also send its whole log with each heartbeat.
+
+  $ raft 's/self.next\[peer\] = min.*/self.next[peer] -= 1; reply.clear()/; s/^HEARTBEAT = .*/HEARTBEAT = 1.2/'
+  $ large threaded.py --set 'faults=[{"at": "390ms", "crash": 3, "for": "1300ms"}, {"at": "1200ms", "restart": "leader"}]' | members verdict
+  "verdict":"as_expected"
+  $ raft 's/before = self.next\[peer\] - 1/before = 0/'
+  $ large threaded.py | members verdict
+  "verdict":"as_expected"
+
+## A flood that cannot be judged leaves the run undecided (long)
+
+The template does not tell how long it may sleep. Here it refuses long requests, and its leader
+repeats them at once.
+
+  $ sed 's/^        if granted:$/        if len(m.get("entries", "")) > 3: granted, match = False, min(len(self.log), m["prev_index"])\n&/
+  > s/elif m\["granted"\] or not.*/elif m["granted"]:/' ../tools/nodes/template.py >repeats.py
+  $ raftsim run test/large-values --portable --node 'python3 repeats.py' --json --brief --seeds 1..1 | members verdict
+  "verdict":"step_limit"
+  [1]

@@ -1,5 +1,6 @@
 units += {'sim_liveness': files(
   'test_last_requests.c',
+  'test_livelock.c',
   'test_promises.c',
   'test_served.c',
 )}
