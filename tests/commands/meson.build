@@ -1,10 +1,10 @@
-command_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
-  variant_nodes, native_programs,
-  libraft.found() ? libraft_node : [],
+quick_needs = [raftsim, unrepeatable, tick, tick_without_no_op, strange,
+  variant_nodes, native_programs]
+command_needs = quick_needs + [libraft.found() ? libraft_node : [],
   etcd_missing == '' ? [etcd_library, etcd_node] : []]
 
 test('transcripts', cram, args: [transcripts, '--quick', meson.current_source_dir()],
-  depends: command_needs,
+  depends: quick_needs,
   env: transcript_environment,
   priority: 10,
   suite: ['commands', 'counts'],
@@ -16,7 +16,7 @@ test('transcripts_all', cram,
   depends: command_needs,
   env: transcript_environment,
   priority: 10,
-  suite: ['commands', 'counts'],
+  suite: ['commands', 'slower', 'counts'],
   timeout: 3600,
 )
 
@@ -70,8 +70,8 @@ foreach name, folder : {
   'odd_files': source,
 }
   test(name, python, args: [files('test_' + name + '.py'), raftsim, folder],
-    depends: command_needs,
-    suite: 'commands',
+    depends: quick_needs,
+    suite: name in ['check_history', 'debug'] ? ['commands', 'slower'] : 'commands',
     timeout: 600,
   )
 endforeach

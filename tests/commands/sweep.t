@@ -10,8 +10,8 @@
   raftsim: a sweep needs --seeds A..B or --time TIME
   Try 'raftsim help sweep'.
   [2]
-  $ echo '{}' | refused raftsim sweep - --seeds 1..2; ls
-  standard input:1:1: the key "description" is missing
+  $ echo '{"nodes": 0}' | refused raftsim sweep - --seeds 1..2; ls
+  standard input:1:11: /nodes: 0 is not a whole number from 1 to 128
   good.json
   some.json
   $ refused raftsim sweep good.json --seeds 2..1
@@ -23,8 +23,8 @@
   $ two() { refused raftsim sweep good.json --seeds 1..2 "$@"; }
   $ two no.json
   raftsim: no.json: No such file or directory
-  $ echo '{}' >bad.json; two bad.json
-  bad.json:1:1: the key "description" is missing
+  $ echo '{"nodes": 0}' >bad.json; two bad.json
+  bad.json:1:11: /nodes: 0 is not a whole number from 1 to 128
   $ mkdir d; cp good.json d; two d/good.json
   raftsim: good.json and d/good.json have the same name, and so would the files of their failures; rename one of them
   $ two -j 0
@@ -293,7 +293,7 @@ It stops after the whole batch, so that the number of workers does not matter.
   $ sweep good.json --seeds 0..0 --start-from 1 --json - | pick -o '"done":[^]]*'
   "done":[["0","0"
 
-## --start-from git takes each commit to seeds of its own
+## --start-from git takes each commit to seeds of its own (all)
 
   $ export HOME=$PWD XDG_CONFIG_HOME=; git init -q . 2>/dev/null
   $ refused raftsim sweep good.json --time 1s --start-from git | pick ^raftsim

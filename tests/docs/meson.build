@@ -1,7 +1,7 @@
 # What the pages show is what comes out, and their links lead somewhere.
 test('readme', find_program('check_readme.py'), args: raftsim,
   depends: [tick] + variant_nodes,
-  suite: 'docs',
+  suite: ['docs', 'slower'],
   timeout: 300,
   workdir: source,
 )

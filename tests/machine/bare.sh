@@ -276,8 +276,8 @@ trap 'exit 130' INT TERM
 log=$scratch/log
 given=$scratch/given
 repository=$given/raftsim.git
-install_for bare scripts
-require bare scripts
+install_for bare git scripts
+require bare git scripts
 has_apt_lists || apt_get update >"$log" 2>&1
 make_given
 

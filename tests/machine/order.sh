@@ -1,5 +1,5 @@
 #!/bin/sh
-# A build follows the machine. ./tools/quickstart and ./tools/test --set-up run in a
+# A build follows the machine. ./tools/quickstart and ./tools/test --all --set-up run in a
 # copy of the tree, on a machine on which libuv comes and goes. Its apt, sudo and
 # the compiling are stand-ins; Meson and the scripts are real.
 # usage: order.sh RAFTSIM
@@ -68,7 +68,7 @@ fail() {
 # set_up CI CODE [OPTION]: the last lines of the output are left in $scratch/last.
 set_up() {
     code=0
-    env "CI=$1" ./tools/test --set-up ${3:+"$3"} >"$scratch/out" 2>&1 || code=$?
+    env "CI=$1" ./tools/test --all --set-up ${3:+"$3"} >"$scratch/out" 2>&1 || code=$?
     [ "$code" = "$2" ] || fail "exit code $code with CI=$1, not $2"
     sed -n '/ s in all/,$p' "$scratch/out" >"$scratch/last"
 }

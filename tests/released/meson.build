@@ -8,15 +8,21 @@ if not sanitizes
       'LD_LIBRARY_PATH': ':'.join([meson.project_build_root() / 'sim',
         meson.project_build_root() / 'raft']),
     },
-    suite: 'released',
+    suite: ['released', 'slower'], # The shared libraries take long to build.
     timeout: 120,
   )
 endif
 
 # Failures and reports that a released raftsim wrote.
+needs = strange
+foreach name, mutant : mutant_by_name
+  if import('fs').is_dir('../failures' / name)
+    needs += mutant
+  endif
+endforeach
 test('released_failures', find_program('failures.sh'),
   args: [source / 'tests/failures', raftsim, nodes_folder, mutants_folder],
-  depends: strange + mutant_commands,
+  depends: needs,
   suite: 'released',
   timeout: 300,
 )

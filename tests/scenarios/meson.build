@@ -42,7 +42,7 @@ foreach name : valgrind.found() ? ['leader-crash', 'snapshot-torn', 'swap-all-me
     args: ['-q', '--error-exitcode=9', '--leak-check=full', '--show-leak-kinds=all',
       '--errors-for-leak-kinds=all', raftsim, 'run', 'scenarios' / name + '.json',
       '--seed', '7'],
-    suite: 'scenarios',
+    suite: ['scenarios', 'slower'],
     timeout: 300,
     workdir: source,
   )
@@ -51,7 +51,7 @@ endforeach
 if libraft.found()
   test('libraft', find_program('libraft.sh'), args: [raftsim, libraft.version()],
     depends: libraft_node,
-    suite: 'scenarios',
+    suite: ['scenarios', 'slower'],
     timeout: 600,
     workdir: source,
   )
