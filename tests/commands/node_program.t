@@ -154,9 +154,9 @@ Releases saved such failures.
   $ raftsim explain f/x-1.json | unwrap | pick -o 'ended with exit code 7' | uniq
   ended with exit code 7
 
-## The error of a node that crashes comes first, without a table
+## The error of a node that crashes comes last, without a table
 
-  $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/,/^FAILED/d; /^To /d'
+  $ DOES='[ $n -lt 2 ] || { echo "KeyError: 3" >&2; exit 1; }' run x.json --node "sh $follower" | sed '/The last steps/d; /^\[/d; /^FAILED/,$d' | uniq
   KeyError: 3
   x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
     x

@@ -53,7 +53,7 @@ Two nemeses, each of which acts in any seed.
   To explain it with the same input: raftsim explain - --seed 9
   [1]
   $ violated | pick '^(The last steps|FAILED|To )'
-  The last steps before that:
+  The last steps before the failure:
   FAILED: progress was violated (raftsim's built-in library)
   To reproduce it with the same input: raftsim run - --seed 1
   To explain it with the same input: raftsim explain - --seed 1
@@ -318,3 +318,15 @@ The signal comes when the trace has begun; twice, as from timeout(1).
   raftsim: --junit good.json would overwrite a file that is not a JUnit report; choose another name, or remove the file first
   $ refused raftsim run good.json --seeds 1..2 --junit r.xml
   raftsim: --junit takes one seed for each scenario; for many seeds, use 'raftsim sweep --junit'
+
+## The violation is on the last screen, and only settings that apply are named
+
+  $ violated | tail -n 23 | pick -o '^(Progress \(paper, 5.6\) was violated|FAILED)'
+  Progress (paper, 5.6) was violated
+  FAILED
+  [1]
+  $ good | pick ^cluster
+  cluster 3 nodes, pre-vote on, check-quorum on
+  $ good --node ../build/tests/tick.so | pick '^(cluster|lacks)'
+  cluster 3 nodes
+  lacks pre_vote (optional), check_quorum (optional)

@@ -16,7 +16,7 @@
 
 /* Returns one line that is safe to print, to be freed:
  *     raftsim's built-in library
- *     --node 'python3 my_raft.py'
+ *     --node 'ruby my_raft.rb'
  *     --node ./mine, with substituted libraries: a.org/b 1.1 for v1.7.0; ... */
 char *implementation_words(const char *node,
                            const struct arguments *substituted);

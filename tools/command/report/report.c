@@ -183,7 +183,16 @@ static bool is_of_history(const struct report *report)
            code_of_run(report) == EXIT_UNEXPECTED;
 }
 
-static void print_story(FILE *out, const struct report *report)
+static void print_last_steps(FILE *out, const struct report *report)
+{
+    if (report->last_steps != NULL && !report->is_quiet &&
+        !is_of_history(report)) {
+        fprintf(out, "\n  The last steps before the failure:\n\n%s",
+                report->last_steps);
+    }
+}
+
+static void print_difference(FILE *out, const struct report *report)
 {
     if (report->difference != NULL) {
         report_print_difference(
@@ -199,12 +208,6 @@ static void print_story(FILE *out, const struct report *report)
                       "reproducible: the node or the simulator depends on "
                       "something besides the scenario and the seed.",
                       2, terminal_width(out));
-    }
-    if (report->last_steps != NULL && !report->is_quiet &&
-        !is_of_history(report)) {
-        bool led = report->outcome->result.violation.property != SIM_PROGRESS;
-        fprintf(out, "\n  The last steps %s:\n\n%s",
-                led ? "that led there" : "before that", report->last_steps);
     }
 }
 
@@ -247,7 +250,7 @@ static void print_reasons(FILE *out, const struct report *report)
         fprintf(out, "    %s: %s\n", unmet->pointer, unmet->text);
         report_print_next_obstacle(report->outcome, order, i, out);
     }
-    print_story(out, report);
+    print_difference(out, report);
 }
 
 /* A seed may leave out many nemeses. This many are named. */
@@ -365,8 +368,12 @@ static void print_verdict(FILE *out, const struct report *report)
                   "broken");
         break;
     case SIM_VERDICT_STEP_LIMIT:
-        terminal_print(out, TERMINAL_CAUTION,
-                       "UNDECIDED: stopped by --max-steps");
+        terminal_print(
+            out, TERMINAL_CAUTION,
+            result->is_exhausted
+                ? "UNDECIDED: the nodes exchanged too much without "
+                  "progress; a larger \"progress_within\" allows more"
+                : "UNDECIDED: stopped by --max-steps");
         break;
     case SIM_VERDICT_TIME_LIMIT:
         terminal_print(out, TERMINAL_CAUTION,
@@ -394,10 +401,12 @@ void report_print(const struct report *report, FILE *out)
     if (report->options->situations && report->options->simulation.checks) {
         report_print_situations(result, out);
     }
-    print_reasons(out, report);
+    print_last_steps(out, report);
     if (!report->is_quiet || report_is_too_idle(report)) {
         report_print_remarks(report->remarks, out);
     }
+    print_reasons(out,
+                  report); /* They come last, so that they stay in sight. */
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {

@@ -56,25 +56,31 @@ static void print_speed(FILE *out, const struct runner_outcome *outcome)
             report_grouped(outcome->result.steps * 1000000u / wall_us).text);
 }
 
-/* Prints the settings in which single nodes differ from the cluster. */
-static void print_exceptions(FILE *out, const struct sim_scenario *scenario)
+/* Prints whether pre-vote and check-quorum are on, as far as the node has them.
+ * For a single node, it prints only where that differs from the cluster. */
+static void print_settings(FILE *out, const struct sim_scenario *scenario,
+                           uint32_t features, uint32_t node)
 {
-    for (uint32_t node = 1; node <= scenario->nodes; node++) {
-        const struct sim_node_options *own = sim_scenario_raft(scenario, node);
-        if (own->pre_vote != scenario->raft.pre_vote) {
-            fprintf(out, ", on node %" PRIu32 " pre-vote %s", node,
-                    own->pre_vote ? "on" : "off");
-        }
-        if (own->check_quorum != scenario->raft.check_quorum) {
-            fprintf(out, ", on node %" PRIu32 " check-quorum %s", node,
-                    own->check_quorum ? "on" : "off");
-        }
+    const struct sim_node_options *all = &scenario->raft;
+    const struct sim_node_options *own =
+        node > 0 ? sim_scenario_raft(scenario, node) : all;
+    struct sim_words where = node > 0 ? sim_words("on node %" PRIu32 " ", node)
+                                      : sim_words("%s", "");
+    if ((features & SIM_FEATURE_PRE_VOTE) != 0 &&
+        (node == 0 || own->pre_vote != all->pre_vote)) {
+        fprintf(out, ", %spre-vote %s", where.text,
+                own->pre_vote ? "on" : "off");
+    }
+    if ((features & SIM_FEATURE_CHECK_QUORUM) != 0 &&
+        (node == 0 || own->check_quorum != all->check_quorum)) {
+        fprintf(out, ", %scheck-quorum %s", where.text,
+                own->check_quorum ? "on" : "off");
     }
 }
 
 /* Prints the cluster that this seed made of the scenario. */
 static void print_cluster(FILE *out, const struct sim_scenario *scenario,
-                          bool takes_settings)
+                          uint32_t features)
 {
     uint32_t enabled = 0;
     for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
@@ -82,11 +88,8 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
     }
     print_label(out, "cluster");
     fputs(sim_count(scenario->nodes, "node").text, out);
-    if (takes_settings) {
-        fprintf(out, ", pre-vote %s, check-quorum %s",
-                scenario->raft.pre_vote ? "on" : "off",
-                scenario->raft.check_quorum ? "on" : "off");
-        print_exceptions(out, scenario);
+    for (uint32_t node = 0; node <= scenario->nodes; node++) {
+        print_settings(out, scenario, features, node);
     }
     if (scenario->n_nemeses > 0) {
         fprintf(out, ", %" PRIu32 " of %" PRIu32 " nemeses", enabled,
@@ -269,7 +272,9 @@ void report_print_figures(const struct report *report, FILE *out)
     const struct sim_result *r = &outcome->result;
     bool shows_state =
         !sim_traits_of(report->options->simulation.node_type).hides_commits;
-    print_cluster(out, scenario, shows_state);
+    print_cluster(out, scenario,
+                  shows_state ? report->options->simulation.node_type->features
+                              : 0);
     report_print_drawn(scenario, out);
     print_lacks(out, report);
     print_label(out, "virtual time");

@@ -30,6 +30,10 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
                      ? ""
                      : "broke the contract: ",
                  result->contract);
+    } else if (result->is_exhausted) {
+        snprintf(text, room,
+                 "undecided, because the nodes exchanged too much without "
+                 "progress; a larger \"progress_within\" allows more");
     } else if (result->verdict == SIM_VERDICT_STEP_LIMIT) {
         snprintf(text, room, "undecided, stopped by --max-steps");
     } else if (result->verdict == SIM_VERDICT_TIME_LIMIT) {
@@ -37,7 +41,8 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
     } else if (result->verdict == SIM_VERDICT_RUNNING) {
         snprintf(text, room, "undecided, interrupted");
     } else if (report_is_too_idle(report)) {
-        snprintf(text, room, "a part of the scenario tested nothing, or not what it seems "
+        snprintf(text, room,
+                 "a part of the scenario tested nothing, or not what it seems "
                  "to");
     } else if (result->violated) {
         snprintf(text, room, "%s was violated in step %" PRIu64,
