@@ -31,7 +31,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
   "lines_with_code":6,"lines_ran":3,"lines":[{"file":"a.c","code":[2,3,5,7,8,9],"ran":[2,7,8]}]}
   $ unwrap <all.info
   TN:raftsim SF:a.c DA:2,1 DA:3,0 DA:5,0 DA:7,1 DA:8,1 DA:9,0 LF:6 LH:3 end_of_record
-  $ sed -n '/<details/,/<.details/p' page/index.html | sed 's/ style="[^"]*"//'
+  $ sed -n '/<details open/,/<.details/p' page/index.html | sed 's/ style="[^"]*"//'
   <details open><summary>a.c: 3 of 6 lines (50%)</summary>
   <figure>
   <div><i>2</i><code>if (n &#62; 9) {</code></div>
@@ -77,7 +77,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
 
   $ refused raftsim test --lcov a.c
   raftsim: --lcov a.c would overwrite a file that is not an LCOV tracefile of 'raftsim test'; choose another name, or remove the file first
-  $ for _ in 1 2; do raftsim test --runs 1 --lcov none.info >/dev/null; done
+  $ for _ in 1 2; do raftsim test --node builtin --runs 1 --lcov none.info >/dev/null; done
   raftsim: --lcov: this node did not tell which of its lines ran, so the file has none
   raftsim: --lcov: this node did not tell which of its lines ran, so the file has none
   [1]

@@ -68,7 +68,7 @@ If raftsim is the storage, the checksums are its own.
 
 ## The test leaves out the scenarios that a setting does not fit, and names them (all)
 
-  $ raftsim test -qv --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
+  $ raftsim test -qv --node builtin --runs 100 --set nodes=3 --json r.json >out; pick 'not tested|^churn' <out; sed -n '/^All scen/,$p' out | unwrap
   churn passed 14 runs (without a scenario that --set does not
   single-node not tested --set does not fit its scenarios
   witnesses not tested --set does not fit its scenarios

@@ -19,7 +19,7 @@ The lines of causes, without the numbers that depend on the swarms.
 
 ## The library passes every topic, and nothing is left behind (all)
 
-  $ raftsim test -qv --runs 140
+  $ raftsim test -qv --runs 140 | sed '/^property /,/^$/d'
   raftsim test (raftsim's built-in library)
   
   churn             passed      21 runs
@@ -236,7 +236,7 @@ This Raft declares transfers, and refuses each.
   $ late='s/"shrinking":{[^}]*}/"shrinking":{"steps_before":362,"steps":362,"out_of_time":true}/'
   $ sed "$late"'; s/"shrunk":"[^"]*",//' r.json >late.json
   $ raftsim merge -v late.json | pick '^(shrunk|size|shrink)'
-  size 362 steps; more shrinking may make it smaller
+  size 362 steps; shrinking was cut short
   shrink raftsim shrink raftsim-failures/churn-1.json --node ../build/tests/variants/logged-twice.so
   size not tested the test ended before any of its runs did
   [1]

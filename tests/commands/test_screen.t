@@ -5,7 +5,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 `fits ROWS` prints what exceeds that size. Only a command may be wider, because it must not be broken.
 
-  $ fits() { awk -v most=$1 'length > 80 && !/^Next: / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
+  $ fits() { awk -v most=$1 'length > 80 && !/^ *(Next|Repeat): / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
 
 `changed FILE CODE` prints a report after Python has changed it. `at` makes a place with three frames of nine lines.
 
@@ -19,10 +19,12 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 ## A pass says what held and what was not tested, and -q only that it passed (all)
 
-  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 12 <out
-  Safety and progress held in 15 topics: churn, minority-down, minority-cut-off,
-  minority-slow, catch-up, elections, replication, partitions, figure-8, crashes,
-  disks, determinism, single-node, size, swarms.
+  $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 16 <out
+  Safety and progress held in 15 topics. These properties held: Election Safety,
+  Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety, One
+  Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
+  Quorum and Progress. These held, but were tested only in part: Exactly Once and
+  Linearizability.
   Not tested: its reads, its answers to clients, its state machine, 13 features, 2
   properties and 4 rules. -v has the details.
   PASSED: 58 runs (--node ./tick.so)
@@ -36,7 +38,7 @@ It stays that short with many findings and long names, and its last line keeps t
   > findings += [dict(what="expectation", kind="/expect/keeps_rules", rule=rule, text="x " * 90, scenario="x", place=0,
   >     steps=1, seed="1", saved="f.json", follow_up={"finished": True})
   >   for rule in "one_vote term_never_falls higher_term_wins heeds_leader durable_first".split()]' >many.json
-  $ raftsim merge many.json >out; fits 12 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
+  $ raftsim merge many.json >out; fits 16 <out; pick '^(Tested|-v shows|Note|PASSED)' <out
   Tested: --node xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
   -v shows 3 more causes that did not fail the test.
   Note: 1 scenario left out by --set.
@@ -44,7 +46,7 @@ It stays that short with many findings and long names, and its last line keeps t
 
 ## A pass names a broken safety rule in its last line (all)
 
-  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 12 <out
+  $ raftsim test --node ./alone-without-a-vote.so --runs 58 --no-shrink &>out; fits 16 <out
   $ pick '^(Tested|deviates|Saved|PASSED)' <out
   Tested: --node ./alone-without-a-vote.so
   deviates: majority_elects
@@ -67,6 +69,7 @@ It stays that short with many findings and long names, and its last line keeps t
       1 has a command as entry 3 of term 1, but no leader accepted one from a
       client at that position.
   
+  Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
   Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
   FAILED: 1 cause in 1 run; 13 topics not reached (--node ./logged-twice.so)
@@ -89,7 +92,6 @@ It stays that short with many findings and long names, and its last line keeps t
   UNSAFE: Entry 3 is in a log, but was never accepted
   at 10 pass
   at 100 pass
-  at 200 pass
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
   FAILED: 2 causes in 1 run; 13 topics not reached (--node ./logged-twice.so)
   $ raftsim merge -v two.json | pick -c 'called from'

@@ -200,6 +200,7 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
     for (size_t i = 0; i < RUN_COUNTS; i++) {
         outcome->counts[i] = run_counts_read(line, i);
     }
+    outcome->properties = property_counts_read(line);
     if (!lines_read(&outcome->lines, line)) {
         return OUTCOME_GARBAGE;
     }

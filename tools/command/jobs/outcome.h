@@ -9,6 +9,7 @@
 #include "tools/command/failure/replay.h"
 #include "tools/command/load/lines.h"
 #include "tools/command/report/field_rows.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 
 /* struct sim_result explains these figures. After a death, all are zero. */
@@ -39,6 +40,7 @@ struct outcome {
     uint32_t rules_off;
     char unsynced_folder[64]; /* struct sim_result explains it. */
     uint64_t counts[RUN_COUNTS];
+    struct property_counts properties;
     struct outcome_figures figures;
     struct replay_facts replay; /* It is interrupted if the line has none. */
     /* They are owned, or NULL if the line has none. */

@@ -121,6 +121,15 @@ void junit_add(struct junit_suite *suite, struct junit_case one)
     free(one.text.bytes);
 }
 
+void junit_add_property(struct junit_suite *suite, const char *name,
+                        const char *value)
+{
+    sim_text_put(&suite->properties, "      <property");
+    add_attribute(&suite->properties, "name", name);
+    add_attribute(&suite->properties, "value", value);
+    end_element(&suite->properties, "property", NULL);
+}
+
 static void add_suite(struct sim_text *xml, const struct junit_suite *suite,
                       const char *implementation)
 {
@@ -132,7 +141,8 @@ static void add_suite(struct sim_text *xml, const struct junit_suite *suite,
     sim_text_put(xml,
                  "    <properties>\n      <property name=\"implementation\"");
     add_attribute(xml, "value", implementation);
-    sim_text_add(xml, "/>\n    </properties>\n%s  </testsuite>\n",
+    sim_text_add(xml, "/>\n%s    </properties>\n%s  </testsuite>\n",
+                 suite->properties.size > 0 ? suite->properties.bytes : "",
                  suite->cases > 0 ? suite->xml.bytes : "");
 }
 
@@ -146,6 +156,7 @@ char *junit_file(struct junit_suite *suites, size_t count, const char *node,
         all.cases += suites[i].cases;
         all.failed += suites[i].failed;
         free(suites[i].xml.bytes);
+        free(suites[i].properties.bytes);
     }
     char *file = sim_format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites "

@@ -26,12 +26,16 @@ struct junit_case {
 /* A suite that is zero except for its name has no cases. */
 struct junit_suite {
     const char *name; /* It names the class of its cases too. */
-    struct sim_text xml;
+    struct sim_text xml, properties;
     uint64_t cases, failed, skipped;
 };
 
 /* Adds a case to the suite, and frees its two texts. */
 void junit_add(struct junit_suite *suite, struct junit_case one);
+
+/* Adds an element `property` to the suite. */
+void junit_add_property(struct junit_suite *suite, const char *name,
+                        const char *value);
 
 /* Returns the file, to be freed, and frees the suites. It is named after the
  * last one, and each names the implementation (implementation.h). */

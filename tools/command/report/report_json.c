@@ -14,6 +14,7 @@
 #include "tools/command/load/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/result_json.h"
 #include "tools/command/report/run_counts.h"
@@ -157,24 +158,19 @@ static void put_properties(struct sim_json_writer *json,
                            const struct report *report,
                            const struct sim_result *result)
 {
-    sim_json_open_list(json, "properties");
-    for (unsigned i = 0; i < sim_property_count(); i++) {
-        if (!report_has_property(report, (enum sim_property)i)) {
-            continue;
+    struct property_counts counts = {.listed = 0};
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum sim_property property = (enum sim_property)i;
+        counts.evaluated[i] = sim_result_evaluated(result, property);
+        if (report_has_property(report, property)) {
+            counts.listed |= property_bit(i);
         }
-        sim_json_open_object(json, NULL);
-        sim_json_put_text(json, "name",
-                          sim_property_name((enum sim_property)i));
-        sim_json_put_number(json, "evaluated",
-                            sim_result_evaluated(result, (enum sim_property)i));
-        if (scope_limit((enum sim_property)i,
-                        report->options->simulation.node_type,
+        if (scope_limit(property, report->options->simulation.node_type,
                         result) != NULL) {
-            sim_json_put_bool(json, "partly", true);
+            counts.partly |= property_bit(i);
         }
-        sim_json_close_object(json);
     }
-    sim_json_close_list(json);
+    property_counts_put(json, &counts);
 }
 
 /* Writes the scope. A brief report lists rules that are off only if the type of

@@ -157,6 +157,20 @@ static bool check(const struct test *test, const struct command_line *line)
            driver_can_afford(test->plan.n_workers);
 }
 
+/* A job that lacks --node passes whatever its own Raft does. */
+static void warn_of_missing_node(const struct test *test)
+{
+    const struct report_files *files = &test->files;
+    if (test->request.node == NULL &&
+        (files->json != NULL || files->junit != NULL || files->lcov != NULL ||
+         test->pages != NULL)) {
+        fputs("raftsim: warning: without --node, this report is about the "
+              "built-in library and not your Raft; give --node YOUR_RAFT, or "
+              "--node builtin\n",
+              stderr);
+    }
+}
+
 /* Returns a hash of the options. The order of --allow does not matter. */
 static uint64_t hash_settings(const struct test *test)
 {
@@ -275,17 +289,26 @@ static enum exit_code go(struct test *test)
     if (!has_searched || may_come_of_limit(test)) {
         return EXIT_BAD_INPUT;
     }
-    bool good = test_gather_evidence(test) && test->end != DRIVER_GIVEN_UP;
+    bool good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP;
+    FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
+    if (!test->verbose) {
+        test_print_short_causes(verdict, program, test->request.quiet, out);
+        fflush(out);
+    } else if (test->bar.wanted && !test->request.quiet &&
+               !test->has_previewed && !test->no_shrink) {
+        /* The long form lists the shrunk files, so it has to wait for them. */
+        test_print_short_causes(verdict, program, true, stderr);
+    }
+    test_shrink_and_draw(test);
     if (test->verbose && !test->request.quiet) {
         progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
     }
     advise_on_time(test);
-    FILE *out = report_files_out(&test->files);
     if (test->verbose) {
         test_print(verdict, program, out);
     } else {
-        test_print_short(verdict, program, test->request.quiet, out);
+        test_print_short_rest(verdict, program, test->request.quiet, out);
     }
     good = test_publish(verdict, &test->files, program) && good;
     good = (test->pages == NULL || write_index(test)) && good;
@@ -311,10 +334,11 @@ static enum exit_code cmd_test(const struct command_line *line)
     test->plan.executable = path;
     progress_bar_start(&test->bar); /* Loading a program takes time too. */
     test->folder = shipped_folder();
-    enum exit_code code =
-        check(test, line)
-            ? run_request_load(&test->request, NULL, NULL, line, &test->type)
-            : EXIT_BAD_INPUT;
+    enum exit_code code = EXIT_BAD_INPUT;
+    if (check(test, line)) {
+        warn_of_missing_node(test);
+        code = run_request_load(&test->request, NULL, NULL, line, &test->type);
+    }
     if (code == EXIT_AS_EXPECTED && is_built(test->request.node)) {
         progress_bar_start(&test->bar);
     }

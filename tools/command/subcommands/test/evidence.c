@@ -20,6 +20,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/load/program.h"
 #include "tools/command/subcommands/test/causes.h"
+#include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"
 
 /* Shrinking gets this much more time to write its result. */
@@ -30,7 +31,7 @@
 
 /* With a budget of runs alone, it gets so many runs, so that its result does
  * not depend on the machine. */
-#define SHRINK_RUNS_OF_PROGRAM 300u
+#define SHRINK_RUNS_OF_PROGRAM 400u
 #define SHRINK_RUNS_OF_LIBRARY 30000u
 
 /* A command that is bounded by runs has hung if it takes this long. */
@@ -75,11 +76,11 @@ static void watch_saver(struct plan *self, struct driver *driver)
 /* Has a worker run the example again and save it. If that dies, hangs or does
  * not fail again, this saves what is known. Returns false if the file cannot be
  * written. */
-static bool save(struct test *test, struct test_finding *finding)
+static bool save(struct test *test, struct test_finding *finding,
+                 const char *directory)
 {
     struct test_example *example = &finding->example;
     struct failed_run *run = &example->run;
-    const char *directory = test->request.failures;
     const struct test_source source = {example->place, example->scenario,
                                        example->file};
     struct plan_item item = test_item(test, &source);
@@ -118,12 +119,36 @@ struct watched_subcommand {
     struct subcommand base;
     struct test *test;
     const char *doing;
+    struct progress_bar bar;
 };
 
+/* Returns the last line of a command's output, parsed; or NULL. */
+static cJSON *parse_last_line(const char *output)
+{
+    size_t start = output != NULL ? strlen(output) : 0;
+    if (start == 0) {
+        return NULL;
+    }
+    for (start--; start > 0 && output[start - 1] != '\n'; start--) {
+    }
+    return cJSON_Parse(output + start);
+}
+
+/* Draws the command's own bar if it reports its progress, as `shrink` does. */
 static void watch_subcommand(struct pool_client *client)
 {
     struct watched_subcommand *self = (struct watched_subcommand *)client;
-    show_progress(self->test, self->doing);
+    if (self->test->request.quiet || !progress_bar_due(&self->bar)) {
+        return;
+    }
+    cJSON *line = parse_last_line(self->base.output.bytes);
+    uint64_t done = 0;
+    uint64_t all = 0;
+    json_number(json_member(line, "done"), &done);
+    json_number(json_member(line, "all"), &all);
+    progress_bar_clear(&self->test->bar);
+    progress_bar_draw(&self->bar, done, all, self->doing);
+    cJSON_Delete(line);
 }
 
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
@@ -137,7 +162,7 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
          .plan = &test->plan,
          .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
         test,
-        doing};
+        .doing = doing};
     struct arguments argv = {0};
     if (saved == NULL || runner_is_interrupted()) {
         return NULL;
@@ -148,7 +173,9 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
     arguments_add(&argv, "--node=%s", test->request.node);
     sim_text_put(&command.base.output, "");
     subcommand_add(&command.base, argv.argv, saved);
+    progress_bar_start(&command.bar);
     subcommand_run(&command.base);
+    progress_bar_clear(&command.bar);
     arguments_free(&argv);
     if ((worst == EXIT_UNEXPECTED ? command.base.n_done
                                   : command.base.n_good) == 0) {
@@ -176,7 +203,6 @@ static void explain(struct test *test, struct test_finding *finding)
     struct test_example *example = &finding->example;
     bool deviates = finding->result == TEST_DEVIATES;
     static const char *const words[] = {"explain", "--json", NULL};
-    uint64_t began_us = wall_clock_us();
     char *output = ask(test, words, example->run.saved,
                        deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
                        UINT64_MAX, "explaining failures");
@@ -198,8 +224,6 @@ static void explain(struct test *test, struct test_finding *finding)
     }
     cJSON_Delete(explanation);
     free(output);
-    /* Without a budget, this takes no time from shrinking. */
-    test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
 }
 
 /* Returns whether an explanation can tell more than the failure does. */
@@ -226,15 +250,20 @@ static void shrink(struct test *test, struct test_example *example,
     const char *by_runs = test->time_us == 0 ? runs.text : NULL;
     const struct sim_figure time = sim_duration(time_us);
     snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
+    example->shrinking.is_out_of_time = time_us < MIN_SHRINK_US;
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
         const char *words[] = {"shrink", "--json",  "--jobs",   jobs,
                                "--time", time.text, "--output", path,
                                by_runs,  NULL};
+        uint64_t began_us = wall_clock_us();
         char *output = ask(test, words, example->run.saved, EXIT_AS_EXPECTED,
-                           time_us + GRACE_US, "shrinking failures");
-        cJSON *result = cJSON_Parse(output);
+                           time_us + GRACE_US, "shrinking");
+        cJSON *result = parse_last_line(output);
+        /* This stays if the command gave no result. */
+        example->shrinking.is_out_of_time =
+            runner_is_interrupted() || wall_clock_us() - began_us >= time_us;
         field_rows_read(result, test_shrinking_fields, &example->shrinking);
         if (cJSON_IsTrue(json_member(result, "smaller"))) {
             example->shrunk = sim_strdup(path);
@@ -296,26 +325,67 @@ static void shrink_all(struct test *test)
     }
 }
 
-bool test_gather_evidence(struct test *test)
+void test_preview(struct test *test)
+{
+    const struct test_finding *first = test->verdict.findings;
+    while (!test_finding_fails(&test->verdict, first)) {
+        first++;
+    }
+    struct test_finding copy = *first;
+    struct test_example *example = &copy.example;
+    example->run = failed_run_copy(&first->example.run);
+    example->text = sim_strdup(example->text);
+    example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
+    test->has_previewed = true;
+    /* A later run may become the example, so this file is not kept. */
+    if (is_to_explain(test, &copy) && test_scratch_folder(test) != NULL &&
+        save(test, &copy, test->scratch)) {
+        arguments_add(&test->scratch_files, "%s", example->run.saved);
+        explain(test, &copy);
+    }
+    progress_bar_clear(&test->bar);
+    if (!runner_is_interrupted()) {
+        test_print_preview(&test->verdict, &copy, test->program, stderr);
+        fputs("The search for other causes goes on; --stop-after 1 would end "
+              "it here.\n\n",
+              stderr);
+    }
+    failed_run_free(&example->run);
+    diagnosis_clear(&example->diagnosis);
+    free(example->text);
+    free(example->rule);
+}
+
+bool test_explain_findings(struct test *test)
 {
     struct test_finding *findings = test->verdict.findings;
     size_t count = test->verdict.n_findings;
     bool good = true;
     for (size_t i = 0; i < count && good; i++) {
-        good = findings[i].is_allowed || save(test, &findings[i]);
+        good = findings[i].is_allowed ||
+               save(test, &findings[i], test->request.failures);
     }
+    uint64_t began_us = wall_clock_us();
     for (size_t i = 0; i < count; i++) {
         if (is_to_explain(test, &findings[i])) {
             explain(test, &findings[i]);
         }
     }
+    /* Without a budget, this takes no time from shrinking. */
+    test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
     test_find_causes(&test->verdict);
+    return good;
+}
+
+void test_shrink_and_draw(struct test *test)
+{
+    struct test_finding *findings = test->verdict.findings;
     shrink_all(test);
-    for (size_t i = 0; i < count && test->pages != NULL; i++) {
+    for (size_t i = 0; i < test->verdict.n_findings && test->pages != NULL;
+         i++) {
         if (is_saved_cause(test, &findings[i]) &&
             !failure_is_hang(&findings[i].id)) {
             draw(test, &findings[i].example);
         }
     }
-    return good;
 }

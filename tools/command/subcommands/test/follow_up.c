@@ -158,8 +158,11 @@ void test_note_breaches(struct test *test, const struct test_source *source,
 
 /* --- files ---------------------------------------------------------------- */
 
-static bool make_scratch(struct test *test)
+const char *test_scratch_folder(struct test *test)
 {
+    if (test->scratch != NULL) {
+        return test->scratch;
+    }
     const char *parent = getenv("TMPDIR");
     char *path =
         sim_format("%s/raftsim-XXXXXX",
@@ -172,14 +175,14 @@ static bool make_scratch(struct test *test)
                 path, strerror(errno));
         free(path);
     }
-    return test->scratch != NULL;
+    return test->scratch;
 }
 
 const char *test_write_scratch(struct test *test, const char *name,
                                const char *text)
 {
     struct arguments *files = &test->scratch_files;
-    if (test->scratch == NULL && !make_scratch(test)) {
+    if (test_scratch_folder(test) == NULL) {
         return NULL;
     }
     arguments_add(files, "%s/%s-%zu.json", test->scratch,

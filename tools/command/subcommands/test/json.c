@@ -23,6 +23,7 @@ const char test_other_node[] =
 const struct field test_verdict_fields[] = {
     {"digest", FIELD_HASH, AT(digest), FIELD_REQUIRED, .merge = FIELD_SUM},
     {"cut_short", FIELD_FLAG, AT(is_cut_short), .merge = FIELD_ANY},
+    {"error", FIELD_FLAG, AT(has_error), FIELD_IF_SET, .merge = FIELD_ANY},
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .misfit = test_other_node},
     {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
      .misfit = test_other_node},
@@ -126,7 +127,8 @@ static void put_finding(struct sim_json_writer *json,
     rest = field_rows_put(json, rest, finding, "saved");
     diagnosis_put(json, &example->diagnosis);
     rest = field_rows_put(json, rest, finding, "page");
-    if (example->shrinking.steps_before > 0) {
+    if (example->shrinking.steps_before > 0 ||
+        example->shrinking.is_out_of_time) {
         field_rows_put_object(json, "shrinking", test_shrinking_fields,
                               &example->shrinking);
     }
@@ -163,6 +165,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
     scope_put(json, &verdict->scope);
     field_rows_put(json, rest, verdict, NULL);
     shards_put(json, &verdict->shards);
+    property_counts_put(json, &verdict->properties);
     sim_json_open_list(json, "topics");
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         put_topic(json, verdict, topic);
@@ -240,6 +243,7 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->floor_made);
     verdict->scope = scope_read(object);
+    verdict->properties = property_counts_read(object);
     bool good = field_rows_read(object, test_verdict_fields, verdict) &&
                 lines_read(&verdict->lines, object) &&
                 cJSON_IsArray(findings) && cJSON_GetArraySize(topics) > 0 &&

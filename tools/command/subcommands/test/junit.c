@@ -77,10 +77,27 @@ static void add_warning(struct junit_suite *suite,
     free(warning);
 }
 
+static void add_properties(struct junit_suite *suite,
+                           const struct test_verdict *verdict)
+{
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum test_property_result result = test_property_result(verdict, i);
+        if (result != TEST_NOT_EVALUATED) {
+            junit_add_property(
+                suite, sim_property_title((enum sim_property)i),
+                sim_words(
+                    "%s; evaluated %s", test_property_looks[result].word,
+                    sim_count(verdict->properties.evaluated[i], "time").text)
+                    .text);
+        }
+    }
+}
+
 char *test_verdict_junit(const struct test_verdict *verdict,
                          const char *program)
 {
     struct junit_suite suite = {.name = "test"};
+    add_properties(&suite, verdict);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }

@@ -42,6 +42,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
         verdict->shards = shards_one(1, 1);
     }
     field_rows_merge(test_verdict_fields, verdict, other);
+    property_counts_add(&verdict->properties, &other->properties);
     lines_add(&verdict->lines, &other->lines);
     verdict->floor_made += other->floor_made;
     verdict->scope.rules_off |= other->scope.rules_off;

@@ -144,7 +144,10 @@ static void add_files(struct sim_text *html, const struct test_verdict *verdict,
         char *command = test_command_for(
             verdict, example, program,
             test_is_only_replayed(cause) ? "replay" : "explain");
-        html_add_text(html, "<dl><dt>Saved<dd><code>", example->run.saved,
+        char *repeat = test_repeat_command(verdict, cause, program);
+        html_add_text(html, "<dl><dt>Repeat<dd><code>", repeat, "</code>\n");
+        free(repeat);
+        html_add_text(html, "<dt>Saved<dd><code>", example->run.saved,
                       "</code>\n");
         html_add_text(html, "<dt>Next<dd><code>", command, "</code></dl>\n");
         free(command);
@@ -169,17 +172,39 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
 
 /* --- what was tested, and what was not ------------------------------------ */
 
+static void add_properties(struct sim_text *html,
+                           const struct test_verdict *verdict)
+{
+    if (verdict->properties.listed == 0) {
+        return;
+    }
+    sim_text_put(html, "<h2>Properties</h2>\n<table>\n");
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        enum test_property_result result = test_property_result(verdict, i);
+        if (result != TEST_NOT_EVALUATED) {
+            struct sim_text words = {0};
+            html_add_text(html, "<tr><th>",
+                          sim_property_title((enum sim_property)i), "<td>");
+            add_look(html, &test_property_looks[result]);
+            test_add_count(&words, verdict->properties.evaluated[i], "time");
+            add_words(html, "<td>evaluated ", &words, "</tr>\n");
+        }
+    }
+    sim_text_put(html, "</table>\n");
+}
+
 static void add_topics(struct sim_text *html,
                        const struct test_verdict *verdict)
 {
-    sim_text_put(html, "<h2>Topics</h2>\n<table>\n");
+    sim_text_put(html, "<h2>Topics</h2>\n<table class=\"topics\">\n");
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         if (test_is_listed(verdict, topic)) {
             struct sim_text words = {0};
             sim_text_add(html, "<tr><th>%s<td>", test_topics[topic].name);
             add_look(html, &test_looks[test_topic_result(verdict, topic)]);
             test_add_topic(&words, verdict, topic);
-            add_words(html, "<td>", &words, "</tr>\n");
+            add_words(html, "<td>", &words, "");
+            html_add_text(html, "<td>", test_topics[topic].about, "</tr>\n");
         }
     }
     sim_text_put(html, "</table>\n");
@@ -188,12 +213,22 @@ static void add_topics(struct sim_text *html,
 static void add_caveats(struct sim_text *html,
                         const struct test_verdict *verdict)
 {
-    struct arguments caveats = test_caveats(verdict);
-    if (caveats.count > 0) {
+    struct arguments caveats = test_caveats(verdict, false);
+    uint32_t n_rules_off = scope_count_rules_off(&verdict->scope, false);
+    if (caveats.count + n_rules_off > 0) {
         sim_text_put(html, "<h2>Limits of this test</h2>\n");
     }
     for (size_t i = 0; i < caveats.count; i++) {
         html_add_text(html, "<p class=\"caveat\">", caveats.argv[i], "</p>\n");
+    }
+    if (n_rules_off > 0) {
+        struct sim_text rules = {0};
+        scope_add_rules_off(&rules, &verdict->scope);
+        sim_text_add(
+            html,
+            "<details><summary>%s of Raft could not be checked</summary>\n",
+            sim_count(n_rules_off, "rule").text);
+        add_words(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
     }
     arguments_free(&caveats);
 }
@@ -209,6 +244,7 @@ char *test_verdict_page(const struct test_verdict *verdict, const char *program)
             add_cause(&html, verdict, finding, program);
         }
     }
+    add_properties(&html, verdict);
     add_topics(&html, verdict);
     add_caveats(&html, verdict);
     test_add_unreached(&html, &verdict->lines);

@@ -73,6 +73,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
         }
     }
     print_replay(verdict, program, out);
+    test_print_properties(verdict, out);
     test_print_topics(verdict, out);
     fputc('\n', out);
     test_print_reached(&verdict->lines, true, out);

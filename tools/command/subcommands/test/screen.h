@@ -30,6 +30,28 @@ const char *test_title_of(const struct test_finding *cause);
 void test_print_short(const struct test_verdict *verdict, const char *program,
                       bool is_quiet, FILE *out);
 
+/* Print the same in two parts, between which the failures are shrunk. The first
+ * has the causes of a test that failed, and is empty for any other. */
+void test_print_short_causes(const struct test_verdict *verdict,
+                             const char *program, bool is_quiet, FILE *out);
+void test_print_short_rest(const struct test_verdict *verdict,
+                           const char *program, bool is_quiet, FILE *out);
+
+/* Prints a cause with its source, but without its files. */
+void test_print_preview(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program,
+                        FILE *out);
+
+/* --- screen_properties.c -------------------------------------------------- */
+
+/* Appends sentences that name the properties that held: at most `most` of those
+ * that were tested wholly, and as many of the others. */
+void test_add_held(struct sim_text *text, const struct test_verdict *verdict,
+                   uint32_t most);
+
+/* Prints the table of the properties that were evaluated, if there is any. */
+void test_print_properties(const struct test_verdict *verdict, FILE *out);
+
 /* --- screen_source.c ------------------------------------------------------ */
 
 /* Prints the guilty statement and the suspect threads, in so many rows if that
@@ -79,6 +101,13 @@ char *test_command_for(const struct test_verdict *verdict,
                        const struct test_example *example, const char *program,
                        const char *command);
 
+/* Returns the command that repeats the example from its scenario and seed, to
+ * be freed. An attack has no such scenario, so its command replays the saved
+ * file, and is NULL without one. */
+char *test_repeat_command(const struct test_verdict *verdict,
+                          const struct test_finding *finding,
+                          const char *program);
+
 /* --- screen_topics.c ------------------------------------------------------ */
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out);
@@ -110,8 +139,9 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 /* --- screen_caveats.c ----------------------------------------------------- */
 
 /* Returns paragraphs on what the runs leave open, however many they are. The
- * caller frees them. */
-struct arguments test_caveats(const struct test_verdict *verdict);
+ * caller frees them. `has_rules` includes the list of rules that are off. */
+struct arguments test_caveats(const struct test_verdict *verdict,
+                              bool has_rules);
 
 /* Prints these paragraphs. */
 void test_print_scope(const struct test_verdict *verdict, FILE *out);

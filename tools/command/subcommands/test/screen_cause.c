@@ -44,6 +44,32 @@ char *test_command_for(const struct test_verdict *verdict,
                                                        : example->run.saved);
 }
 
+char *test_repeat_command(const struct test_verdict *verdict,
+                          const struct test_finding *finding,
+                          const char *program)
+{
+    const struct test_example *example = &finding->example;
+    struct run_request request = {.node = verdict->node};
+    uint32_t topic = test_topic_at(example->place);
+    if (topic == TEST_FOLLOW_UP) {
+        return example->run.saved != NULL
+                   ? run_request_command(&request, program, "replay",
+                                         example->run.saved)
+                   : NULL;
+    }
+    request = run_request_single(&request, example->run.seed,
+                                 finding->id.type == FAILURE_NOT_REPEATABLE);
+    request.set = verdict->set;
+    request.rules = finding->result == TEST_DEVIATES;
+    request.portable = true;
+    request.election_timeout_us = verdict->election_timeout_us;
+    char *name = sim_format("%s%s", topic == TEST_SWARMS ? "" : "test/",
+                            example->scenario);
+    char *command = run_request_command(&request, program, "run", name);
+    free(name);
+    return command;
+}
+
 static void print_fact(const char *label, const char *value, FILE *out)
 {
     if (value != NULL) {
@@ -66,10 +92,10 @@ static void print_size(const struct test_example *example, FILE *out)
     const struct test_shrinking *shrinking = &example->shrinking;
     if (shrinking->steps_before > 0 &&
         (shrinking->is_out_of_time || example->shrunk == NULL)) {
-        char *size = sim_format(
-            "%s; %s", sim_count(shrinking->steps, "step").text,
-            shrinking->is_out_of_time ? "more shrinking may make it smaller"
-                                      : "no smaller run was found");
+        char *size =
+            sim_format("%s; %s", sim_count(shrinking->steps, "step").text,
+                       shrinking->is_out_of_time ? "shrinking was cut short"
+                                                 : "no smaller run was found");
         print_fact("size", size, out);
         free(size);
     }
@@ -89,6 +115,9 @@ static void print_files(const struct test_verdict *verdict,
     if (example->run.saved == NULL) {
         return;
     }
+    char *repeat = test_repeat_command(verdict, cause, program);
+    print_fact("repeat", repeat, out);
+    free(repeat);
     print_fact("saved", example->run.saved, out);
     print_fact("shrunk", example->shrunk, out);
     print_size(example, out);

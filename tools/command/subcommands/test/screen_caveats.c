@@ -68,7 +68,8 @@ static void take_caveat(struct arguments *caveats, struct sim_text *text)
     *text = (struct sim_text){0};
 }
 
-struct arguments test_caveats(const struct test_verdict *verdict)
+struct arguments test_caveats(const struct test_verdict *verdict,
+                              bool has_rules)
 {
     struct arguments caveats = {0};
     struct sim_text text = {0};
@@ -92,8 +93,10 @@ struct arguments test_caveats(const struct test_verdict *verdict)
     }
     add_unchecked(&text, verdict);
     take_caveat(&caveats, &text);
-    scope_add_rules_off(&text, &verdict->scope);
-    take_caveat(&caveats, &text);
+    if (has_rules) {
+        scope_add_rules_off(&text, &verdict->scope);
+        take_caveat(&caveats, &text);
+    }
     add_settings(&text, verdict);
     add_left_out(&text, verdict);
     take_caveat(&caveats, &text);
@@ -109,7 +112,7 @@ struct arguments test_caveats(const struct test_verdict *verdict)
 
 void test_print_scope(const struct test_verdict *verdict, FILE *out)
 {
-    struct arguments caveats = test_caveats(verdict);
+    struct arguments caveats = test_caveats(verdict, true);
     for (size_t i = 0; i < caveats.count; i++) {
         terminal_wrap(out, caveats.argv[i], 0, terminal_width(out));
     }
@@ -241,7 +244,10 @@ void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
     case TEST_NO_DOUBT:
         break;
     case TEST_CUT_SHORT:
-        sim_text_put(text, "The test was cut short. Run it again.");
+        sim_text_put(text, verdict->has_error
+                               ? "An error ended the test. Correct what its "
+                                 "message names."
+                               : "The test was cut short. Run it again.");
         break;
     case TEST_SHARDS_MISSING:
         sim_text_put(text, "A pass needs all shards. Give 'raftsim merge' the "

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 
@@ -11,7 +12,11 @@
 
 /* A terminal has 24 rows, and the prompt takes one. */
 #define FAILURE_ROWS 23u
-#define PASS_ROWS 12u
+#define PASS_ROWS 16u
+#define PREVIEW_SOURCE_ROWS 16u
+
+/* A pass that lacks room names the five properties of the paper's Figure 3. */
+#define FEW_PROPERTIES 5u
 
 struct screen {
     const struct test_verdict *verdict;
@@ -50,13 +55,27 @@ static void print_sentence(const struct test_finding *cause, FILE *out)
     terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
 }
 
+static void print_repeat(const struct screen *screen,
+                         const struct test_finding *cause, unsigned indent,
+                         FILE *out)
+{
+    char *command =
+        test_repeat_command(screen->verdict, cause, screen->program);
+    if (command != NULL) {
+        fprintf(out, "%*sRepeat: %s\n", (int)indent, "", command);
+    }
+    free(command);
+}
+
 /* Prints a cause that does not get the screen to itself. */
-static void print_briefly(const struct test_finding *cause, bool has_sentence,
+static void print_briefly(const struct screen *screen,
+                          const struct test_finding *cause, bool has_sentence,
                           FILE *out)
 {
     const struct test_example *example = &cause->example;
     const struct diagnosis_place *place =
         diagnosis_first_place(&example->diagnosis);
+    bool fails = test_finding_fails(screen->verdict, cause);
     print_title(cause, out);
     if (cause->is_allowed) {
         return;
@@ -71,49 +90,104 @@ static void print_briefly(const struct test_finding *cause, bool has_sentence,
                     : "At",
                 place->frames->file, place->frames->line);
     }
+    if (fails) {
+        print_repeat(screen, cause, INDENT, out);
+    }
     if (example->run.saved != NULL) {
+        /* A test that fails prints its causes before it shrinks them. */
+        bool is_shrunk = example->shrunk != NULL &&
+                         test_verdict_failures(screen->verdict) == 0;
         fprintf(out, "%*sSaved in %s\n", INDENT, "",
-                example->shrunk != NULL ? example->shrunk : example->run.saved);
+                is_shrunk ? example->shrunk : example->run.saved);
     }
-}
-
-static void print_next(const struct screen *screen,
-                       const struct test_finding *cause, FILE *out)
-{
-    const struct test_example *example = &cause->example;
-    fputc('\n', out);
-    if (example->run.saved == NULL) {
-        return;
-    }
-    char *command =
-        test_command_for(screen->verdict, example, screen->program,
-                         test_is_only_replayed(cause) ? "replay" : "explain");
-    fprintf(out, "Saved in %s\n", example->run.saved);
-    if (example->page != NULL) {
-        fprintf(out, "Drawn in %s\n", example->page);
-    }
-    fprintf(out, "Next: %s\n", command);
-    free(command);
 }
 
 /* --- a test that failed --------------------------------------------------- */
 
-static void print_worst(const struct screen *screen,
-                        const struct test_finding *cause, FILE *out)
+/* Returns the first cause for which the test fails. There has to be one. */
+static const struct test_finding *worst_of(const struct test_verdict *verdict)
 {
-    struct output_capture trial;
-    output_capture_begin(&trial);
-    print_title(cause, trial.file);
-    print_sentence(cause, trial.file);
-    print_next(screen, cause, trial.file);
-    test_print_end(&screen->end, trial.file);
-    size_t rows = test_end_trial(&trial);
+    const struct test_finding *finding = verdict->findings;
+    while (test_cause_of(verdict, finding) != finding ||
+           !test_finding_fails(verdict, finding)) {
+        finding++;
+    }
+    return finding;
+}
+
+/* Prints what shrinking and drawing have added to the worst cause, and the end.
+ */
+static void print_next(const struct screen *screen,
+                       const struct test_finding *cause, FILE *out)
+{
+    const struct test_example *example = &cause->example;
+    if (example->page != NULL) {
+        fprintf(out, "Drawn in %s\n", example->page);
+    }
+    if (example->run.saved != NULL && example->shrinking.is_out_of_time) {
+        char *command = test_command_for(screen->verdict, example,
+                                         screen->program, "shrink");
+        fprintf(out, "Shrinking was cut short. To go on: %s -o smaller.json\n",
+                command);
+        free(command);
+    }
+    if (example->run.saved != NULL) {
+        char *command = test_command_for(
+            screen->verdict, example, screen->program,
+            test_is_only_replayed(cause) ? "replay" : "explain");
+        fprintf(out, "Next: %s\n", command);
+        free(command);
+    }
+    test_print_end(&screen->end, out);
+}
+
+/* Prints a cause with its source in so many rows, or without it in 0. */
+static void print_fully(const struct screen *screen,
+                        const struct test_finding *cause, size_t source_rows,
+                        FILE *out)
+{
     print_title(cause, out);
     print_sentence(cause, out);
-    test_print_source(&cause->example.diagnosis,
-                      rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 0, out);
-    print_next(screen, cause, out);
-    test_print_end(&screen->end, out);
+    if (source_rows > 0) {
+        test_print_source(&cause->example.diagnosis, source_rows, out);
+    }
+    fputc('\n', out);
+    print_repeat(screen, cause, 0, out);
+    if (cause->example.run.saved != NULL) {
+        fprintf(out, "Saved in %s\n", cause->example.run.saved);
+    }
+}
+
+/* Returns the rows that the screen leaves for the source. They must not depend
+ * on the result of shrinking, which comes later. */
+static size_t source_rows_for(const struct screen *screen,
+                              const struct test_finding *cause)
+{
+    struct test_finding plain = *cause;
+    struct output_capture trial;
+    plain.example.page = NULL;
+    plain.example.shrinking.is_out_of_time = false;
+    /* This is as long as the path of a shrunk file. */
+    plain.example.shrunk =
+        cause->example.run.saved != NULL
+            ? sim_format("shrunk/%s", cause->example.run.saved)
+            : NULL;
+    output_capture_begin(&trial);
+    print_fully(screen, &plain, 0, trial.file);
+    print_next(screen, &plain, trial.file);
+    size_t rows = test_end_trial(&trial);
+    free(plain.example.shrunk);
+    return rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 1;
+}
+
+void test_print_preview(const struct test_verdict *verdict,
+                        const struct test_finding *cause, const char *program,
+                        FILE *out)
+{
+    const struct screen screen = {.verdict = verdict, .program = program};
+    struct test_finding unsaved = *cause;
+    unsaved.example.run.saved = NULL;
+    print_fully(&screen, &unsaved, PREVIEW_SOURCE_ROWS, out);
 }
 
 /* Names the Raft, if the last line has no room for that. */
@@ -138,25 +212,18 @@ static void print_raft(const struct screen *screen, FILE *out)
 static void print_failed(const struct screen *screen, FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
-    const struct test_finding *worst = NULL;
-    for (size_t i = 0; worst == NULL; i++) {
-        const struct test_finding *finding = &verdict->findings[i];
-        if (test_cause_of(verdict, finding) == finding &&
-            test_finding_fails(verdict, finding)) {
-            worst = finding;
-        }
-    }
+    const struct test_finding *worst = worst_of(verdict);
     print_raft(screen, out);
     test_print_shards(verdict, out);
     for (size_t i = verdict->n_findings; i-- > 0;) {
         const struct test_finding *finding = &verdict->findings[i];
         if (finding != worst && test_cause_of(verdict, finding) == finding &&
             (!screen->is_quiet || test_finding_fails(verdict, finding))) {
-            print_briefly(finding, true, out);
+            print_briefly(screen, finding, true, out);
             fputc('\n', out);
         }
     }
-    print_worst(screen, worst, out);
+    print_fully(screen, worst, source_rows_for(screen, worst), out);
 }
 
 /* --- a test that did not fail --------------------------------------------- */
@@ -168,11 +235,10 @@ static bool has_held(const struct test_verdict *verdict, uint32_t topic)
            (result == TEST_PASSED || result == TEST_DEVIATES);
 }
 
-static void print_held(const struct test_verdict *verdict, bool has_names,
+static void print_held(const struct test_verdict *verdict, bool has_all_names,
                        FILE *out)
 {
     struct sim_text text = {0};
-    const char *before = ": ";
     uint64_t count = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         count += has_held(verdict, topic);
@@ -184,25 +250,21 @@ static void print_held(const struct test_verdict *verdict, bool has_names,
                             ? "Safety and progress held in "
                             : "The answers passed every check in ");
     test_add_count(&text, count, "topic");
-    for (uint32_t topic = 0; has_names && topic < test_n_topics; topic++) {
-        if (has_held(verdict, topic)) {
-            sim_text_add(&text, "%s%s", before, test_topics[topic].name);
-            before = ", ";
-        }
-    }
     sim_text_put(&text, ".");
+    test_add_held(&text, verdict, has_all_names ? UINT32_MAX : FEW_PROPERTIES);
     test_print_paragraph(&text, 0, out);
 }
 
 /* Prints the first `most` causes, and counts the others. */
-static void print_harmless(const struct test_verdict *verdict, size_t most,
+static void print_harmless(const struct screen *screen, size_t most,
                            bool has_sentences, FILE *out)
 {
+    const struct test_verdict *verdict = screen->verdict;
     size_t count = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
         const struct test_finding *finding = &verdict->findings[i];
         if (test_cause_of(verdict, finding) == finding && ++count <= most) {
-            print_briefly(finding, has_sentences, out);
+            print_briefly(screen, finding, has_sentences, out);
         }
     }
     if (count > most) {
@@ -212,7 +274,7 @@ static void print_harmless(const struct test_verdict *verdict, size_t most,
     }
 }
 
-/* With each step of `brevity`, first the names of the topics are left out,
+/* With each step of `brevity`, first some names of properties are left out,
  * then the sentences of the causes, and then one more cause. */
 static void print_unfailed(const struct screen *screen, size_t brevity,
                            FILE *out)
@@ -221,7 +283,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
     struct sim_text doubt = {0};
     print_raft(screen, out);
     if (!screen->is_quiet) {
-        print_harmless(verdict,
+        print_harmless(screen,
                        verdict->n_findings - (brevity > 2 ? brevity - 2 : 0),
                        brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
@@ -250,15 +312,33 @@ static size_t brevity_for(const struct screen *screen)
     return brevity;
 }
 
-void test_print_short(const struct test_verdict *verdict, const char *program,
-                      bool is_quiet, FILE *out)
+void test_print_short_causes(const struct test_verdict *verdict,
+                             const char *program, bool is_quiet, FILE *out)
 {
     struct screen screen = {verdict, program, is_quiet,
                             test_end_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
         print_failed(&screen, out);
+    }
+    test_end_clear(&screen.end);
+}
+
+void test_print_short_rest(const struct test_verdict *verdict,
+                           const char *program, bool is_quiet, FILE *out)
+{
+    struct screen screen = {verdict, program, is_quiet,
+                            test_end_of(verdict, terminal_width(out))};
+    if (test_verdict_failures(verdict) > 0) {
+        print_next(&screen, worst_of(verdict), out);
     } else {
         print_unfailed(&screen, brevity_for(&screen), out);
     }
     test_end_clear(&screen.end);
+}
+
+void test_print_short(const struct test_verdict *verdict, const char *program,
+                      bool is_quiet, FILE *out)
+{
+    test_print_short_causes(verdict, program, is_quiet, out);
+    test_print_short_rest(verdict, program, is_quiet, out);
 }

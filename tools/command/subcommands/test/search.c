@@ -318,8 +318,9 @@ bool test_search(struct test *test)
     run_rounds(test);
     test_follow_up(test);
     test->progress.n_done = test_verdict_runs(verdict);
+    verdict->has_error = test->end == DRIVER_GIVEN_UP;
     verdict->is_cut_short =
-        test->end == DRIVER_GIVEN_UP || test->end == DRIVER_INTERRUPTED;
+        verdict->has_error || test->end == DRIVER_INTERRUPTED;
     test_verdict_sort(verdict);
     /* The floor may have taken the time that the evidence needs. */
     if (!test->has_budget && test_left_us(test) < test_reserve_us(test)) {

@@ -6,6 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/load/program.h"
 
@@ -16,6 +17,9 @@
  * more for the evidence of each finding, and three for each follow-up. */
 #define PARTS 20u
 #define MAX_RESERVED_PARTS 8u
+
+/* A cause is shown ahead of the verdict if the search has this long to go. */
+#define PREVIEW_US UINT64_C(10000000)
 
 /* So many known failures in a row wear a scenario out. */
 #define MAX_REPEATS 3u
@@ -96,6 +100,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     verdict->scope.rules_off |= outcome->rules_off;
     if (topic != TEST_FOLLOW_UP) {
         verdict->digest += hash_of(source->name, outcome);
+        property_counts_add(&verdict->properties, &outcome->properties);
         lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             verdict->counts[i][topic] += outcome->counts[i];
@@ -157,6 +162,28 @@ static bool has_enough(const struct test *test)
     return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
 }
 
+/* Returns whether to show the first cause now, because the verdict is far off.
+ */
+static bool is_preview_due(const struct test *test)
+{
+    /* A pause changes the order of the runs, on which --stop-after depends. */
+    if (test->progress.n_failed == 0 || test->has_previewed ||
+        test->request.quiet || (test->runs > 0 && test->stop_after > 0) ||
+        has_enough(test) || test_left_us(test) < PREVIEW_US) {
+        return false;
+    }
+    if (test->runs == 0) {
+        return true;
+    }
+    uint64_t gone_us = wall_clock_us() - test->bar.started_us;
+    uint64_t n_done = test_verdict_runs(&test->verdict);
+    uint64_t n_left =
+        test->progress.n_runs - sim_lesser(n_done, test->progress.n_runs);
+    /* Like the lines of progress, it stays out of the log of a short test. */
+    return (test->bar.wanted || gone_us >= PREVIEW_US) &&
+           n_left > PREVIEW_US * n_done / (gone_us + 1);
+}
+
 static void take_batch(struct plan *self, const struct plan_batch *batch,
                        struct driver *driver)
 {
@@ -176,6 +203,14 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     }
     if (!stage->is_required && test_is_worn_out(stage->test, source->place)) {
         stage->items[batch->item].request.seeds.range.last = batch->seeds.last;
+    }
+    stage->n_seeds_done[batch->item] =
+        batch->seeds.last -
+        stage->items[batch->item].request.seeds.range.first + 1;
+    /* Workers that nothing reads from meanwhile would be taken for hung. */
+    if (driver->end == DRIVER_DONE && is_preview_due(stage->test)) {
+        stage->is_paused = true;
+        driver_stop(driver);
     }
 }
 
@@ -266,13 +301,52 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     return item;
 }
 
+/* Leaves in the stage only the seeds that have not been run. */
+static void drop_done_seeds(struct test_stage *stage)
+{
+    size_t n_kept = 0;
+    for (size_t i = 0; i < stage->plan.n_items; i++) {
+        struct seeds *seeds = &stage->items[i].request.seeds.range;
+        if (stage->n_seeds_done[i] > seeds->last - seeds->first) {
+            free((char *)stage->items[i].path);
+        } else {
+            seeds->first += stage->n_seeds_done[i];
+            stage->items[n_kept] = stage->items[i];
+            stage->sources[n_kept++] = stage->sources[i];
+        }
+    }
+    stage->plan.n_items = n_kept;
+}
+
+/* Runs the stage to its end, or until it pauses. */
+static void run_until_pause(struct test_stage *stage)
+{
+    struct test *test = stage->test;
+    bool has_runs = stage->plan.n_items > 0;
+    if (has_runs && is_preview_due(test)) {
+        test_preview(test);
+    }
+    stage->is_paused = false;
+    stage->is_late = has_runs && is_out_of_time(stage);
+    if (stage->is_late) {
+        return;
+    }
+    stage->n_seeds_done = sim_calloc(stage->plan.n_items + 1, sizeof(uint64_t));
+    test->end = plan_run(&stage->plan);
+    if (stage->is_paused && test->end == DRIVER_STOPPED) {
+        test->end = DRIVER_DONE;
+        drop_done_seeds(stage);
+    }
+    free(stage->n_seeds_done);
+}
+
 bool test_stage_run(struct test_stage *stage)
 {
     struct test *test = stage->test;
     stage->plan.items = stage->items;
-    stage->is_late = stage->plan.n_items > 0 && is_out_of_time(stage);
-    if (test->end == DRIVER_DONE && !stage->is_late) {
-        test->end = plan_run(&stage->plan);
+    for (bool goes_on = true; goes_on && test->end == DRIVER_DONE;
+         goes_on = stage->is_paused) {
+        run_until_pause(stage);
     }
     if (test->end == DRIVER_STOPPED ||
         (stage->is_late && test->end == DRIVER_GIVEN_UP)) {

@@ -31,7 +31,11 @@ struct test_stage {
     struct plan_item *items;
     /* Each item has a source, whose texts belong to the caller. */
     struct test_source *sources;
+    /* Each item's seeds, counted from its first, that were run or passed over.
+     */
+    uint64_t *n_seeds_done;
     size_t items_capacity, sources_capacity;
+    bool is_paused; /* The stage was stopped to show the first cause. */
 };
 
 /* Returns a stage without runs. All of its runs are made by this shard. */
@@ -73,6 +77,10 @@ void test_note_reliance(struct test *test, const struct test_source *source,
  * printing why not. */
 char *test_read_adapted(const struct test *test,
                         const struct test_source *source, bool with_set);
+
+/* Returns a folder that lives as long as the test; NULL, after printing why, if
+ * it cannot be made. Each file in it has to be in `scratch_files`. */
+const char *test_scratch_folder(struct test *test);
 
 /* Returns the path of a new file with this text, which lives as long as the
  * test; NULL, after printing why, if it cannot be written. */

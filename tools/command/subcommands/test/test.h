@@ -29,9 +29,10 @@ struct test {
 
     const char *program; /* as this command was called */
     const struct sim_node_type *type;
-    bool has_budget; /* --time or --runs was given */
-    char *folder;    /* where the shipped scenarios are */
-    char *scratch;   /* a folder for the scenarios of attacks; or NULL */
+    bool has_budget;    /* --time or --runs was given */
+    bool has_previewed; /* a cause was shown ahead of the verdict */
+    char *folder;       /* where the shipped scenarios are */
+    char *scratch;      /* a folder for the scenarios of attacks; or NULL */
     struct arguments scratch_files;
     struct test_broken_rule *broken_rules; /* see follow_up.c */
     size_t n_broken_rules, broken_rules_capacity;
@@ -90,8 +91,15 @@ void test_try_posix(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 
-/* Saves, explains and draws the examples, and shrinks them as far as the time
- * allows. Returns false, after printing why, if a file could not be written. */
-bool test_gather_evidence(struct test *test);
+/* Explains the first finding that fails the test, and prints it on stderr. It
+ * changes nothing in the verdict, and leaves no file. */
+void test_preview(struct test *test);
+
+/* Saves and explains the examples, and groups them by cause. Returns false,
+ * after printing why, if a file could not be written. */
+bool test_explain_findings(struct test *test);
+
+/* Shrinks the causes as far as the time allows, and then draws them. */
+void test_shrink_and_draw(struct test *test);
 
 #endif

@@ -53,7 +53,8 @@ struct test_scenario {
 
 struct test_topic {
     const char *name;
-    uint32_t needs; /* SIM_FEATURE_... */
+    const char *about; /* One sentence on what happens in its runs. */
+    uint32_t needs;    /* SIM_FEATURE_... */
     /* Without any, it has the one of its name; see test_scenario_at(). */
     struct test_scenario scenarios[TEST_MAX_SCENARIOS];
     /* Checks and properties that are about its feature alone. Other topics use

@@ -14,6 +14,13 @@ const struct test_look test_looks[TEST_RESULTS] = {
     [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
 };
 
+const struct test_look test_property_looks[TEST_PROPERTY_RESULTS] = {
+    [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},
+    [TEST_HELD] = {"held", "held", TERMINAL_GOOD},
+    [TEST_HELD_PARTLY] = {"held_partly", "held in part", TERMINAL_CAUTION},
+    [TEST_VIOLATED] = {"violated", "violated", TERMINAL_BAD},
+};
+
 enum test_result test_result_of(const struct failure *failure)
 {
     if (failure->type != FAILURE_VIOLATION) {
@@ -100,6 +107,25 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
             test_finding_runs(finding, topic) > 0 && own > worst ? own : worst;
     }
     return worst;
+}
+
+enum test_property_result
+test_property_result(const struct test_verdict *verdict, uint32_t property)
+{
+    const char *name = sim_property_name((enum sim_property)property);
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct failure *id = &verdict->findings[i].id;
+        if (id->type == FAILURE_VIOLATION && strcmp(id->what, name) == 0) {
+            return TEST_VIOLATED;
+        }
+    }
+    if (verdict->properties.evaluated[property] == 0 ||
+        (verdict->unchecked & property_bit(property)) != 0) {
+        return TEST_NOT_EVALUATED;
+    }
+    return (verdict->properties.partly & property_bit(property)) != 0
+               ? TEST_HELD_PARTLY
+               : TEST_HELD;
 }
 
 uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS])

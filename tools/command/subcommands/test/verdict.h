@@ -20,6 +20,7 @@
 #include "tools/command/load/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
+#include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
 #include "tools/command/subcommands/test/topics.h"
@@ -38,9 +39,17 @@ enum test_result {
     TEST_RESULTS,
 };
 
-/* All fields are zero if shrinking was not begun, or if it failed. */
+enum test_property_result {
+    TEST_NOT_EVALUATED,
+    TEST_HELD,
+    TEST_HELD_PARTLY, /* In some runs, raftsim stood in for the node. */
+    TEST_VIOLATED,    /* This includes a violation that --allow waives. */
+    TEST_PROPERTY_RESULTS,
+};
+
 struct test_shrinking {
-    uint64_t steps_before, steps;
+    uint64_t steps_before, steps; /* Zero if shrinking gave no result. */
+    /* A limit or an interrupt ended it, or kept it from beginning. */
     bool is_out_of_time;
 };
 
@@ -100,7 +109,10 @@ struct test_verdict {
     /* `merge` did not get all shards. No report has this. */
     bool is_missing_shards;
     bool is_cut_short; /* An interrupt or an error ended the test. */
+    bool has_error;    /* An error did. */
     uint64_t runs[TEST_MAX_TOPICS];
+    struct property_counts
+        properties; /* Sums over the runs, without attacks. */
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     /* The floor has these runs in all shards together. Older reports have none.
      */
@@ -117,7 +129,7 @@ struct test_verdict {
 extern const struct test_look {
     const char *name, *word;
     enum terminal_style style;
-} test_looks[TEST_RESULTS];
+} test_looks[TEST_RESULTS], test_property_looks[TEST_PROPERTY_RESULTS];
 
 /* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
@@ -157,6 +169,9 @@ uint64_t test_cause_runs(const struct test_verdict *verdict,
 
 enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic);
+
+enum test_property_result
+test_property_result(const struct test_verdict *verdict, uint32_t property);
 
 /* Returns the sum of a number for each topic. */
 uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS]);

@@ -1,0 +1,132 @@
+What a verdict of `raftsim test` rests on, and when it is printed.
+
+  $ [ -d ../build/tests/variants ] || exit 80
+  $ ln -s ../build/tests/tick.so ../build/tests/variants/{logged-twice,alone-without-a-vote}.so .
+
+`counts` prints the properties of a run's line or of a report, one a line.
+
+  $ counts() { python3 -c 'import json, sys
+  > for one in json.load(sys.stdin)["properties"]: print(one["name"], one["evaluated"])'; }
+
+`repeats OPTION...` runs each command that a failed test gives to repeat a cause, and compares it with the saved run.
+
+  $ repeats() {
+  >   raftsim test -qv --no-shrink "$@" >out 2>/dev/null
+  >   sed -n 's/^ *repeat   //p; s/^ *saved    //p' out | while read -r command && read -r saved; do
+  >     echo "$command"
+  >     cmp <(eval "$command --json" | members verdict hash) <(raftsim replay --json "$saved" | members verdict hash)
+  >   done
+  > }
+
+## The count of a property is the sum over the runs, in every report
+
+  $ raftsim test --node ./tick.so --runs 2 --json r.json --junit r.xml -qv >out
+  [1]
+  $ for seed in 1 2; do raftsim run test/churn --seed $seed --node ./tick.so --portable --rules --json | counts; done |
+  >   awk '{ sum[$1] += $2 } END { for (name in sum) print name, sum[name] }' | sort | diff - <(counts <r.json | sort)
+  $ count=$(counts <r.json | sed -n 's/^log_matching //p'); [ "$count" -gt 0 ]
+  $ tr -d , <out | pick "^Log Matching.* $count$" | sed "s/$count/N/"
+  Log Matching (paper Figure 3) held N
+  $ pick "Log Matching" <r.xml | sed "s/$count/N/"
+  <property name="Log Matching (paper, Figure 3)" value="held; evaluated N times"/>
+  $ raftsim merge -v r.json | cmp - out
+  [1]
+
+## A property that was violated, waived or hidden is never said to have held (all)
+
+  $ raftsim test --node ./logged-twice.so --runs 1 --no-shrink -qv | pick -o '^(Exactly Once|Log Matching).*\) (held|violated)'
+  Log Matching (paper, Figure 3) held
+  Exactly Once (dissertation, 6.3) violated
+  [1]
+  $ raftsim test --node ./tick.so --runs 45 | unwrap | pick -o 'Log Matching|Leader Completeness'
+  Log Matching
+  Leader Completeness
+  $ raftsim test --node ./logged-twice.so --runs 1 --allow exactly_once -qv | pick -o '^Exactly Once.*\) (held|violated)'
+  Exactly Once (dissertation, 6.3) violated
+  [1]
+  $ raftsim test --node ../build/tests/variants/vote-not-saved-and-mute.so --runs 1 --no-shrink -qv | grep -c '^Election Safety'
+  0
+  [1]
+
+## The page has the properties, and says what each topic is
+
+  $ [ -z "$(left_out view)" ] || exit 80
+  $ raftsim test --node ./tick.so --runs 1 --html report >/dev/null
+  [1]
+  $ sed 's/<[^>]*>/ /g; s/[0-9,]* times/N times/' report/index.html | pick '^(Election Safety|churn|[0-9]+ rules of Raft)'
+  Election Safety (paper, Figure 3) held evaluated N times
+  churn passed 1 run Each leader is deposed after a few commands, so logs diverge and replies come late.
+  4 rules of Raft could not be checked
+
+## A failure is repeated by the command with its scenario and seed
+
+  $ repeats --node ./logged-twice.so --runs 1
+  raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
+  $ repeats --node ./logged-twice.so --runs 1 --set 'network.drop=3%' --set nodes=5
+  raftsim run test/churn --seed 1 --node ./logged-twice.so --set network.drop=3% --set nodes=5 --portable
+
+## So are a broken rule, and a failure in a swarm (all)
+
+  $ repeats --node ./alone-without-a-vote.so --runs 58
+  raftsim run test/single-node --seed 1 --node ./alone-without-a-vote.so --rules --portable
+  $ raftsim test --node ./logged-twice.so --runs 1 --json r.json --no-shrink >/dev/null
+  [1]
+  $ sed 's/"scenario":"churn","place":0,/"scenario":"swarm","place":999,/' r.json | raftsim merge - | pick ^Repeat
+  Repeat: raftsim run swarm --seed 1 --node ./logged-twice.so --portable
+  [1]
+
+## The cause is printed before shrinking begins (all)
+
+The node notes what has been printed when it is started for shrinking, whose folder is made first.
+
+  $ sed '/and self.voted_for in (None, candidate)/d' <(raftsim help example) >my_raft.py
+  $ raftsim help example-node >my_node.py
+  $ sed -i '1i import os; os.path.isdir("raftsim-failures/shrunk") and os.system("cp -n out seen")' my_node.py
+  $ raftsim test --node my_node.py --runs 3 >out 2>/dev/null
+  [1]
+  $ pick -o '^(UNSAFE|Repeat|Saved|Next|FAILED)|[0-9]+ self.voted_for = candidate' <seen
+  UNSAFE
+  121 self.voted_for = candidate
+  Repeat
+  Saved
+  $ tail -n +$(($(wc -l <seen) + 1)) out
+  Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
+  FAILED: 1 cause in 3 runs; 14 topics not reached (--node my_node.py)
+
+## A long search shows its first cause at once, and then goes on as if it had not
+
+  $ in_background raftsim test --node ./logged-twice.so --time 1h >out 2>err
+  $ await grep -q 'goes on' err; interrupt
+  [130]
+  $ pick '^(UNSAFE|Repeat|Saved|The search)' <err
+  UNSAFE: Node 1 logs what no client asked for
+  Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
+  The search for other causes goes on; --stop-after 1 would end it here.
+  $ mkdir tmp; for quiet in '' -q; do
+  >   TMPDIR=tmp raftsim test --node ./logged-twice.so --time 1h --stop-after 12 --no-shrink $quiet --json r$quiet.json 2>&1 | grep -c '^UNSAFE'
+  > done
+  2
+  1
+  [1]
+  $ cmp r.json r-q.json; ls tmp
+
+## A verdict says that shrinking was cut short, and how to go on
+
+  $ raftsim test --node ./logged-twice.so --runs 1 --json r.json >/dev/null
+  [1]
+  $ sed 's/"out_of_time":false/"out_of_time":true/' r.json >late.json
+  $ for report in r late; do raftsim merge $report.json | grep 'cut short'; done
+  Shrinking was cut short. To go on: raftsim shrink raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so -o smaller.json
+  [1]
+  $ eval "$(raftsim merge late.json | sed -n 's/.*To go on: //p')" 2>/dev/null; ls smaller.json
+  smaller.json
+
+## A report without --node comes with a warning, and the same exit code
+
+  $ raftsim test --runs 1 --junit r.xml -q >/dev/null
+  raftsim: warning: without --node, this report is about the built-in library and not your Raft; give --node YOUR_RAFT, or --node builtin
+  [1]
+  $ raftsim test --runs 1 --junit r.xml -q --node builtin >/dev/null
+  [1]
+  $ raftsim test --runs 1 -q >/dev/null
+  [1]

@@ -1,0 +1,56 @@
+#include "tools/command/report/property_counts.h"
+
+#include <string.h>
+
+void property_counts_add(struct property_counts *sum,
+                         const struct property_counts *more)
+{
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        sum->evaluated[i] += more->evaluated[i];
+    }
+    sum->listed |= more->listed;
+    sum->partly |= more->partly;
+}
+
+void property_counts_put(struct sim_json_writer *json,
+                         const struct property_counts *counts)
+{
+    sim_json_open_list(json, "properties");
+    for (uint32_t i = 0; i < sim_property_count(); i++) {
+        if ((counts->listed & property_bit(i)) == 0) {
+            continue;
+        }
+        sim_json_open_object(json, NULL);
+        sim_json_put_text(json, "name",
+                          sim_property_name((enum sim_property)i));
+        sim_json_put_number(json, "evaluated", counts->evaluated[i]);
+        if ((counts->partly & property_bit(i)) != 0) {
+            sim_json_put_bool(json, "partly", true);
+        }
+        sim_json_close_object(json);
+    }
+    sim_json_close_list(json);
+}
+
+struct property_counts property_counts_read(const cJSON *object)
+{
+    struct property_counts counts = {.listed = 0};
+    const cJSON *item;
+    cJSON_ArrayForEach(item, json_member(object, "properties"))
+    {
+        const char *name = json_text_or_empty(item, "name");
+        uint32_t i = 0;
+        while (i < sim_property_count() &&
+               strcmp(name, sim_property_name((enum sim_property)i)) != 0) {
+            i++;
+        }
+        if (i < sim_property_count()) {
+            json_number(json_member(item, "evaluated"), &counts.evaluated[i]);
+            counts.listed |= property_bit(i);
+            if (cJSON_IsTrue(json_member(item, "partly"))) {
+                counts.partly |= property_bit(i);
+            }
+        }
+    }
+    return counts;
+}

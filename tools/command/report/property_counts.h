@@ -1,0 +1,36 @@
+/* How often each property was evaluated, in one run or in several. A run's line
+ * of JSON and a test's report have these counts in the same form:
+ *
+ *   "properties": [{"name": "exactly_once", "evaluated": 12, "partly": true}]
+ */
+#ifndef TOOLS_PROPERTY_COUNTS_H
+#define TOOLS_PROPERTY_COUNTS_H
+
+#include "sim/base/json_write.h"
+#include "sim/check/checker.h"
+#include "tools/command/cli/json_tree.h"
+
+/* Both masks have a bit for each enum sim_property. */
+struct property_counts {
+    uint64_t evaluated[SIM_MAX_PROPERTIES];
+    uint32_t listed; /* The properties that the runs asked for. */
+    uint32_t partly; /* Those in which raftsim stood in for the node. */
+};
+
+static inline uint32_t property_bit(uint32_t property)
+{
+    return UINT32_C(1) << property;
+}
+
+void property_counts_add(struct property_counts *sum,
+                         const struct property_counts *more);
+
+/* Writes the member "properties" of the open object. */
+void property_counts_put(struct sim_json_writer *json,
+                         const struct property_counts *counts);
+
+/* Reads that member. Without it, no property is listed. Unknown names are left
+ * out. */
+struct property_counts property_counts_read(const cJSON *object);
+
+#endif
