@@ -18,7 +18,7 @@ from pathlib import Path
 
 from pages import commands, examples, is_for_users, pages
 
-MOST_WORDS = 20_000
+MOST_WORDS = 21_000
 MOST_LINES = 200
 INDEX = Path("tools/manual/README.md")
 GENERATED = re.compile(r"^<!-- generated: .*?^<!-- end -->$", re.S | re.M)

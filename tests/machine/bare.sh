@@ -184,7 +184,7 @@ try_readme() {
     *) who=user && put_source "$source" user "/home/user/$folder" ;;
     esac
     typist=$who
-    commands=$(sed -n '/^## Install/,/^Then use/s/^\$ \([^ ]*\).*/\1/p' README.md)
+    commands=$(sed -n '1,/^Then use/s/^\$ \([^ ]*\).*/\1/p' README.md)
     [ "$(say "$commands" | wc -l)" = 2 ] || fail "the README has other commands"
     for command in $commands; do
         [ "$user" != plain ] || ask_root "$command"
