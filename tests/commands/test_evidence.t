@@ -14,7 +14,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   >   raftsim test -qv --no-shrink "$@" >out 2>/dev/null
   >   sed -n 's/^ *repeat   //p; s/^ *saved    //p' out | while read -r command && read -r saved; do
   >     echo "$command"
-  >     cmp <(eval "$command --json" | members verdict hash) <(raftsim replay --json "$saved" | members verdict hash)
+  >     cmp <(eval "$command --json" | members verdict hash) <(raftsim replay --json "$saved" ${node-} | members verdict hash)
   >   done
   > }
 
@@ -101,7 +101,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   $ pick '^(UNSAFE|Repeat|Saved|The search)' <err
   UNSAFE: Node 1 logs what no client asked for
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
-  The search for other causes goes on; --stop-after 1 would end it here.
+  The search goes on for other causes, and the verdict will repeat this one.
   $ mkdir tmp; for quiet in '' -q; do
   >   TMPDIR=tmp raftsim test --node ./logged-twice.so --time 1h --stop-after 12 --no-shrink $quiet --json r$quiet.json 2>&1 | grep -c '^UNSAFE'
   > done
@@ -130,3 +130,27 @@ The node notes what has been printed when it is started for shrinking, whose fol
   [1]
   $ raftsim test --runs 1 -q >/dev/null
   [1]
+
+## A run that a flood has stopped leaves the test undecided, and accuses no node
+
+  $ raftsim test --node ./tick.so --runs 45 --json r.json -q
+  PASSED: 45 runs (--node ./tick.so)
+  $ finding='{"what":"step_limit","kind":"","scenario":"large-values","place":116,"seed":"1","steps":9,"text":"x","topics":{"size":1}}'
+  $ sed "s/\"findings\":\[/&$finding/" r.json | raftsim merge - --json merged.json --junit r.xml
+  undecided: step_limit
+      x
+      Repeat: raftsim run test/large-values --seed 1 --node ./tick.so --portable
+  A run was stopped before it could pass or fail. Repeat it with --trace - to see
+  what the nodes keep sending.
+  UNDECIDED: 45 runs (--node ./tick.so)
+  [1]
+  $ members verdict <merged.json; pick -c '<failure' <r.xml
+  "verdict":"undecided"
+  1
+
+## An attack on a new cluster is repeated from its seed too (all)
+
+  $ sed 's/\[self.term_at(len(self.log)), len(self.log)\]/[len(self.log), self.term_at(len(self.log))]/' <(raftsim help example) >my_raft.py
+  $ raftsim help example-node >my_node.py
+  $ node='--node my_node.py'; repeats $node --runs 1 --stop-after 1
+  raftsim run test/figure-8 --seed 3 --node my_node.py --portable

@@ -5,7 +5,7 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 
 `fits ROWS` prints what exceeds that size. Only a command may be wider, because it must not be broken.
 
-  $ fits() { awk -v most=$1 'length > 80 && !/^ *(Next|Repeat): / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
+  $ fits() { awk -v most=$1 'length > 80 && !/^ *(Next|Repeat): |To go on: / { print "too wide: " $0 } END { if (NR > most) print NR " lines" }'; }
 
 `changed FILE CODE` prints a report after Python has changed it. `at` makes a place with three frames of nine lines.
 
@@ -94,6 +94,10 @@ It stays that short with many findings and long names, and its last line keeps t
   at 100 pass
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
   FAILED: 2 causes in 1 run; 13 topics not reached (--node ./logged-twice.so)
+  $ changed two.json 'findings[1].update(shrunk="s.json", shrinking=dict(steps_before=9, steps=5, out_of_time=True))
+  > findings[0].update(no_time_to_shrink=True)' | raftsim merge - >out; pick 'cut short' <out; sed -n '/^UNSAFE/,$p' out | fits 23
+  Other causes: 1 shrunk into the subfolder shrunk/; shrinking 1 was cut short.
+  Shrinking was cut short. To go on: raftsim shrink raftsim-failures/churn-1.json --node ./logged-twice.so -o smaller.json
   $ raftsim merge -v two.json | pick -c 'called from'
   4
   [1]

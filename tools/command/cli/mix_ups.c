@@ -311,9 +311,8 @@ static char *flag_with_value(struct search *search,
     const char *value = use->value;
     /* A lone operand gets the command's own error. A command that runs no Raft
      * promises a line of JSON for each file of a list, even a missing one. */
-    bool may_be_value = search->is_after_operand ||
-                        (search->n_operands > 1 &&
-                         options_find(&search->table, "node") != NULL);
+    bool may_be_value = (search->is_after_operand || search->n_operands > 1) &&
+                        options_find(&search->table, "node") != NULL;
     if (value == NULL && next != NULL && may_be_value && !is_input(next)) {
         value = next;
     }

@@ -372,7 +372,7 @@ static void print_verdict(FILE *out, const struct report *report)
             out, TERMINAL_CAUTION,
             result->is_exhausted
                 ? "UNDECIDED: the nodes exchanged too much without "
-                  "progress; a larger \"progress_within\" allows more"
+                  "progress; a \"progress_within\" above 60s allows more"
                 : "UNDECIDED: stopped by --max-steps");
         break;
     case SIM_VERDICT_TIME_LIMIT:

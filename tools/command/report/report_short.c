@@ -33,7 +33,7 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
     } else if (result->is_exhausted) {
         snprintf(text, room,
                  "undecided, because the nodes exchanged too much without "
-                 "progress; a larger \"progress_within\" allows more");
+                 "progress; a \"progress_within\" above 60s allows more");
     } else if (result->verdict == SIM_VERDICT_STEP_LIMIT) {
         snprintf(text, room, "undecided, stopped by --max-steps");
     } else if (result->verdict == SIM_VERDICT_TIME_LIMIT) {

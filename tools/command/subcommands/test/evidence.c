@@ -325,7 +325,7 @@ static void shrink_all(struct test *test)
     }
 }
 
-void test_preview(struct test *test)
+void test_preview(struct test *test, bool explains)
 {
     const struct test_finding *first = test->verdict.findings;
     while (!test_finding_fails(&test->verdict, first)) {
@@ -338,16 +338,17 @@ void test_preview(struct test *test)
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
     /* A later run may become the example, so this file is not kept. */
-    if (is_to_explain(test, &copy) && test_scratch_folder(test) != NULL &&
-        save(test, &copy, test->scratch)) {
+    if (explains && is_to_explain(test, &copy) &&
+        test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
         arguments_add(&test->scratch_files, "%s", example->run.saved);
         explain(test, &copy);
     }
     progress_bar_clear(&test->bar);
     if (!runner_is_interrupted()) {
         test_print_preview(&test->verdict, &copy, test->program, stderr);
-        fputs("The search for other causes goes on; --stop-after 1 would end "
-              "it here.\n\n",
+        fputs("The search goes on for other causes, and the verdict will "
+              "repeat this one.\nWith --stop-after 1, it ends at the first "
+              "failure.\n\n",
               stderr);
     }
     failed_run_free(&example->run);

@@ -78,6 +78,8 @@ static const struct help_line results[] = {
     {"deviates", "A step broke a rule of the paper, and no property was "
                  "violated in that run. This fails with --rules, or if the "
                  "follow-up does harm."},
+    {"undecided", "A flood of messages stopped a run, but does not prove a "
+                  "stall. The verdict is then not a pass."},
     {"allowed", "Only checks failed that --allow waives."},
     {"not tested", "The topic's line, which -v prints, says why."},
     {NULL, NULL},

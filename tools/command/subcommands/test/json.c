@@ -50,6 +50,7 @@ static const struct field finding_fields[] = {
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
     {"place", FIELD_NUMBER, FINDING_AT(example.place), FIELD_REQUIRED},
+    {"staged", FIELD_FLAG, FINDING_AT(example.is_staged), FIELD_IF_SET},
     {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
     {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
     {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
@@ -127,10 +128,11 @@ static void put_finding(struct sim_json_writer *json,
     rest = field_rows_put(json, rest, finding, "saved");
     diagnosis_put(json, &example->diagnosis);
     rest = field_rows_put(json, rest, finding, "page");
-    if (example->shrinking.steps_before > 0 ||
-        example->shrinking.is_out_of_time) {
+    if (example->shrinking.steps_before > 0) {
         field_rows_put_object(json, "shrinking", test_shrinking_fields,
                               &example->shrinking);
+    } else if (example->shrinking.is_out_of_time) {
+        sim_json_put_bool(json, "no_time_to_shrink", true);
     }
     field_rows_put(json, rest, finding, NULL);
     if (finding->result == TEST_DEVIATES) {
@@ -210,6 +212,8 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     example->run.stall =
         sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
     example->diagnosis = diagnosis_read(item);
+    example->shrinking.is_out_of_time =
+        cJSON_IsTrue(json_member(item, "no_time_to_shrink"));
     field_rows_read(json_member(item, "shrinking"), test_shrinking_fields,
                     &example->shrinking);
     field_rows_read(json_member(item, "follow_up"), test_follow_up_fields,

@@ -12,8 +12,9 @@ static void annotate(const struct test_verdict *verdict, const char *program,
         if (finding->is_allowed || test_cause_of(verdict, finding) != finding) {
             continue;
         }
-        char *command =
-            test_command_for(verdict, &finding->example, program, "explain");
+        char *command = test_command_for(
+            verdict, &finding->example, program,
+            finding->result == TEST_UNDECIDED ? "replay" : "explain");
         const char *title = failure_check_name(&finding->id);
         const struct diagnosis_place *place =
             diagnosis_guilty_place(&finding->example.diagnosis);

@@ -102,7 +102,7 @@ char *test_command_for(const struct test_verdict *verdict,
                        const char *command);
 
 /* Returns the command that repeats the example from its scenario and seed, to
- * be freed. An attack has no such scenario, so its command replays the saved
+ * be freed. If an attack has made the scenario, the command replays the saved
  * file, and is NULL without one. */
 char *test_repeat_command(const struct test_verdict *verdict,
                           const struct test_finding *finding,

@@ -51,7 +51,7 @@ char *test_repeat_command(const struct test_verdict *verdict,
     const struct test_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
     uint32_t topic = test_topic_at(example->place);
-    if (topic == TEST_FOLLOW_UP) {
+    if (topic == TEST_FOLLOW_UP && !example->is_staged) {
         return example->run.saved != NULL
                    ? run_request_command(&request, program, "replay",
                                          example->run.saved)
@@ -104,7 +104,7 @@ static void print_size(const struct test_example *example, FILE *out)
 bool test_is_only_replayed(const struct test_finding *finding)
 {
     return finding->id.type == FAILURE_NOT_REPEATABLE ||
-           failure_is_hang(&finding->id);
+           finding->result == TEST_UNDECIDED || failure_is_hang(&finding->id);
 }
 
 static void print_files(const struct test_verdict *verdict,
@@ -162,7 +162,8 @@ static void add_follow_up(struct sim_text *text,
 bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding)
 {
-    return !finding->is_allowed && !test_finding_fails(verdict, finding) &&
+    return finding->result == TEST_DEVIATES && !finding->is_allowed &&
+           !test_finding_fails(verdict, finding) &&
            test_cause_of(verdict, finding) == finding;
 }
 

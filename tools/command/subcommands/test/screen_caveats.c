@@ -274,6 +274,11 @@ void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
         sim_text_put(text, "A rule about safety was broken, and the time ended "
                            "before that was followed up. Leave out --time.");
         break;
+    case TEST_RUN_UNDECIDED:
+        sim_text_put(text, "A run was stopped before it could pass or fail. "
+                           "Repeat it with --trace - to see what the nodes "
+                           "keep sending.");
+        break;
     case TEST_SERVED_TOO_LATE:
         sim_text_put(
             text, "In most runs, no write was answered with OK before the "

@@ -75,7 +75,6 @@ static void print_briefly(const struct screen *screen,
     const struct test_example *example = &cause->example;
     const struct diagnosis_place *place =
         diagnosis_first_place(&example->diagnosis);
-    bool fails = test_finding_fails(screen->verdict, cause);
     print_title(cause, out);
     if (cause->is_allowed) {
         return;
@@ -90,7 +89,7 @@ static void print_briefly(const struct screen *screen,
                     : "At",
                 place->frames->file, place->frames->line);
     }
-    if (fails) {
+    if (!test_is_warning(screen->verdict, cause)) {
         print_repeat(screen, cause, INDENT, out);
     }
     if (example->run.saved != NULL) {
@@ -113,6 +112,30 @@ static const struct test_finding *worst_of(const struct test_verdict *verdict)
         finding++;
     }
     return finding;
+}
+
+/* Prints one line on what shrinking has made of the causes besides the worst.
+ */
+static void print_others_shrunk(const struct test_verdict *verdict,
+                                const struct test_finding *worst, FILE *out)
+{
+    size_t n_shrunk = 0;
+    size_t n_cut_short = 0;
+    for (size_t i = 0; i < verdict->n_findings; i++) {
+        const struct test_finding *other = &verdict->findings[i];
+        if (other != worst) {
+            n_shrunk += other->example.shrunk != NULL;
+            n_cut_short += other->example.shrinking.is_out_of_time;
+        }
+    }
+    if (n_shrunk + n_cut_short > 0) {
+        fprintf(out, "Other causes: %zu shrunk into the subfolder shrunk/",
+                n_shrunk);
+        if (n_cut_short > 0) {
+            fprintf(out, "; shrinking %zu was cut short", n_cut_short);
+        }
+        fputs(".\n", out);
+    }
 }
 
 /* Prints what shrinking and drawing have added to the worst cause, and the end.
@@ -166,7 +189,8 @@ static size_t source_rows_for(const struct screen *screen,
     struct test_finding plain = *cause;
     struct output_capture trial;
     plain.example.page = NULL;
-    plain.example.shrinking.is_out_of_time = false;
+    plain.example.shrinking.is_out_of_time =
+        failure_unshrinkable(&cause->id, false) == NULL;
     /* This is as long as the path of a shrunk file. */
     plain.example.shrunk =
         cause->example.run.saved != NULL
@@ -176,6 +200,7 @@ static size_t source_rows_for(const struct screen *screen,
     print_fully(screen, &plain, 0, trial.file);
     print_next(screen, &plain, trial.file);
     size_t rows = test_end_trial(&trial);
+    rows += test_verdict_failures(screen->verdict) > 1; /* for the others */
     free(plain.example.shrunk);
     return rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 1;
 }
@@ -329,6 +354,7 @@ void test_print_short_rest(const struct test_verdict *verdict,
     struct screen screen = {verdict, program, is_quiet,
                             test_end_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
+        print_others_shrunk(verdict, worst_of(verdict), out);
         print_next(&screen, worst_of(verdict), out);
     } else {
         print_unfailed(&screen, brevity_for(&screen), out);

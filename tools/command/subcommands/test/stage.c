@@ -123,7 +123,13 @@ void test_take_run(struct test *test, const struct test_source *source,
                     .scenario = sim_strdup(source->name),
                     .text = sentence_of(outcome),
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
-                    .file = source->file}};
+                    .file = source->file,
+                    .is_staged =
+                        topic == TEST_FOLLOW_UP && source->file == NULL}};
+    if (finding.result == TEST_UNDECIDED) {
+        failed_run_set(&finding.example.run.headline,
+                       sim_strdup("A flood of messages stopped a run"));
+    }
     if (test_topics[topic].note != NULL) {
         char *sentence = finding.example.text;
         finding.example.text =
@@ -166,10 +172,9 @@ static bool has_enough(const struct test *test)
  */
 static bool is_preview_due(const struct test *test)
 {
-    /* A pause changes the order of the runs, on which --stop-after depends. */
     if (test->progress.n_failed == 0 || test->has_previewed ||
-        test->request.quiet || (test->runs > 0 && test->stop_after > 0) ||
-        has_enough(test) || test_left_us(test) < PREVIEW_US) {
+        test->request.quiet || has_enough(test) ||
+        test_left_us(test) < PREVIEW_US) {
         return false;
     }
     if (test->runs == 0) {
@@ -207,10 +212,16 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     stage->n_seeds_done[batch->item] =
         batch->seeds.last -
         stage->items[batch->item].request.seeds.range.first + 1;
-    /* Workers that nothing reads from meanwhile would be taken for hung. */
-    if (driver->end == DRIVER_DONE && is_preview_due(stage->test)) {
+    if (driver->end != DRIVER_DONE || !is_preview_due(stage->test)) {
+        return;
+    }
+    /* An explanation needs a pause, or the workers that wait meanwhile would be
+     * taken for hung. --runs promises the same runs in the same order. */
+    if (stage->test->runs == 0 || stage->keeps_order) {
         stage->is_paused = true;
         driver_stop(driver);
+    } else {
+        test_preview(stage->test, false);
     }
 }
 
@@ -270,8 +281,10 @@ static void take_turn(struct plan *self, struct driver *driver)
 
 struct test_stage test_stage_new(struct test *test, bool is_required)
 {
-    struct test_stage stage = {
-        .plan = test->plan, .test = test, .is_required = is_required};
+    struct test_stage stage = {.plan = test->plan,
+                               .test = test,
+                               .is_required = is_required,
+                               .keeps_order = true};
     stage.plan.take = take_batch;
     stage.plan.turn = take_turn;
     stage.plan.hang_ends_batch = true;
@@ -293,6 +306,7 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     stage->sources = sim_grow(stage->sources, &stage->sources_capacity,
                               number + 1, sizeof *stage->sources);
     stage->sources[number] = source;
+    stage->keeps_order = stage->keeps_order && count == 1;
     struct plan_item *item = &stage->items[number];
     *item = test_item(stage->test, &source);
     item->request.seeds.range = (struct seeds){
@@ -324,7 +338,7 @@ static void run_until_pause(struct test_stage *stage)
     struct test *test = stage->test;
     bool has_runs = stage->plan.n_items > 0;
     if (has_runs && is_preview_due(test)) {
-        test_preview(test);
+        test_preview(test, true);
     }
     stage->is_paused = false;
     stage->is_late = has_runs && is_out_of_time(stage);

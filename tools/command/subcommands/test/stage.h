@@ -35,6 +35,8 @@ struct test_stage {
      */
     uint64_t *n_seeds_done;
     size_t items_capacity, sources_capacity;
+    /* Each item has one seed, so a pause does not change their order. */
+    bool keeps_order;
     bool is_paused; /* The stage was stopped to show the first cause. */
 };
 

@@ -91,9 +91,11 @@ void test_try_posix(struct test *test);
 
 /* --- evidence.c ----------------------------------------------------------- */
 
-/* Explains the first finding that fails the test, and prints it on stderr. It
- * changes nothing in the verdict, and leaves no file. */
-void test_preview(struct test *test);
+/* Prints the first finding that fails the test on stderr. `explains` has
+ * workers find its source first. It changes nothing in the verdict, and leaves
+ * no file.
+ */
+void test_preview(struct test *test, bool explains);
 
 /* Saves and explains the examples, and groups them by cause. Returns false,
  * after printing why, if a file could not be written. */

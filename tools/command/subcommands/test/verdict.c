@@ -8,6 +8,7 @@ const struct test_look test_looks[TEST_RESULTS] = {
     [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
     [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
     [TEST_DEVIATES] = {"deviates", "deviates", TERMINAL_CAUTION},
+    [TEST_UNDECIDED] = {"undecided", "undecided", TERMINAL_CAUTION},
     [TEST_BROKEN] = {"broken", "BROKEN", TERMINAL_BAD},
     [TEST_DISOBEYS] = {"disobeys", "DISOBEYS", TERMINAL_BAD},
     [TEST_STALLS] = {"stalls", "STALLS", TERMINAL_BAD},
@@ -17,12 +18,15 @@ const struct test_look test_looks[TEST_RESULTS] = {
 const struct test_look test_property_looks[TEST_PROPERTY_RESULTS] = {
     [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},
     [TEST_HELD] = {"held", "held", TERMINAL_GOOD},
-    [TEST_HELD_PARTLY] = {"held_partly", "held in part", TERMINAL_CAUTION},
+    [TEST_HELD_PARTLY] = {"held_partly", "partly tested", TERMINAL_CAUTION},
     [TEST_VIOLATED] = {"violated", "violated", TERMINAL_BAD},
 };
 
 enum test_result test_result_of(const struct failure *failure)
 {
+    if (failure->type == FAILURE_STEP_LIMIT) {
+        return TEST_UNDECIDED;
+    }
     if (failure->type != FAILURE_VIOLATION) {
         return failure->rule[0] != '\0' ? TEST_DEVIATES : TEST_BROKEN;
     }
@@ -36,7 +40,7 @@ enum test_result test_result_of(const struct failure *failure)
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding)
 {
-    return !finding->is_allowed &&
+    return !finding->is_allowed && finding->result != TEST_UNDECIDED &&
            (finding->result != TEST_DEVIATES || verdict->rules);
 }
 
@@ -195,6 +199,9 @@ enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
     for (size_t i = 0; i < verdict->n_findings; i++) {
         if (test_awaits_follow_up(&verdict->findings[i])) {
             return TEST_FOLLOW_UP_UNFINISHED;
+        }
+        if (verdict->findings[i].result == TEST_UNDECIDED) {
+            return TEST_RUN_UNDECIDED;
         }
     }
     if (!scope_tests_state(&verdict->scope) && verdict->shards.count == 1 &&

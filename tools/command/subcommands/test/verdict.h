@@ -31,6 +31,8 @@ enum test_result {
     TEST_PASSED,
     TEST_ALLOWED,  /* All findings of the topic are waived. */
     TEST_DEVIATES, /* A rule was broken, and no harm followed. */
+    /* A flood of messages ended a run, and is not proved to be a stall. */
+    TEST_UNDECIDED,
     /* The node died, hung or broke the contract, or a run did not repeat. */
     TEST_BROKEN,
     TEST_DISOBEYS, /* A setting was not obeyed. */
@@ -67,6 +69,7 @@ struct test_example {
     /* If an attack made the scenario, this is its path. It is not owned, and is
      * in no report. */
     const char *file;
+    bool is_staged; /* It is an attack that has a shipped scenario. */
 };
 
 /* A follow-up is the series of attacks on a deviation (attacks.h). */
@@ -201,6 +204,7 @@ enum test_doubt {
     TEST_WITHOUT_FLOOR, /* The report is older than the floor. */
     TEST_FLOOR_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
+    TEST_RUN_UNDECIDED,
     TEST_SERVED_TOO_LATE, /* Most runs served no write in time to count. */
     TEST_EMPTY_SHARD,
 };
