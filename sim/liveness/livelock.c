@@ -173,37 +173,47 @@ enum sim_livelock_kind sim_laggard_look(struct sim_laggard *laggard,
     }
     uint64_t still_us = now.since_us - laggard->since_us;
     uint64_t asleep_us = asleep_us_of(livelock, cluster);
-    if (!may_be_flood(cluster, still_us, asleep_us)) {
-        return SIM_LIVELOCK_NONE;
-    }
     /* A Raft that repeats each round many times needs less than a heartbeat for
      * it. */
     uint64_t rounds_us = (longest_log(cluster) + SPARE_LOGS) *
                          cluster->scenario->raft.heartbeat_interval_us;
-    if (now.bytes - laggard->bytes >= flood_bytes(cluster) &&
-        still_us >= asleep_us + rounds_us) {
+    if (!may_be_flood(cluster, still_us, asleep_us) ||
+        still_us < asleep_us + rounds_us) {
+        return SIM_LIVELOCK_NONE;
+    }
+    if (now.bytes - laggard->bytes >= flood_bytes(cluster)) {
         return SIM_LIVELOCK_OF_BYTES;
     }
-    return now.messages - laggard->messages >= livelock->flood
+    /* With its answers, that is a flood of the whole cluster. */
+    return 2 * (now.messages - laggard->messages) >=
+                   livelock->flood * (cluster->n - 1)
                ? SIM_LIVELOCK_OF_MESSAGES
                : SIM_LIVELOCK_NONE;
 }
 
 bool sim_livelock_exhausts(struct sim_laggard *nodes,
-                           const struct sim_cluster *cluster)
+                           const struct sim_cluster *cluster, bool waits)
 {
     uint64_t within_us = cluster->scenario->expect.progress_within_us;
-    uint64_t least_us = within_us == SIM_UNLIMITED
-                            ? LEAST_WITHIN_US
-                            : sim_greater(within_us, LEAST_WITHIN_US);
+    if (within_us == SIM_UNLIMITED) {
+        return false;
+    }
+    uint64_t least_us = sim_greater(within_us, LEAST_WITHIN_US);
     uint64_t needed = flood_bytes(cluster) / BYTES_OF_MESSAGE;
+    uint64_t furthest = 0;
+    for (uint32_t node = 1; node <= cluster->n; node++) {
+        furthest = sim_greater(furthest,
+                               sim_laggard_position(&cluster->machines[node]));
+    }
     for (uint32_t node = 1; node <= cluster->n; node++) {
         struct sim_laggard *then = &nodes[node];
         struct sim_laggard now = sample_node(cluster, node);
-        if (cluster->traits.hides_commits) {
-            now.position = cluster->counts.served.writes;
+        bool is_behind = now.position < furthest;
+        if (!is_behind) { /* An answer to a client is then its advance. */
+            now.position +=
+                cluster->counts.reads + cluster->counts.served.writes;
         }
-        if (now.position != then->position) {
+        if (now.position != then->position || !(waits || is_behind)) {
             *then = now;
         }
         uint64_t still_us =

@@ -70,8 +70,9 @@ enum sim_livelock_kind sim_laggard_look(struct sim_laggard *laggard,
 
 /* Returns whether a node has received more, since it last advanced, than a
  * program is given. This bounds the cost of a livelock that cannot be proved.
+ * It counts only while the node is behind, or the run `waits` for something.
  * `nodes` has an item for each node's number, and begins as zero. */
 bool sim_livelock_exhausts(struct sim_laggard *nodes,
-                           const struct sim_cluster *cluster);
+                           const struct sim_cluster *cluster, bool waits);
 
 #endif

@@ -32,7 +32,7 @@ static void stall(struct stalled *s)
     s->cluster.counts.longest_wait_us = 300 * MS;
     s->livelock = sim_livelock_begin(&s->cluster);
     sim_laggard_look(&s->laggard, 3, &s->livelock, &s->cluster);
-    sim_livelock_exhausts(s->nodes, &s->cluster);
+    sim_livelock_exhausts(s->nodes, &s->cluster, false);
 }
 
 static enum sim_livelock_kind receive(struct stalled *s, uint64_t ms,
@@ -53,8 +53,8 @@ Test(livelock, a_flood_has_to_outlast_a_wasteful_raft)
         {5000, 100, 140, SIM_LIVELOCK_OF_BYTES},
         {50000, 100, 100, SIM_LIVELOCK_NONE}, /* It goes back slowly. */
         {3000, 100, 5000, SIM_LIVELOCK_NONE}, /* It repeats each round. */
-        {2500, 2000, 0, SIM_LIVELOCK_OF_MESSAGES},
-        {2000, 50000, 0, SIM_LIVELOCK_NONE}, /* It backs off. */
+        {4000, 2000, 0, SIM_LIVELOCK_OF_MESSAGES},
+        {3000, 50000, 0, SIM_LIVELOCK_NONE},
         {50000, 1500, 0, SIM_LIVELOCK_NONE},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -81,7 +81,7 @@ Test(livelock, a_larger_log_or_a_longer_sleep_allows_more)
     stall(&s);
     s.cluster.counts.request_bytes *= 10;
     cr_expect_eq(receive(&s, 5000, 100, 1000), SIM_LIVELOCK_NONE);
-    cr_expect_not(sim_livelock_exhausts(s.nodes, &s.cluster));
+    cr_expect_not(sim_livelock_exhausts(s.nodes, &s.cluster, false));
     stall(&s);
     s.cluster.counts.longest_wait_us = 15000 * MS;
     cr_expect_eq(receive(&s, 20000, 5000, 500), SIM_LIVELOCK_NONE);
@@ -90,23 +90,39 @@ Test(livelock, a_larger_log_or_a_longer_sleep_allows_more)
 Test(livelock, traffic_without_an_advance_is_bounded)
 {
     static const struct {
-        uint64_t ms, messages, mib, within_ms, entries;
+        uint64_t ms, messages, mib, within_us, entries;
         bool exhausts;
     } rows[] = {
-        {100, 100, 750, 60000, 0, true},
-        {100, 200000, 0, 60000, 0, true},
-        {100, 100, 600, 1000, 0, false},
-        {100, 100, 750, 120000, 0, false},
-        {100, 200000, 750, 60000, 1, false},
-        {3600000, 1000000, 0, 60000, 0, false}, /* It is idle for an hour. */
+        {100, 100, 750, 60000 * MS, 0, true},
+        {100, 200000, 0, 60000 * MS, 0, true},
+        {100, 100, 600, 1000 * MS, 0, false},
+        {100, 100, 750, 120000 * MS, 0, false},
+        {100, 200000, 750, 60000 * MS, 1, false},
+        {100, 200000, 750, SIM_UNLIMITED, 0, false},
+        {3600000, 1000000, 0, 60000 * MS, 0,
+         false}, /* It is idle for an hour. */
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct stalled s;
         stall(&s);
-        s.scenario.expect.progress_within_us = rows[i].within_ms * MS;
+        s.scenario.expect.progress_within_us = rows[i].within_us;
         s.machines[3].view.last.index = rows[i].entries;
         receive(&s, rows[i].ms, rows[i].messages, rows[i].mib);
-        cr_expect_eq(sim_livelock_exhausts(s.nodes, &s.cluster),
+        cr_expect_eq(sim_livelock_exhausts(s.nodes, &s.cluster, false),
                      rows[i].exhausts, "row %zu", i);
+    }
+}
+
+Test(livelock, a_node_that_is_not_behind_counts_only_in_a_wait_without_answers)
+{
+    for (int row = 0; row < 3; row++) {
+        bool waits = row > 0;
+        bool answers = row > 1;
+        struct stalled s;
+        stall(&s);
+        s.machines[1].messages_received += 1000000;
+        s.cluster.counts.reads += answers;
+        cr_expect_eq(sim_livelock_exhausts(s.nodes, &s.cluster, waits),
+                     waits && !answers, "row %d", row);
     }
 }

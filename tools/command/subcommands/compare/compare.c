@@ -46,7 +46,7 @@ static enum compare_end end_of(const struct outcome *outcome)
         break;
     case FAILURE_EXPECTATION:
         return outcome->lacks != 0 ? COMPARE_LACKS : COMPARE_UNMET;
-    case FAILURE_STEP_LIMIT: /* no limit is asked for */
+    case FAILURE_STEP_LIMIT:
     case FAILURE_TIME_LIMIT:
         return COMPARE_UNMET;
     case FAILURE_VIOLATION:

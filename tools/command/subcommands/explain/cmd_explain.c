@@ -405,8 +405,12 @@ static void print_nothing(const struct explanation *explanation, FILE *out)
         break;
     case SIM_VERDICT_STEP_LIMIT:
     case SIM_VERDICT_TIME_LIMIT:
-        fputs("\nNothing to explain: the run was stopped at its limit, and no "
-              "property was violated\nuntil then.",
+        fputs(explanation->outcome.result.is_exhausted
+                  ? "\nNothing to explain: the run is undecided, because the "
+                    "nodes exchanged too much\nwithout progress. The end of "
+                    "its trace shows what they repeat."
+                  : "\nNothing to explain: the run was stopped at its limit, "
+                    "and no property was violated\nuntil then.",
               out);
         break;
     case SIM_VERDICT_UNEXPECTED:
