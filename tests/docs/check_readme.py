@@ -16,8 +16,8 @@ print the same on standard output, where a line "..." stands for any number of l
 not, it has to succeed with the small budget that cheaply() gives it; the tutorial runs as
 it stands.
 
-Not run are other commands and what follows them in their block, and those with adapters
-that are not built.
+Not run are other commands and what follows them in their block, and those that need an
+adapter that is not built, or a missing git.
 
 Each page has a working folder of its own, which is an empty git repository. For pages
 outside the manual, it also has the folders of the tree and, as build/, the build folder
@@ -32,6 +32,7 @@ import difflib
 import itertools
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -93,7 +94,7 @@ def check_generated(file: Path, update: bool) -> tuple[int, int]:
 
 def is_run(command: str, build: Path) -> bool:
     begins = RUN.match(command)
-    if begins is None:
+    if begins is None or ("--start-from git" in command and not shutil.which("git")):
         return False
     for name in ADAPTERS:
         adapter = build / f"tools/nodes/{name}.so"
@@ -207,7 +208,8 @@ def check_page(page: Path, raftsim: Path, update: bool) -> tuple[int, int]:
             for name in FOLDERS:
                 (tree / name).symlink_to(Path(name).resolve())
             (tree / "build").symlink_to(build)
-        subprocess.run(COMMIT, shell=True, cwd=tree, check=True)
+        if shutil.which("git"):
+            subprocess.run(COMMIT, shell=True, cwd=tree, check=True)
         for example in blocks:
             if example.language != "console":
                 if example.file:

@@ -100,7 +100,7 @@ def main() -> int:
     """Checks the tree that this file is part of."""
     names = new_files()
     if names is None:
-        print('left out: comments that begin with "Of": git fetch --unshallow')
+        print("left out: a check of new comments: it needs git and a whole clone")
     faults = shared_names()
     faults += [fault for name in names or [] for fault in comments_with_of(name)]
     for fault in faults:
