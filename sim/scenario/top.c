@@ -126,6 +126,22 @@ static void settle(struct scenario_reader *reader,
     scenario__settle_workload(whole);
 }
 
+/* The command replaces a file that has nothing else, before it is read here. */
+static void read_compose(struct scenario_reader *reader,
+                         const struct sim_json_value *value,
+                         const struct sim_key *key, void *out)
+{
+    (void)key;
+    (void)out;
+    if (value->kind != SIM_JSON_BOOLEAN || sim_json_true(value)) {
+        sim_json_unfit(&reader->json, value, "possible here",
+                       "write true in a file with no other key than a "
+                       "description, and change its runs with --set");
+    }
+}
+
+static const struct sim_key_type compose = {SIM_FORM_FLAG,
+                                            .read = read_compose};
 static const struct sim_key_type description = {SIM_FORM_TEXT,
                                                 .read = read_description};
 static const struct sim_key_type shrunk_with = {SIM_FORM_TEXT,
@@ -157,6 +173,10 @@ static const struct sim_key top_keys[] = {
              "that `raftsim shrink` made this file on. It does not change the "
              "run. If raftsim has another one, it says that a pass proves "
              "little."},
+    {"compose", &compose, .otherwise = "`false`",
+     .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
+             "the whole scenario for the node. The file then has no other key "
+             "that changes a run."},
     {"seed", &seed, AT(seed), AT(has_seed), .usual = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "

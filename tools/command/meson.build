@@ -19,6 +19,7 @@ command_sources = [samples, view_sources]
 subdir('cli')
 subdir('process')
 subdir('load')
+subdir('compose')
 subdir('runner')
 subdir('diagnosis')
 subdir('failure')

@@ -25,6 +25,7 @@ static const struct excuse {
     const char *path, *reason;
 } excuses[] = {
     {"shrunk_with", "It does not change a run."},
+    {"compose", "The command replaces such a file by a scenario."},
     {"machine_version", "It does not change a run."},
     {"workload.full_size", "It is for the few runs of `test` about size."},
     {"workload.stop_after", "It is for the few runs of `test` about size."},

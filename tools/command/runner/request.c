@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/json.h"
 #include "sim/base/json_write.h"
@@ -12,6 +13,8 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/scenario_files.h"
+#include "tools/command/compose/compose.h"
 #include "tools/command/load/node.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/runner/settings.h"
@@ -372,12 +375,60 @@ static bool can_set(const struct run_request *request)
     return true;
 }
 
+/* Returns whether the text asks for a composed scenario, and for nothing else.
+ */
+static bool asks_to_compose(const char *bytes, size_t size)
+{
+    static const char *const idle[] = {"$schema", "description", "comment"};
+    cJSON *tree =
+        strstr(bytes, "\"compose\"") != NULL ? json_parse(bytes, size) : NULL;
+    int n_keys = 1;
+    for (size_t i = 0; i < sizeof idle / sizeof *idle; i++) {
+        n_keys += json_member(tree, idle[i]) != NULL;
+    }
+    bool asks = cJSON_IsTrue(json_member(tree, "compose")) &&
+                cJSON_GetArraySize(tree) == n_keys;
+    cJSON_Delete(tree);
+    return asks;
+}
+
+bool run_request_composes(const char *path)
+{
+    size_t size = 0;
+    char *bytes = scenario_files_is_stream(path) || access(path, R_OK) != 0
+                      ? NULL
+                      : input_read(path, &size);
+    bool composes = bytes != NULL && asks_to_compose(bytes, size);
+    free(bytes);
+    return composes;
+}
+
+static char *compose(const struct run_request *request, size_t *size)
+{
+    const struct sim_node_type *type = request->type;
+    /* A command that runs no node gets every row. */
+    uint64_t support =
+        type != NULL ? compose_support(type, program_limits(type).max_nodes)
+                     : UINT64_MAX;
+    uint64_t seed = request->seed.given    ? request->seed.value
+                    : request->seeds.given ? request->seeds.range.first
+                                           : 1;
+    char *text = compose_scenario(support, seed);
+    *size = strlen(text);
+    return text;
+}
+
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size)
 {
     if (!can_set(request)) {
         free(bytes);
         return NULL;
+    }
+    /* A stream cannot be read again for the next seed. */
+    if (asks_to_compose(bytes, *size) && !scenario_files_is_stream(path)) {
+        free(bytes);
+        bytes = compose(request, size);
     }
     bytes = settings_apply(&request->set, path, bytes, size);
     if (bytes == NULL) {
@@ -395,6 +446,22 @@ char *run_request_read(const struct run_request *request, const char *path,
 {
     char *bytes = input_read(path, size);
     return bytes != NULL ? run_request_edit(request, path, bytes, size) : NULL;
+}
+
+struct input_text run_request_made(const struct run_request *request,
+                                   const char *path,
+                                   const struct input_text *text, uint64_t seed,
+                                   const char *draws)
+{
+    struct run_request single = run_request_single(request, seed, false);
+    struct input_text own = {.bytes = NULL};
+    if (run_request_composes(path)) {
+        own.bytes = run_request_read(&single, path, &own.size);
+    }
+    struct input_text made =
+        draws_make(own.bytes != NULL ? &own : text, seed, draws);
+    free((char *)own.bytes);
+    return made;
 }
 
 bool run_request_check(const struct run_request *request, const char *path)

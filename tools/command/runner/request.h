@@ -341,6 +341,17 @@ char *run_request_edit(const struct run_request *request, const char *path,
 char *run_request_read(const struct run_request *request, const char *path,
                        size_t *size);
 
+/* Returns whether the file at `path` has a composed scenario. Its text is then
+ * that of the request's seed, or of the first of its seeds. */
+bool run_request_composes(const char *path);
+
+/* Returns what draws_make() does, for any seed of the scenario at `path`, whose
+ * `text` was read for another one. */
+struct input_text run_request_made(const struct run_request *request,
+                                   const char *path,
+                                   const struct input_text *text, uint64_t seed,
+                                   const char *draws);
+
 /* Returns whether the scenario at `path` can be run as the request says, and
  * prints why if not. */
 bool run_request_check(const struct run_request *request, const char *path);

@@ -26,8 +26,8 @@ static void print_death(struct run *run, const struct death *death,
     memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
     died_words(death, words);
     if (run->request.failures != NULL && !is_allowed) {
-        struct input_text made =
-            draws_make(run->state->text, seed, run->request.draws);
+        struct input_text made = run_request_made(
+            &run->request, path, run->state->text, seed, run->request.draws);
         char *kept =
             artifact_keep_told(run->request.failures, path, &made, seed,
                                &run->runner, &death->failure, words, "");

@@ -13,6 +13,7 @@ struct seed_loop {
     const char *const *files;
     struct input_text *texts;         /* read once: one may be standard input */
     struct sim_scenario_text **taken; /* the same, parsed; NULL: not JSON */
+    bool *composes; /* for each file: its text is read anew for each seed */
     int n_files;
     struct remark_counts *counts; /* for each file */
     struct guide **guides;        /* for each file */
@@ -54,6 +55,33 @@ static void show_progress(struct seed_loop *loop)
                       known ? (last + 1) * files : 0, text);
 }
 
+/* Reads the text of file `i` for a seed. If that fails, any earlier text stays.
+ */
+static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
+{
+    struct run_request request =
+        run_request_single(&loop->run->request, seed, false);
+    size_t size = 0;
+    char *bytes = run_request_read(&request, loop->files[i], &size);
+    if (bytes == NULL) {
+        return false;
+    }
+    sim_scenario_text_free(loop->taken[i]);
+    free((char *)loop->texts[i].bytes);
+    loop->texts[i] = (struct input_text){.bytes = bytes, .size = size};
+    loop->taken[i] = sim_scenario_text_new(bytes, size);
+    if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
+        sim_scenario_text_note_drawn(loop->taken[i]);
+    }
+    return true;
+}
+
+/* Gives a composed file the text of this seed. Returns whether that worked. */
+static bool follow_seed(struct seed_loop *loop, int i, uint64_t seed)
+{
+    return !loop->composes[i] || read_file(loop, i, seed);
+}
+
 /* Notes the run of file `i` with this seed, and returns its scenario, or NULL
  * if the file is not valid. */
 static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
@@ -75,7 +103,8 @@ static void learn(struct seed_loop *loop)
     uint64_t seed = guide_first(&run->request, loop->seeds.first);
     for (; seed < loop->seeds.first; seed++) {
         for (int i = 0; i < loop->n_files && !runner_is_interrupted(); i++) {
-            struct sim_scenario *scenario = begin_run(loop, i, seed);
+            struct sim_scenario *scenario =
+                follow_seed(loop, i, seed) ? begin_run(loop, i, seed) : NULL;
             struct runner_options options = {.simulation =
                                                  run->runner.simulation};
             struct runner_outcome outcome;
@@ -93,6 +122,9 @@ static void learn(struct seed_loop *loop)
 static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
 {
     struct run *run = loop->run;
+    if (!follow_seed(loop, i, seed)) {
+        return EXIT_BAD_INPUT;
+    }
     struct sim_scenario *scenario = begin_run(loop, i, seed);
     if (scenario == NULL) { /* it says why */
         scenario = input_parse(loop->files[i], loop->texts[i].bytes,
@@ -244,15 +276,9 @@ static enum exit_code print_end(const struct seed_loop *loop,
 static bool read_all(struct seed_loop *loop)
 {
     for (int i = 0; i < loop->n_files; i++) {
-        loop->texts[i].bytes = run_request_read(
-            &loop->run->request, loop->files[i], &loop->texts[i].size);
-        if (loop->texts[i].bytes == NULL) {
+        loop->composes[i] = run_request_composes(loop->files[i]);
+        if (!read_file(loop, i, loop->seeds.first)) {
             return false;
-        }
-        loop->taken[i] =
-            sim_scenario_text_new(loop->texts[i].bytes, loop->texts[i].size);
-        if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
-            sim_scenario_text_note_drawn(loop->taken[i]);
         }
     }
     return true;
@@ -297,6 +323,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
                              UINT64_MAX};
     loop.texts = sim_calloc((size_t)count, sizeof *loop.texts);
     loop.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
+    loop.composes = sim_calloc((size_t)count, sizeof *loop.composes);
     loop.counts = sim_calloc((size_t)count, sizeof *loop.counts);
     loop.guides = sim_calloc((size_t)count, sizeof(void *));
     for (int i = 0; i < count; i++) {
@@ -318,6 +345,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     }
     free(loop.guides);
     free(loop.counts);
+    free(loop.composes);
     free(loop.taken);
     free(loop.texts);
     free(run->first_repeat);

@@ -29,8 +29,9 @@ static void save(struct sweeper *sweeper, size_t item,
 {
     const struct run_request *request = &sweeper->sweep->options.request;
     const struct failed_run *failure = outcome->failure;
-    struct input_text text =
-        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    struct input_text text = run_request_made(
+        &sweeper->sweep->options.request, sweeper->plan.items[item].path,
+        &sweeper->sweep->texts[item], outcome->seed, failure->draws);
     if (!sweeper->cannot_save) {
         char *saved = failed_run_save(failure, request,
                                       sweeper->plan.items[item].path, &text);
@@ -57,8 +58,9 @@ static char *settle_file(struct sweeper *sweeper, size_t item,
                          const struct outcome *outcome, bool is_surplus)
 {
     const struct failed_run *failure = outcome->failure;
-    struct input_text text =
-        draws_make(&sweeper->sweep->texts[item], outcome->seed, failure->draws);
+    struct input_text text = run_request_made(
+        &sweeper->sweep->options.request, sweeper->plan.items[item].path,
+        &sweeper->sweep->texts[item], outcome->seed, failure->draws);
     char *path = artifact_path(sweeper->sweep->options.request.failures,
                                sweeper->plan.items[item].path, &text,
                                outcome->seed, failure->id.what);

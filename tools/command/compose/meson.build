@@ -1,0 +1,4 @@
+command_sources += files(
+  'compose.c',
+  'tables.c',
+)
