@@ -24,10 +24,11 @@ A file with "compose" is another scenario for each seed.
   >   seed=$(echo "$file" | tr -dc 0-9); echo "$file"
   >   grep -qF "$(raftsim run test/composed --seed $seed --json | members description | cut -d'"' -f4)" "$file" || echo wrong
   > done
-  saved/composed-2.json
+  saved/composed-4.json
   saved/composed-5.json
+  saved/composed-6.json
   saved/composed-8.json
-  saved/run/composed-2.json
+  saved/run/composed-4.json
 
 ## It is explained and shrunk like any other (all)
 
