@@ -128,13 +128,13 @@ static void print_others_shrunk(const struct test_verdict *verdict,
             n_cut_short += other->example.shrinking.is_out_of_time;
         }
     }
-    if (n_shrunk + n_cut_short > 0) {
-        fprintf(out, "Other causes: %zu shrunk into the subfolder shrunk/",
-                n_shrunk);
-        if (n_cut_short > 0) {
-            fprintf(out, "; shrinking %zu was cut short", n_cut_short);
-        }
-        fputs(".\n", out);
+    if (n_shrunk > 0) {
+        fprintf(out, "Other causes: %zu shrunk into the subfolder shrunk/%s",
+                n_shrunk, n_cut_short > 0 ? "; " : ".\n");
+    }
+    if (n_cut_short > 0) {
+        fprintf(out, "%sshrinking %zu was cut short.\n",
+                n_shrunk > 0 ? "" : "Other causes: ", n_cut_short);
     }
 }
 
