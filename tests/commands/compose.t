@@ -20,15 +20,11 @@ A file with "compose" is another scenario for each seed.
   [3]
   $ raftsim run test/composed --seeds 1..8 $node --failures saved/run >/dev/null 2>&1
   [3]
+  $ ls saved/*.json | grep -qv composed-1.json && ls saved/run | grep -qv composed-1.json
   $ for file in saved/*.json saved/run/*.json; do
-  >   seed=$(echo "$file" | tr -dc 0-9); echo "$file"
-  >   grep -qF "$(raftsim run test/composed --seed $seed --json | members description | cut -d'"' -f4)" "$file" || echo wrong
+  >   seed=$(echo "$file" | tr -dc 0-9)
+  >   grep -qF "$(raftsim run test/composed --seed $seed --json | members description | cut -d'"' -f4)" "$file" || echo "$file"
   > done
-  saved/composed-4.json
-  saved/composed-5.json
-  saved/composed-6.json
-  saved/composed-8.json
-  saved/run/composed-4.json
 
 ## It is explained and shrunk like any other (all)
 
@@ -52,3 +48,15 @@ A file with "compose" is another scenario for each seed.
   standard input:1:13: /compose: true is not possible here; write true in a file with no other key than a description, and change its runs with --set
   $ echo '{"compose": false}' | raftsim run - -q
   1 of 1 scenario as expected (raftsim's built-in library)
+
+## What needs one scenario for all seeds or nodes refuses a composed one
+
+  $ cp ../scenarios/test/composed.json .
+  $ refused raftsim run composed.json --set seed=5
+  raftsim: --set 'seed=5': the seed chooses a composed scenario, so give it with --seed
+  $ refused raftsim compare composed.json --node builtin --node ../build/tests/tick.so --seeds 1..2
+  raftsim: composed.json is composed anew for each seed and node, so compare cannot use it; run it with 'raftsim sweep'
+  $ refused raftsim measure composed.json --seeds 1..2
+  raftsim: composed.json is composed anew for each seed and node, so measure cannot use it; run it with 'raftsim sweep'
+  $ refused raftsim hunt --draw 1 --build drawn --scenario composed.json
+  raftsim: composed.json is composed anew for each seed and node, so hunt cannot use it; run it with 'raftsim sweep'

@@ -403,6 +403,35 @@ bool run_request_composes(const char *path)
     return composes;
 }
 
+bool run_request_is_fixed(const char *command, const char *path)
+{
+    bool composes = run_request_composes(path);
+    if (composes) {
+        fprintf(stderr,
+                "raftsim: %s is composed anew for each seed and node, so %s "
+                "cannot use it; run it with 'raftsim sweep'\n",
+                path, command);
+    }
+    return !composes;
+}
+
+/* Returns false, after printing why, if --set would change the seed after it
+ * has chosen the scenario. */
+static bool keeps_seed(const struct run_request *request)
+{
+    for (size_t i = 0; i < request->set.count; i++) {
+        cJSON *seed = settings_value(request->set.argv[i], "seed");
+        bool is_set = seed != NULL;
+        cJSON_Delete(seed);
+        if (is_set) {
+            return options_refuse(
+                "set", request->set.argv[i], "%s",
+                "the seed chooses a composed scenario, so give it with --seed");
+        }
+    }
+    return true;
+}
+
 static char *compose(const struct run_request *request, size_t *size)
 {
     const struct sim_node_type *type = request->type;
@@ -428,6 +457,9 @@ char *run_request_edit(const struct run_request *request, const char *path,
     /* A stream cannot be read again for the next seed. */
     if (asks_to_compose(bytes, *size) && !scenario_files_is_stream(path)) {
         free(bytes);
+        if (!keeps_seed(request)) {
+            return NULL;
+        }
         bytes = compose(request, size);
     }
     bytes = settings_apply(&request->set, path, bytes, size);

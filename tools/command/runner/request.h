@@ -345,6 +345,10 @@ char *run_request_read(const struct run_request *request, const char *path,
  * that of the request's seed, or of the first of its seeds. */
 bool run_request_composes(const char *path);
 
+/* Returns false, after printing why, if the scenario at `path` is composed. It
+ * is for commands that need one scenario for all seeds and nodes. */
+bool run_request_is_fixed(const char *command, const char *path);
+
 /* Returns what draws_make() does, for any seed of the scenario at `path`, whose
  * `text` was read for another one. */
 struct input_text run_request_made(const struct run_request *request,

@@ -84,7 +84,8 @@ static bool check_scenarios(const struct command *command)
                            "stream such as standard input does not allow; "
                            "save it to a file first");
         }
-        if (!run_request_check(&command->compare.request, path)) {
+        if (!run_request_is_fixed("compare", path) ||
+            !run_request_check(&command->compare.request, path)) {
             return false;
         }
     }

@@ -1,6 +1,8 @@
 #define _XOPEN_SOURCE 700
 
 #include "tools/command/subcommands/help/manual.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/runner/request.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -95,8 +97,11 @@ static void print_shipped(FILE *out)
         struct sim_scenario_problems problems = {0};
         struct sim_scenario *scenario =
             text != NULL ? input_try(text, size, NULL, &problems) : NULL;
-        if (scenario != NULL) {
-            char *words = sim_format("%s", scenario->description);
+        if (scenario != NULL || run_request_composes(path)) {
+            cJSON *tree = json_parse(text, size);
+            char *words =
+                sim_format("%s", json_text_or_empty(tree, "description"));
+            cJSON_Delete(tree);
             char *end = strstr(words, ". ");
             if (end != NULL) {
                 end[1] = '\0';

@@ -58,6 +58,9 @@ bool hunt__read_scenario(struct hunt_scenario *scenario,
 {
     uint64_t seed = HUNT_SEED_DISTANCE;
     scenario->path = sim_strdup(path);
+    if (!run_request_is_fixed("hunt", path)) {
+        return false;
+    }
     scenario->text = run_request_read(request, path, &scenario->size);
     if (scenario->text == NULL) {
         return false;

@@ -34,6 +34,9 @@ static void set_up(const struct measurement *measurement, struct row *row)
 static bool read_scenario(struct measurement *measurement, struct row *row)
 {
     size_t size = 0;
+    if (!run_request_is_fixed("measure", measurement->path)) {
+        return false;
+    }
     row->text = run_request_read(&row->request, measurement->path, &size);
     struct sim_scenario *scenario =
         row->text != NULL
