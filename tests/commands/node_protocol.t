@@ -297,7 +297,7 @@ They are 1 to 2 s, and a leader is elected as soon as for any other node.
   $ echo '{"description": "x", "nodes": 1, "duration": "500ms",
   > "workload": {"rate": "max", "value_bytes": "1MB", "sessions": false}}' >x.json
   $ run '' --portable | pick '^cluster|^clients'
-  cluster 2 nodes, pre-vote on, check-quorum on
+  cluster 2 nodes
   clients 48 commands, 48 answered, 10 reads, 0 sessions
 
   $ echo '{"description": "x", "nodes": {"one_of": [5, 3]}, "duration": "10ms"}' >x.json

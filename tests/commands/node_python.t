@@ -418,7 +418,7 @@ Its text does not tell causes apart.
   $ later() {
   >   changed "s/^    def on_append.*/&\n        if $1: $2; return False/"
   >   node=./mine.py run short.json "${@:3}" | unwrap |
-  >     pick -o '(invalid state|^raftsim).*' | sed -n '1s/ The last steps.*//; 1s/ from [0-9][0-9]* / from N /; 1p'
+  >     pick -o '(invalid state|^raftsim).*' | sed -n '1s/ FAILED: .*//; 1s/ from [0-9][0-9]* / from N /; 1p'
   > }
   $ later 'not self.log' 'self.commit = -1' --failures kept
   invalid state: its commit index went from N to -1

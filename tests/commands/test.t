@@ -64,6 +64,7 @@ The lines of causes, without the numbers that depend on the swarms.
   acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
   busy-snapshots.json nodes:3
   commands-while-deposed.json nodes:3
+  composed.json nodes:3 nodes:5
   corrupted-log.json nodes:3
   corrupted-snapshot.json nodes:3
   corrupted-start.json nodes:3
@@ -189,7 +190,7 @@ This Raft declares transfers, and refuses each.
   $ check --node ./no-transfer.so --runs 30 --no-shrink | pick '^\[|^(elections|transfers)'
   [1] STALLS: progress.transfer_does_not_work, in 24 runs
   elections passed 3 runs
-  transfers STALLS 3 runs: 24 of all topics with [1]
+  transfers STALLS 2 runs: 24 of all topics with [1]
   [1]
 
 ## Rules that only a run shows to be off are named too (long)
