@@ -56,9 +56,10 @@ static const struct help_line description[] = {
     {NULL,
      "A failure does not end the test. Failures are grouped by cause: the "
      "statement of the Raft's source that led there, or else the broken rule, "
-     "or else the check that failed. Each cause is saved, and printed as soon "
-     "as it is known. The "
-     "verdict ends with the worst one: its sentence, that statement if it is "
+     "or else the check that failed. In a long search, the first failure is "
+     "printed at once, on standard error. After the search, each cause is "
+     "saved and printed, and then shrunk. The worst one comes last: its "
+     "sentence, that statement if it is "
      "known ('raftsim help explain'), and the command to type next."},
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
            "takes up to 30 seconds for each cause, or up to ten minutes with "
