@@ -63,6 +63,38 @@ Test(checker_snapshot, covers_the_committed_entries)
     }
 }
 
+Test(checker_snapshot, may_commit_a_stored_no_op_if_commits_are_hidden)
+{
+    static const struct {
+        uint32_t shows;
+        enum sim_entry_kind kind;
+        bool is_replicated;
+        enum sim_property broken;
+    } cases[] = {
+        {0, SIM_ENTRY_INTERNAL, true, HOLDS},
+        {0, SIM_ENTRY_INTERNAL, false, SIM_SNAPSHOT_OF_COMMITTED},
+        {0, SIM_ENTRY_COMMAND, true, SIM_SNAPSHOT_OF_COMMITTED},
+        {SIM_SHOWS_COMMIT_INDEX, SIM_ENTRY_INTERNAL, true,
+         SIM_SNAPSHOT_OF_COMMITTED},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct paper *c = start_applied();
+        struct sim_node_type type = {.features = SIM_FEATURE_SNAPSHOTS,
+                                     .shows = cases[i].shows};
+        struct sim_entry entry = {.term = 1, .kind = cases[i].kind};
+        sim_tip tip =
+            sim_log_tree_append(c->tree, c->servers[1].tip, &entry, NULL);
+        paper_hold(c, 1, tip);
+        paper_store(c, 1);
+        if (cases[i].is_replicated) {
+            paper_replicate(c, 1, 2);
+        }
+        sim_checker_set_type(c->checker, &type);
+        snapshot(c, 1, tip);
+        paper_finish(c, cases[i].broken);
+    }
+}
+
 Test(checker_snapshot, never_goes_back)
 {
     for (uint64_t second = 1; second <= 3; second++) {
