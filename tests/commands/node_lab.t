@@ -29,6 +29,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
     vote           durable.Choice
     commit         settled
     snapshot-index durable.Cut
+    snapshot-term  durable.CutEpoch
     granted        Elect: Refused
     last-index     Elect: Size
     last-term      Elect: TopEpoch
@@ -100,6 +101,33 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
   [1]
   $ raftsim run ../scenarios/hashicorp/snapshot-late.json --node './lab old-snapshot' | tail -n 1
   AS EXPECTED: state_machine_safety was violated (--node './lab old-snapshot')
+
+## A snapshot is checked when it is taken (all)
+
+Node 1 gets a command that is committed only in the next term. No snapshot is sent, and no node restarts.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "snapshots": {"every": 1}, "network": {"delay": "5ms"}, "faults": [
+  >     {"at": "0s", "expire_timer": 1}, {"at": "40ms", "propose": {"to": 1, "key": "k0"}}, {"at": "47ms", "isolate": 1, "for": "5ms"},
+  >     {"at": "48ms", "expire_timer": 2}, {"at": "100ms", "propose": {"to": 2, "key": "k0"}}]' >later.json
+  $ verdicts() { raftsim run later.json --seeds 1..4 --node "$1" 2>/dev/null | pick -o 'its snapshot has .* term 1|^4 of 4' | uniq; }
+  $ copy wrong; sed -i 's/^\t\tr.compact(index, r.epochAt(index), image)/&; r.CutEpoch = r.Epoch/' wrong/raft/raft.go
+  $ verdicts wrong
+  its snapshot has the term 2, but ends with an entry of term 1
+  [3]
+  $ built; verdicts ./lab
+  4 of 4
+
+It may also cover the committed no-op of that term, even if the commit index is not known.
+
+  $ copy src; sed -i 's/^var variant = .*/var variant, _ = "no-op", os.Args/' src/raft/variants.go
+  $ sed -i 's/^\t\tr.compact(index, r.epochAt(index), image)/for index < r.settled \&\& r.Tail[index-r.Cut].What == nil { index++ }\
+  >     if r.delivered < index { r.delivered = index }; &/' src/raft/raft.go
+  $ sed -i 's/r\.settled/&[0]/g; s/^\tsettled  *int/settled [1]int/' src/raft/*.go
+  $ raftsim build-go src -o lab 2>&1 | pick -o 'snapshot-term|which field holds the commit index'
+  snapshot-term
+  which field holds the commit index
+  $ verdicts ./lab
+  4 of 4
 
 ## Figure 8 is found, replayed, explained and shown (all)
 

@@ -497,9 +497,43 @@ func TestLeftovers(t *testing.T) {
 	}
 }
 
+func TestSnapshotTerm(t *testing.T) {
+	type raft struct {
+		term, kept, copied int
+		log                []entry
+	}
+	build := func(term, kept, copied int) reflect.Value {
+		return reflect.ValueOf(raft{term, kept, copied, []entry{{Term: copied}}})
+	}
+	for name, row := range map[string]struct {
+		placeholders int
+		given, want  string
+	}{
+		"all that agree count, also a placeholder": {1, "", "kept, copied, log[0].Term"},
+		"the entry after the snapshot does not":    {0, "", "kept, copied"},
+		"the user names one":                       {1, "kept", "kept"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFindings()
+			f.Log, f.EntryTerm, f.Placeholders[1], f.given[snapshotTerm] = &field{Name: "log"}, &field{}, row.placeholders, row.given
+			f.sampleSnapshot(build(1, 9, 9), mark{})
+			f.sampleSnapshot(build(1, 1, 1), mark{index: 2, term: 1})
+			f.sampleSnapshot(build(4, 3, 3), mark{index: 6, term: 3})
+			f.findSnapshotTerm()
+			var names []string
+			for _, p := range f.SnapshotTerm {
+				names = append(names, p.Name)
+			}
+			expect(t, "the fields", strings.Join(names, ", "), row.want)
+			expect(t, "beside a wrong copy", f.snapshotTerm(build(5, 5, 7), 5), uint64(5))
+			expect(t, "if all are wrong", f.snapshotTerm(build(7, 7, 7), 5), uint64(7))
+		})
+	}
+}
+
 func TestOptions(t *testing.T) {
 	const usage = ": write MEANING=NAME, where MEANING is one of log, log-end, entry-term, vote, commit, snapshot-index, " +
-		"term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match"
+		"snapshot-term, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match"
 	for _, option := range []string{"vote", "vote=", "ballot=votedFor"} {
 		t.Run(option, func(t *testing.T) {
 			f := newFindings()

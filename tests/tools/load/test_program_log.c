@@ -355,6 +355,13 @@ Test(program_log, refuses_a_snapshot_that_it_cannot_place)
                     "\"append\" needs \"truncate\""});
 }
 
+Test(program_log, refuses_a_snapshot_with_another_term_than_its_entry)
+{
+    LIFE(OWN_DISK, FILLED, {"'commit': 2", "commit 2"},
+         {"'snapshot': {'index': 2, 'term': 2}",
+          "its snapshot has the term 2, but ends with an entry of term 1"});
+}
+
 Test(program_log, restores_only_when_the_log_has_the_right_entry)
 {
     LIFE(OWN_DISK, {"'append': [" C "," C "]", "write 1c2 2c2"},

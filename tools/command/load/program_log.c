@@ -225,8 +225,9 @@ static void take_snapshot(const struct program_answer *answer)
     if (sim_position_compare(position, log->snapshot) == 0) {
         return;
     }
-    if (!is_in_log && node->program->shows_variables &&
-        position.index <= node->commit) {
+    /* No leader can replace a committed entry, so the term is the mistake. */
+    if (!is_in_log && !node->program->traits.hides_log &&
+        position.index <= sim_lesser(node->commit, log->n_entries)) {
         program_child_fail(
             &node->child,
             "reached an invalid state: its snapshot has the term %" PRIu64

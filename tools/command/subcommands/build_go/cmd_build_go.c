@@ -91,8 +91,9 @@ static const struct help_line fields[] = {
             "applyCh are checked."},
     {"log-end", "The last index or the one after it, if the log is shortened "
                 "by that alone."},
-    {"vote, commit, snapshot-index",
-     "votedFor, commitIndex and lastIncludedIndex."},
+    {"vote, commit", "votedFor and commitIndex."},
+    {"snapshot-index, snapshot-term",
+     "lastIncludedIndex and lastIncludedTerm."},
     {"entry-term", "The term of an entry."},
     {"term", "The sender's term, in requests."},
     {"last-index, last-term", "lastLogIndex and lastLogTerm."},

@@ -29,6 +29,7 @@ var (
 	theVote       = &meaning{option: "vote", what: "the vote", usual: "vote", enough: 0.8}
 	commitIndex   = &meaning{option: "commit", what: "the commit index", usual: "commit", enough: 0.999}
 	snapshotIndex = &meaning{option: "snapshot-index", what: "the snapshot's last index", usual: "snap|inclu", enough: 0.9}
+	snapshotTerm  = &meaning{option: "snapshot-term", what: "the snapshot's last term"}
 	requestTerm   = &meaning{option: "term", what: "the sender's term", usual: "term", enough: 0.8}
 	lastIndex     = &meaning{option: "last-index", what: "the index of the candidate's last entry", usual: "last", enough: 0.8}
 	lastTerm      = &meaning{option: "last-term", what: "the term of the candidate's last entry", usual: "last", enough: 0.8}
@@ -39,8 +40,8 @@ var (
 	success       = &meaning{option: "success", what: "whether entries are taken", usual: "succe", enough: 0.75, isFlag: true}
 	matchIndex    = &meaning{option: "match", what: "the last index that is taken", usual: "match|next", enough: 0.98}
 
-	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, requestTerm, lastIndex,
-		lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
+	meanings = []*meaning{theLog, logEnd, entryTerm, theVote, commitIndex, snapshotIndex, snapshotTerm, requestTerm,
+		lastIndex, lastTerm, prevIndex, prevTerm, leaderCommit, granted, success, matchIndex}
 )
 
 // meaningsOf returns the meanings of Index, LogTerm and Granted in a method of that kind.
@@ -164,6 +165,27 @@ func (f *findings) findLog(raft reflect.Value) {
 	}
 }
 
+// sampleSnapshot takes a Raft, and the snapshot that it has saved.
+func (f *findings) sampleSnapshot(raft reflect.Value, saved mark) {
+	f.sample(snapshotIndex, "", raft, saved.index)
+	if saved.index > 0 { // before that, the term may be anything
+		f.sample(snapshotTerm, "", raft, saved.term)
+	}
+}
+
+// findSnapshotTerm keeps each field that has always agreed, or the one that the user has named.
+// The log's first element counts only if it is the placeholder for the snapshot.
+func (f *findings) findSnapshotTerm() {
+	evidence, name := f.evidence[subject{snapshotTerm, ""}], f.given[snapshotTerm]
+	for _, p := range evidence.fields {
+		p.Add = f.EntryTerm.Add
+		isEntry := f.Placeholders[1] != 1 && strings.HasPrefix(p.Name, f.Log.Name+"[")
+		if name == "" && !isEntry && evidence.agreement(p, false) == 1 || name != "" && p.likeness(name) > 0 {
+			f.SnapshotTerm = append(f.SnapshotTerm, p)
+		}
+	}
+}
+
 // findMethods keeps the RPCs in which every field that raftsim checks is known.
 func (f *findings) findMethods() {
 	var names []string
@@ -212,6 +234,9 @@ func (f *findings) summary() (lines []string) {
 	add(theVote, "", f.Vote)
 	add(commitIndex, "", f.Commit)
 	add(snapshotIndex, "", f.Snapshot)
+	for i := range f.SnapshotTerm {
+		add(snapshotTerm, "", &f.SnapshotTerm[i])
+	}
 	own := len(lines)
 	for name, m := range f.Methods {
 		index, term, yes := meaningsOf(m.Kind)

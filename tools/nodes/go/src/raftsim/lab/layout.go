@@ -17,14 +17,15 @@ type layout struct {
 	Vote         *field
 	Commit       *field
 	Log          *field
-	End          *field // the last index, if Log may have leftovers behind it
-	EntryTerm    *field // in an element of Log
-	Command      *field // in an element of Log
-	Snapshot     *field // the snapshot's last index
-	Placeholders [2]int // elements of Log before the first entry: without a snapshot, and with one
-	CondInstalls bool   // the service has to call CondInstallSnapshot
-	VotesOnce    bool   // the Raft grants a vote only as it enters a term, so it need not store it
-	AsksLocked   bool   // a candidate holds its lock while it asks for votes
+	End          *field  // the last index, if Log may have leftovers behind it
+	EntryTerm    *field  // in an element of Log
+	Command      *field  // in an element of Log
+	Snapshot     *field  // the snapshot's last index
+	SnapshotTerm []field // all that hold the term at that index
+	Placeholders [2]int  // elements of Log before the first entry: without a snapshot, and with one
+	CondInstalls bool    // the service has to call CondInstallSnapshot
+	VotesOnce    bool    // the Raft grants a vote only as it enters a term, so it need not store it
+	AsksLocked   bool    // a candidate holds its lock while it asks for votes
 	Methods      map[string]*method
 	PreVotes     map[string]bool // the shapes of pre-votes
 }
@@ -136,6 +137,18 @@ func (l *log) placeholderTerm() uint64 {
 		return 0
 	}
 	return l.EntryTerm.number(l.slice.Index(l.placeholders - 1))
+}
+
+// snapshotTerm returns the term that the Raft has for its snapshot, or the expected one if no
+// field is known. One field with that term is enough, because the others may be unused copies.
+func (l *layout) snapshotTerm(raft reflect.Value, expected uint64) uint64 {
+	term := expected
+	for i := range l.SnapshotTerm {
+		if term = l.SnapshotTerm[i].number(raft); term == expected {
+			break
+		}
+	}
+	return term
 }
 
 // continues reports whether entries can follow the one with this index and term.

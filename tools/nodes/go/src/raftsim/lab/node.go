@@ -442,6 +442,10 @@ func (n *node) state() raftsim.State {
 	} else if !known {
 		term = log.placeholderTerm()
 	}
+	// With the lock held, the index may be set and the term not yet.
+	if log.snapshot > n.notes.Snapshot.Index && n.asked.IsZero() {
+		term = n.snapshotTerm(n.raft, term)
+	}
 	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()
 

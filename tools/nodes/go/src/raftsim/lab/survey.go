@@ -299,12 +299,12 @@ func (s *survey) compact(at mark) {
 	before := s.position(s.anchor)
 	for _, m := range s.members {
 		saved, _ := m.savedMark()
-		s.sample(snapshotIndex, "", m.raft, saved.index)
+		s.sampleSnapshot(m.raft, saved)
 		if m.applied > at.number {
 			go m.takeSnapshot(at.number, at.bytes())
 			time.Sleep(100 * time.Millisecond)
 			saved, _ = m.savedMark() // some solutions take snapshots only as leaders
-			s.sample(snapshotIndex, "", m.raft, saved.index)
+			s.sampleSnapshot(m.raft, saved)
 		}
 	}
 	if after := s.position(s.anchor); after >= 0 && after < before {
@@ -396,13 +396,14 @@ func (s *survey) confirmSnapshot() {
 	if saved, _ := s.leader.savedMark(); saved != at {
 		return
 	}
-	s.sample(snapshotIndex, "", s.leader.raft, at.index)
+	s.sampleSnapshot(s.leader.raft, at)
 	again := &member{server: s.leader.withSameDisk()}
 	go s.serve(again)
 	go again.start(s.leader.id, surveySize, func(int, string, interface{}, interface{}) bool { select {} })
 	if time.Sleep(time.Millisecond); again.api != nil {
-		s.sample(snapshotIndex, "", again.raft, at.index)
+		s.sampleSnapshot(again.raft, at)
 	}
+	s.findSnapshotTerm()
 	if found := s.find(snapshotIndex, ""); found != nil {
 		s.Snapshot = found
 	}
