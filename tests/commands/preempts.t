@@ -66,6 +66,26 @@ The key host.preempts, which lets a kit hold up threads that have no lock.
   $ verdicts --node ./lab
   8 of 8
 
+## The lab: the service asks for a snapshot that an installed one has overtaken (all)
+
+  $ command -v go >/dev/null || exit 80
+  $ cp -r ../tests/nodes/lab/ src; sed -i 's/^\tif index > r.Cut {/\tif index != r.Cut {/' src/raft/raft.go
+  $ raftsim build-go src -o trusting 2>/dev/null; raftsim build-go ../tests/nodes/lab -o lab 2>/dev/null
+  $ scenario '"nodes": 3, "host": {"preempts": true}, "workload": {"rate": "100/s"}, "snapshots": {"every": 3}, "network": {"delay": "1ms"},
+  >     "faults": [{"at": "0s", "expire_timer": 1}], "nemeses": [{"every": "140ms", "isolate": "a follower", "for": "60ms"}]' >behind.json
+  $ verdicts() { raftsim run behind.json --seeds 1..8 "$@" 2>/dev/null | pick -o 'index out of range|^8 of 8' | uniq; }
+  $ verdicts --node ./trusting --until-failure
+  index out of range
+  [3]
+  $ verdicts --node ./lab
+  8 of 8
+  $ holds() { raftsim run behind.json --node ./lab --trace - "$@" | pick -o "held up at the service's.*|^AS EXPECTED" | uniq; }
+  $ holds
+  held up at the service's call of Snapshot
+  AS EXPECTED
+  $ holds --set host.preempts=false
+  AS EXPECTED
+
 ## A native thread can be late at its start, and before a send after an unlock
 
   $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80

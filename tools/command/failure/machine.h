@@ -10,7 +10,7 @@
 
 /* Raise it for a release in which runs behind a kit get other hashes. Files of
  * the first version do not have the number. */
-#define MACHINE_VERSION 3u
+#define MACHINE_VERSION 4u
 
 /* Returns whether a run of this type may differ from the one in a file because
  * raftsim has changed. The file names `node` (NULL: none), and has `version`

@@ -2,6 +2,7 @@ package raftsim
 
 import (
 	"math"
+	"time"
 
 	"raftsim/sites"
 	"raftsim/watch"
@@ -10,6 +11,7 @@ import (
 const (
 	holdShare  = 8  // holds take one part in so many of a long life
 	holdCredit = 16 // a new site may be so many election timeouts ahead of that share
+	lateShare  = 4  // the service is late for one call in so many, and for at most that part of its time
 )
 
 // holds stop a goroutine before a statement of the Raft while it has no mutex, as a busy
@@ -28,6 +30,7 @@ type holds struct {
 	until  int64 // no hold begins from then on
 	rarity int   // in this life, of holds at sites without a channel
 	rested int64 // the holds so far have used up their share until then
+	served int64 // the same for those of the service
 
 	hasThreads bool
 	roles      map[uint64]role // the key is the goroutine
@@ -95,6 +98,22 @@ func (t *turns) offerHold(s *sites.Site) {
 	h.rested += holdShare * t.delay(longest, 2<<t.chance.Intn(4), s.Talks)
 	h.isOn = false
 	watch.Before()
+}
+
+// Late is for a goroutine that plays the service above the Raft, and is about to make the named
+// call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
+// No election waits for a service, so that may be long enough for a follower to fall behind.
+func (n *Node) Late(call string) time.Duration {
+	h, chance, now := &n.turns.holds, n.turns.chance, n.clock.now
+	if now >= h.until || now < h.served || chance.Intn(lateShare) != 0 {
+		return 0
+	}
+	wait := 1 + chance.Int63n(int64(n.ElectionMin))
+	if wait > h.until-now { // the wait for progress begins then
+		wait = h.until - now
+	}
+	h.served, n.step.answer.Held = now+lateShare*wait, "the service's call of "+call
+	return time.Duration(wait)
 }
 
 // yields notes that the goroutine has given way at a point that it has not chosen.

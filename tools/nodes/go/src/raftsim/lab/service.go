@@ -50,17 +50,28 @@ func (s *service) run() {
 		if every := int(s.sim.SnapshotEvery); chosen == 1 || every > 0 && s.number >= s.cut+every {
 			s.snapshot()
 		} else if !s.leads && s.random.Intn(32) == 0 {
-			s.pause()
+			s.pause(time.Duration(s.random.Int63n(int64(s.Timeout[0]/4) + 1)))
 		}
 	}
 }
 
-// pause lets messages arrive while the Raft is in the middle of its deliveries.
-func (s *service) pause() {
+// pause lets messages arrive while the Raft is in the middle of its deliveries. It ends
+// early if GetState is blocked, because the Raft may be waiting for the service.
+func (s *service) pause(wait time.Duration) {
 	select {
-	case <-time.After(time.Duration(s.random.Int63n(int64(s.Timeout[0]/4) + 1))):
+	case <-time.After(wait):
 	case <-s.resume:
 	}
+}
+
+// enter calls a method of the Raft, sometimes so late that its arguments are out of date.
+func (s *service) enter(method string, call func()) {
+	if wait := s.sim.Late(method); wait > 0 {
+		s.pause(wait)
+	}
+	s.stuck = "; the service is in " + method + "(), and does not read applyCh meanwhile"
+	call()
+	s.stuck = ""
 }
 
 func (s *service) take(d delivery) {
@@ -87,12 +98,12 @@ func (s *service) isHarmlessRepeat(d delivery) bool {
 }
 
 func (s *service) install(d delivery) {
+	agrees := true
 	if s.CondInstalls {
-		s.stuck = "; the service is in CondInstallSnapshot(), and does not read applyCh meanwhile"
-		agrees := s.callCondInstall(d)
-		if s.stuck = ""; !agrees {
-			return
-		}
+		s.enter(condInstall, func() { agrees = s.callCondInstall(d) })
+	}
+	if !agrees {
+		return
 	}
 	given, found := markIn(d.snapshot)
 	if !found {
@@ -119,9 +130,7 @@ func (s *service) snapshot() {
 	if s.cut = s.number; s.applied.term != 0 {
 		s.terms[s.applied.index] = s.applied.term
 	}
-	s.stuck = "; the service is in Snapshot(), and does not read applyCh meanwhile"
-	s.takeSnapshot(s.number, s.applied.bytes())
-	s.stuck = ""
+	s.enter("Snapshot", func() { s.takeSnapshot(s.number, s.applied.bytes()) })
 }
 
 // isHidden reports whether an entry before the last is one of the Raft's own. The Raft may
