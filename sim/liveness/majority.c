@@ -278,6 +278,20 @@ static bool place_node(struct sim_tolerance *tolerance,
            (has_check_quorum(cluster) && has_pre_vote(cluster));
 }
 
+/* Returns whether a node can neither lead nor vote for the candidate. A deposed
+ * leader has made it a voter, and it has entries of a later term in place of
+ * that change, so it does not campaign. Raft has no way out of that. */
+static bool is_lost_voter(const struct sim_cluster *cluster, uint32_t node,
+                          uint32_t candidate)
+{
+    const struct sim_machine *own = &cluster->machines[node];
+    const struct sim_view *other = &cluster->machines[candidate].view;
+    return !sim_set_has(&own->members.voters, node) &&
+           !sim_set_has(&own->members.old_voters, node) &&
+           own->view.configuration.index < other->configuration.index &&
+           own->view.last.term > other->last.term;
+}
+
 /* Returns whether those that serve are a quorum by the log of each of them. */
 static bool has_quorum(const struct sim_tolerance *tolerance)
 {
@@ -285,8 +299,14 @@ static bool has_quorum(const struct sim_tolerance *tolerance)
     const struct sim_set *serving = &tolerance->serving;
     SIM_SET_FOR_EACH (node, serving) {
         const struct sim_configuration *own = &cluster->machines[node].members;
+        struct sim_set voting = *serving;
+        SIM_SET_FOR_EACH (voter, serving) {
+            if (is_lost_voter(cluster, voter, node)) {
+                sim_set_remove(&voting, voter);
+            }
+        }
         if (!sim_configuration_is_empty(own) &&
-            !sim_configuration_is_quorum(own, serving)) {
+            !sim_configuration_is_quorum(own, &voting)) {
             return false;
         }
     }
