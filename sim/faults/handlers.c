@@ -237,6 +237,11 @@ static bool disturb_links(struct sim_injector *injector,
                                   links[i].b, &fault->action->weather,
                                   (uint32_t)fault->serial);
     }
+    /* No progress is due in spite of a delay that ends by itself. */
+    if (fault->until_us != SIM_UNLIMITED) {
+        sim_network_keep_slow(injector->cluster->network,
+                              (uint32_t)fault->serial);
+    }
     return fault->event->n_links > 0;
 }
 

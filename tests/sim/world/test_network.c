@@ -241,6 +241,24 @@ Test(network, the_weather_applied_last_decides_field_by_field)
     sim_network_free(network);
 }
 
+Test(network, a_delay_is_kept_slow_until_the_next_speedup)
+{
+    struct sim_scenario scenario = plain();
+    struct sim_network *network = sim_network_new(&scenario, 1);
+    struct sim_weather slow = {.has_delay = true,
+                               .delay = sim_distribution_fixed(8000)};
+    sim_network_speed_up(network, 8);
+    sim_network_apply_weather(network, 1, 2, &slow, 1);
+    sim_network_apply_weather(network, 1, 3, &slow, 2);
+    sim_network_keep_slow(network, 2);
+    cr_expect_eq(arrival_us(network, 0, 1, 2), 1001);
+    sim_network_remove_weather(network, 1);
+    cr_expect_eq(arrival_us(network, 0, 1, 3), 8000);
+    sim_network_speed_up(network, 8);
+    cr_expect_eq(arrival_us(network, 0, 1, 3), 1001);
+    sim_network_free(network);
+}
+
 Test(network, weather_may_be_about_one_kind_of_message)
 {
     struct sim_scenario scenario = plain();
