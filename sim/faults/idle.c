@@ -1,6 +1,19 @@
 /* What had no effect: for the remarks at the end of a run. */
 #include "sim/faults/faults_internal.h"
 
+bool sim_faults_step_struck(const struct sim_faults *faults, uint32_t step)
+{
+    const struct faults_step *own = &faults->steps[step];
+    return own->state == STEP_REQUESTED ||
+           (own->state == STEP_HAPPENED && own->idle == NULL);
+}
+
+bool sim_faults_nemesis_struck(const struct sim_faults *faults,
+                               uint32_t nemesis)
+{
+    return faults->nemeses[nemesis].struck;
+}
+
 /* --- steps ---------------------------------------------------------------- */
 
 /* Returns the kind of remark for an idle step. What healing and requests find

@@ -31,7 +31,7 @@ static bool is_same(const struct sim_trigger *a, const struct sim_trigger *b)
     return a->event == b->event && a->node == b->node && a->from == b->from &&
            a->to == b->to && a->term == b->term && a->message == b->message &&
            a->writing == b->writing && a->has_joint == b->has_joint &&
-           a->joint == b->joint;
+           a->joint == b->joint && a->backlog == b->backlog;
 }
 
 static uint32_t find_or_add(struct sim_faults *faults,

@@ -14,6 +14,8 @@ Test(trigger, is_described_as_a_scenario_writes_it)
         "{'leader_elected': 128, 'term': 9007199254740991}",
         "{'committed': 10}",
         "{'committed': 10, 'node': 2}",
+        "{'committed': 9007199254740991, 'node': 128, 'backlog': "
+        "9007199254740991}",
         "{'stored': 9007199254740991, 'node': 128}",
         "{'term_reached': 7}",
         "{'term_reached': 7, 'node': 1}",
@@ -23,6 +25,7 @@ Test(trigger, is_described_as_a_scenario_writes_it)
         "{'writing': 'any', 'what': 'vote'}",
         "{'writing': 'any', 'what': 'entries'}",
         "{'writing': 'any', 'what': 'snapshot'}",
+        "{'writing': 'any', 'what': 'truncation'}",
         "{'configured': 2}",
         "{'configured': 2, 'joint': true}",
         "{'configured': 'any', 'joint': false}",

@@ -55,6 +55,8 @@ void outcome_clear(struct outcome *outcome)
 static const struct field outcome_fields[] = {
     {"hash", FIELD_CHARS, AT(hash)},
     {"unsynced_folder", FIELD_CHARS, AT(unsynced_folder)},
+    {"struck_steps", FIELD_HASH, AT(struck.steps)},
+    {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(is_without)},
     {0},

@@ -356,6 +356,8 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     if (report->options->is_brief) {
         run_counts_put(json, result);
+        sim_json_put_hash(json, "struck_steps", result->struck.steps);
+        sim_json_put_hash(json, "struck_nemeses", result->struck.nemeses);
     }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
