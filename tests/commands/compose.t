@@ -21,6 +21,7 @@ A file with "compose" is another scenario for each seed.
   $ raftsim run test/composed --seeds 1..8 $node --failures saved/run >/dev/null 2>&1
   [3]
   $ ls saved/*.json | grep -qv composed-1.json && ls saved/run | grep -qv composed-1.json
+  [1]
   $ for file in saved/*.json saved/run/*.json; do
   >   seed=$(echo "$file" | tr -dc 0-9)
   >   grep -qF "$(raftsim run test/composed --seed $seed --json | members description | cut -d'"' -f4)" "$file" || echo "$file"
@@ -60,3 +61,80 @@ A file with "compose" is another scenario for each seed.
   raftsim: composed.json is composed anew for each seed and node, so measure cannot use it; run it with 'raftsim sweep'
   $ refused raftsim hunt --draw 1 --build drawn --scenario composed.json
   raftsim: composed.json is composed anew for each seed and node, so hunt cannot use it; run it with 'raftsim sweep'
+
+## Faults can wait for a backlog and for a truncation, which a calm cluster does not have
+
+  $ waits() { # EVENT FAULT
+  >   scenario '"duration": "3s", "faults": [{"when": {'"$1"'}, "crash": "it", "optional": true}'"$2"']' >waits.json
+  >   raftsim run waits.json --json | members crashes
+  > }
+  $ cut_off=', {"at": "1s", "isolate": "leader", "for": "1s"}'
+  $ for event in '"committed": 1, "backlog": 20' '"writing": "any", "what": "truncation"'; do waits "$event"; waits "$event" "$cut_off"; done
+  "crashes":0
+  "crashes":1
+  "crashes":0
+  "crashes":1
+
+## "it" is the node that is already in the awaited state
+
+  $ for event in '"committed": 1, "node": 2' '"term_reached": 1, "node": 2' '"stored": 1, "node": 2'; do
+  >   scenario '"duration": "2s", "faults": [{"at": "1s", "heal": "all"}, {"when": {'"$event"'}, "after": "3ms", "crash": "it"}]' >it.json
+  >   raftsim run it.json --trace - | pick -o 'crash: node [0-9]'
+  > done
+  crash: node 2
+  crash: node 2
+  crash: node 2
+
+## A pass says how many pairs of faults it has reached, and its advice tries them all (all)
+
+  $ tick='--node ../build/tests/tick.so'
+  $ raftsim test $tick --runs 45 --json few.json | pick '^The search'
+  The search reached 20 of 121 pairs of faults; --runs 279 tries them all.
+  $ all=$(members runs_for_all <few.json | cut -d: -f2)
+  $ raftsim test $tick --runs $all --json all.json | pick '^The search'
+  The search reached 118 of 121 pairs of faults; in the others, one had no effect.
+  $ raftsim test $tick --runs 800 2>/dev/null | pick '^The search'
+  The search reached all 121 pairs of faults.
+
+Shards add up to the same pairs, and another start has other seeds.
+
+  $ for i in 1 2; do raftsim test $tick --runs $all --shard $i/2 --json $i.json | grep -c '^The search'; done | xargs
+  0 0
+  [1]
+  $ raftsim merge 1.json 2.json --json merged.json >/dev/null; cmp all.json merged.json
+  $ raftsim test $tick --runs 45 --start-from 2 --json other.json >/dev/null
+  $ for file in few.json other.json; do pick -o '"followers":[^]]*' <$file; done | uniq | wc -l
+  2
+
+## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
+
+  $ mutant=../build/tests/mutants/raftsim-read-index-reused; [ -x $mutant ] || exit 80
+  $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
+  [1]
+  $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
+  Faults: growing delay to the leader, then pause of the leader, then crash of a follower, then bridge by way of the leader, then cut to a follower, then a minority stays down; meanwhile isolation of the leader at votes, crash of the leader at truncations
+  Repeat: raftsim run test/composed --seed 3 --portable
+  $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
+  STILL FAILING
+  [1]
+  $ raftsim merge v.json | pick -o '^Faults: [a-z]*'
+  Faults: growing
+  [1]
+
+## Scripts take the place of composed runs that --set or the node rules out, so the floor keeps its size (all)
+
+  $ floors() {
+  >   raftsim test --node ../build/tests/tick.so --runs 1 --json - "$@" 2>/dev/null |
+  >     pick -o '"floor":\{"runs":[0-9]+|"name":"(partitions|composed)"[^}]*"floor":[0-9]+' | sed 's/,"result.*"floor"//' | xargs
+  > }
+  $ floors; floors --set nodes=4; floors --set nodes=2; floors --set duration=1s
+  floor:{runs:45 name:partitions:2 name:composed:10
+  floor:{runs:35 name:partitions:0 name:composed:10
+  floor:{runs:33 name:partitions:2 name:composed:0
+  floor:{runs:43 name:partitions:3 name:composed:0
+  [1]
+
+## Composed faults of clocks do not accuse a Raft with leases (all)
+
+  $ raftsim sweep test/composed --portable --seeds 1..1000 -q --set raft.lease_reads=true --set raft.check_quorum=true
+  1000 of 1000 runs as expected (raftsim's built-in library)

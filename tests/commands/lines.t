@@ -23,7 +23,7 @@ one of them, and that of node 4 another one. `more` changes what the starts tell
 
 ## The verdict, its page and its files have the lines of all runs (all)
 
-  $ told test --runs 2 -j 2 -v --html page --json all.json --lcov all.info 2>&1 | pick 'reached [0-9]|Never'
+  $ told test --runs 2 -j 2 -v --html page --json all.json --lcov all.info 2>&1 | pick 'runs reached [0-9]|Never'
   The runs reached 3 of 6 lines (50%) of the Raft's own code.
   Never ran in a.c: 3-5, 9
   [1]

@@ -22,26 +22,26 @@ The lines of causes, without the numbers that depend on the swarms.
   $ raftsim test -qv --runs 140 | sed '/^property /,/^$/d'
   raftsim test (raftsim's built-in library)
   
-  churn             passed      21 runs
-  minority-down     passed      10 runs
-  minority-cut-off  passed      8 runs
-  minority-slow     passed      4 runs
-  catch-up          passed      12 runs
-  elections         passed      7 runs
-  replication       passed      4 runs
-  partitions        passed      4 runs
+  churn             passed      18 runs
+  minority-down     passed      4 runs
+  minority-cut-off  passed      4 runs
+  minority-slow     passed      2 runs
+  catch-up          passed      8 runs
+  elections         passed      2 runs
+  replication       passed      1 run
+  partitions        passed      2 runs
   figure-8          passed      2 runs
-  crashes           passed      2 runs
+  crashes           passed      1 run
   disks             passed      1 run
   determinism       passed      1 run
   single-node       passed      1 run
   pre-vote          passed      3 runs
   check-quorum      passed      3 runs
-  snapshots         passed      6 runs
+  snapshots         passed      3 runs
   sessions          passed      3 runs
-  reads             passed      3 runs
+  reads             passed      1 run
   leases            passed      3 runs
-  transfers         passed      5 runs
+  transfers         passed      2 runs
   members           passed      4 runs
   joint-consensus   passed      6 runs
   witnesses         passed      3 runs
@@ -49,8 +49,10 @@ The lines of causes, without the numbers that depend on the swarms.
   back-pressure     passed      3 runs
   little-memory     passed      3 runs
   size              passed      3 runs
-  swarms            passed      12 runs
+  composed          passed      18 runs (4 without a lasting fault)
+  swarms            passed      32 runs
   
+  The search reached 34 of 225 pairs of faults; --runs 808 tries them all.
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
 
@@ -146,14 +148,14 @@ swarm-joiners needs four nodes or more.
 
 ## Runs in which no fault could stay are counted, and --set may name nodes
 
-  $ check --node $tick --runs 11 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
+  $ check --node $tick --runs 15 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --json 1.json | pick '^minority-down|^UNDECIDED'
   minority-down not tested no fault could stay in any of its 2 runs
-  UNDECIDED: 11 runs; fault tolerance was not tested
+  UNDECIDED: 15 runs; fault tolerance was not tested
   [1]
   $ raftsim merge -v 1.json | pick '^minority-down'
   minority-down not tested no fault could stay in any of its 2 runs
   [1]
-  $ for i in 1 2; do check --node $tick --runs 11 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
+  $ for i in 1 2; do check --node $tick --runs 15 --set network.drop=1% --set 'disk.by_node=[{nodes:3,fsync:1ms}]' --shard $i/2 --json part$i >/dev/null; done
   [1]
   $ raftsim merge part1 part2 --json both >/dev/null; cmp both 1.json
 
@@ -163,7 +165,8 @@ swarm-joiners needs four nodes or more.
   determinism passed 1 run
   single-node passed 1 run
   size passed 3 runs
-  swarms passed 9 runs
+  composed passed 10 runs (1 without a lasting fault)
+  swarms passed 21 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'
   The node does not declare snapshots, members, witnesses, transfer, reads, sessions, pre_vote, check_quorum, leases, priorities, joint, back_pressure, failed_allocations
@@ -247,26 +250,26 @@ This Raft declares transfers, and refuses each.
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink >out
   [1]
   $ causes <out; pick -o '^With the same cause: .*|^The rule [a-z_]*' <out
-  [1] STALLS: progress.not_recovered_in_time
+  [1] STALLS: progress.minority_not_tolerated
   FAILED: 1 cause in 150 runs
   The rule higher_term_wins
-  With the same cause: higher_term_wins
+  With the same cause: progress.not_recovered_in_time, higher_term_wins
 
 ## Stalls of different kinds are different causes (all)
 
 The report's stall is repeated without its explanation, once as it is and once with the headline of another kind.
 
   $ check --node $variants/leader-ignores-higher-terms.so --runs 150 --no-shrink --stop-after 1 --json one.json |
-  >     pick '^A .* in time'
-  A leader committed nothing in time
+  >     pick '^The failure of'
+  The failure of a minority stops the majority
   [1]
   $ $python -c 'import json; report = json.load(open("one.json")); stall = report["findings"][0]
   > del stall["rule"], stall["diagnosis"]
   > report["findings"] = [stall, stall, dict(stall, headline="No leader was elected in time")]
   > print(json.dumps(report, separators=",:"))' >both.json
   $ raftsim merge -v both.json | pick -o '^\[.\] STALLS.*'
-  [1] STALLS: progress.not_recovered_in_time, in 2 runs
-  [2] STALLS: progress.not_recovered_in_time, in 1 run
+  [1] STALLS: progress.minority_not_tolerated, in 2 runs
+  [2] STALLS: progress.minority_not_tolerated, in 1 run
   [1]
 
 ## Checks that fail for the same broken rule are one cause (long)
@@ -306,7 +309,7 @@ This one saves no vote while it is the only voter.
 ## With a budget of time, scenarios that only repeat a known failure get no more runs (all)
 
   $ check --node $variants/logged-twice.so --time 1h --stop-after 400 -j 1 --no-shrink | pick -o '^(churn|crashes) UNSAFE [0-9]+'
-  churn UNSAFE 224
+  churn UNSAFE 73
   crashes UNSAFE 4
   [1]
 
@@ -511,7 +514,7 @@ That finds a stall which does not repeat.
   $ twice() { check --node $variants/logged-twice.so --runs 58 --no-shrink "$@"; }
   $ twice --allow exactly_once.logged_without_request | pick '^\[|^crashes|^PASSED'
   [1] allowed: exactly_once.logged_without_request, in 58 runs
-  crashes allowed 2 runs: 2 with [1]
+  crashes allowed 1 run: 1 with [1]
   PASSED: 58 runs; 1 check waived by --allow, which ended 58 runs early
   $ ls
   $ twice --allow exactly_once --allow one_vote | tail -n 1

@@ -91,7 +91,7 @@ The node notes what has been printed when it is started for shrinking, whose fol
   Saved
   $ tail -n +$(($(wc -l <seen) + 1)) out
   Next: raftsim explain raftsim-failures/shrunk/churn-3.json --node my_node.py
-  FAILED: 1 cause in 3 runs; 14 topics not reached (--node my_node.py)
+  FAILED: 1 cause in 3 runs; 15 topics not reached (--node my_node.py)
 
 ## A long search shows its first cause at once, and then goes on as if it had not
 

@@ -20,11 +20,12 @@ Without -v, the verdict of `raftsim test` fits a terminal of 80 by 24.
 ## A pass says what held and what was not tested, and -q only that it passed (all)
 
   $ raftsim test --node ./tick.so --runs 58 --json r.json &>out; cat out; fits 16 <out
-  Safety and progress held in 15 topics. These properties held: Election Safety,
+  Safety and progress held in 16 topics. These properties held: Election Safety,
   Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety, One
   Vote per Term, Monotonic Term, Durable before Acknowledged, Committed on a
   Quorum and Progress. These held, but were tested only in part: Exactly Once and
   Linearizability.
+  The search reached 20 of 121 pairs of faults; --runs 279 tries them all.
   Not tested: its reads, its answers to clients, its state machine, 13 features, 2
   properties and 4 rules. -v has the details.
   PASSED: 58 runs (--node ./tick.so)
@@ -58,7 +59,7 @@ It stays that short with many findings and long names, and its last line keeps t
   $ raftsim test --runs 5 2>&1
   A pass needs a floor of 108 runs, but the budget ended after 5. Leave out
   --time, and give --runs 108 or more, or neither option.
-  UNDECIDED: 5 runs; 26 topics not reached (raftsim's built-in library)
+  UNDECIDED: 5 runs; 27 topics not reached (raftsim's built-in library)
   [1]
 
 ## A failed test ends with its cause and a command that works
@@ -72,7 +73,7 @@ It stays that short with many findings and long names, and its last line keeps t
   Repeat: raftsim run test/churn --seed 1 --node ./logged-twice.so --portable
   Saved in raftsim-failures/churn-1.json
   Next: raftsim explain raftsim-failures/shrunk/churn-1.json --node ./logged-twice.so
-  FAILED: 1 cause in 1 run; 13 topics not reached (--node ./logged-twice.so)
+  FAILED: 1 cause in 1 run; 14 topics not reached (--node ./logged-twice.so)
   $ eval "$(sed -n 's/^Next: //p' out)" >/dev/null
 
 ## The worst cause comes last, with as much source as fits
@@ -93,7 +94,7 @@ It stays that short with many findings and long names, and its last line keeps t
   at 10 pass
   at 100 pass
   Next: raftsim explain raftsim-failures/churn-1.json --node ./logged-twice.so
-  FAILED: 2 causes in 1 run; 13 topics not reached (--node ./logged-twice.so)
+  FAILED: 2 causes in 1 run; 14 topics not reached (--node ./logged-twice.so)
   $ changed two.json 'findings[1].update(shrunk="s.json", shrinking=dict(steps_before=9, steps=5, out_of_time=True))
   > findings[0].update(no_time_to_shrink=True)' | raftsim merge - >out; pick 'cut short' <out; sed -n '/^UNSAFE/,$p' out | fits 23
   Other causes: 1 shrunk into the subfolder shrunk/; shrinking 1 was cut short.

@@ -31,10 +31,10 @@ builds the toy Raft in that way.
 ## An adapter that needs every node, to commit or to be elected (all)
 
   $ toy "$needs_all"; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
   $ toy 's/n > raft->settings.members \/ 2/n == raft->settings.members/'; found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## An adapter that needs one node too many on four nodes, or on five (long)
@@ -57,7 +57,7 @@ builds the toy Raft in that way.
 
   $ toy 's/else if (raft->elapsed >= raft->patience)/else if (raft->elapsed >= raft->patience \&\& raft->leader == 0)/'
   $ found ./toy.so
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## A program that needs every node (long)
@@ -126,7 +126,7 @@ builds the toy Raft in that way.
   [1]
   $ unwrap <out | pick -o 'The failure of a minority stops the majority|with node . down and a majority working, [^(]*committed'
   The failure of a minority stops the majority
-  with node 2 down and a majority working, node 1 leads, but no new command was committed
+  with node 1 down and a majority working, node 2 leads, but no new command was committed
   $ raftsim run raftsim-failures/shrunk/*.json --node ./toy.so --json | members check
   "check":"progress.minority_not_tolerated"
   "check":"progress.minority_not_tolerated"
@@ -270,3 +270,37 @@ Without a check of progress, the report says why the step never happened.
   $ raftsim run never.json | unwrap | pick -o 'which is not looked for with "progress_within": "never"' | uniq
   which is not looked for with "progress_within": "never"
   [1]
+
+## No progress is due if a new voter has the best log, but lost the change that made it one
+
+Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a later entry, and fails.
+
+  $ scenario '"nodes": 4, "members": [1, 2, 3], "duration": "654ms", "network": {"delay": "1ms"}, "disk": {"fsync": "1ms"},
+  >   "raft": {"max_entries_per_message": 1, "check_quorum": false, "pre_vote": false, "random_seed": 15478},
+  >   "workload": {"clients": 0}, "expect": {"despite_faults": true}, "faults": [
+  >   {"at": "190ms", "cut": {"from": 1, "to": [2, 3, 4]}, "for": "254ms"}, {"at": "310ms", "add": 4, "optional": true},
+  >   {"at": "440ms", "isolate": 3, "for": "194ms"}, {"at": "624ms", "cut": {"from": 2, "to": 1}}, {"at": "644ms", "crash": 2}]' >lost.json
+  $ raftsim run lost.json | pick -o 'no fault stayed|^AS EXPECTED'
+  no fault stayed
+  AS EXPECTED
+
+## A new voter that only lacks that change has to vote (all)
+
+  $ slow; cp ../tests/python/{changing,threaded_raft}.py .
+  $ change ../tests/python/changing_raft.py '/^    def last_change/i\    def on_vote(self, request):\n        return self.me in self.last_change()[1] and super().on_vote(request)\n' >changing_raft.py
+  $ scenario '"nodes": 4, "members": [1, 2, 3], "duration": "2100ms", "expect": {"despite_faults": true, "progress_within": "3s"},
+  >   "faults": [{"at": "1s", "isolate": 4, "for": "1s"}, {"at": "1.2s", "add": 4}, {"at": "2s", "crash": "leader"}]' >new.json
+  $ raftsim run new.json --portable --node changing.py --json | members check | uniq
+  "check":"progress.minority_not_tolerated"
+  [1]
+
+## A delay that ends by itself has its full strength, also where others are shortened (all)
+
+  $ slow; late() {
+  >   scenario '"duration": "1s", "workload": {"clients": 0}, "expect": {"despite_faults": true},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "200ms", "link": {"from": 1, "to": "rest", "delay": "400ms"}'"$1"'}]' >late.json
+  >   raftsim run late.json --portable --node ../tests/python/threaded.py --json | members highest_term | sed 's/:[2-9]$/:later/'
+  > }
+  $ late ''; late ', "for": "700ms"'
+  "highest_term":1
+  "highest_term":later

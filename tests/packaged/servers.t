@@ -23,12 +23,19 @@ if its server is neither there nor on the PATH.
   FAILED: progress was violated
   [1]
 
-## etcd passes the floor (long)
+## etcd repeats its run many times (long)
 
   $ needs etcd; hashes etcd-server 30
   30 verdict:as_expected hash:* (glob)
-  $ verdict etcd-server --runs 90
-  PASSED
+
+## Composed faults show the stale read of etcd 3.4.23 (long)
+
+  $ needs etcd; [ "$(etcd --version | sed -n 1p)" = 'etcd Version: 3.4.23' ] || exit 80
+  $ raftsim test --no-shrink --node etcd-server --runs 90 --stop-after 1 -q 2>/dev/null | pick -o '^UNSAFE: Stale read|test/composed|^FAILED'
+  UNSAFE: Stale read
+  test/composed
+  FAILED
+  [1]
 
 ## etcd 3.4.16 answers before its log is synced (long)
 

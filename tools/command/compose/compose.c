@@ -12,42 +12,76 @@
 #include "sim/node/traits.h"
 #include "sim/random/prng.h"
 #include "tools/command/compose/tables.h"
+#include "tools/command/load/program.h"
 
 /* The first fault begins when a leader has served some commands. Nodes that
  * hide their state cannot be made to campaign at once. */
-#define FIRST_FAULT_MS 300u
-#define FIRST_FAULT_BY_ANSWERS_MS 800u
+#define FIRST_FAULT_MS 200u
+#define FIRST_FAULT_BY_ANSWERS_MS 600u
 
 /* The next fault begins this long after the one before. */
-#define MIN_WINDOW_MS 200u
-#define MAX_WINDOW_MS 900u
+#define MIN_WINDOW_MS 150u
+#define MAX_WINDOW_MS 850u
 
-#define GROWTH_STEPS 4u
+/* A strength grows in steps that no timeout notices. */
+#define GROWTH_MS 100u
+#define GROWTH_STEPS 7u
+
+/* The faults of a prelude have these windows, and the first lingers after both.
+ */
+#define PRELUDE_FIRST_MS 1000u
+#define PRELUDE_SECOND_MS 450u
+#define PRELUDE_MS 1700u
+
+/* Faults at events go on for so long after all else has healed, because that is
+ * when nodes catch up. */
+#define AFTERMATH_MS 300u
 
 /* The time that compose_rotation needs, besides its wait for progress. */
 #define ROTATION_MS 900u
 
 /* The objects of the composer's random streams. */
-enum { STREAM_ORDER = 0x636f6d70, STREAM_ROWS };
+enum { STREAM_ORDER = 0x636f6d70, STREAM_ROWS, STREAM_WORKLOADS };
+
+_Static_assert(COMPOSE_KINDS <= COMPOSE_MAX_KINDS, "too many kinds");
 
 struct composer {
     uint64_t support;
     struct sim_prng prng;
-    uint64_t now_ms; /* The start of the next fault's window. */
+    uint64_t starts_ms[COMPOSE_FAULTS], ending_ms;
     bool changes_members;
-    struct sim_text description, faults, nemeses;
+    struct sim_text script, nemeses;
+    uint32_t n_steps, n_nemeses; /* Their lengths. */
+    struct composition result;
 };
 
 /* --- tables --------------------------------------------------------------- */
 
-uint64_t compose_support(const struct sim_node_type *type, uint64_t max_nodes)
+/* The trial takes a run, and this is asked for each seed. */
+static bool cuts_large_values(const struct sim_node_type *type)
 {
+    static const struct sim_node_type *tried;
+    static bool cuts;
+    if (tried != type) {
+        tried = type;
+        cuts = program_cuts_commands(type, COMPOSE_LARGE_BYTES);
+    }
+    return cuts;
+}
+
+uint64_t compose_support(const struct sim_node_type *type)
+{
+    uint64_t max_nodes = program_limits(type).max_nodes;
     struct sim_traits traits = sim_traits_of(type);
     bool is_steady = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0;
-    return type->features | (traits.hides_commits ? 0 : COMPOSE_STATE) |
+    bool has_reads =
+        traits.serves_reads || (type->features & SIM_FEATURE_READS) != 0;
+    bool takes_large = !traits.hides_commits && !cuts_large_values(type);
+    return type->features | (takes_large ? COMPOSE_LARGE : 0) |
+           (traits.hides_commits ? 0 : COMPOSE_STATE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
            (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE : 0) |
-           (traits.serves_reads ? COMPOSE_READS : 0);
+           (has_reads ? COMPOSE_READS : 0);
 }
 
 static const struct compose_row *row_at(const struct compose_table *table,
@@ -56,10 +90,15 @@ static const struct compose_row *row_at(const struct compose_table *table,
     return (const void *)((const char *)table->rows + index * table->size);
 }
 
-/* Returns 0 for a row that the node does not support. */
+static bool is_supported(const struct compose_row *row, uint64_t support)
+{
+    return (row->needs & ~support) == 0;
+}
+
+/* Returns 0 for a row that is not supported. */
 static uint32_t weight_of(const struct compose_row *row, uint64_t support)
 {
-    return (row->needs & ~support) != 0 ? 0 : row->weight > 0 ? row->weight : 1;
+    return is_supported(row, support) ? row->weight : 0;
 }
 
 static uint32_t total_weight(const struct compose_table *table,
@@ -69,6 +108,7 @@ static uint32_t total_weight(const struct compose_table *table,
     for (size_t i = 0; i < table->count; i++) {
         total += weight_of(row_at(table, i), support);
     }
+    assert(total > 0);
     return total;
 }
 
@@ -96,15 +136,60 @@ static const void *draw_row(struct composer *composer,
 
 /* --- the order of the kinds ----------------------------------------------- */
 
-uint32_t compose_n_kinds(uint64_t support)
+/* Writes the kinds that have a supported row, and returns their number. */
+static uint32_t list_kinds(uint64_t support,
+                           enum compose_kind kinds[COMPOSE_KINDS])
 {
-    return total_weight(&compose_faults, support); /* Each has the weight 1. */
+    uint32_t count = 0;
+    for (size_t i = 0; i < compose_faults.count; i++) {
+        const struct compose_fault *fault =
+            (const void *)row_at(&compose_faults, i);
+        assert(count == 0 || kinds[count - 1] <= fault->kind);
+        if (is_supported(&fault->row, support) &&
+            (count == 0 || kinds[count - 1] != fault->kind)) {
+            kinds[count++] = fault->kind;
+        }
+    }
+    return count;
 }
 
-uint64_t compose_cycle(uint64_t support)
+uint32_t compose_n_kinds(uint64_t support)
 {
-    uint64_t n_kinds = compose_n_kinds(support);
+    enum compose_kind kinds[COMPOSE_KINDS];
+    return list_kinds(support, kinds);
+}
+
+/* Draws one of the supported rows of a kind, all with the same chance. */
+static const struct compose_fault *draw_of_kind(struct composer *composer,
+                                                uint32_t number)
+{
+    enum compose_kind kinds[COMPOSE_KINDS];
+    const struct compose_fault *drawn = NULL;
+    uint32_t n_kinds = list_kinds(composer->support, kinds);
+    uint64_t count = 0;
+    assert(number < n_kinds);
+    for (size_t i = 0; i < compose_faults.count; i++) {
+        const struct compose_fault *fault =
+            (const void *)row_at(&compose_faults, i);
+        if (fault->kind == kinds[number] &&
+            is_supported(&fault->row, composer->support) &&
+            sim_prng_below(&composer->prng, ++count) == 0) {
+            drawn = fault;
+        }
+    }
+    assert(drawn != NULL);
+    return drawn;
+}
+
+uint64_t compose_cycle(uint64_t n_kinds)
+{
     return n_kinds * ((n_kinds + 1) / 2);
+}
+
+uint64_t compose_cycle_start(uint64_t support, uint64_t number)
+{
+    uint64_t cycle = compose_cycle(compose_n_kinds(support));
+    return (number - 1) % (UINT64_MAX / 2 / cycle) * cycle + 1;
 }
 
 /* Returns the item at `index` of a random permutation of 0 to count - 1. */
@@ -124,11 +209,11 @@ static uint32_t shuffled(struct sim_prng prng, uint64_t count, uint64_t index)
 /* On a circle of the kinds, a pair is a first kind and a distance. A seed has
  * one first kind and the distances 2d and 2d + 1, so a cycle has each pair
  * once. With an odd number of kinds, the distance 0 comes twice. */
-void compose_kinds(uint64_t support, uint64_t seed,
-                   uint32_t kinds[COMPOSE_FAULTS])
+static void order_kinds(uint64_t support, uint64_t seed,
+                        uint32_t kinds[COMPOSE_FAULTS])
 {
     uint32_t n_kinds = compose_n_kinds(support);
-    uint64_t cycle = compose_cycle(support);
+    uint64_t cycle = compose_cycle(compose_n_kinds(support));
     struct sim_prng prng = sim_prng_stream(
         (seed - 1) / cycle, SIM_STREAM_SCENARIO, STREAM_ORDER, 0);
     struct sim_prng circle = {.state = sim_prng_next(&prng)};
@@ -140,220 +225,393 @@ void compose_kinds(uint64_t support, uint64_t seed,
     }
 }
 
+/* The workloads are dealt like cards, so that a few runs have all of them. */
+static const struct compose_workload *deal_workload(uint64_t support,
+                                                    uint64_t seed)
+{
+    uint32_t deck = total_weight(&compose_workloads, support);
+    struct sim_prng prng = sim_prng_stream(
+        (seed - 1) / deck, SIM_STREAM_SCENARIO, STREAM_WORKLOADS, 0);
+    return row_covering(&compose_workloads, support,
+                        shuffled(prng, deck, (seed - 1) % deck));
+}
+
 /* --- faults --------------------------------------------------------------- */
 
-/* What the placeholders of an action stand for. */
-struct compose_aim {
+/* A fault, and what the placeholders of its action stand for. */
+struct aimed_fault {
+    const struct compose_fault *fault;
     const struct compose_row *target, *links;
     uint64_t strength_ms;
 };
 
-static void add_action(struct sim_text *text, const char *action,
-                       const struct compose_aim *aim)
+static struct aimed_fault aim(struct composer *composer,
+                              const struct compose_fault *fault, bool has_it)
 {
-    for (const char *at = action; *at != '\0'; at++) {
+    struct aimed_fault aimed = {.fault = fault};
+    aimed.target =
+        draw_row(composer, has_it ? &compose_event_targets : &compose_targets);
+    aimed.links =
+        draw_row(composer, has_it ? &compose_event_links : &compose_links);
+    aimed.strength_ms = compose_strengths_ms[sim_prng_below(&composer->prng,
+                                                            COMPOSE_STRENGTHS)];
+    composer->changes_members |= (fault->row.needs & SIM_FEATURE_MEMBERS) != 0;
+    return aimed;
+}
+
+/* Adds a part for the step or the nemesis that is written next. */
+static struct sim_text add_part(struct composer *composer, bool is_nemesis)
+{
+    struct composition *result = &composer->result;
+    assert(result->n_parts < COMPOSE_MAX_PARTS);
+    struct compose_part *part = &result->parts[result->n_parts++];
+    part->is_nemesis = is_nemesis;
+    part->index = is_nemesis ? composer->n_nemeses : composer->n_steps;
+    return sim_text_in(part->name, sizeof part->name);
+}
+
+static void add_name(struct sim_text *name, const struct aimed_fault *aimed)
+{
+    const struct compose_row *row = &aimed->fault->row;
+    sim_text_put(name, row->name);
+    if (strstr(row->json, "$N") != NULL) {
+        sim_text_add(name, " %s", aimed->target->name);
+    } else if (strstr(row->json, "$L") != NULL) {
+        sim_text_add(name, " %s", aimed->links->name);
+    }
+}
+
+static void add_action(struct sim_text *text, const struct aimed_fault *aimed)
+{
+    for (const char *at = aimed->fault->row.json; *at != '\0'; at++) {
         if (*at != '$') {
             sim_text_add(text, "%c", *at);
         } else if (*++at == 'T') {
-            sim_text_add(text, "\"%" PRIu64 "ms\"", aim->strength_ms);
+            sim_text_add(text, "'%" PRIu64 "ms'", aimed->strength_ms);
         } else {
             assert(*at == 'N' || *at == 'L');
-            sim_text_put(text, (*at == 'N' ? aim->target : aim->links)->json);
+            sim_text_put(text,
+                         (*at == 'N' ? aimed->target : aimed->links)->json);
         }
     }
 }
 
-/* Adds a fault to the script. It has no "for" if `for_ms` is 0. */
-static void add_fault_at(struct composer *composer, uint64_t at_ms,
-                         const char *action, const struct compose_aim *aim,
-                         uint64_t for_ms)
+/* Adds a step to the script, and leaves it open for its members. */
+static void open_step(struct composer *composer)
 {
-    struct sim_text *faults = &composer->faults;
-    sim_text_add(faults, "%s{\"at\": \"%" PRIu64 "ms\", ",
-                 faults->size > 0 ? ", " : "", at_ms);
-    add_action(faults, action, aim);
-    if (for_ms > 0) {
-        sim_text_add(faults, ", \"for\": \"%" PRIu64 "ms\"", for_ms);
-    }
-    sim_text_put(faults, ", \"optional\": true}");
+    sim_text_add(&composer->script, "%s{'optional': true, ",
+                 composer->n_steps++ > 0 ? ", " : "");
 }
 
-/* Adds a nemesis with these members and this window, and leaves it open. */
-static void open_nemesis(struct composer *composer, const char *members,
-                         uint64_t from_ms, uint64_t until_ms)
+static void open_step_at(struct composer *composer, uint64_t at_ms)
 {
-    sim_text_add(
-        &composer->nemeses,
-        "%s{%s, \"from\": \"%" PRIu64 "ms\", \"until\": \"%" PRIu64 "ms\"",
-        composer->nemeses.size > 0 ? ", " : "", members, from_ms, until_ms);
+    open_step(composer);
+    sim_text_add(&composer->script, "'at': '%" PRIu64 "ms', ", at_ms);
 }
 
+/* Adds a step whose members say when it happens. */
+static void add_step(struct composer *composer, const char *members)
+{
+    open_step(composer);
+    sim_text_add(&composer->script, "%s}", members);
+}
+
+static void add_step_at(struct composer *composer, uint64_t at_ms,
+                        const char *action)
+{
+    open_step_at(composer, at_ms);
+    sim_text_add(&composer->script, "%s}", action);
+}
+
+/* Adds a fault that lasts until `end_ms`, unless it is instant. */
 static void start_at_time(struct composer *composer,
-                          const struct compose_fault *fault,
-                          struct compose_aim aim, uint64_t window_ms)
+                          const struct compose_fault *fault, uint64_t start_ms,
+                          uint64_t end_ms)
 {
-    struct sim_prng *prng = &composer->prng;
+    struct aimed_fault aimed = aim(composer, fault, false);
+    struct sim_text name = add_part(composer, false);
     bool grows = fault->span == COMPOSE_GROWS;
-    uint64_t n_steps = grows ? sim_prng_between(prng, 1, GROWTH_STEPS) : 1;
-    uint64_t most_ms = aim.strength_ms;
-    uint64_t for_ms = sim_prng_between(prng, window_ms / 4, window_ms * 3 / 2);
-    if (fault->span == COMPOSE_INSTANT || grows ||
-        (fault->span == COMPOSE_LINGERS && sim_prng_below(prng, 2) == 0)) {
-        for_ms = 0;
-    }
-    for (uint64_t i = 0; i < n_steps; i++) {
-        aim.strength_ms = most_ms * (i + 1) / n_steps;
-        add_fault_at(composer, composer->now_ms + window_ms * i / n_steps,
-                     fault->row.json, &aim, for_ms);
+    add_name(&name, &aimed);
+    for (uint64_t i = 0; i < (grows ? GROWTH_STEPS : 1); i++) {
+        uint64_t at_ms = start_ms + i * GROWTH_MS;
+        if (at_ms >= end_ms) {
+            break;
+        }
+        aimed.strength_ms = grows ? (i + 1) * GROWTH_MS : aimed.strength_ms;
+        open_step_at(composer, at_ms);
+        add_action(&composer->script, &aimed);
+        if (fault->span != COMPOSE_INSTANT) {
+            sim_text_add(&composer->script, ", 'for': '%" PRIu64 "ms'",
+                         end_ms - at_ms);
+        }
+        sim_text_put(&composer->script, "}");
     }
 }
 
-static void start_at_events(struct composer *composer,
-                            const struct compose_fault *fault,
-                            const struct compose_start *start,
-                            const struct compose_aim *aim, uint64_t window_ms)
+/* Draws a fault for an event: mostly of its usual kind, and otherwise any. */
+static const struct compose_fault *
+draw_for_event(struct composer *composer, const struct compose_event *event)
+{
+    bool is_usual = sim_prng_below(&composer->prng, 4) > 0;
+    for (;;) {
+        const struct compose_fault *fault = draw_row(composer, &compose_faults);
+        if (!is_usual || fault->kind == event->usual) {
+            return fault;
+        }
+    }
+}
+
+static void start_at_event(struct composer *composer,
+                           const struct compose_event *event, uint64_t until_ms)
 {
     struct sim_text *nemeses = &composer->nemeses;
-    if (start->provocation != NULL) {
-        add_fault_at(composer, composer->now_ms, start->provocation, aim,
-                     start->provocation_ms);
-        composer->now_ms += start->precedes ? start->provocation_ms - 1 : 0;
+    struct aimed_fault aimed =
+        aim(composer, draw_for_event(composer, event), true);
+    /* A black box has to show first that its cluster works. */
+    uint64_t from_ms = (composer->support & COMPOSE_STATE) != 0
+                           ? 0
+                           : FIRST_FAULT_BY_ANSWERS_MS;
+    struct sim_text name = add_part(composer, true);
+    add_name(&name, &aimed);
+    sim_text_add(&name, " %s", event->row.name);
+    composer->n_nemeses++;
+    sim_text_add(nemeses,
+                 "{%s, 'from': '%" PRIu64 "ms', 'until': '%" PRIu64 "ms', ",
+                 event->row.json, from_ms, until_ms);
+    add_action(nemeses, &aimed);
+    if (aimed.fault->span != COMPOSE_INSTANT) {
+        sim_text_add(nemeses, ", 'for': %s", event->lasts);
     }
-    open_nemesis(composer, start->row.json, composer->now_ms,
-                 composer->now_ms + window_ms);
-    sim_text_put(nemeses, ", ");
-    add_action(nemeses, fault->row.json, aim);
-    sim_text_put(nemeses, fault->span == COMPOSE_INSTANT
-                              ? "}"
-                              : ", \"for\": \"1ms..500ms\"}");
+    sim_text_put(nemeses, "}, ");
 }
 
-static void add_words(struct sim_text *text, const char *words)
+static void add_events(struct composer *composer, uint64_t until_ms)
 {
-    sim_text_add(text, "%s%s", words[0] != '\0' ? " " : "", words);
-}
-
-static void add_fault(struct composer *composer, uint32_t kind)
-{
-    const struct compose_fault *fault =
-        row_covering(&compose_faults, composer->support, kind);
-    const struct compose_start *start = draw_row(composer, &compose_starts);
-    bool is_timed = start->row.json == NULL;
-    struct compose_aim aim;
-    aim.target = draw_row(composer,
-                          is_timed ? &compose_targets : &compose_event_targets);
-    aim.links =
-        draw_row(composer, is_timed ? &compose_links : &compose_event_links);
-    aim.strength_ms = compose_strengths_ms[sim_prng_below(&composer->prng,
-                                                          COMPOSE_STRENGTHS)];
-    uint64_t window_ms =
-        sim_prng_between(&composer->prng, MIN_WINDOW_MS, MAX_WINDOW_MS);
-    if (is_timed) {
-        start_at_time(composer, fault, aim, window_ms);
-    } else {
-        start_at_events(composer, fault, start, &aim, window_ms);
+    for (size_t i = 0; i < compose_events.count; i++) {
+        const struct compose_event *event =
+            (const void *)row_at(&compose_events, i);
+        if (is_supported(&event->row, composer->support) &&
+            sim_prng_below(&composer->prng, 100) < event->row.weight) {
+            start_at_event(composer, event, until_ms);
+        }
     }
-    composer->now_ms += window_ms;
-    composer->changes_members |= (fault->row.needs & SIM_FEATURE_MEMBERS) != 0;
-    struct sim_text *words = &composer->description;
-    add_words(words, fault->row.name);
-    add_words(words, strstr(fault->row.json, "$N") != NULL   ? aim.target->name
-                     : strstr(fault->row.json, "$L") != NULL ? aim.links->name
-                                                             : "");
-    add_words(words, start->row.name);
-    sim_text_put(words, ", then");
+    sim_text_put(&composer->nemeses, compose_probes);
 }
 
 /* --- the scenario --------------------------------------------------------- */
 
-/* Adds the ending, and returns whether faults stay after the duration. */
-static bool add_ending(struct composer *composer,
-                       const struct compose_ending *ending, uint32_t n_nodes)
+static void draw_times(struct composer *composer, uint64_t first_ms)
 {
-    const uint64_t rotation_needs = COMPOSE_STATE | COMPOSE_READS;
-    bool rotates = !ending->is_for_good && n_nodes == 3 &&
-                   (rotation_needs & ~composer->support) == 0;
-    add_fault_at(composer, composer->now_ms, "\"heal\": \"all\"", NULL, 0);
-    if (ending->row.json != NULL) {
-        add_fault_at(composer, composer->now_ms, ending->row.json, NULL, 0);
-    }
-    add_words(&composer->description, ending->row.name);
-    if (rotates) {
-        sim_text_add(&composer->faults, ", %s", compose_rotation);
-        sim_text_put(&composer->description, ", and each node leads");
-    }
-    composer->now_ms += rotates ? ROTATION_MS : 1;
-    return ending->is_for_good || rotates;
-}
-
-static uint32_t draw_n_nodes(struct composer *composer)
-{
-    bool is_large = (composer->support & COMPOSE_FIVE) != 0 &&
-                    sim_prng_below(&composer->prng, 4) == 0;
-    return is_large ? 5 : composer->changes_members ? 4 : 3;
-}
-
-/* The settings of a node that takes them. The run's seed draws these. */
-static const char settings[] =
-    "\"raft\": {\"pre_vote\": {\"one_of\": [true, true, false]}, "
-    "\"check_quorum\": {\"one_of\": [true, false]}, "
-    "\"max_entries_per_message\": {\"one_of\": [1, 2, 64, 64]}}, "
-    "\"snapshots\": {\"every\": {\"one_of\": [0, 5, 20]}}, "
-    "\"host\": {\"preempts\": {\"one_of\": [true, false]}}";
-
-char *compose_scenario(uint64_t support, uint64_t seed)
-{
-    bool shows_state = (support & COMPOSE_STATE) != 0;
-    struct composer composer = {
-        support, sim_prng_stream(seed, SIM_STREAM_SCENARIO, STREAM_ROWS, 0),
-        .now_ms = shows_state ? FIRST_FAULT_MS : FIRST_FAULT_BY_ANSWERS_MS};
-    const struct compose_row *workload =
-        draw_row(&composer, &compose_workloads);
-    const struct compose_ending *ending = draw_row(&composer, &compose_endings);
-    uint32_t kinds[COMPOSE_FAULTS];
-    const struct compose_background *background =
-        draw_row(&composer, &compose_backgrounds);
-    uint64_t first_ms = composer.now_ms;
-    sim_text_add(&composer.description, "%s%s:", workload->name,
-                 background->row.name);
-    if (shows_state) {
-        add_fault_at(&composer, 0, "\"expire_timer\": 1", NULL, 0);
-    }
-    compose_kinds(support, seed, kinds);
+    composer->ending_ms = first_ms;
     for (uint32_t i = 0; i < COMPOSE_FAULTS; i++) {
-        add_fault(&composer, kinds[i]);
+        composer->starts_ms[i] = composer->ending_ms;
+        composer->ending_ms +=
+            sim_prng_between(&composer->prng, MIN_WINDOW_MS, MAX_WINDOW_MS);
     }
-    uint64_t stop_ms = composer.now_ms;
-    for (size_t i = 0; i < 2 && background->nemeses[i] != NULL; i++) {
-        open_nemesis(&composer, background->nemeses[i], first_ms, stop_ms);
-        sim_text_put(&composer.nemeses, "}");
-    }
-    uint32_t n_nodes = draw_n_nodes(&composer);
-    bool faults_stay = add_ending(&composer, ending, n_nodes);
+}
 
+/* Adds the steps of the ending, and returns the one that its name is about. */
+static uint32_t add_ending(struct composer *composer,
+                           const struct compose_ending *ending, bool rotates)
+{
+    const char *step = ending->row.json;
+    if (ending->is_for_good) { /* The crash may have to wait for a leader. */
+        add_step_at(composer, composer->ending_ms, step);
+        add_step(composer, "'after': '0s', 'heal': 'network'");
+        return 0;
+    }
+    add_step_at(composer, composer->ending_ms, "'heal': 'all'");
+    if (step != NULL && strstr(step, "'when'") != NULL) {
+        add_step(composer, step);
+    } else if (step != NULL) {
+        add_step_at(composer, composer->ending_ms, step);
+    }
+    uint32_t index = composer->n_steps - 1;
+    for (size_t i = 0; rotates && compose_rotation[i] != NULL; i++) {
+        add_step(composer, compose_rotation[i]);
+    }
+    return index;
+}
+
+static void add_prelude(struct composer *composer,
+                        const struct compose_prelude *prelude,
+                        uint64_t start_ms)
+{
+    uint64_t second_ms = start_ms + PRELUDE_FIRST_MS;
+    start_at_time(composer, &prelude->faults[0], start_ms,
+                  start_ms + PRELUDE_MS);
+    start_at_time(composer, &prelude->faults[1], second_ms,
+                  second_ms + PRELUDE_SECOND_MS);
+}
+
+/* A step that has to wait for its node may come after the ending, so even one
+ * that lingers has its own end. */
+static void add_sequence(struct composer *composer)
+{
+    struct sim_prng *prng = &composer->prng;
+    composer->result.sequence = composer->result.n_parts;
+    for (uint32_t i = 0; i < COMPOSE_FAULTS; i++) {
+        const struct compose_fault *fault =
+            draw_of_kind(composer, composer->result.kinds[i]);
+        uint64_t start_ms = composer->starts_ms[i];
+        uint64_t window_ms =
+            (i + 1 < COMPOSE_FAULTS ? composer->starts_ms[i + 1]
+                                    : composer->ending_ms) -
+            start_ms;
+        uint64_t for_ms =
+            sim_prng_between(prng, window_ms / 4, window_ms * 3 / 2);
+        bool lingers =
+            fault->span == COMPOSE_GROWS ||
+            (fault->span == COMPOSE_LINGERS && sim_prng_below(prng, 3) > 0);
+        start_at_time(composer, fault, start_ms,
+                      lingers ? composer->ending_ms : start_ms + for_ms);
+    }
+}
+
+/* Adds a part for a step that is written already. */
+static void name_step(struct composer *composer, uint32_t index,
+                      const char *words)
+{
+    struct sim_text name = add_part(composer, false);
+    sim_text_put(&name, words);
+    composer->result.parts[composer->result.n_parts - 1].index = index;
+}
+
+/* A step that never happens, such as a request that is rejected, blocks the
+ * steps below it that have no "at". So the ending stands first in the script.
+ */
+static void add_script(struct composer *composer,
+                       const struct compose_ending *ending, bool rotates)
+{
+    const struct compose_prelude *prelude =
+        draw_row(composer, &compose_preludes);
+    bool has_prelude = prelude->faults[0].row.json != NULL;
+    bool shows_state = (composer->support & COMPOSE_STATE) != 0;
+    uint64_t first_ms =
+        shows_state ? FIRST_FAULT_MS : FIRST_FAULT_BY_ANSWERS_MS;
+    draw_times(composer, first_ms + (has_prelude ? PRELUDE_MS : 0));
+    uint32_t ending_index = add_ending(composer, ending, rotates);
+    if (shows_state) {
+        add_step_at(composer, 0, "'expire_timer': 1");
+    }
+    if (has_prelude) {
+        add_prelude(composer, prelude, first_ms);
+    }
+    add_sequence(composer);
+    name_step(composer, ending_index, ending->row.name);
+    if (rotates) {
+        name_step(composer, ending_index + 1, "leaders take turns");
+    }
+}
+
+/* All nodes of a black box begin as voters, so it gets no stranger. */
+static void add_cluster(struct composer *composer, struct sim_text *text)
+{
+    bool has_stranger =
+        composer->changes_members && (composer->support & COMPOSE_STATE) != 0;
+    const struct compose_row *size = draw_row(composer, &compose_sizes);
+    bool needs_more = has_stranger && strcmp(size->json, "3") == 0;
+    sim_text_add(text, "'nodes': %s, %s", needs_more ? "4" : size->json,
+                 has_stranger ? "'members': [1, 2, 3], " : "");
+}
+
+/* Returns the text with " in place of each '. */
+static char *take_as_json(struct sim_text *text)
+{
+    for (char *at = text->bytes; (at = strchr(at, '\'')) != NULL;) {
+        *at = '"';
+    }
+    return text->bytes;
+}
+
+static char *write_scenario(struct composer *composer, uint64_t seed,
+                            const struct compose_workload *workload,
+                            const struct compose_ending *ending, bool rotates)
+{
+    const struct sim_struck all = {UINT64_MAX, UINT64_MAX};
+    char *faults = compose_name_faults(&composer->result, all);
     struct sim_text text = {0};
+    sim_text_add(&text, "{'description': '%s: %s.', 'seed': '%" PRIu64 "', ",
+                 workload->row.name, faults, seed);
+    free(faults);
+    add_cluster(composer, &text);
+    sim_text_add(&text, "'duration': '%" PRIu64 "ms', %s%s}, ",
+                 composer->ending_ms + (rotates ? ROTATION_MS : AFTERMATH_MS),
+                 compose_settings,
+                 ending->loses_unsynced
+                     ? ", 'loses_unsynced': true, 'fsync_keeps_names': true"
+                     : "");
     sim_text_add(&text,
-                 "{\"description\": \"%s.\", \"seed\": \"%" PRIu64
-                 "\", \"nodes\": %" PRIu32 ", %s\"duration\": \"%" PRIu64
-                 "ms\", %s, \"disk\": %s, ",
-                 composer.description.bytes, seed, n_nodes,
-                 composer.changes_members ? "\"members\": [1, 2, 3], " : "",
-                 composer.now_ms, settings,
-                 ending->disk != NULL ? ending->disk : "{}");
-    sim_text_add(&text, "\"workload\": {%s, \"timeout\": \"100ms\"",
-                 workload->json);
+                 "'snapshots': {'every': {'one_of': [%s]}, 'keep': {'one_of': "
+                 "[0, 0, 2]}}, "
+                 "'workload': {%s, 'full_size': true, 'timeout': '100ms'",
+                 workload->snapshots_every, workload->row.json);
     if (!ending->is_for_good) {
-        sim_text_add(&text, ", \"stop\": \"%" PRIu64 "ms\"", stop_ms);
+        sim_text_add(&text, ", 'stop': '%" PRIu64 "ms'", composer->ending_ms);
     }
     sim_text_add(&text,
-                 "}, \"faults\": [%s], \"nemeses\": [%s], \"expect\": "
-                 "{\"despite_faults\": %s, \"progress_within\": \"60s\", "
-                 "\"keeps_promises\": true}}",
-                 composer.faults.bytes,
-                 composer.nemeses.size > 0 ? composer.nemeses.bytes : "",
-                 faults_stay ? "true" : "false");
-    free(composer.description.bytes);
-    free(composer.faults.bytes);
+                 "}, 'faults': [%s], 'nemeses': [%s], 'expect': "
+                 "{'despite_faults': %s, 'progress_within': '60s', "
+                 "'keeps_promises': true}}",
+                 composer->script.bytes, composer->nemeses.bytes,
+                 ending->is_for_good || rotates ? "true" : "false");
+    return take_as_json(&text);
+}
+
+struct composition composition_new(uint64_t support, uint64_t seed)
+{
+    struct composer composer = {
+        .support = support & ~COMPOSE_AIMS,
+        .prng = sim_prng_stream(seed, SIM_STREAM_SCENARIO, STREAM_ROWS, 0)};
+    order_kinds(support, seed, composer.result.kinds);
+    const struct compose_workload *workload =
+        deal_workload(composer.support, seed);
+    composer.support |= workload->aim;
+    const struct compose_ending *ending = draw_row(&composer, &compose_endings);
+    bool rotates = !ending->is_for_good && workload->aim != COMPOSE_FOR_READS;
+    add_script(&composer, ending, rotates);
+    add_events(&composer,
+               composer.ending_ms + (ending->is_for_good ? 0 : AFTERMATH_MS));
+    composer.result.scenario =
+        write_scenario(&composer, seed, workload, ending, rotates);
+    free(composer.script.bytes);
     free(composer.nemeses.bytes);
+    return composer.result;
+}
+
+void composition_clear(struct composition *composition)
+{
+    free(composition->scenario);
+    composition->scenario = NULL;
+}
+
+/* --- what came of it ------------------------------------------------------ */
+
+bool compose_has_struck(const struct compose_part *part,
+                        struct sim_struck struck)
+{
+    assert(part->index < 64);
+    return ((part->is_nemesis ? struck.nemeses : struck.steps) >> part->index &
+            1) != 0;
+}
+
+char *compose_name_faults(const struct composition *composition,
+                          struct sim_struck struck)
+{
+    struct sim_text text = {0};
+    const struct compose_part *last = NULL;
+    for (uint32_t i = 0; i < composition->n_parts; i++) {
+        const struct compose_part *part = &composition->parts[i];
+        if (!compose_has_struck(part, struck)) {
+            continue;
+        }
+        if (last != NULL) {
+            sim_text_put(&text, !part->is_nemesis  ? ", then "
+                                : last->is_nemesis ? ", "
+                                                   : "; meanwhile ");
+        }
+        sim_text_put(&text, part->name);
+        last = part;
+    }
     return text.bytes;
 }

@@ -1,5 +1,6 @@
-/* The composer writes a scenario from a seed: a workload, three faults that
- * overlap, and an ending. The result is an ordinary scenario in JSON.
+/* The composer writes a scenario from a seed: a workload, a sequence of three
+ * faults that overlap, further faults that start at events, and an ending. The
+ * result is an ordinary scenario in JSON.
  *
  * Many defects need the state that one fault leaves, and then another fault. So
  * the seeds from 1 on take the kinds of fault in a fixed order, in which each
@@ -15,31 +16,57 @@
 #include <stdint.h>
 
 #include "sim/node.h"
+#include "sim/simulation.h"
 
 #define COMPOSE_FAULTS 3u
+#define COMPOSE_MAX_KINDS 32u
+#define COMPOSE_MAX_PARTS 24u
 
 /* What a node must support for a row, besides the bits SIM_FEATURE_... */
 #define COMPOSE_STATE (UINT64_C(1) << 32) /* It shows its role and its log. */
 #define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Its clocks may be wrong. */
 #define COMPOSE_FIVE (UINT64_C(1) << 34)  /* It runs on up to five nodes. */
-#define COMPOSE_READS (UINT64_C(1) << 35) /* Its own service answers reads. */
+#define COMPOSE_READS (UINT64_C(1) << 35) /* It reads without the log. */
+#define COMPOSE_LARGE                                                          \
+    (UINT64_C(1) << 36) /* It shows its state, and takes large values. */
 
-/* Returns what the type supports. `max_nodes` is its limit, or 0. */
-uint64_t compose_support(const struct sim_node_type *type, uint64_t max_nodes);
+/* Returns what the type supports. A program may be run once to find out. */
+uint64_t compose_support(const struct sim_node_type *type);
 
 /* Returns how many kinds of fault such a node gets. */
 uint32_t compose_n_kinds(uint64_t support);
 
-/* Returns how many seeds it takes to reach every ordered pair of those kinds.
+/* Returns how many seeds it takes to reach every ordered pair of so many kinds.
  */
-uint64_t compose_cycle(uint64_t support);
+uint64_t compose_cycle(uint64_t n_kinds);
 
-/* Writes the seed's kinds of fault in their order, each below
- * compose_n_kinds(). */
-void compose_kinds(uint64_t support, uint64_t seed,
-                   uint32_t kinds[COMPOSE_FAULTS]);
+/* Returns the first seed of a cycle, for any `number` from 1 on. */
+uint64_t compose_cycle_start(uint64_t support, uint64_t number);
 
-/* Returns the scenario, to be freed. Its description names its faults. */
-char *compose_scenario(uint64_t support, uint64_t seed);
+/* One fault of a scenario, or its ending. */
+struct compose_part {
+    char name[96];
+    bool is_nemesis;
+    uint32_t index; /* Its position in the scenario's "faults" or "nemeses". */
+};
+
+struct composition {
+    char *scenario; /* It is owned. Its description names all parts. */
+    struct compose_part parts[COMPOSE_MAX_PARTS]; /* The steps come first. */
+    uint32_t n_parts;
+    uint32_t sequence; /* The first of the three faults in `parts`. */
+    uint32_t kinds[COMPOSE_FAULTS]; /* Theirs, below compose_n_kinds(). */
+};
+
+struct composition composition_new(uint64_t support, uint64_t seed);
+void composition_clear(struct composition *composition);
+
+bool compose_has_struck(const struct compose_part *part,
+                        struct sim_struck struck);
+
+/* Returns one line that names the parts that have struck, to be freed, or NULL
+ * if none has. */
+char *compose_name_faults(const struct composition *composition,
+                          struct sim_struck struck);
 
 #endif

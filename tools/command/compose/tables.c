@@ -8,204 +8,284 @@
         rows, sizeof(rows) / sizeof *(rows), sizeof *(rows)                    \
     }
 
-static const struct compose_background backgrounds[] = {
-    {.row = {"", .weight = 3}},
-    {{" amid elections", NULL, COMPOSE_STATE, 2},
-     {"\"when\": {\"leader_elected\": \"any\"}, \"after\": \"0ms..200ms\", "
-      "\"isolate\": \"it\", \"for\": \"100ms..400ms\"",
-      "\"when\": {\"writing\": \"any\", \"what\": \"vote\"}, \"odds\": "
-      "\"20%\", \"isolate\": \"it\", \"for\": \"100ms..800ms\""}},
-    {{" amid restarts", .weight = 1},
-     {"\"every\": {\"exponential\": \"400ms\"}, \"crash\": \"a node\", "
-      "\"for\": \"1ms..100ms\""}},
-};
+#define ANY 0
+#define STATE COMPOSE_STATE
+#define SNAPSHOTS SIM_FEATURE_SNAPSHOTS
+#define MEMBERS (SIM_FEATURE_MEMBERS | COMPOSE_FIVE)
+#define JOINT (MEMBERS | STATE | SIM_FEATURE_JOINT)
+#define ELECTIONS COMPOSE_FOR_ELECTIONS
+#define READS COMPOSE_FOR_READS
+#define WRITES COMPOSE_FOR_WRITES
 
-const struct compose_table compose_backgrounds = TABLE(backgrounds);
+/* --- faults --------------------------------------------------------------- */
+
+#define FAULT(kind, span, name, needs, weight, json)                           \
+    {                                                                          \
+        {name, needs, weight, json}, COMPOSE_##kind, COMPOSE_##span            \
+    }
 
 static const struct compose_fault faults[] = {
-    {{"isolation", "\"isolate\": $N", .needs = 0}, COMPOSE_LINGERS},
-    {{"cut", "\"cut\": {$L}", .needs = 0}, COMPOSE_LINGERS},
-    {{"partition", "\"partition\": [\"minority with leader\"]", .needs = 0},
-     COMPOSE_LINGERS},
-    {{"bridge by way", "\"bridge\": $N", .needs = 0}, COMPOSE_LINGERS},
-    {{"delay", "\"link\": {$L, \"delay\": $T}", .needs = 0}, COMPOSE_GROWS},
-    {{"loss",
-      "\"link\": {$L, \"drop\": \"40%\", \"duplicate\": \"20%\", \"delay\": "
-      "\"1ms..30ms\"}",
-      .needs = 0},
-     COMPOSE_LINGERS},
-    {{"clog", "\"clog\": {$L}", .needs = 0}, COMPOSE_ENDS},
-    {{"pause", "\"pause\": $N", .needs = 0}, COMPOSE_ENDS},
-    {{"crash", "\"crash\": $N", .needs = 0}, COMPOSE_ENDS},
-    {{"crash of all", "\"crash\": \"all\"", .needs = 0}, COMPOSE_ENDS},
-    {{"clean stop", "\"stop\": $N", .needs = 0}, COMPOSE_ENDS},
-    {{"slow disk", "\"disk\": {\"nodes\": $N, \"fsync\": $T}", .needs = 0},
-     COMPOSE_GROWS},
-    {{"failing disk", "\"disk\": {\"nodes\": $N, \"fsync_errors\": \"50%\"}",
-      .needs = 0},
-     COMPOSE_ENDS},
-    {{"early timeout", "\"expire_timer\": $N", .needs = COMPOSE_STATE},
-     COMPOSE_INSTANT},
-    {{"fast clock", "\"clock\": {\"nodes\": $N, \"rate\": \"200%\"}",
-      .needs = COMPOSE_DRIFT},
-     COMPOSE_LINGERS},
-    {{"snapshot", "\"compact\": $N", .needs = SIM_FEATURE_SNAPSHOTS},
-     COMPOSE_INSTANT},
-    {{"transfer", "\"transfer\": \"a follower\"",
-      .needs = SIM_FEATURE_TRANSFER},
-     COMPOSE_INSTANT},
-    {{"removal", "\"remove\": $N, \"joint\": false",
-      .needs = SIM_FEATURE_MEMBERS | COMPOSE_STATE | COMPOSE_FIVE},
-     COMPOSE_INSTANT},
-    {{"addition", "\"add\": \"a stranger\", \"joint\": false",
-      .needs = SIM_FEATURE_MEMBERS | COMPOSE_STATE | COMPOSE_FIVE},
-     COMPOSE_INSTANT},
-    {{"joint replacement",
-      "\"replace\": {\"node\": $N, \"by\": \"a stranger\"}, \"joint\": true",
-      .needs = SIM_FEATURE_MEMBERS | SIM_FEATURE_JOINT | COMPOSE_STATE |
-               COMPOSE_FIVE},
-     COMPOSE_INSTANT},
-    {{"upgrade", "\"upgrade\": $N", .needs = SIM_FEATURE_UPGRADE},
-     COMPOSE_ENDS},
+    FAULT(ISOLATION, LINGERS, "isolation", ANY, 5, "'isolate': $N"),
+    FAULT(PARTITION, LINGERS, "partition of the leader with the clients", ANY,
+          1, "'partition': [['minority with leader', 'clients'], 'rest']"),
+    FAULT(PARTITION, LINGERS, "bridge by way", ANY, 0, "'bridge': $N"),
+    FAULT(CUT, LINGERS, "cut", ANY, 3, "'cut': {$L}"),
+    FAULT(DELAY, LINGERS, "delay", ANY, 2, "'link': {$L, 'delay': $T}"),
+    FAULT(DELAY, GROWS, "growing delay", ANY, 0, "'link': {$L, 'delay': $T}"),
+    FAULT(LOSS, LINGERS, "loss", ANY, 1,
+          "'link': {$L, 'drop': '40%', 'duplicate': '20%', 'delay': "
+          "'1ms..30ms'}"),
+    FAULT(LOSS, ENDS, "reordering", ANY, 1,
+          "'link': {$L, 'duplicate': '30%', 'delay': {'exponential': $T}}"),
+    FAULT(CLOG, ENDS, "clog", ANY, 3, "'clog': {$L}"),
+    FAULT(PAUSE, ENDS, "pause", ANY, 2, "'pause': $N"),
+    FAULT(CRASH, ENDS, "crash", ANY, 5, "'crash': $N"),
+    FAULT(CRASH, LINGERS, "crash of a follower", ANY, 0,
+          "'crash': 'a follower'"),
+    FAULT(OUTAGE, ENDS, "crash of all", ANY, 2, "'crash': 'all'"),
+    FAULT(OUTAGE, ENDS, "clean stop", ANY, 0, "'stop': $N"),
+    FAULT(DISK, LINGERS, "slow disk", ANY, 1,
+          "'disk': {'nodes': $N, 'fsync': $T}"),
+    FAULT(DISK, ENDS, "hanging disk", ANY, 0,
+          "'disk': {'nodes': $N, 'hangs': true}"),
+    FAULT(DISK, ENDS, "failing disk", ANY, 1,
+          "'disk': {'nodes': $N, 'fsync_errors': '50%'}"),
+    FAULT(DISK, ENDS, "full disk", ANY, 0,
+          "'disk': {'nodes': $N, 'full': true}"),
+    FAULT(DISK, INSTANT, "corruption", SIM_FEATURE_CORRUPTION, 0,
+          "'corrupt': $N"),
+    FAULT(TIMER, INSTANT, "early timeout", STATE, 2, "'expire_timer': $N"),
+    FAULT(TIMER, INSTANT, "early timeout of a follower", STATE, 2,
+          "'expire_timer': 'a follower'"),
+    FAULT(TIMER, INSTANT, "early timeout of the previous leader",
+          STATE | ELECTIONS, 3, "'expire_timer': 'previous leader'"),
+    FAULT(TIMER, LINGERS, "fast clock", COMPOSE_DRIFT, 0,
+          "'clock': {'nodes': $N, 'rate': '200%'}"),
+    FAULT(TIMER, LINGERS, "slow clock", COMPOSE_DRIFT, 0,
+          "'clock': {'nodes': $N, 'rate': '-80%'}"),
+    FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, "'compact': $N"),
+    FAULT(SNAPSHOT, INSTANT, "snapshot of all", SNAPSHOTS, 1,
+          "'compact': 'all'"),
+    FAULT(TRANSFER, INSTANT, "transfer", SIM_FEATURE_TRANSFER, 4,
+          "'transfer': 'a follower'"),
+    FAULT(REMOVAL, INSTANT, "removal", MEMBERS, 1,
+          "'remove': $N, 'joint': false"),
+    FAULT(REMOVAL, INSTANT, "demotion", MEMBERS | STATE, 0,
+          "'demote': $N, 'joint': false"),
+    FAULT(REMOVAL, INSTANT, "joint replacement", JOINT, 1,
+          "'replace': {'node': $N, 'by': 'a stranger'}, 'joint': true"),
+    FAULT(ADDITION, INSTANT, "addition", MEMBERS | STATE, 2,
+          "'add': 'a stranger', 'joint': false"),
+    FAULT(ADDITION, INSTANT, "joint addition", JOINT, 0,
+          "'add': 'strangers', 'joint': true"),
+    FAULT(UPGRADE, ENDS, "upgrade", SIM_FEATURE_UPGRADE, 0, "'upgrade': $N"),
 };
 
 const struct compose_table compose_faults = TABLE(faults);
 
-static const struct compose_start starts[] = {
-    {{"", NULL, .weight = 6}, .provocation = NULL},
-    {{"at each election",
-      "\"when\": {\"leader_elected\": \"any\"}, \"odds\": \"80%\", \"after\": "
-      "\"0ms..100ms\"",
-      COMPOSE_STATE, 2},
-     "\"isolate\": \"leader\"",
-     400,
-     false},
-    {{"at votes",
-      "\"when\": {\"writing\": \"any\", \"what\": \"vote\"}, \"odds\": "
-      "\"30%\", \"after\": \"0ms..5ms\"",
-      COMPOSE_STATE, 1},
-     "\"isolate\": \"leader\"",
-     400,
-     false},
-    {{"at writes",
-      "\"when\": {\"writing\": \"any\", \"what\": \"entries\"}, \"odds\": "
-      "\"5%\", \"after\": \"0ms..3ms\"",
-      COMPOSE_STATE, 1},
-     .provocation = NULL},
-    {{"at commits", "\"when\": {\"committed\": 1}, \"odds\": \"10%\"",
-      .weight = 1},
-     .provocation = NULL},
-    {{"at an install",
-      "\"when\": {\"restored\": \"any\"}, \"odds\": \"70%\", \"after\": "
-      "\"0ms..4ms\"",
-      COMPOSE_STATE | SIM_FEATURE_SNAPSHOTS, 1},
-     "\"isolate\": \"a follower\"",
-     600,
-     true},
-    {{"while a node catches up",
-      "\"when\": {\"restarted\": \"any\"}, \"odds\": \"70%\", \"after\": "
-      "\"0ms..80ms\"",
-      .weight = 2},
-     "\"crash\": \"a follower\"",
-     900,
-     true},
+/* A read can only be stale at a leader that was replaced and does not know it.
+ * Three faults of any kinds rarely leave one, because its followers need peace
+ * to elect another. */
+#define LATE_ANSWERS                                                           \
+    FAULT(DELAY, GROWS, "growing delay to the leader", ANY, 0,                 \
+          "'link': {'from': 'followers', 'to': 'leader', 'delay': $T}")
+
+static const struct compose_prelude preludes[] = {
+    {.row = {.weight = 2}},
+    {{.needs = READS, .weight = 2},
+     {LATE_ANSWERS, FAULT(CUT, LINGERS, "cut from the leader", ANY, 0,
+                          "'cut': {'from': 'leader', 'to': 'rest'}")}},
+    {{.needs = READS, .weight = 1},
+     {LATE_ANSWERS,
+      FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")}},
 };
 
-const struct compose_table compose_starts = TABLE(starts);
-
-static const struct compose_ending endings[] = {
-    {{"all heals", NULL, .weight = 2}, NULL, false},
-    {{"the leader stays down", "\"crash\": \"minority with leader\"",
-      .weight = 1},
-     NULL,
-     true},
-    {{"a minority stays down", "\"crash\": \"minority\"", .weight = 1},
-     NULL,
-     true},
-    {{"the power fails", "\"crash\": \"all\", \"for\": \"1ms..100ms\"",
-      .weight = 1},
-     "{\"loses_unsynced\": true, \"fsync_keeps_names\": true}",
-     false},
-};
-
-const struct compose_table compose_endings = TABLE(endings);
-
-static const struct compose_row workloads[] = {
-    {"Light load", "\"clients\": 2, \"rate\": \"25/s\", \"keys\": 2",
-     .weight = 2},
-    {"Many reads of one key",
-     "\"clients\": 8, \"rate\": \"100/s\", \"full_size\": true, \"keys\": 1, "
-     "\"appends\": \"0%\", \"deletes\": \"0%\", \"operations\": {\"set\": 3, "
-     "\"read\": 7}",
-     .weight = 2},
-    {"Keys that are written once",
-     "\"clients\": 3, \"rate\": \"50/s\", \"keys\": 1, \"once\": \"100%\", "
-     "\"operations\": {\"set\": 1}",
-     COMPOSE_READS, 1},
-    {"Appends",
-     "\"clients\": 3, \"rate\": \"50/s\", \"keys\": 2, \"appends\": \"80%\"",
-     COMPOSE_READS, 1},
-    {"Values of 1 KB",
-     "\"clients\": 4, \"rate\": \"40/s\", \"value_bytes\": 1000, "
-     "\"full_size\": true, \"once\": \"100%\", \"appends\": \"0%\", "
-     "\"deletes\": \"0%\"",
-     .weight = 1},
-};
-
-const struct compose_table compose_workloads = TABLE(workloads);
+const struct compose_table compose_preludes = TABLE(preludes);
 
 static const struct compose_row targets[] = {
-    {"of the leader", "\"leader\"", .weight = 3},
-    {"of a follower", "\"a follower\"", .weight = 2},
+    {"of the leader", ANY, 3, "'leader'"},
+    {"of a follower", ANY, 2, "'a follower'"},
 };
 
 const struct compose_table compose_targets = TABLE(targets);
 
 static const struct compose_row event_targets[] = {
-    {"of that node", "\"it\"", .weight = 4},
-    {"of the leader", "\"leader\"", .weight = 1},
+    {"of that node", ANY, 8, "'it'"},
+    {"of the leader", ANY, 1, "'leader'"},
+    {"of the leader", READS, 6, "'leader'"},
+    {"of the previous leader", ELECTIONS, 1, "'previous leader'"},
 };
 
 const struct compose_table compose_event_targets = TABLE(event_targets);
 
 static const struct compose_row links[] = {
-    {"to the leader", "\"from\": \"followers\", \"to\": \"leader\"",
-     .weight = 2},
-    {"from the leader", "\"from\": \"leader\", \"to\": \"followers\"",
-     .weight = 2},
-    {"around the leader",
-     "\"from\": \"leader\", \"to\": \"followers\", \"both_ways\": true",
-     .weight = 1},
-    {"to a follower", "\"from\": \"leader\", \"to\": \"a follower\"",
-     .weight = 1},
-    {"from a follower", "\"from\": \"a follower\", \"to\": \"leader\"",
-     .weight = 1},
+    {"to the leader", ANY, 2, "'from': 'followers', 'to': 'leader'"},
+    {"from the leader", ANY, 2, "'from': 'leader', 'to': 'followers'"},
+    {"around the leader", ANY, 1,
+     "'from': 'leader', 'to': 'followers', 'both_ways': true"},
+    {"to a follower", ANY, 1, "'from': 'leader', 'to': 'a follower'"},
+    {"from a follower", ANY, 1, "'from': 'a follower', 'to': 'rest'"},
+    {"between the leader and a follower", ANY, 1,
+     "'from': 'leader', 'to': 'a follower', 'both_ways': true"},
 };
 
 const struct compose_table compose_links = TABLE(links);
 
 static const struct compose_row event_links[] = {
-    {"from that node", "\"from\": \"it\", \"to\": \"rest\"", .weight = 1},
-    {"to that node", "\"from\": \"rest\", \"to\": \"it\"", .weight = 1},
-    {"around that node",
-     "\"from\": \"it\", \"to\": \"rest\", \"both_ways\": true", .weight = 1},
+    {"from that node", ANY, 1, "'from': 'it', 'to': 'rest'"},
+    {"to that node", ANY, 1, "'from': 'rest', 'to': 'it'"},
+    {"around that node", ANY, 1,
+     "'from': 'it', 'to': 'rest', 'both_ways': true"},
 };
 
 const struct compose_table compose_event_links = TABLE(event_links);
 
 const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS] = {40, 120, 200, 400,
-                                                          600};
+                                                          700};
+
+/* --- events --------------------------------------------------------------- */
+
+#define EVENT(usual, lasts, name, needs, percent, json)                        \
+    {                                                                          \
+        {name, needs, percent, json}, COMPOSE_##usual, lasts                   \
+    }
+
+#define SHORT "'1ms..30ms'"
+#define LONG "'100ms..600ms'"
+
+#define ELECTED                                                                \
+    "'when': {'leader_elected': 'any'}, 'odds': '95%', 'after': '0ms..200ms'"
+#define VOTED                                                                  \
+    "'when': {'writing': 'any', 'what': 'vote'}, 'odds': '20%', 'after': "     \
+    "'0ms..2ms'"
+#define RESTORED                                                               \
+    "'when': {'restored': 'any'}, 'odds': '50%', 'after': '0ms..6ms'"
+
+/* An event that is rare has high odds, and is in more runs. */
+static const struct compose_event events[] = {
+    EVENT(ISOLATION, LONG, "at elections", ELECTIONS, 75, ELECTED),
+    EVENT(TIMER, LONG, "at elections", ELECTIONS | STATE, 40, ELECTED),
+    EVENT(ISOLATION, LONG, "at elections", WRITES, 15, ELECTED),
+    EVENT(ISOLATION, "'100ms..2s'", "at votes", ELECTIONS | STATE, 70, VOTED),
+    EVENT(ISOLATION, LONG, "at votes", READS | STATE, 50, VOTED),
+    EVENT(CRASH, SHORT, "at votes", ELECTIONS, 30, VOTED),
+    EVENT(CRASH, SHORT, "at writes", WRITES, 25,
+          "'when': {'writing': 'any'}, 'odds': '2%', 'after': '0ms..3ms'"),
+    EVENT(CRASH, SHORT, "at commits", WRITES, 15,
+          "'when': {'committed': 1}, 'odds': '3%'"),
+    EVENT(CRASH, SHORT, "at snapshots", WRITES | STATE | SNAPSHOTS, 30,
+          "'when': {'writing': 'any', 'what': 'snapshot'}, 'odds': '20%', "
+          "'after': '0ms..4ms'"),
+    EVENT(CRASH, SHORT, "at installs", WRITES | STATE | SNAPSHOTS, 60,
+          RESTORED),
+    EVENT(TIMER, LONG, "at installs", STATE | SNAPSHOTS, 40, RESTORED),
+    EVENT(CRASH, SHORT, "at backlogs", WRITES | STATE, 80,
+          "'when': {'committed': 1, 'backlog': 4}, 'odds': '70%', 'after': "
+          "'0ms..15ms'"),
+    EVENT(CRASH, SHORT, "at truncations", STATE, 50,
+          "'when': {'writing': 'any', 'what': 'truncation'}, 'odds': '70%', "
+          "'after': {'exponential': '10ms'}"),
+    EVENT(CRASH, SHORT, "at restarts", WRITES, 20,
+          "'when': {'restarted': 'any'}, 'odds': '30%', 'after': '0ms..80ms'"),
+    EVENT(ISOLATION, LONG, "at changes of members", MEMBERS | STATE, 40,
+          "'when': {'configured': 'any'}, 'odds': '30%', 'after': '0ms..5ms'"),
+};
+
+const struct compose_table compose_events = TABLE(events);
+
+/* --- clients and settings ------------------------------------------------- */
+
+/* Clients that give up leave a long tail in the log of a deposed leader. Large
+ * values fill pages and batches, unless a snapshot replaces them first. */
+static const struct compose_workload workloads[] = {
+    {{"Light load", ANY, 1, "'clients': 2, 'rate': '25/s', 'keys': 2"},
+     ELECTIONS,
+     "0, 3, 7"},
+    {{"Few commands", STATE, 3,
+      "'clients': 2, 'rate': '12/s', 'keys': 2, 'once': '50%'"},
+     ELECTIONS,
+     "0, 0, 3"},
+    {{"Many reads of one key", COMPOSE_READS, 3,
+      "'clients': 8, 'rate': '100/s', 'keys': 1, 'appends': '0%', 'deletes': "
+      "'0%', 'operations': {'set': 3, 'read': 7}"},
+     READS,
+     "0, 0, 20"},
+    {{"Keys that are written once", ANY, 2,
+      "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
+      "'0%', 'give_up': '100ms', 'operations': {'set': 1}"},
+     WRITES,
+     "0, 3, 7, 20"},
+    {{"Appends", ANY, 1,
+      "'clients': 4, 'rate': '35/s', 'keys': 1, 'once': '100%', 'appends': "
+      "'50%', 'operations': {'set': 4, 'read': 1}"},
+     WRITES,
+     "0, 3, 7, 20"},
+    {{"Values of 4 KB", COMPOSE_LARGE, 2,
+      "'clients': 4, 'rate': '22/s', 'keys': 1, 'once': '100%', 'deletes': "
+      "'0%', 'give_up': '100ms', 'value_bytes': 4000, 'operations': {'set': "
+      "1}"},
+     WRITES,
+     "0, 0, 0, 20"},
+};
+
+const struct compose_table compose_workloads = TABLE(workloads);
+
+static const struct compose_row sizes[] = {
+    {"", ANY, 9, "3"},
+    {"", COMPOSE_FIVE, 1, "4"},
+    {"", COMPOSE_FIVE, 1, "5"},
+    {"", COMPOSE_FIVE | ELECTIONS, 2, "5"},
+};
+
+const struct compose_table compose_sizes = TABLE(sizes);
+
+const char compose_settings[] =
+    "'raft': {'pre_vote': {'one_of': [true, true, false]}, "
+    "'check_quorum': {'one_of': [true, false]}, "
+    "'max_entries_per_message': {'one_of': [1, 2, 64, 64]}}, "
+    "'network': {'duplicate': {'one_of': ['0%', '0%', '10%']}}, "
+    "'host': {'preempts': {'one_of': [true, false]}}, "
+    "'disk': {'unfinished_writes': "
+    "{'one_of': ['random', 'lost', 'torn', 'any order']}";
+
+/* A Raft without a no-op needs the write to commit older entries. */
+const char compose_probes[] =
+    "{'when': {'leader_elected': 'any'}, 'odds': '70%', 'after': '0ms..5ms', "
+    "'propose': {'to': 'it', 'key': 'k0'}}, "
+    "{'when': {'leader_elected': 'any'}, 'after': '10ms..40ms', "
+    "'read': {'to': 'previous leader', 'key': 'k0'}}";
+
+/* --- endings -------------------------------------------------------------- */
+
+static const struct compose_ending endings[] = {
+    {.row = {"all heals", ANY, 3, NULL}},
+    {{"the leader stays down", ANY, 1, "'crash': 'minority with leader'"},
+     .is_for_good = true},
+    {{"the leader stays down", ELECTIONS, 7, "'crash': 'minority with leader'"},
+     .is_for_good = true},
+    {{"a minority stays down", ANY, 1, "'crash': 'minority'"},
+     .is_for_good = true},
+    {{"a minority stays silent", ELECTIONS, 2, "'pause': 'minority'"},
+     .is_for_good = true},
+    {{"the power fails", ANY, 1, "'crash': 'all', 'for': '1ms..100ms'"},
+     .loses_unsynced = true},
+    {{"the power fails after the recovery", WRITES, 3,
+      "'when': {'progress': 'any'}, 'crash': 'all', 'for': '1ms'"},
+     .loses_unsynced = true},
+};
+
+const struct compose_table compose_endings = TABLE(endings);
 
 /* The first leader lacks the entry "new" when it returns, so the third node
- * leads last. */
-const char compose_rotation[] =
-    "{\"when\": {\"progress\": \"any\"}, \"read\": {\"to\": \"it\", "
-    "\"all_keys\": true}, \"optional\": true},"
-    "{\"after\": \"80ms\", \"crash\": \"leader\", \"optional\": true},"
-    "{\"after\": \"0s\", \"expire_timer\": \"a follower\", \"optional\": true},"
-    "{\"when\": {\"leader_elected\": \"any\"}, \"after\": \"20ms\", "
-    "\"propose\": {\"to\": \"it\", \"key\": \"new\"}, \"optional\": true},"
-    "{\"after\": \"0s\", \"read\": {\"to\": \"leader\", \"all_keys\": true}, "
-    "\"optional\": true},"
-    "{\"after\": \"80ms\", \"restart\": \"crashed\", \"optional\": true},"
-    "{\"after\": \"0s\", \"crash\": \"leader\", \"optional\": true}";
+ * leads last. No node restarts, because that would mend its memory. */
+const char *const compose_rotation[] = {
+    "'when': {'progress': 'any'}, 'read': {'to': 'it', 'all_keys': true}",
+    "'after': '80ms', 'partition': [['leader'], ['rest', 'clients']]",
+    "'after': '0s', 'expire_timer': 'a follower'",
+    "'when': {'leader_elected': 'any'}, 'after': '20ms', 'propose': {'to': "
+    "'it', 'key': 'new'}",
+    "'after': '0s', 'read': {'to': 'leader', 'all_keys': true}",
+    "'after': '80ms', 'heal': 'network'",
+    "'after': '0s', 'crash': 'leader'",
+    NULL,
+};

@@ -1,9 +1,9 @@
 /* All that the composer chooses from. A defect that it misses shows which row
  * is missing here.
  *
- * A row's `json` is a part of a scenario, with times that suit the default
- * election timeout of 150 to 300 ms. In an action, $N stands for a target, $L
- * for the two ends of links, and $T for a strength. */
+ * A row's `json` is a part of a scenario, with ' in place of ". Its times suit
+ * the default election timeout of 150 to 300 ms. In an action, $N stands for a
+ * target, $L for the two ends of links, and $T for a strength. */
 #ifndef TOOLS_COMPOSE_TABLES_H
 #define TOOLS_COMPOSE_TABLES_H
 
@@ -11,40 +11,87 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* The workload gives a run one of these aims, which a row can need like a
+ * feature of the node. As in swarm testing, a run does few things often: faults
+ * that keep a cluster without a leader would starve the writes and the reads.
+ */
+#define COMPOSE_FOR_ELECTIONS (UINT64_C(1) << 48)
+#define COMPOSE_FOR_READS (UINT64_C(1) << 49)
+#define COMPOSE_FOR_WRITES (UINT64_C(1) << 50)
+#define COMPOSE_AIMS (UINT64_C(7) << 48)
+
 /* Every row begins with this. */
 struct compose_row {
     const char *name; /* Its words in the scenario's description. */
+    uint64_t needs;   /* The node's support (compose.h), and the run's aim. */
+    uint32_t weight;  /* Its share of the draws. */
     const char *json;
-    uint64_t needs;  /* The support that a node must have (compose.h). */
-    uint32_t weight; /* Its share of the draws; 0 counts as 1. */
+};
+
+/* Each kind comes equally often in the sequences, and so does each of its rows.
+ */
+enum compose_kind {
+    COMPOSE_ISOLATION,
+    COMPOSE_PARTITION,
+    COMPOSE_CUT,
+    COMPOSE_DELAY,
+    COMPOSE_LOSS,
+    COMPOSE_CLOG,
+    COMPOSE_PAUSE,
+    COMPOSE_CRASH,
+    COMPOSE_OUTAGE,
+    COMPOSE_DISK,
+    COMPOSE_TIMER,
+    COMPOSE_SNAPSHOT,
+    COMPOSE_TRANSFER,
+    COMPOSE_REMOVAL,
+    COMPOSE_ADDITION,
+    COMPOSE_UPGRADE,
+    COMPOSE_KINDS
 };
 
 enum compose_span {
     COMPOSE_INSTANT, /* The action takes no "for". */
-    COMPOSE_ENDS,    /* It stops a node, and ends while later faults act. */
+    COMPOSE_ENDS,    /* It ends by itself, perhaps while later faults act. */
     COMPOSE_LINGERS, /* It may also last until the ending. */
-    COMPOSE_GROWS,   /* It lingers, and reaches its strength in steps. */
+    COMPOSE_GROWS,   /* It lasts until then, and its strength rises in steps. */
 };
 
+/* The table is ordered by kind. A weight only counts for a start at an event.
+ */
 struct compose_fault {
     struct compose_row row;
+    enum compose_kind kind;
     enum compose_span span;
 };
 
-/* A fault begins at a time, or else at each event of a kind in its window. */
-struct compose_start {
-    struct compose_row row; /* Its `json` is a nemesis without an action. */
-    /* The action that makes the event likely, and for how many milliseconds it
-     * lasts; or NULL. If `precedes`, it ends as the window begins. */
-    const char *provocation;
-    uint32_t provocation_ms;
-    bool precedes;
+/* Two faults before the sequence, which leave it a state to act on; or none. */
+struct compose_prelude {
+    struct compose_row row; /* It has neither a name nor a `json`. */
+    struct compose_fault faults[2];
 };
 
+/* The `json` is a nemesis without an action. The weight is the chance in
+ * percent that a run has a fault at this event. */
+struct compose_event {
+    struct compose_row row;
+    enum compose_kind usual; /* The kind of most of those faults. */
+    const char *lasts;       /* Their "for". */
+};
+
+struct compose_workload {
+    struct compose_row row;
+    uint64_t aim; /* COMPOSE_FOR_... */
+    const char
+        *snapshots_every; /* The values that the run's seed draws from. */
+};
+
+/* The `json` is a step after the faults have ended, or NULL. Unless it says
+ * when it happens, it happens at once. */
 struct compose_ending {
-    struct compose_row row; /* Its `json` is an action after all has healed. */
-    const char *disk;       /* The scenario's "disk", or NULL. */
-    bool is_for_good;       /* The action is never undone. */
+    struct compose_row row;
+    bool loses_unsynced; /* Every crash of the run is a power failure. */
+    bool is_for_good;    /* The step is never undone. */
 };
 
 /* A table is an array of `count` structs of `size` bytes. */
@@ -53,25 +100,30 @@ struct compose_table {
     size_t count, size;
 };
 
-/* Nemeses that act from the first fault to the ending, below all the others. */
-struct compose_background {
-    struct compose_row row;
-    const char *nemeses[2]; /* Each lacks its window; unused ones are NULL. */
-};
+extern const struct compose_table compose_faults, compose_preludes,
+    compose_events, compose_workloads, compose_endings;
 
-extern const struct compose_table compose_backgrounds, compose_faults,
-    compose_starts, compose_endings;
-
-/* These have plain rows. Targets and links come in two tables: by role for a
- * start at a time, and around "it" for a start at an event. */
-extern const struct compose_table compose_workloads, compose_targets,
+/* These have plain rows. Targets and links come in two tables: by role, and
+ * around "it" for a start at an event that happens to a node. */
+extern const struct compose_table compose_sizes, compose_targets,
     compose_event_targets, compose_links, compose_event_links;
+
+/* The size of the values in the workload that needs COMPOSE_LARGE. */
+#define COMPOSE_LARGE_BYTES 4000u
 
 /* Strengths in milliseconds: below, near and above the election timeout. */
 #define COMPOSE_STRENGTHS 5u
 extern const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS];
 
-/* These faults let each of three nodes lead, and read all keys from it. */
-extern const char compose_rotation[];
+/* These members of a scenario leave the settings to the run's seed. The last
+ * one, "disk", is left open. */
+extern const char compose_settings[];
+
+/* These nemeses ask the new and the old leader after each election. */
+extern const char compose_probes[];
+
+/* These steps let three nodes lead in turn, and read all keys from each. The
+ * last one is NULL. */
+extern const char *const compose_rotation[];
 
 #endif

@@ -15,8 +15,7 @@ struct planner {
     struct plan *plan;
     uint32_t shard, shards;
     uint64_t round;               /* the round of the next batch, */
-    size_t item;                  /* its item, */
-    uint32_t n_begun;             /* and the batches of that in this turn */
+    size_t item;                  /* and its item */
     size_t n_passed;              /* turns in a row without a batch */
     struct pending *first, *last; /* in order */
     struct progress progress;
@@ -68,6 +67,19 @@ static void end_batch(struct job *self)
 
 /* --- the next batch ------------------------------------------------------- */
 
+uint64_t plan_turns(struct plan_turns turns, uint64_t rounds)
+{
+    return turns.period > 0
+               ? (rounds + turns.period - 1 - turns.first) / turns.period
+               : rounds;
+}
+
+/* Returns the turns of the current item in so many rounds. */
+static uint64_t turns_in(const struct planner *planner, uint64_t rounds)
+{
+    return plan_turns(planner->plan->items[planner->item].turns, rounds);
+}
+
 /* Returns the next batch of the current item, or false if it has no more. */
 static bool find_batch(const struct planner *planner, struct plan_batch *batch)
 {
@@ -80,7 +92,7 @@ static bool find_batch(const struct planner *planner, struct plan_batch *batch)
     uint64_t first = batch_of(all->first, size);
     uint64_t more = batch_of(all->last, size) - first;
     uint32_t ahead = batch_ahead(first, planner->shard, planner->shards);
-    uint64_t own = planner->round * (item->more_batches + 1) + planner->n_begun;
+    uint64_t own = turns_in(planner, planner->round);
     if (ahead > more || own > (more - ahead) / planner->shards) {
         return false;
     }
@@ -142,12 +154,6 @@ static void pass_turn(struct planner *planner, bool found)
         return;
     }
     planner->n_passed = found ? 0 : planner->n_passed + 1;
-    if (found &&
-        planner->n_begun < planner->plan->items[planner->item].more_batches) {
-        planner->n_begun++;
-        return;
-    }
-    planner->n_begun = 0;
     planner->item = (planner->item + 1) % planner->plan->n_items;
     planner->round += planner->item == 0 ? 1 : 0;
 }
@@ -163,8 +169,10 @@ static struct job *next_batch(struct driver *self)
     while (planner->n_passed < plan->n_items) {
         struct plan_batch batch;
         bool found = find_batch(planner, &batch);
+        bool is_due = turns_in(planner, planner->round + 1) >
+                      turns_in(planner, planner->round);
         pass_turn(planner, found);
-        if (found) {
+        if (found && is_due) {
             return begin_batch(planner, &batch);
         }
     }

@@ -14,13 +14,20 @@
 
 #include "tools/command/jobs/driver.h"
 
+/* The rounds in which an item has a batch. If this is all zero, it has one in
+ * each. */
+struct plan_turns {
+    uint32_t period; /* The rounds from one turn to the next. */
+    uint32_t first;  /* The round of its first turn, below `period`. */
+};
+
 struct plan_item {
     struct run_request request;       /* with a range of seeds */
     const struct sim_node_type *type; /* the type of the request's node */
     const char *path;                 /* a scenario, */
     bool replays;                     /* or a saved failure of its one seed */
     uint32_t batch_size;              /* in seeds; 0: guide_batch_size() */
-    uint32_t more_batches; /* that it gets at each turn, beyond one */
+    struct plan_turns turns;
 };
 
 /* Some seeds of an item. */
@@ -71,6 +78,9 @@ struct plan {
 /* Runs the plan, and returns how it ended. If it is given up or interrupted,
  * the callback still gets the runs so far. */
 enum driver_end plan_run(struct plan *plan);
+
+/* Returns how many turns an item has in the first rounds. */
+uint64_t plan_turns(struct plan_turns turns, uint64_t rounds);
 
 /* Returns the limit on the address space of each worker. */
 uint64_t plan_memory_bytes(const struct plan *plan);

@@ -436,15 +436,13 @@ static char *compose(const struct run_request *request, size_t *size)
 {
     const struct sim_node_type *type = request->type;
     /* A command that runs no node gets every row. */
-    uint64_t support =
-        type != NULL ? compose_support(type, program_limits(type).max_nodes)
-                     : UINT64_MAX;
+    uint64_t support = type != NULL ? compose_support(type) : UINT64_MAX;
     uint64_t seed = request->seed.given    ? request->seed.value
                     : request->seeds.given ? request->seeds.range.first
                                            : 1;
-    char *text = compose_scenario(support, seed);
-    *size = strlen(text);
-    return text;
+    struct composition composition = composition_new(support, seed);
+    *size = strlen(composition.scenario);
+    return composition.scenario;
 }
 
 char *run_request_edit(const struct run_request *request, const char *path,

@@ -86,7 +86,8 @@ static bool save(struct test *test, struct test_finding *finding,
     struct plan_item item = test_item(test, &source);
     struct saver saver = {test->plan, test, run};
     struct input_text text;
-    item.request.seeds.range = (struct seeds){run->seed, run->seed};
+    item.request.seeds =
+        (struct option_seeds){.given = true, .range = {run->seed, run->seed}};
     item.request.failures = directory;
     saver.plan.items = &item;
     saver.plan.n_items = 1;

@@ -10,6 +10,7 @@ static void free_example(struct test_example *example)
     free(example->scenario);
     failed_run_free(&example->run);
     free(example->text);
+    free(example->faults);
     free(example->rule);
     diagnosis_clear(&example->diagnosis);
     free(example->shrunk);

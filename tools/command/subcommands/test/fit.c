@@ -59,6 +59,32 @@ static uint32_t sample(const char *text, const struct test_scenario *scenario)
     return features;
 }
 
+static bool fit_text(const struct test *test, const char *text,
+                     const struct test_scenario *scenario)
+{
+    char *changed = settings_try(&test->request.set, text, strlen(text));
+    bool fits = changed != NULL &&
+                (sample(text, scenario) & ~sample(changed, scenario) &
+                 (scenario->needs | RUNS)) == 0;
+    free(changed);
+    return fits;
+}
+
+/* One cycle has every kind of fault, and so every key that can clash. */
+static bool fit_composed(const struct test *test,
+                         const struct test_scenario *scenario)
+{
+    uint64_t support = compose_support(test->type);
+    bool fits = true;
+    for (uint64_t seed = 1;
+         fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
+        struct composition composition = composition_new(support, seed);
+        fits = fit_text(test, composition.scenario, scenario);
+        composition_clear(&composition);
+    }
+    return fits;
+}
+
 bool test_settings_fit(const struct test *test, uint64_t place,
                        const struct test_scenario *scenario)
 {
@@ -69,12 +95,7 @@ bool test_settings_fit(const struct test *test, uint64_t place,
     char *path = (char *)test_item(test, &source).path;
     size_t size = 0;
     char *text = input_read(path, &size);
-    char *changed =
-        text != NULL ? settings_try(&test->request.set, text, size) : NULL;
-    bool fits = changed != NULL &&
-                (sample(text, scenario) & ~sample(changed, scenario) &
-                 (scenario->needs | RUNS)) == 0;
-    free(changed);
+    bool fits = text != NULL && fit_text(test, text, scenario);
     free(text);
     free(path);
     return fits;
@@ -101,7 +122,7 @@ bool test_leave_out_misfits(struct test *test)
     if (test->request.set.count == 0) {
         return true;
     }
-    for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
+    for (uint64_t place = 0; place < test_first_place(TEST_COMPOSING);
          place++) {
         struct test_scenario scenario = test_scenario_at(place);
         if (!suits_node(test, &scenario)) {
@@ -123,6 +144,11 @@ bool test_leave_out_misfits(struct test *test)
                 "but a test needs half of them\n",
                 n_fits, n_fits + left_out->count);
         return false;
+    }
+    struct test_scenario composed =
+        test_scenario_at(test_first_place(TEST_COMPOSING));
+    if (suits_node(test, &composed) && !fit_composed(test, &composed)) {
+        arguments_add(left_out, "%s", composed.name);
     }
     struct arguments swarms = shipped_swarms();
     for (size_t i = 0; i < swarms.count; i++) {

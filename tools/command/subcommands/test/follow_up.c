@@ -205,10 +205,13 @@ void test_end_follow_ups(struct test *test)
 }
 
 char *test_read_adapted(const struct test *test,
-                        const struct test_source *source, bool with_set)
+                        const struct test_source *source, uint64_t seed,
+                        bool with_set)
 {
     struct plan_item item = test_item(test, source);
     size_t size;
+    item.request.seeds =
+        (struct option_seeds){.given = true, .range = {seed, seed}};
     if (!with_set) {
         item.request.set = (struct arguments){0};
     }
@@ -226,7 +229,7 @@ static bool add_grafts_of(struct attack_series *series,
     struct test *test = series->stage.test;
     struct test_source source = {test_first_place(TEST_FOLLOW_UP),
                                  .name = attack->name};
-    char *plan = test_read_adapted(test, &source, false);
+    char *plan = test_read_adapted(test, &source, origin->seed, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
         char *text =
@@ -250,7 +253,7 @@ static void add_grafts(struct attack_series *series,
 {
     struct test *test = series->stage.test;
     const struct test_source source = {origin->place, .name = origin->name};
-    char *base = test_read_adapted(test, &source, true);
+    char *base = test_read_adapted(test, &source, origin->seed, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];

@@ -11,12 +11,20 @@
 static const struct help_line description[] = {
     {NULL,
      "Tests a Raft implementation without a scenario of yours. It begins with "
-     "churn: short runs in which each leader is deposed at once. Then a "
-     "majority has to work while a minority stays down, cut off or slow. There "
-     "follow elections, replication, partitions, crashes, disks, determinism, "
-     "a single node, and each feature that the node declares. For the rest of "
-     "the time, these take turns with the shipped swarms. If the node "
-     "keeps an election timeout of its own, all times are scaled to that."},
+     "churn: short runs in which each leader is deposed at once. Scripts then "
+     "stage the known hard cases of Raft and of each feature that the node "
+     "declares, and a majority has to work while a minority stays down, cut "
+     "off or slow. If the node keeps an election timeout of its own, all times "
+     "are scaled to that."},
+    {NULL,
+     "Most other runs are composed: each seed draws a workload, a sequence of "
+     "overlapping faults, further faults at events, and an ending. Each kind "
+     "of "
+     "fault follows each other kind once before any such pair comes again. A "
+     "pass says how many pairs it has reached, and which --runs tries them "
+     "all. "
+     "A failure of such a run names the faults that had struck. The scripts "
+     "and the shipped swarms take turns with these runs."},
     {NULL,
      "A pass needs the floor: a fixed set of runs with most topics on 3, 4 "
      "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
@@ -140,13 +148,15 @@ static void add_scenario(struct sim_text *text, uint64_t place)
 {
     struct test_scenario scenario = test_scenario_at(place);
     uint32_t more = scenario.needs & ~test_topics[test_topic_at(place)].needs;
-    if (scenario.name == NULL) {
+    uint32_t seeds = test_own_seeds(&scenario, true);
+    if (scenario.name == NULL || seeds == 0) {
         return;
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
-    if (test_floor_seeds(&scenario) != 3) {
-        sim_text_add(text, " (%s)",
-                     sim_count(test_floor_seeds(&scenario), "seed").text);
+    if (scenario.rank == TEST_COMPOSED) {
+        sim_text_put(text, " (10 seeds, and more with features)");
+    } else if (seeds != 3) {
+        sim_text_add(text, " (%s)", sim_count(seeds, "seed").text);
     }
     if (scenario.max_nodes > 0) {
         sim_text_add(text, " (on %s)",

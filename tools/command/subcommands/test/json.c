@@ -55,6 +55,7 @@ static const struct field finding_fields[] = {
     {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
     {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},
     {"text", FIELD_LINE, FINDING_AT(example.text), FIELD_REQUIRED},
+    {"faults", FIELD_LINE, FINDING_AT(example.faults), FIELD_IF_SET},
     {"saved", FIELD_LINE, FINDING_AT(example.run.saved), FIELD_IF_SET},
     {"shrunk", FIELD_LINE, FINDING_AT(example.shrunk), FIELD_IF_SET},
     {"page", FIELD_LINE, FINDING_AT(example.page), FIELD_IF_SET},
@@ -158,6 +159,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_number(json, "runs", test_sum(verdict->floor));
     sim_json_put_number(json, "made", verdict->floor_made);
     sim_json_close_object(json);
+    test_pairs_put(json, &verdict->pairs);
     struct sim_text doubt = {0};
     test_add_doubt(&doubt, verdict);
     json_put_if_any(json, "reason", doubt.bytes);
@@ -190,6 +192,21 @@ char *test_verdict_json(const struct test_verdict *verdict)
 
 /* --- reading -------------------------------------------------------------- */
 
+/* Returns the example's place in the plan of this release. The plans of earlier
+ * ones had fewer places before those of the follow-up and the swarms. */
+static uint64_t place_of(const struct test_example *example)
+{
+    const char *name = example->scenario != NULL ? example->scenario : "";
+    bool is_attack = strncmp(name, "attacks/", strlen("attacks/")) == 0 ||
+                     (example->rule != NULL &&
+                      strcmp(example->rule, RULE_FOLDER_SYNCED) == 0);
+    bool is_swarm = strncmp(name, "swarm", strlen("swarm")) == 0;
+    uint64_t least = is_attack  ? test_first_place(TEST_FOLLOW_UP)
+                     : is_swarm ? test_first_place(TEST_SWARMS)
+                                : 0;
+    return example->place > least ? example->place : least;
+}
+
 /* Adds the finding even if it is damaged, so that the verdict frees it. */
 static bool read_finding(struct test_verdict *verdict, const cJSON *item)
 {
@@ -204,6 +221,7 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
+    example->place = place_of(example);
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         json_number(
             json_member(json_member(item, "topics"), test_topics[topic].name),
@@ -246,6 +264,7 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     const cJSON *item;
     json_number(json_member(json_member(object, "floor"), "made"),
                 &verdict->floor_made);
+    verdict->pairs = test_pairs_read(object);
     verdict->scope = scope_read(object);
     verdict->properties = property_counts_read(object);
     bool good = field_rows_read(object, test_verdict_fields, verdict) &&

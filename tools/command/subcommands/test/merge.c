@@ -44,6 +44,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     field_rows_merge(test_verdict_fields, verdict, other);
     property_counts_add(&verdict->properties, &other->properties);
     lines_add(&verdict->lines, &other->lines);
+    test_pairs_merge(&verdict->pairs, &other->pairs);
     verdict->floor_made += other->floor_made;
     verdict->scope.rules_off |= other->scope.rules_off;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {

@@ -11,6 +11,7 @@ command_sources += files(
   'junit.c',
   'merge.c',
   'page.c',
+  'pairs.c',
   'posix.c',
   'probe.c',
   'publish.c',

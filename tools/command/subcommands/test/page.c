@@ -165,6 +165,9 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
     html_add_text(html, "<h2>", test_title_of(cause), "</h2>\n");
     html_add_text(html, "<p>", cause->example.text, "</p>\n");
+    if (cause->example.faults != NULL) {
+        html_add_text(html, "<p>Faults: ", cause->example.faults, "</p>\n");
+    }
     add_place(html, &cause->example.diagnosis);
     add_files(html, verdict, cause, program);
     sim_text_put(html, "</article>\n");
@@ -208,6 +211,11 @@ static void add_topics(struct sim_text *html,
         }
     }
     sim_text_put(html, "</table>\n");
+    struct sim_text pairs = {0};
+    test_add_pairs(&pairs, verdict);
+    if (pairs.size > 0) {
+        add_words(html, "<p>", &pairs, "</p>\n");
+    }
 }
 
 static void add_caveats(struct sim_text *html,

@@ -79,9 +79,10 @@ static bool take(struct test_stage *self, const struct test_source *source,
 /* Returns the path of the run's scenario with POSIX's files, or NULL after
  * printing why not. */
 static const char *write_scenario(struct test *test,
-                                  const struct test_source *source)
+                                  const struct test_source *source,
+                                  uint64_t seed)
 {
-    char *text = test_read_adapted(test, source, true);
+    char *text = test_read_adapted(test, source, seed, true);
     cJSON *tree = cJSON_Parse(text);
     const char *path = NULL;
     if (tree != NULL) {
@@ -103,7 +104,7 @@ void test_try_posix(struct test *test)
         const struct test_reliance *reliance =
             &test->reliances[test->n_reliances_tried++];
         struct test_source source = {reliance->place, .name = reliance->name};
-        source.file = write_scenario(test, &source);
+        source.file = write_scenario(test, &source, reliance->seed);
         if (source.file == NULL) {
             test->end = DRIVER_GIVEN_UP;
             return;

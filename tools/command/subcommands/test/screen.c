@@ -76,6 +76,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_properties(verdict, out);
     test_print_topics(verdict, out);
     fputc('\n', out);
+    test_print_pairs(verdict, out);
     test_print_reached(&verdict->lines, true, out);
     test_print_scope(verdict, out);
     test_print_shards(verdict, out);

@@ -112,6 +112,10 @@ char *test_repeat_command(const struct test_verdict *verdict,
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out);
 
+/* Say how far a whole test that has not failed has searched. */
+void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict);
+void test_print_pairs(const struct test_verdict *verdict, FILE *out);
+
 /* Returns whether the topic has a line. Those of missing features share one. */
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
 

@@ -112,6 +112,7 @@ static void print_files(const struct test_verdict *verdict,
                         FILE *out)
 {
     const struct test_example *example = &cause->example;
+    print_fact("faults", example->faults, out);
     if (example->run.saved == NULL) {
         return;
     }

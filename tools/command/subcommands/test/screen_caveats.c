@@ -188,8 +188,10 @@ static void list_gaps(struct arguments *gaps,
         add_gap(gaps, count_bits(verdict->unchecked), "property", "properties");
         add_gap(gaps, scope_count_rules_off(scope, false), "rule", "rules");
     }
+    /* The faults of a composed run may leave no time for any write. */
+    const uint64_t *untaken = verdict->counts[RUN_COUNT_NO_LARGE_VALUE];
     if (verdict->cuts_commands || verdict->limits_values ||
-        test_sum(verdict->counts[RUN_COUNT_NO_LARGE_VALUE]) > 0) {
+        test_sum(untaken) > untaken[TEST_COMPOSING]) {
         arguments_add(gaps, "large values");
     }
     if (test_sum(verdict->counts[RUN_COUNT_TOO_FEW]) > 0) {

@@ -55,6 +55,14 @@ static void print_sentence(const struct test_finding *cause, FILE *out)
     terminal_wrap(out, cause->example.text, INDENT, terminal_width(out));
 }
 
+static void print_faults(const struct test_finding *cause, unsigned indent,
+                         FILE *out)
+{
+    if (cause->example.faults != NULL) {
+        fprintf(out, "%*sFaults: %s\n", (int)indent, "", cause->example.faults);
+    }
+}
+
 static void print_repeat(const struct screen *screen,
                          const struct test_finding *cause, unsigned indent,
                          FILE *out)
@@ -90,6 +98,7 @@ static void print_briefly(const struct screen *screen,
                 place->frames->file, place->frames->line);
     }
     if (!test_is_warning(screen->verdict, cause)) {
+        print_faults(cause, INDENT, out);
         print_repeat(screen, cause, INDENT, out);
     }
     if (example->run.saved != NULL) {
@@ -175,6 +184,7 @@ static void print_fully(const struct screen *screen,
         test_print_source(&cause->example.diagnosis, source_rows, out);
     }
     fputc('\n', out);
+    print_faults(cause, 0, out);
     print_repeat(screen, cause, 0, out);
     if (cause->example.run.saved != NULL) {
         fprintf(out, "Saved in %s\n", cause->example.run.saved);
@@ -313,6 +323,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
                        brevity < 2, out);
         if (!test_verdict_is_undecided(verdict)) {
             print_held(verdict, brevity == 0, out);
+            test_print_pairs(verdict, out);
             test_print_reached(&verdict->lines, false, out);
             test_print_scope_briefly(verdict, out);
         }

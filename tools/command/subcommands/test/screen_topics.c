@@ -27,7 +27,8 @@ static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
             (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
             !(scenario.has_large_values && verdict->cuts_commands) &&
             !arguments_have(&verdict->left_out, scenario.name)) {
-            runs += test_floor_seeds(&scenario);
+            runs +=
+                test_own_seeds(&scenario, verdict->floor[TEST_COMPOSING] > 0);
         }
     }
     return runs;
@@ -168,6 +169,22 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
     terminal_hang(out, TERMINAL_PLAIN, text.bytes, NAME_WIDTH + RESULT_WIDTH,
                   terminal_width(out));
     free(text.bytes);
+}
+
+void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
+{
+    /* A failure cuts runs short, and a shard has only a part of the seeds. */
+    if (test_verdict_failures(verdict) == 0 && verdict->shards.count == 1) {
+        test_pairs_describe(text, &verdict->pairs,
+                            verdict->runs[TEST_COMPOSING]);
+    }
+}
+
+void test_print_pairs(const struct test_verdict *verdict, FILE *out)
+{
+    struct sim_text text = {0};
+    test_add_pairs(&text, verdict);
+    test_print_paragraph(&text, 0, out);
 }
 
 void test_print_topics(const struct test_verdict *verdict, FILE *out)

@@ -13,13 +13,21 @@
 #include "tools/command/load/program.h"
 #include "tools/command/subcommands/test/stage.h"
 
-/* In each round of the floor, a scenario runs one seed, or a dense one three.
- */
+/* In each round of the floor, a scenario runs one seed, a dense one three, and
+ * the composed one a third of its seeds. */
 #define FLOOR_ROUNDS 3u
 #define DENSE_SEEDS 3u
 
-/* A dense scenario has so many batches in each later round. */
-#define DENSE_BATCHES 12u
+/* A scenario has a batch in one of so many of the later rounds. A run of a
+ * swarm costs a program as much as many composed runs, so it gets more of
+ * those. */
+#define COMPOSED_PERIOD 2u
+#define COMPOSED_PERIOD_OF_PROGRAM 1u
+#define DENSE_PERIOD 5u
+#define RECURRING_PERIOD 10u
+#define SWARM_PERIOD 30u
+#define SWARM_PERIOD_OF_PROGRAM 60u
+#define SCRIPT_PERIOD 90u
 
 /* A batch of a topic has so many seeds, unless the nodes are programs. */
 #define TOPIC_BATCH 2u
@@ -30,6 +38,34 @@ static uint64_t hand_of(const struct test *test, uint64_t count, uint32_t shard)
 {
     return test_share(test->n_dealt + count, shard, test->plan.shards) -
            test_share(test->n_dealt, shard, test->plan.shards);
+}
+
+/* The composed seeds begin with a cycle, so that no pair of faults comes twice
+ * before all have come once. */
+static uint64_t first_composed_seed(const struct test *test)
+{
+    return compose_cycle_start(compose_support(test->type),
+                               test->start.given ? test->start.value : 1);
+}
+
+/* Returns a scenario's seeds in the floor. The composed one has those that the
+ * others yield, so the floor has the same size with it and without. */
+static uint32_t floor_seeds(const struct test *test,
+                            const struct test_scenario *scenario)
+{
+    if (scenario->rank != TEST_COMPOSED) {
+        return test_own_seeds(
+            scenario, test_can_run(test, test_first_place(TEST_COMPOSING)));
+    }
+    uint32_t seeds = 0;
+    for (uint64_t place = 0; place < test_first_place(TEST_COMPOSING);
+         place++) {
+        struct test_scenario other = test_scenario_at(place);
+        if (test_can_run(test, place)) {
+            seeds += test_floor_seeds(&other) - test_own_seeds(&other, true);
+        }
+    }
+    return seeds;
 }
 
 /* --- the floor ------------------------------------------------------------ */
@@ -50,8 +86,12 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
                          uint32_t round)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t seeds = test_floor_seeds(&scenario);
-    uint32_t share = scenario.rank == TEST_DENSE ? DENSE_SEEDS : 1;
+    uint32_t seeds = floor_seeds(test, &scenario);
+    bool is_composed = scenario.rank == TEST_COMPOSED;
+    uint64_t first = is_composed ? first_composed_seed(test) : 1;
+    uint32_t share = is_composed ? (seeds + FLOOR_ROUNDS - 1) / FLOOR_ROUNDS
+                     : scenario.rank == TEST_DENSE ? DENSE_SEEDS
+                                                   : 1;
     for (uint32_t i = round * share;
          i < sim_lesser(seeds, (round + 1) * (uint64_t)share); i++) {
         test->verdict.floor[test_topic_at(place)]++;
@@ -61,7 +101,7 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
         if (hand_of(test, 1, test->plan.shard) > 0) {
             floor->runs = sim_grow(floor->runs, &floor->capacity,
                                    floor->count + 1, sizeof *floor->runs);
-            floor->runs[floor->count++] = (struct floor_run){place, i + 1};
+            floor->runs[floor->count++] = (struct floor_run){place, first + i};
         }
         test->n_dealt++;
     }
@@ -119,9 +159,10 @@ static void run_floor(struct test *test, struct floor *floor)
 /* Each scenario has such a part in the rounds. */
 struct part {
     struct test_source source;
-    uint64_t first, most;    /* It has at most `most` seeds from `first` on. */
-    uint32_t batch, batches; /* A turn has `batches` of `batch` seeds. */
-    uint64_t count;          /* --runs leaves it so many seeds. */
+    uint64_t first, most; /* It has at most `most` seeds from `first` on. */
+    uint32_t batch;       /* The seeds of one turn. */
+    struct plan_turns turns;
+    uint64_t count; /* --runs leaves it so many seeds. */
 };
 
 struct parts {
@@ -139,29 +180,39 @@ static void add_part(const struct test *test, struct parts *parts,
     parts->items[parts->count++] = part;
 }
 
-static void add_topics(const struct test *test, struct parts *parts, bool dense)
+static struct part part_at(const struct test *test, uint64_t place)
+{
+    struct test_scenario scenario = test_scenario_at(place);
+    uint32_t made = floor_seeds(test, &scenario);
+    struct part part = {{place, .name = scenario.name},
+                        made + 1,
+                        UINT64_MAX,
+                        TOPIC_BATCH,
+                        .turns.period = SCRIPT_PERIOD};
+    if (scenario.rank == TEST_COMPOSED) {
+        part.first = first_composed_seed(test) + made;
+        part.turns.period = program_is_type(test->type)
+                                ? COMPOSED_PERIOD_OF_PROGRAM
+                                : COMPOSED_PERIOD;
+    } else if (scenario.rank == TEST_DENSE) {
+        part.first = test->start.value > made ? test->start.value : made + 1;
+        part.turns.period = DENSE_PERIOD;
+    } else if (scenario.recurs) {
+        part.turns.period = RECURRING_PERIOD;
+    } else {
+        part.most = TEST_TOPIC_SEEDS - made;
+    }
+    return part;
+}
+
+static void add_topics(const struct test *test, struct parts *parts)
 {
     for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
          place++) {
         struct test_scenario scenario = test_scenario_at(place);
-        uint32_t made = test_floor_seeds(&scenario);
-        struct part part = {{place, .name = scenario.name},
-                            made + 1,
-                            TEST_TOPIC_SEEDS - made,
-                            TOPIC_BATCH,
-                            .batches = 1};
-        if (dense) {
-            part.first =
-                test->start.value > made ? test->start.value : made + 1;
-            part.most = UINT64_MAX;
-            part.batches = DENSE_BATCHES;
-        } else if (scenario.recurs) {
-            part.most = UINT64_MAX - part.first;
-            part.batches = DENSE_BATCHES / 2;
-        }
-        if ((scenario.rank == TEST_DENSE) == dense &&
-            test_can_run(test, place) && !test_is_worn_out(test, place)) {
-            add_part(test, parts, part);
+        if (test_can_run(test, place) && floor_seeds(test, &scenario) > 0 &&
+            !test_is_worn_out(test, place)) {
+            add_part(test, parts, part_at(test, place));
         }
     }
 }
@@ -212,38 +263,74 @@ static void add_swarms(const struct test *test, struct parts *parts,
                               test->start.given ? test->start.value : 1,
                               UINT64_MAX,
                               test_swarm_share(name),
-                              .batches = 1});
+                              .turns.period = program_is_type(test->type)
+                                                  ? SWARM_PERIOD_OF_PROGRAM
+                                                  : SWARM_PERIOD});
         }
+    }
+}
+
+/* Spreads the turns, so that a short test has the same mix as a long one. */
+static void spread_turns(struct parts *parts)
+{
+    for (size_t i = 0; i < parts->count; i++) {
+        struct plan_turns *turns = &parts->items[i].turns;
+        turns->first = (uint32_t)(turns->period * i / parts->count);
     }
 }
 
 /* Returns a part's seeds in so many rounds. */
 static uint64_t seeds_in(const struct part *part, uint64_t rounds)
 {
-    return sim_lesser(part->most, rounds * part->batch * part->batches);
+    return sim_lesser(part->most,
+                      plan_turns(part->turns, rounds) * part->batch);
+}
+
+/* Returns the seeds of all parts in so many rounds, or more than `limit`. */
+static uint64_t runs_in(const struct parts *parts, uint64_t rounds,
+                        uint64_t limit)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < parts->count && sum <= limit; i++) {
+        sum += seeds_in(&parts->items[i], rounds);
+    }
+    return sum;
 }
 
 /* Gives the parts the seeds of as many rounds as `runs` pays for, and the rest
- * one by one. */
+ * in the order of the next round. */
 static void divide_runs(struct parts *parts, uint64_t runs)
 {
     uint64_t whole = 0;
-    for (uint64_t step = UINT64_C(1) << 52; step > 0; step /= 2) {
-        uint64_t sum = 0;
-        for (size_t i = 0; i < parts->count && sum <= runs; i++) {
-            sum += seeds_in(&parts->items[i], whole + step);
-        }
-        whole += sum <= runs ? step : 0;
+    for (uint64_t step = UINT64_C(1) << 56; step > 0; step /= 2) {
+        whole += runs_in(parts, whole + step, runs) <= runs ? step : 0;
     }
+    runs -= runs_in(parts, whole, runs);
     for (size_t i = 0; i < parts->count; i++) {
-        parts->items[i].count = seeds_in(&parts->items[i], whole);
-        runs -= parts->items[i].count;
+        uint64_t seeds = seeds_in(&parts->items[i], whole);
+        uint64_t more =
+            sim_lesser(runs, seeds_in(&parts->items[i], whole + 1) - seeds);
+        parts->items[i].count = seeds + more;
+        runs -= more;
     }
-    for (size_t i = 0; runs > 0; i = (i + 1) % parts->count) {
-        struct part *part = &parts->items[i];
-        if (part->count < seeds_in(part, whole + 1)) {
-            part->count++;
-            runs--;
+}
+
+/* Notes in the verdict how many runs it takes to finish a cycle of composed
+ * seeds. */
+static void note_pairs(struct test *test, const struct parts *parts)
+{
+    struct test_verdict *verdict = &test->verdict;
+    uint64_t support = compose_support(test->type);
+    uint64_t left = compose_cycle(compose_n_kinds(support)) -
+                    verdict->floor[TEST_COMPOSING];
+    for (size_t i = 0; i < parts->count; i++) {
+        const struct part *part = &parts->items[i];
+        if (test_topic_at(part->source.place) == TEST_COMPOSING) {
+            uint64_t rounds =
+                (left + part->batch - 1) / part->batch * part->turns.period;
+            verdict->pairs.n_kinds = compose_n_kinds(support);
+            verdict->pairs.runs_for_all =
+                test_sum(verdict->floor) + runs_in(parts, rounds, UINT64_MAX);
         }
     }
 }
@@ -268,9 +355,16 @@ static void run_rounds(struct test *test)
     struct arguments swarms = shipped_swarms();
     struct test_stage stage = test_stage_new(test, false);
     struct parts parts = {.items = NULL};
-    add_topics(test, &parts, true);
-    add_swarms(test, &parts, &swarms);
-    add_topics(test, &parts, false);
+    /* A slow program may not finish a round, so its swarms come last. */
+    if (program_is_type(test->type)) {
+        add_topics(test, &parts);
+        add_swarms(test, &parts, &swarms);
+    } else {
+        add_swarms(test, &parts, &swarms);
+        add_topics(test, &parts);
+    }
+    spread_turns(&parts);
+    note_pairs(test, &parts);
     stage.plan.silence_us = test->plan.silence_us; /* Swarms have long runs. */
     /* Seeds without an end cannot be dealt, so shards take turns by batches. */
     stage.plan.shards = test->runs == 0 ? test->plan.shards : 0;
@@ -288,7 +382,7 @@ static void run_rounds(struct test *test)
             struct plan_item *item =
                 test_stage_add(&stage, part->source, part->first, part->count);
             item->batch_size = part->batch;
-            item->more_batches = part->batches - 1;
+            item->turns = part->turns;
         }
     }
     test_stage_run(&stage);

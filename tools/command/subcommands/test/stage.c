@@ -91,6 +91,20 @@ static uint64_t hash_of(const char *name, const struct outcome *outcome)
     return sim_hash_value(&hash);
 }
 
+/* Counts the pairs of a composed run. If it failed, this returns the line that
+ * names its faults, to be freed, and otherwise NULL. */
+static char *take_composed(struct test *test, const struct outcome *outcome)
+{
+    struct composition composition =
+        composition_new(compose_support(test->type), outcome->seed);
+    test_pairs_add_run(&test->verdict.pairs, &composition, outcome->struck);
+    char *faults = outcome->failure != NULL
+                       ? compose_name_faults(&composition, outcome->struck)
+                       : NULL;
+    composition_clear(&composition);
+    return faults;
+}
+
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome)
 {
@@ -108,6 +122,8 @@ void test_take_run(struct test *test, const struct test_source *source,
     }
     assert(source->place < sizeof test->repeats / sizeof *test->repeats);
     uint32_t *repeats = &test->repeats[source->place];
+    char *faults =
+        topic == TEST_COMPOSING ? take_composed(test, outcome) : NULL;
     if (outcome->failure == NULL) {
         *repeats = 0;
         test_note_reliance(test, source, outcome);
@@ -122,6 +138,7 @@ void test_take_run(struct test *test, const struct test_source *source,
                     .place = source->place,
                     .scenario = sim_strdup(source->name),
                     .text = sentence_of(outcome),
+                    .faults = faults,
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
                     .file = source->file,
                     .is_staged =
@@ -157,10 +174,12 @@ void test_take_run(struct test *test, const struct test_source *source,
 
 bool test_is_worn_out(const struct test *test, uint64_t place)
 {
-    bool is_dense = place < test_first_place(TEST_FOLLOW_UP) &&
-                    test_scenario_at(place).rank == TEST_DENSE;
+    bool is_endless = test_topic_at(place) == TEST_COMPOSING ||
+                      (place < test_first_place(TEST_FOLLOW_UP) &&
+                       test_scenario_at(place).rank == TEST_DENSE);
     /* --runs promises the same runs for any number of workers and shards. */
-    return test->runs == 0 && !is_dense && test->repeats[place] >= MAX_REPEATS;
+    return test->runs == 0 && !is_endless &&
+           test->repeats[place] >= MAX_REPEATS;
 }
 
 static bool has_enough(const struct test *test)

@@ -75,10 +75,11 @@ void test_note_breaches(struct test *test, const struct test_source *source,
 void test_note_reliance(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
-/* Returns the text of a scenario as the test runs it, to be freed; NULL after
- * printing why not. */
+/* Returns the text of a scenario as the test runs it with this seed, to be
+ * freed; NULL after printing why not. */
 char *test_read_adapted(const struct test *test,
-                        const struct test_source *source, bool with_set);
+                        const struct test_source *source, uint64_t seed,
+                        bool with_set);
 
 /* Returns a folder that lives as long as the test; NULL, after printing why, if
  * it cannot be made. Each file in it has to be in `scratch_files`. */

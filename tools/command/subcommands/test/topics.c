@@ -8,6 +8,7 @@
 #define SERVICE .needs = SIM_FEATURE_SERVICE
 #define DENSE .rank = TEST_DENSE
 #define EARLY .rank = TEST_EARLY
+#define REPLACED .yields = UINT32_MAX
 #define OFTEN .recurs = true
 #define ONCE .seeds = 1
 #define TWICE .seeds = 2
@@ -25,12 +26,12 @@ const struct test_topic test_topics[] = {
           {.name = "churn-members", .needs = MEMBERS, DENSE, WITH_STATE}}},
     {.name = "minority-down",
      .about = "A minority crashes and stays down.",
-     .scenarios = {{.name = "followers-down"},
+     .scenarios = {{.name = "followers-down", REPLACED},
                    {.name = "leader-down"},
                    {.name = "followers-down-long", ON(3)}}},
     {.name = "minority-cut-off",
      .about = "A minority is cut off and stays so.",
-     .scenarios = {{.name = "followers-cut-off", ONCE},
+     .scenarios = {{.name = "followers-cut-off", ONCE, REPLACED},
                    {.name = "leader-cut-off"},
                    {.name = "silent-from-start", ONCE, WITH_STATE},
                    {.name = "crowd-relayed", SERVICE, ON(3)}}},
@@ -47,21 +48,21 @@ const struct test_topic test_topics[] = {
                              SIM_FEATURE_CHECK_QUORUM},
                    {.name = "recoveries", TWICE, OFTEN, WITH_STATE}}},
     {.name = "elections",
-     .about =
-         "Timers expire early and votes come late or twice, so elections race.",
-     .scenarios = {{.name = "elections", TWICE},
+     .about = "Votes come late or twice, and leaders are deposed while "
+              "commands wait.",
+     .scenarios = {{.name = "elections", TWICE, REPLACED},
                    {.name = "second-vote", ON(5), EARLY, WITH_STATE},
                    {.name = "commands-while-deposed", ON(3), WITH_STATE},
                    {.name = "request-deposed", SERVICE, ON(3), EARLY}}},
     {.name = "replication",
-     .about = "Messages are lost, late and duplicated while clients write.",
-     .scenarios = {{.name = "replication", ONCE},
-                   {.name = "own-service", SERVICE, EARLY},
+     .about = "Requests and replies are lost or late while clients write.",
+     .scenarios = {{.name = "replication", ONCE, REPLACED},
+                   {.name = "own-service", SERVICE, EARLY, .yields = 2},
                    {.name = "stale-entries", ON(3), EARLY, WITH_STATE},
                    {.name = "request-relayed", SERVICE, ON(3), EARLY}}},
     {.name = "partitions",
      .about = "The network splits, so logs diverge and have to be repaired.",
-     .scenarios = {{.name = "partitions", TWICE},
+     .scenarios = {{.name = "partitions", TWICE, REPLACED},
                    {.name = "leads-again", ON(5), EARLY, WITH_STATE},
                    {.name = "long-logs", ON(3), EARLY}}},
     {.name = "figure-8",
@@ -73,18 +74,19 @@ const struct test_topic test_topics[] = {
           {.name = "request-truncated", SERVICE, ON(5), EARLY, WITH_STATE}}},
     {.name = "crashes",
      .about = "Nodes crash and restart, one or all.",
-     .scenarios = {{.name = "crashes", TWICE},
+     .scenarios = {{.name = "crashes", TWICE, .yields = 1},
                    {.name = "absent-for-every-leader",
                     .needs = SIM_FEATURE_FILES,
                     ON(3),
                     WITH_STATE},
-                   {.name = "acknowledged", EARLY, BY_ANSWERS},
+                   {.name = "acknowledged", EARLY, BY_ANSWERS, REPLACED},
                    {.name = "recovered-state",
                     SERVICE,
                     ON(3),
                     .seeds = 3,
                     OFTEN,
-                    WITH_STATE}}},
+                    WITH_STATE,
+                    REPLACED}}},
     {.name = "disks",
      .about = "Disks are slow, hang and fail, and crashes tear writes.",
      .scenarios =
@@ -115,7 +117,7 @@ const struct test_topic test_topics[] = {
      .about = "Logs are compacted, and nodes crash while they send or store "
               "snapshots.",
      .needs = SIM_FEATURE_SNAPSHOTS,
-     .scenarios = {{.name = "snapshots"},
+     .scenarios = {{.name = "snapshots", REPLACED},
                    {.name = "busy-snapshots", ON(3), TWICE, EARLY},
                    {.name = "snapshot-over-conflict", ON(5), WITH_STATE},
                    {.name = "installed-state",
@@ -129,6 +131,7 @@ const struct test_topic test_topics[] = {
     {.name = "reads",
      .about = "Clients read while leaders are cut off, paused and replaced.",
      .needs = SIM_FEATURE_READS,
+     .scenarios = {{.yields = 2}},
      .owns = {"progress.reads_do_not_work"}},
     {.name = "leases",
      .about = "Clients read by lease while clocks drift within their bound.",
@@ -138,7 +141,7 @@ const struct test_topic test_topics[] = {
      .about =
          "Leadership is transferred, also to nodes that are behind or down.",
      .needs = SIM_FEATURE_TRANSFER,
-     .scenarios = {{.name = "transfers"},
+     .scenarios = {{.name = "transfers", REPLACED},
                    {.name = "transfer-to-absent", ON(3)},
                    {.name = "transfer-interrupted", ON(3), WITH_STATE}},
      .owns = {"progress.transfer_does_not_work"}},
@@ -201,6 +204,10 @@ const struct test_topic test_topics[] = {
      .note = "This topic has up to 82,000 characters in a command. A Raft that "
              "is not meant for that has to refuse it, or to state its "
              "max_command_length."},
+    {.name = "composed",
+     .about =
+         "Each seed composes a workload, overlapping faults and an ending.",
+     .scenarios = {{.rank = TEST_COMPOSED, .min_nodes = 3}}},
     {.name = "follow-up",
      .about =
          "Runs that broke a rule are attacked, to see whether that does harm."},
@@ -250,6 +257,14 @@ uint32_t test_floor_seeds(const struct test_scenario *scenario)
         return scenario->seeds;
     }
     return is_fixed ? 1 : scenario->rank == TEST_DENSE ? 6 : 3;
+}
+
+uint32_t test_own_seeds(const struct test_scenario *scenario, bool composes)
+{
+    uint32_t seeds = test_floor_seeds(scenario);
+    return !composes                  ? seeds
+           : seeds > scenario->yields ? seeds - scenario->yields
+                                      : 0;
 }
 
 /* A swarm that draws much gains from more seeds, but a script gains little. A

@@ -19,7 +19,8 @@
 /* Which scenarios come first in a round of the floor. */
 enum test_rank {
     TEST_USUAL,
-    TEST_EARLY, /* It is short, and reaches what no dense one does. */
+    TEST_COMPOSED, /* Each seed is another scenario (compose/compose.h). */
+    TEST_EARLY,    /* It is short, and reaches what no dense one does. */
     /* It finds the most for its steps, and so gets the most seeds. */
     TEST_DENSE,
     TEST_RANKS
@@ -45,6 +46,9 @@ struct test_scenario {
     /* The floor has the seeds from 1 to this. The default is 1 for a fixed
      * size, 6 for a dense scenario, and otherwise 3. */
     uint32_t seeds;
+    /* Composed runs find what it finds, and so take up to so many of those
+     * seeds. It keeps them if the node or --set allows no composed runs. */
+    uint32_t yields;
     bool recurs; /* Later rounds give it several batches, and no last seed. */
     bool has_large_values; /* They have TEST_LARGE_VALUE_BYTES. */
     enum test_rank rank;
@@ -73,6 +77,7 @@ extern const uint32_t test_n_topics;
 #define TEST_OPT_INS ((uint32_t)SIM_FEATURE_UPGRADE | SIM_FEATURE_CORRUPTION)
 
 #define TEST_MINORITY_DOWN 1u
+#define TEST_COMPOSING (test_n_topics - 3)
 #define TEST_FOLLOW_UP (test_n_topics - 2)
 #define TEST_SWARMS (test_n_topics - 1)
 
@@ -91,6 +96,10 @@ bool test_scenario_suits(const struct test_scenario *scenario,
 
 /* Returns how many of its seeds belong to the floor. */
 uint32_t test_floor_seeds(const struct test_scenario *scenario);
+
+/* Returns how many of those it runs itself, in a test with or without composed
+ * runs. If that is 0, it is not part of the test. */
+uint32_t test_own_seeds(const struct test_scenario *scenario, bool composes);
 
 /* Returns how many seeds a swarm runs at each of its turns. */
 uint32_t test_swarm_share(const char *name);

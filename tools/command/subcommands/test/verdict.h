@@ -23,6 +23,7 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
+#include "tools/command/subcommands/test/pairs.h"
 #include "tools/command/subcommands/test/topics.h"
 
 /* The results are ordered from harmless to worst. */
@@ -62,6 +63,7 @@ struct test_example {
     uint64_t place; /* The scenario has this position in the plan. */
     char *scenario;
     char *text;          /* This sentence says what failed. */
+    char *faults;        /* This line names the faults of a composed run. */
     char *rule;          /* A breach of this rule led to the failure. */
     char *shrunk, *page; /* These are paths. */
     struct diagnosis diagnosis;
@@ -123,6 +125,7 @@ struct test_verdict {
     uint64_t floor_made; /* The present shards made so many of them. */
     uint64_t digest;     /* This is the sum of a hash of each run. */
     struct lines lines;  /* Attacks do not count for them. */
+    struct test_pairs pairs;
     /* test_verdict_sort() puts the worst first. */
     struct test_finding *findings;
     size_t n_findings, capacity;

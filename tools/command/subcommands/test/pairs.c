@@ -1,0 +1,93 @@
+#include "tools/command/subcommands/test/pairs.h"
+
+#include <inttypes.h>
+
+void test_pairs_add_run(struct test_pairs *pairs,
+                        const struct composition *composition,
+                        struct sim_struck struck)
+{
+    const struct compose_part *sequence =
+        &composition->parts[composition->sequence];
+    for (uint32_t i = 0; i + 1 < COMPOSE_FAULTS; i++) {
+        if (compose_has_struck(&sequence[i], struck) &&
+            compose_has_struck(&sequence[i + 1], struck)) {
+            pairs->followers[composition->kinds[i]] |=
+                UINT64_C(1) << composition->kinds[i + 1];
+        }
+    }
+}
+
+void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other)
+{
+    for (uint32_t i = 0; i < COMPOSE_MAX_KINDS; i++) {
+        pairs->followers[i] |= other->followers[i];
+    }
+}
+
+static uint64_t count_reached(const struct test_pairs *pairs)
+{
+    uint64_t count = 0;
+    for (uint64_t first = 0; first < pairs->n_kinds; first++) {
+        for (uint64_t second = 0; second < pairs->n_kinds; second++) {
+            count += pairs->followers[first] >> second & 1;
+        }
+    }
+    return count;
+}
+
+void test_pairs_put(struct sim_json_writer *json,
+                    const struct test_pairs *pairs)
+{
+    if (pairs->n_kinds == 0) {
+        return;
+    }
+    sim_json_open_object(json, "pairs");
+    sim_json_put_number(json, "reached", count_reached(pairs));
+    sim_json_put_number(json, "of", pairs->n_kinds * pairs->n_kinds);
+    sim_json_put_number(json, "runs_for_all", pairs->runs_for_all);
+    sim_json_open_list(json, "followers");
+    for (uint64_t i = 0; i < pairs->n_kinds; i++) {
+        sim_json_put_number(json, NULL, pairs->followers[i]);
+    }
+    sim_json_close_list(json);
+    sim_json_close_object(json);
+}
+
+struct test_pairs test_pairs_read(const cJSON *report)
+{
+    const cJSON *object = json_member(report, "pairs");
+    const cJSON *item;
+    struct test_pairs pairs = {.n_kinds = 0};
+    json_number(json_member(object, "runs_for_all"), &pairs.runs_for_all);
+    cJSON_ArrayForEach(item, json_member(object, "followers"))
+    {
+        if (pairs.n_kinds < COMPOSE_MAX_KINDS) {
+            json_number(item, &pairs.followers[pairs.n_kinds++]);
+        }
+    }
+    return pairs;
+}
+
+void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
+                         uint64_t n_composed)
+{
+    uint64_t all = pairs->n_kinds * pairs->n_kinds;
+    uint64_t reached = count_reached(pairs);
+    if (all == 0) {
+        return;
+    }
+    if (reached == all) {
+        sim_text_add(
+            text, "The search reached all %" PRIu64 " pairs of faults.", all);
+        return;
+    }
+    sim_text_add(
+        text, "The search reached %" PRIu64 " of %" PRIu64 " pairs of faults; ",
+        reached, all);
+    if (n_composed < compose_cycle(pairs->n_kinds)) {
+        sim_text_add(text, "--runs %" PRIu64 " tries them all.",
+                     pairs->runs_for_all);
+    } else {
+        sim_text_put(text, "in the others, one had no effect.");
+    }
+}

@@ -1,0 +1,35 @@
+/* How far the composed runs of a test have searched: which kinds of fault have
+ * followed each other. A pair counts only if both faults took place. */
+#ifndef TOOLS_TEST_PAIRS_H
+#define TOOLS_TEST_PAIRS_H
+
+#include "sim/base/json_write.h"
+#include "sim/base/text.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/compose/compose.h"
+
+/* It is all zero if the test has no composed runs. */
+struct test_pairs {
+    uint64_t n_kinds;
+    /* For each kind, a bit for each kind that has followed it. */
+    uint64_t followers[COMPOSE_MAX_KINDS];
+    uint64_t runs_for_all; /* A value of --runs that tries every pair. */
+};
+
+void test_pairs_add_run(struct test_pairs *pairs,
+                        const struct composition *composition,
+                        struct sim_struck struck);
+
+void test_pairs_merge(struct test_pairs *pairs, const struct test_pairs *other);
+
+/* Write and read the member "pairs" of a report, which older ones lack. */
+void test_pairs_put(struct sim_json_writer *json,
+                    const struct test_pairs *pairs);
+struct test_pairs test_pairs_read(const cJSON *report);
+
+/* Appends a sentence on the pairs of a test that has made so many composed
+ * runs, or nothing if its plan has none. */
+void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
+                         uint64_t n_composed);
+
+#endif
