@@ -281,13 +281,13 @@ static bool place_node(struct sim_tolerance *tolerance,
 /* Returns whether a node can neither lead nor vote for the candidate. A deposed
  * leader has made it a voter, and it has entries of a later term in place of
  * that change, so it does not campaign. Raft has no way out of that. */
-static bool is_lost_voter(const struct sim_cluster *cluster, uint32_t node,
+static bool is_lost_voter(const struct sim_cluster *cluster, uint32_t voter,
                           uint32_t candidate)
 {
-    const struct sim_machine *own = &cluster->machines[node];
+    const struct sim_machine *own = &cluster->machines[voter];
     const struct sim_view *other = &cluster->machines[candidate].view;
-    return !sim_set_has(&own->members.voters, node) &&
-           !sim_set_has(&own->members.old_voters, node) &&
+    return !sim_set_has(&own->members.voters, voter) &&
+           !sim_set_has(&own->members.old_voters, voter) &&
            own->view.configuration.index < other->configuration.index &&
            own->view.last.term > other->last.term;
 }

@@ -282,8 +282,8 @@ const char *const compose_rotation[] = {
     "'when': {'progress': 'any'}, 'read': {'to': 'it', 'all_keys': true}",
     "'after': '80ms', 'partition': [['leader'], ['rest', 'clients']]",
     "'after': '0s', 'expire_timer': 'a follower'",
-    "'when': {'leader_elected': 'any'}, 'after': '20ms', 'propose': {'to': "
-    "'it', 'key': 'new'}",
+    ("'when': {'leader_elected': 'any'}, 'after': '20ms', 'propose': {'to': "
+     "'it', 'key': 'new'}"),
     "'after': '0s', 'read': {'to': 'leader', 'all_keys': true}",
     "'after': '80ms', 'heal': 'network'",
     "'after': '0s', 'crash': 'leader'",

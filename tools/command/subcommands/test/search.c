@@ -305,7 +305,7 @@ static void divide_runs(struct parts *parts, uint64_t runs)
     for (uint64_t step = UINT64_C(1) << 56; step > 0; step /= 2) {
         whole += runs_in(parts, whole + step, runs) <= runs ? step : 0;
     }
-    runs -= runs_in(parts, whole, runs);
+    runs -= runs_in(parts, whole, UINT64_MAX);
     for (size_t i = 0; i < parts->count; i++) {
         uint64_t seeds = seeds_in(&parts->items[i], whole);
         uint64_t more =
