@@ -278,9 +278,10 @@ static bool place_node(struct sim_tolerance *tolerance,
            (has_check_quorum(cluster) && has_pre_vote(cluster));
 }
 
-/* Returns whether a node can neither lead nor vote for the candidate. A deposed
- * leader has made it a voter, and it has entries of a later term in place of
- * that change, so it does not campaign. Raft has no way out of that. */
+/* Returns whether the voter can neither lead nor vote for the candidate. The
+ * candidate's log has the change that added the voter, but the voter's own log
+ * has entries of a later term in its place. So the voter does not campaign, and
+ * finds the candidate behind. Raft has no way out of that. */
 static bool is_lost_voter(const struct sim_cluster *cluster, uint32_t voter,
                           uint32_t candidate)
 {

@@ -65,7 +65,7 @@ A file with "compose" is another scenario for each seed.
 ## Faults can wait for a backlog and for a truncation, which a calm cluster does not have
 
   $ waits() { # EVENT FAULT
-  >   scenario '"duration": "3s", "faults": [{"when": {'"$1"'}, "crash": "it", "optional": true}'"$2"']' >waits.json
+  >   echo '{"duration": "3s", "faults": [{"when": {'"$1"'}, "crash": "it", "optional": true}'"$2"']}' >waits.json
   >   raftsim run waits.json --json | members crashes
   > }
   $ cut_off=', {"at": "1s", "isolate": "leader", "for": "1s"}'
@@ -78,7 +78,7 @@ A file with "compose" is another scenario for each seed.
 ## "it" is the node that is already in the awaited state
 
   $ for event in '"committed": 1, "node": 2' '"term_reached": 1, "node": 2' '"stored": 1, "node": 2'; do
-  >   scenario '"duration": "2s", "faults": [{"at": "1s", "heal": "all"}, {"when": {'"$event"'}, "after": "3ms", "crash": "it"}]' >it.json
+  >   echo '{"duration": "2s", "faults": [{"at": "1s", "heal": "all"}, {"when": {'"$event"'}, "after": "3ms", "crash": "it"}]}' >it.json
   >   raftsim run it.json --trace - | pick -o 'crash: node [0-9]'
   > done
   crash: node 2
@@ -89,12 +89,12 @@ A file with "compose" is another scenario for each seed.
 
   $ tick='--node ../build/tests/tick.so'
   $ raftsim test $tick --runs 45 --json few.json | pick '^The search'
-  The search reached 20 of 121 pairs of faults; --runs 279 tries them all.
+  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all.
   $ all=$(members runs_for_all <few.json | cut -d: -f2)
   $ raftsim test $tick --runs $all --json all.json | pick '^The search'
-  The search reached 118 of 121 pairs of faults; in the others, one had no effect.
+  The search reached 118 of 121 pairs of fault kinds; more runs retry the rest.
   $ raftsim test $tick --runs 800 2>/dev/null | pick '^The search'
-  The search reached all 121 pairs of faults.
+  The search reached all 121 pairs of fault kinds.
 
 Shards add up to the same pairs, and another start has other seeds.
 
@@ -102,9 +102,13 @@ Shards add up to the same pairs, and another start has other seeds.
   0 0
   [1]
   $ raftsim merge 1.json 2.json --json merged.json >/dev/null; cmp all.json merged.json
-  $ raftsim test $tick --runs 45 --start-from 2 --json other.json >/dev/null
-  $ for file in few.json other.json; do pick -o '"followers":[^]]*' <$file; done | uniq | wc -l
+  $ for start in 1 2; do raftsim test $tick --runs 200 --start-from $start --json - 2>/dev/null | pick -o '"followers":[^]]*'; done | uniq | wc -l
   2
+
+A composed run counts even if no fault could stay at its end.
+
+  $ raftsim test $tick --runs 45 --set network.drop=1% -qv | pick '^composed'
+  composed passed 10 runs
 
 ## A failure names the faults that had struck, and is saved with the scenario of its seed (all)
 
@@ -112,8 +116,8 @@ Shards add up to the same pairs, and another start has other seeds.
   $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: growing delay to the leader, then pause of the leader, then crash of a follower, then bridge by way of the leader, then cut to a follower, then a minority stays down; meanwhile isolation of the leader at votes, crash of the leader at truncations
-  Repeat: raftsim run test/composed --seed 3 --portable
+  Faults: growing delay to the leader, then cut from the leader, then failing disk of a follower, then growing delay to the leader, then slow clock of a follower, then all heals; meanwhile crash of that node at truncations
+  Repeat: raftsim run test/composed --seed 6 --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING
   [1]
@@ -127,11 +131,11 @@ Shards add up to the same pairs, and another start has other seeds.
   >   raftsim test --node ../build/tests/tick.so --runs 1 --json - "$@" 2>/dev/null |
   >     pick -o '"floor":\{"runs":[0-9]+|"name":"(partitions|composed)"[^}]*"floor":[0-9]+' | sed 's/,"result.*"floor"//' | xargs
   > }
-  $ floors; floors --set nodes=4; floors --set nodes=2; floors --set duration=1s
+  $ floors; floors --set nodes=4; floors --set nodes=2; floors --set duration=4s
   floor:{runs:45 name:partitions:2 name:composed:10
-  floor:{runs:35 name:partitions:0 name:composed:10
+  floor:{runs:35 name:partitions:1 name:composed:7
   floor:{runs:33 name:partitions:2 name:composed:0
-  floor:{runs:43 name:partitions:3 name:composed:0
+  floor:{runs:45 name:partitions:4 name:composed:0
   [1]
 
 ## Composed faults of clocks do not accuse a Raft with leases (all)

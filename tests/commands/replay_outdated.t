@@ -159,3 +159,15 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   STILL FAILING
   raftsim has changed
   [1]
+
+## Version 3 differs only for a lab
+
+  $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
+  one-1.json
+  $ raftsim replay f/one-1.json --json | grep -c raftsim_changed
+  0
+  [1]
+  $ sed 's/\\"stays_alive/\\"name\\": \\"lab\\", &/' picky >lab; chmod +x lab
+  $ raftsim replay f/one-1.json --node ./lab --json | members raftsim_changed
+  "raftsim_changed":true
+  [1]

@@ -49,10 +49,10 @@ The lines of causes, without the numbers that depend on the swarms.
   back-pressure     passed      3 runs
   little-memory     passed      3 runs
   size              passed      3 runs
-  composed          passed      18 runs (4 without a lasting fault)
+  composed          passed      18 runs
   swarms            passed      32 runs
   
-  The search reached 34 of 225 pairs of faults; --runs 808 tries them all.
+  The search reached 34 of 225 pairs of fault kinds; --runs 808 tries them all.
   PASSED: 140 runs (raftsim's built-in library)
   $ ls
 
@@ -165,7 +165,7 @@ swarm-joiners needs four nodes or more.
   determinism passed 1 run
   single-node passed 1 run
   size passed 3 runs
-  composed passed 10 runs (1 without a lasting fault)
+  composed passed 10 runs
   swarms passed 21 runs
   
   $ unwrap <out | pick -o 'The node does not declare [^.]*|Not tested: [^.]*|[0-9]+ of [0-9]+ rules are off|PASSED.*'

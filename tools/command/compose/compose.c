@@ -57,18 +57,6 @@ struct composer {
 
 /* --- tables --------------------------------------------------------------- */
 
-/* The trial takes a run, and this is asked for each seed. */
-static bool cuts_large_values(const struct sim_node_type *type)
-{
-    static const struct sim_node_type *tried;
-    static bool cuts;
-    if (tried != type) {
-        tried = type;
-        cuts = program_cuts_commands(type, COMPOSE_LARGE_BYTES);
-    }
-    return cuts;
-}
-
 uint64_t compose_support(const struct sim_node_type *type)
 {
     uint64_t max_nodes = program_limits(type).max_nodes;
@@ -76,8 +64,10 @@ uint64_t compose_support(const struct sim_node_type *type)
     bool is_steady = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0;
     bool has_reads =
         traits.serves_reads || (type->features & SIM_FEATURE_READS) != 0;
-    bool takes_large = !traits.hides_commits && !cuts_large_values(type);
-    return type->features | (takes_large ? COMPOSE_LARGE : 0) |
+    bool takes_large = !traits.hides_commits &&
+                       !program_cuts_commands(type, COMPOSE_LARGE_BYTES);
+    return type->features | (traits.makes_calls ? COMPOSE_TIME_OF_DAY : 0) |
+           (takes_large ? COMPOSE_LARGE : 0) |
            (traits.hides_commits ? 0 : COMPOSE_STATE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
            (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE : 0) |

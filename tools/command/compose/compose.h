@@ -29,6 +29,7 @@
 #define COMPOSE_READS (UINT64_C(1) << 35) /* It reads without the log. */
 #define COMPOSE_LARGE                                                          \
     (UINT64_C(1) << 36) /* It shows its state, and takes large values. */
+#define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* It has such a clock. */
 
 /* Returns what the type supports. A program may be run once to find out. */
 uint64_t compose_support(const struct sim_node_type *type);

@@ -63,6 +63,8 @@ static const struct compose_fault faults[] = {
           "'clock': {'nodes': $N, 'rate': '200%'}"),
     FAULT(TIMER, LINGERS, "slow clock", COMPOSE_DRIFT, 0,
           "'clock': {'nodes': $N, 'rate': '-80%'}"),
+    FAULT(TIMER, INSTANT, "step back in the time of day", COMPOSE_TIME_OF_DAY,
+          0, "'clock': {'nodes': $N, 'jump': '-2s'}"),
     FAULT(SNAPSHOT, INSTANT, "snapshot", SNAPSHOTS, 1, "'compact': $N"),
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", SNAPSHOTS, 1,
           "'compact': 'all'"),
@@ -98,6 +100,9 @@ static const struct compose_prelude preludes[] = {
     {{.needs = READS, .weight = 1},
      {LATE_ANSWERS,
       FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")}},
+    {{.needs = READS | SIM_FEATURE_TRANSFER, .weight = 1},
+     {LATE_ANSWERS, FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,
+                          "'transfer': 'a follower'")}},
 };
 
 const struct compose_table compose_preludes = TABLE(preludes);

@@ -5,6 +5,8 @@
 #ifndef TOOLS_MACHINE_H
 #define TOOLS_MACHINE_H
 
+#include <string.h>
+
 #include "sim/node/traits.h"
 #include "tools/command/load/node.h"
 
@@ -18,8 +20,13 @@
 static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const char *node, uint64_t version)
 {
-    return node != NULL && !node_is_builtin(node) &&
-           version != MACHINE_VERSION && sim_traits_of(type).makes_calls;
+    /* Version 4 differs from 3 only in the service that raftsim plays for a
+     * lab. */
+    bool is_lab =
+        type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
+    bool is_same = version == MACHINE_VERSION || (version == 3 && !is_lab);
+    return node != NULL && !node_is_builtin(node) && !is_same &&
+           sim_traits_of(type).makes_calls;
 }
 
 #endif

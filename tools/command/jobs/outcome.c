@@ -55,6 +55,7 @@ void outcome_clear(struct outcome *outcome)
 static const struct field outcome_fields[] = {
     {"hash", FIELD_CHARS, AT(hash)},
     {"unsynced_folder", FIELD_CHARS, AT(unsynced_folder)},
+    {"idle", FIELD_FLAG, AT(was_idle)},
     {"struck_steps", FIELD_HASH, AT(struck.steps)},
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"lacks", FIELD_FEATURES, AT(lacks)},

@@ -39,6 +39,7 @@ struct outcome {
     /* These SIM_OFF_... may leave out what the node's type already tells. */
     uint32_t rules_off;
     char unsynced_folder[64]; /* struct sim_result explains it. */
+    bool was_idle;            /* struct sim_result explains it. */
     struct sim_struck struck;
     uint64_t counts[RUN_COUNTS];
     struct property_counts properties;

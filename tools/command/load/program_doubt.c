@@ -252,11 +252,17 @@ static bool may_have_unstated_limit(const struct sim_node_type *type)
 
 bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes)
 {
-    const struct program *program = (const struct program *)type;
-    return may_have_unstated_limit(type) &&
-           run_trial(program, PROGRAM_PROPOSALS,
-                     nodes_of_trial(program, program->limits.min_nodes), bytes,
-                     1) == EXIT_BAD_INPUT;
+    if (!may_have_unstated_limit(type)) {
+        return false;
+    }
+    struct program *program = (struct program *)type;
+    if (program->cut_trial_bytes != bytes) {
+        uint32_t n_nodes = nodes_of_trial(program, program->limits.min_nodes);
+        program->cut_trial_bytes = bytes;
+        program->cuts = run_trial(program, PROGRAM_PROPOSALS, n_nodes, bytes,
+                                  1) == EXIT_BAD_INPUT;
+    }
+    return program->cuts;
 }
 
 bool program_print_unstated_limit(const struct sim_node_type *type)

@@ -81,6 +81,9 @@ struct program {
     uint32_t done; /* Each sim_order that has worked in any run has a bit. */
     /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
+    /* The last size that program_cuts_commands() has tried, and its answer. */
+    uint32_t cut_trial_bytes;
+    bool cuts;
     struct program *before;
 };
 

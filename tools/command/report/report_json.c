@@ -356,6 +356,9 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     if (report->options->is_brief) {
         run_counts_put(json, result);
+        if (result->was_idle) {
+            sim_json_put_bool(json, "idle", true);
+        }
         sim_json_put_hash(json, "struck_steps", result->struck.steps);
         sim_json_put_hash(json, "struck_nemeses", result->struck.nemeses);
     }

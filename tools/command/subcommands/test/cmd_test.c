@@ -49,10 +49,10 @@ static const struct option_row options[] = {
      .type = &start_from_type,
      .offset = offsetof(struct test, start),
      .choices = start_from_choices,
-     .help = "Begin the swarms, and churn after the floor, at this seed, and "
-             "the composed runs at the cycle of seeds with this number; 'git' "
-             "derives it from the hash of the checked-out commit. The other "
-             "topics keep their seeds."},
+     .help =
+         "After the floor, begin the swarms and churn at this seed, and the "
+         "composed runs at one that follows from it; 'git' derives it from the "
+         "hash of the checked-out commit. The other topics keep their seeds."},
     {.group = plan_rows, .offset = offsetof(struct test, plan)},
     {.name = "stop-after",
      .value = "N",

@@ -70,12 +70,30 @@ static bool fit_text(const struct test *test, const char *text,
     return fits;
 }
 
-/* One cycle has every kind of fault, and so every key that can clash. */
+/* Each composed seed has other times and steps, so no sample shows that these
+ * keys fit all. */
+static bool sets_times(const struct arguments *set)
+{
+    static const char *const keys[] = {"duration",      "faults",
+                                       "nemeses",       "workload.start",
+                                       "workload.stop", "workload="};
+    for (size_t i = 0; i < set->count; i++) {
+        const char *word = set->argv[i] + (set->argv[i][0] == '/');
+        for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
+            if (strncmp(word, keys[k], strlen(keys[k])) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* One cycle has every kind of fault, and so every other key that can clash. */
 static bool fit_composed(const struct test *test,
                          const struct test_scenario *scenario)
 {
     uint64_t support = compose_support(test->type);
-    bool fits = true;
+    bool fits = !sets_times(&test->request.set);
     for (uint64_t seed = 1;
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {
         struct composition composition = composition_new(support, seed);

@@ -154,7 +154,7 @@ static void add_scenario(struct sim_text *text, uint64_t place)
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
     if (scenario.rank == TEST_COMPOSED) {
-        sim_text_put(text, " (10 seeds, and more with features)");
+        sim_text_put(text, " (the remaining seeds)");
     } else if (seeds != 3) {
         sim_text_add(text, " (%s)", sim_count(seeds, "seed").text);
     }

@@ -69,7 +69,7 @@ struct test_pairs test_pairs_read(const cJSON *report)
 }
 
 void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
-                         uint64_t n_composed)
+                         uint64_t runs)
 {
     uint64_t all = pairs->n_kinds * pairs->n_kinds;
     uint64_t reached = count_reached(pairs);
@@ -77,17 +77,20 @@ void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
         return;
     }
     if (reached == all) {
-        sim_text_add(
-            text, "The search reached all %" PRIu64 " pairs of faults.", all);
+        sim_text_add(text,
+                     "The search reached all %" PRIu64 " pairs of fault kinds.",
+                     all);
         return;
     }
-    sim_text_add(
-        text, "The search reached %" PRIu64 " of %" PRIu64 " pairs of faults; ",
-        reached, all);
-    if (n_composed < compose_cycle(pairs->n_kinds)) {
+    sim_text_add(text,
+                 "The search reached %" PRIu64 " of %" PRIu64
+                 " pairs of fault kinds; ",
+                 reached, all);
+    if (runs < pairs->runs_for_all) {
         sim_text_add(text, "--runs %" PRIu64 " tries them all.",
                      pairs->runs_for_all);
-    } else {
-        sim_text_put(text, "in the others, one had no effect.");
+    } else { /* A fault that found nothing to act on comes again in the next
+                cycle. */
+        sim_text_put(text, "more runs retry the rest.");
     }
 }

@@ -27,9 +27,9 @@ void test_pairs_put(struct sim_json_writer *json,
                     const struct test_pairs *pairs);
 struct test_pairs test_pairs_read(const cJSON *report);
 
-/* Appends a sentence on the pairs of a test that has made so many composed
- * runs, or nothing if its plan has none. */
+/* Appends a sentence on the pairs of a test that has made so many runs, or
+ * nothing if its plan has no composed ones. */
 void test_pairs_describe(struct sim_text *text, const struct test_pairs *pairs,
-                         uint64_t n_composed);
+                         uint64_t runs);
 
 #endif

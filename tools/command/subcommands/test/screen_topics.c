@@ -175,8 +175,7 @@ void test_add_pairs(struct sim_text *text, const struct test_verdict *verdict)
 {
     /* A failure cuts runs short, and a shard has only a part of the seeds. */
     if (test_verdict_failures(verdict) == 0 && verdict->shards.count == 1) {
-        test_pairs_describe(text, &verdict->pairs,
-                            verdict->runs[TEST_COMPOSING]);
+        test_pairs_describe(text, &verdict->pairs, test_verdict_runs(verdict));
     }
 }
 

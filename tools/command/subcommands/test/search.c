@@ -40,29 +40,35 @@ static uint64_t hand_of(const struct test *test, uint64_t count, uint32_t shard)
            test_share(test->n_dealt, shard, test->plan.shards);
 }
 
-/* The composed seeds begin with a cycle, so that no pair of faults comes twice
- * before all have come once. */
-static uint64_t first_composed_seed(const struct test *test)
+/* Returns the seeds that a script has in the floor. It keeps one if its topic
+ * would otherwise have no run. */
+static uint32_t script_seeds(const struct test *test, uint64_t place)
 {
-    return compose_cycle_start(compose_support(test->type),
-                               test->start.given ? test->start.value : 1);
+    bool composes = test_can_run(test, test_first_place(TEST_COMPOSING));
+    uint64_t first = test_first_place(test_topic_at(place));
+    struct test_scenario script = test_scenario_at(place);
+    for (uint64_t at = first; at < first + TEST_MAX_SCENARIOS; at++) {
+        struct test_scenario other = test_scenario_at(at);
+        if (test_can_run(test, at) && test_own_seeds(&other, composes) > 0) {
+            return test_own_seeds(&script, composes);
+        }
+    }
+    return 1;
 }
 
-/* Returns a scenario's seeds in the floor. The composed one has those that the
- * others yield, so the floor has the same size with it and without. */
-static uint32_t floor_seeds(const struct test *test,
-                            const struct test_scenario *scenario)
+/* Returns the seeds in the floor of a scenario that can run. The composed one
+ * has those that the scripts yield, so the floor has the same size without it.
+ */
+static uint32_t floor_seeds(const struct test *test, uint64_t place)
 {
-    if (scenario->rank != TEST_COMPOSED) {
-        return test_own_seeds(
-            scenario, test_can_run(test, test_first_place(TEST_COMPOSING)));
+    if (test_topic_at(place) != TEST_COMPOSING) {
+        return script_seeds(test, place);
     }
     uint32_t seeds = 0;
-    for (uint64_t place = 0; place < test_first_place(TEST_COMPOSING);
-         place++) {
-        struct test_scenario other = test_scenario_at(place);
-        if (test_can_run(test, place)) {
-            seeds += test_floor_seeds(&other) - test_own_seeds(&other, true);
+    for (uint64_t at = 0; at < test_first_place(TEST_COMPOSING); at++) {
+        struct test_scenario script = test_scenario_at(at);
+        if (test_can_run(test, at)) {
+            seeds += test_floor_seeds(&script) - script_seeds(test, at);
         }
     }
     return seeds;
@@ -86,9 +92,8 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
                          uint32_t round)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t seeds = floor_seeds(test, &scenario);
+    uint32_t seeds = floor_seeds(test, place);
     bool is_composed = scenario.rank == TEST_COMPOSED;
-    uint64_t first = is_composed ? first_composed_seed(test) : 1;
     uint32_t share = is_composed ? (seeds + FLOOR_ROUNDS - 1) / FLOOR_ROUNDS
                      : scenario.rank == TEST_DENSE ? DENSE_SEEDS
                                                    : 1;
@@ -101,7 +106,7 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
         if (hand_of(test, 1, test->plan.shard) > 0) {
             floor->runs = sim_grow(floor->runs, &floor->capacity,
                                    floor->count + 1, sizeof *floor->runs);
-            floor->runs[floor->count++] = (struct floor_run){place, first + i};
+            floor->runs[floor->count++] = (struct floor_run){place, i + 1};
         }
         test->n_dealt++;
     }
@@ -183,14 +188,18 @@ static void add_part(const struct test *test, struct parts *parts,
 static struct part part_at(const struct test *test, uint64_t place)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t made = floor_seeds(test, &scenario);
+    uint32_t made = floor_seeds(test, place);
     struct part part = {{place, .name = scenario.name},
                         made + 1,
                         UINT64_MAX,
                         TOPIC_BATCH,
                         .turns.period = SCRIPT_PERIOD};
     if (scenario.rank == TEST_COMPOSED) {
-        part.first = first_composed_seed(test) + made;
+        /* Only a whole cycle has each pair of faults once. */
+        part.first = test->start.value > 1
+                         ? compose_cycle_start(compose_support(test->type),
+                                               test->start.value)
+                         : made + 1;
         part.turns.period = program_is_type(test->type)
                                 ? COMPOSED_PERIOD_OF_PROGRAM
                                 : COMPOSED_PERIOD;
@@ -209,8 +218,7 @@ static void add_topics(const struct test *test, struct parts *parts)
 {
     for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
          place++) {
-        struct test_scenario scenario = test_scenario_at(place);
-        if (test_can_run(test, place) && floor_seeds(test, &scenario) > 0 &&
+        if (test_can_run(test, place) && floor_seeds(test, place) > 0 &&
             !test_is_worn_out(test, place)) {
             add_part(test, parts, part_at(test, place));
         }
@@ -321,11 +329,11 @@ static void note_pairs(struct test *test, const struct parts *parts)
 {
     struct test_verdict *verdict = &test->verdict;
     uint64_t support = compose_support(test->type);
-    uint64_t left = compose_cycle(compose_n_kinds(support)) -
-                    verdict->floor[TEST_COMPOSING];
+    uint64_t cycle = compose_cycle(compose_n_kinds(support));
     for (size_t i = 0; i < parts->count; i++) {
         const struct part *part = &parts->items[i];
         if (test_topic_at(part->source.place) == TEST_COMPOSING) {
+            uint64_t left = cycle - (part->first - 1) % cycle;
             uint64_t rounds =
                 (left + part->batch - 1) / part->batch * part->turns.period;
             verdict->pairs.n_kinds = compose_n_kinds(support);

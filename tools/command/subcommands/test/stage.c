@@ -117,7 +117,11 @@ void test_take_run(struct test *test, const struct test_source *source,
         property_counts_add(&verdict->properties, &outcome->properties);
         lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
-            verdict->counts[i][topic] += outcome->counts[i];
+            /* A composed run tests much besides the fault that may stay. */
+            bool needs_no_fault =
+                i == RUN_COUNT_EXCUSED && topic == TEST_COMPOSING;
+            verdict->counts[i][topic] +=
+                needs_no_fault ? outcome->was_idle : outcome->counts[i];
         }
     }
     assert(source->place < sizeof test->repeats / sizeof *test->repeats);
