@@ -357,7 +357,7 @@ static void start_at_event(struct composer *composer,
     struct sim_text *nemeses = &composer->nemeses;
     struct aimed_fault aimed =
         aim(composer, draw_for_event(composer, event), true);
-    /* A black box has to show first that its cluster works. */
+    /* Without state, answers have to show first that the cluster works. */
     uint64_t from_ms = (composer->support & COMPOSE_STATE) != 0
                            ? 0
                            : FIRST_FAULT_BY_ANSWERS_MS;
@@ -494,7 +494,7 @@ static void add_script(struct composer *composer,
     }
 }
 
-/* All nodes of a black box begin as voters, so it gets no stranger. */
+/* Nodes that hide their state all begin as voters, so none is a stranger. */
 static void add_cluster(struct composer *composer, struct sim_text *text)
 {
     bool has_stranger =
