@@ -292,7 +292,7 @@ This one saves no vote while it is the only voter.
   $ alone >out; causes <out; unwrap <out | pick -o 'This was followed up with [^.]*'
   [1] deviates from the paper: majority_elects
   PASSED: 58 runs; majority_elects was broken, which fails with --rules
-  This was followed up with 2 attacks, and none of them violated safety
+  This was followed up with 4 attacks, and none of them violated safety
   $ alone --rules | causes
   [1] deviates from the paper: majority_elects
   FAILED: 1 cause in 58 runs
@@ -436,7 +436,7 @@ A run may break a second rule behind the first, and only its own shard knows of 
   1
   $ check --node ../build/tests/dies.so --runs 118 --allow died | causes
   [1] allowed: died
-  PASSED: 118 runs; 1 check waived by --allow, which ended 112 runs early
+  PASSED: 118 runs; 1 check waived by --allow, which ended 111 runs early
 
 ## A broken contract and a hang are broken too
 

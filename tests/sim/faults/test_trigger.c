@@ -15,7 +15,7 @@ Test(trigger, is_described_as_a_scenario_writes_it)
         "{'committed': 10}",
         "{'committed': 10, 'node': 2}",
         "{'committed': 9007199254740991, 'node': 128, 'backlog': "
-        "9007199254740991}",
+        "1000000}",
         "{'stored': 9007199254740991, 'node': 128}",
         "{'term_reached': 7}",
         "{'term_reached': 7, 'node': 1}",

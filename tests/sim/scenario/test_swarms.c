@@ -49,6 +49,8 @@ static const struct excuse {
     {"faults.read.all_keys", NO_SERVICE},
     {"nemeses.when.progress",
      "Faults of a swarm overlap; test/recoveries has it."},
+    {"nemeses.when.backlog", "The composer draws it."},
+    {"nemeses.when.what=truncation", "The composer draws it."},
     {"initial", "It cannot be drawn; crashes and partitions make such logs."},
     {"faults.link.messages=other", "No message of raft/ is of this kind."},
     {"faults.crash=minority without leader",
