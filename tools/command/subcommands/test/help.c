@@ -17,7 +17,7 @@ static const struct help_line description[] = {
      "off or slow. If the node keeps an election timeout of its own, all times "
      "are scaled to that."},
     {NULL,
-     "Most other runs are composed: each seed draws a workload, a sequence of "
+     "Many other runs are composed: each seed draws a workload, a sequence of "
      "overlapping faults, further faults at events, and an ending. Each kind "
      "of "
      "fault follows each other kind once before any such pair comes again. A "
