@@ -21,7 +21,6 @@ A file with "compose" is another scenario for each seed.
   $ raftsim run test/composed --seeds 1..8 $node --failures saved/run >/dev/null 2>&1
   [3]
   $ ls saved/*.json | grep -qv composed-1.json && ls saved/run | grep -qv composed-1.json
-  [1]
   $ for file in saved/*.json saved/run/*.json; do
   >   seed=$(echo "$file" | tr -dc 0-9)
   >   grep -qF "$(raftsim run test/composed --seed $seed --json | members description | cut -d'"' -f4)" "$file" || echo "$file"
@@ -89,10 +88,10 @@ A file with "compose" is another scenario for each seed.
 
   $ tick='--node ../build/tests/tick.so'
   $ raftsim test $tick --runs 45 --json few.json | pick '^The search'
-  The search reached 20 of 121 pairs of fault kinds; --runs 279 tries them all.
+  The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
   $ all=$(members runs_for_all <few.json | cut -d: -f2)
   $ raftsim test $tick --runs $all --json all.json | pick '^The search'
-  The search reached 118 of 121 pairs of fault kinds; more runs retry the rest.
+  The search reached 115 of 121 pairs of fault kinds; more runs retry the rest.
   $ raftsim test $tick --runs 800 2>/dev/null | pick '^The search'
   The search reached all 121 pairs of fault kinds.
 

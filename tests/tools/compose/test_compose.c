@@ -121,6 +121,44 @@ Test(compose, every_fault_event_and_ending_is_drawn)
     }
 }
 
+Test(compose, every_prelude_is_drawn)
+{
+    const struct compose_prelude *preludes = compose_preludes.rows;
+    for (size_t i = 0; i < compose_preludes.count; i++) {
+        const struct compose_fault *faults = preludes[i].faults;
+        if (faults[1].row.name != NULL) {
+            char *words = sim_format(": %s, then %s", faults[0].row.name,
+                                     faults[1].row.name);
+            cr_expect_gt(count_seeds(150, words), 1, "%s", words);
+            free(words);
+        }
+    }
+}
+
+/* A transfer is over within a few round trips. */
+Test(compose, the_next_fault_often_interrupts_what_an_instant_one_has_started)
+{
+    unsigned n_transfers = 0;
+    unsigned n_interrupted = 0;
+    for (uint64_t seed = 1; seed <= 600; seed++) {
+        struct composition composition = composition_new(UINT64_MAX, seed);
+        const struct compose_part *first =
+            &composition.parts[composition.sequence];
+        struct sim_scenario *scenario = sim_scenario_parse(
+            composition.scenario, strlen(composition.scenario), NULL, NULL);
+        if (strcmp(first->name, "transfer") == 0) {
+            n_transfers++;
+            n_interrupted +=
+                scenario->faults[first[1].index].trigger.at_us <
+                scenario->faults[first[0].index].trigger.at_us + 15000;
+        }
+        sim_scenario_free(scenario);
+        composition_clear(&composition);
+    }
+    cr_expect_gt(n_interrupted, n_transfers / 2);
+    cr_expect_lt(n_interrupted, n_transfers);
+}
+
 Test(compose, only_the_faults_that_have_struck_are_named)
 {
     struct composition composition = composition_new(COMPOSE_STATE, 1);

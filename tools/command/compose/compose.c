@@ -27,11 +27,13 @@
 #define GROWTH_MS 100u
 #define GROWTH_STEPS 7u
 
-/* The faults of a prelude have these windows, and the first lingers after both.
+/* What an instant fault starts, such as an election or a transfer, is over
+ * within a few round trips. So the next fault mostly begins within this time.
  */
-#define PRELUDE_FIRST_MS 1000u
+#define MAX_SHORT_WINDOW_MS 12u
+
+/* The duration of a prelude's second fault. */
 #define PRELUDE_SECOND_MS 450u
-#define PRELUDE_MS 1700u
 
 /* Faults at events go on for so long after all else has healed, because that is
  * when nodes catch up. */
@@ -48,6 +50,7 @@ _Static_assert(COMPOSE_KINDS <= COMPOSE_MAX_KINDS, "too many kinds");
 struct composer {
     uint64_t support;
     struct sim_prng prng;
+    const struct compose_fault *sequence[COMPOSE_FAULTS];
     uint64_t starts_ms[COMPOSE_FAULTS], ending_ms;
     bool changes_members;
     struct sim_text script, nemeses;
@@ -390,13 +393,19 @@ static void add_events(struct composer *composer, uint64_t until_ms)
 
 /* --- the scenario --------------------------------------------------------- */
 
-static void draw_times(struct composer *composer, uint64_t first_ms)
+static void draw_sequence(struct composer *composer, uint64_t first_ms)
 {
+    struct sim_prng *prng = &composer->prng;
     composer->ending_ms = first_ms;
     for (uint32_t i = 0; i < COMPOSE_FAULTS; i++) {
+        composer->sequence[i] =
+            draw_of_kind(composer, composer->result.kinds[i]);
         composer->starts_ms[i] = composer->ending_ms;
+        bool is_short = composer->sequence[i]->span == COMPOSE_INSTANT &&
+                        i + 1 < COMPOSE_FAULTS && sim_prng_below(prng, 3) > 0;
         composer->ending_ms +=
-            sim_prng_between(&composer->prng, MIN_WINDOW_MS, MAX_WINDOW_MS);
+            is_short ? sim_prng_between(prng, 1, MAX_SHORT_WINDOW_MS)
+                     : sim_prng_between(prng, MIN_WINDOW_MS, MAX_WINDOW_MS);
     }
 }
 
@@ -411,7 +420,7 @@ static uint32_t add_ending(struct composer *composer,
         return 0;
     }
     add_step_at(composer, composer->ending_ms, "'heal': 'all'");
-    if (step != NULL && strstr(step, "'when'") != NULL) {
+    if (ending->waits) {
         add_step(composer, step);
     } else if (step != NULL) {
         add_step_at(composer, composer->ending_ms, step);
@@ -427,11 +436,15 @@ static void add_prelude(struct composer *composer,
                         const struct compose_prelude *prelude,
                         uint64_t start_ms)
 {
-    uint64_t second_ms = start_ms + PRELUDE_FIRST_MS;
-    start_at_time(composer, &prelude->faults[0], start_ms,
-                  start_ms + PRELUDE_MS);
-    start_at_time(composer, &prelude->faults[1], second_ms,
-                  second_ms + PRELUDE_SECOND_MS);
+    uint64_t second_ms = start_ms + prelude->second_ms;
+    if (prelude->faults[0].row.json != NULL) {
+        start_at_time(composer, &prelude->faults[0], start_ms,
+                      start_ms + prelude->for_ms);
+    }
+    if (prelude->faults[1].row.json != NULL) {
+        start_at_time(composer, &prelude->faults[1], second_ms,
+                      second_ms + PRELUDE_SECOND_MS);
+    }
 }
 
 /* A step that has to wait for its node may come after the ending, so even one
@@ -441,8 +454,7 @@ static void add_sequence(struct composer *composer)
     struct sim_prng *prng = &composer->prng;
     composer->result.sequence = composer->result.n_parts;
     for (uint32_t i = 0; i < COMPOSE_FAULTS; i++) {
-        const struct compose_fault *fault =
-            draw_of_kind(composer, composer->result.kinds[i]);
+        const struct compose_fault *fault = composer->sequence[i];
         uint64_t start_ms = composer->starts_ms[i];
         uint64_t window_ms =
             (i + 1 < COMPOSE_FAULTS ? composer->starts_ms[i + 1]
@@ -475,18 +487,15 @@ static void add_script(struct composer *composer,
 {
     const struct compose_prelude *prelude =
         draw_row(composer, &compose_preludes);
-    bool has_prelude = prelude->faults[0].row.json != NULL;
     bool shows_state = (composer->support & COMPOSE_STATE) != 0;
     uint64_t first_ms =
         shows_state ? FIRST_FAULT_MS : FIRST_FAULT_BY_ANSWERS_MS;
-    draw_times(composer, first_ms + (has_prelude ? PRELUDE_MS : 0));
+    draw_sequence(composer, first_ms + prelude->for_ms);
     uint32_t ending_index = add_ending(composer, ending, rotates);
     if (shows_state) {
         add_step_at(composer, 0, "'expire_timer': 1");
     }
-    if (has_prelude) {
-        add_prelude(composer, prelude, first_ms);
-    }
+    add_prelude(composer, prelude, first_ms);
     add_sequence(composer);
     name_step(composer, ending_index, ending->row.name);
     if (rotates) {
@@ -499,9 +508,9 @@ static void add_cluster(struct composer *composer, struct sim_text *text)
 {
     bool has_stranger =
         composer->changes_members && (composer->support & COMPOSE_STATE) != 0;
-    const struct compose_row *size = draw_row(composer, &compose_sizes);
-    bool needs_more = has_stranger && strcmp(size->json, "3") == 0;
-    sim_text_add(text, "'nodes': %s, %s", needs_more ? "4" : size->json,
+    const struct compose_size *size = draw_row(composer, &compose_sizes);
+    sim_text_add(text, "'nodes': %" PRIu32 ", %s",
+                 has_stranger && size->nodes == 3 ? 4 : size->nodes,
                  has_stranger ? "'members': [1, 2, 3], " : "");
 }
 

@@ -8,6 +8,9 @@
         rows, sizeof(rows) / sizeof *(rows), sizeof *(rows)                    \
     }
 
+#define QUOTED(text) #text
+#define DIGITS_OF(number) QUOTED(number)
+
 #define ANY 0
 #define STATE COMPOSE_STATE
 #define SNAPSHOTS SIM_FEATURE_SNAPSHOTS
@@ -92,17 +95,40 @@ const struct compose_table compose_faults = TABLE(faults);
     FAULT(DELAY, GROWS, "growing delay to the leader", ANY, 0,                 \
           "'link': {'from': 'followers', 'to': 'leader', 'delay': $T}")
 
+/* Catching up, installing and truncating need a log that is behind the leader's
+ * or has diverged from it, and the faults at those events need them often. */
+#define LAGGING_LOG                                                            \
+    FAULT(CRASH, LINGERS, "crash of a follower", ANY, 0,                       \
+          "'crash': 'a follower'")
+#define DIVERGED_LOG                                                           \
+    FAULT(PARTITION, LINGERS, "partition of the leader with the clients", ANY, \
+          0, "'partition': [['minority with leader', 'clients'], 'rest']")
+#define SNAPSHOT_OF_ALL                                                        \
+    FAULT(SNAPSHOT, INSTANT, "snapshot of all", ANY, 0, "'compact': 'all'")
+
+#define PRELUDE(what, share, for_ms, second_ms, ...)                           \
+    {                                                                          \
+        {.needs = (what), .weight = (share)}, for_ms, second_ms,               \
+        {                                                                      \
+            __VA_ARGS__                                                        \
+        }                                                                      \
+    }
+
 static const struct compose_prelude preludes[] = {
     {.row = {.weight = 2}},
-    {{.needs = READS, .weight = 2},
-     {LATE_ANSWERS, FAULT(CUT, LINGERS, "cut from the leader", ANY, 0,
-                          "'cut': {'from': 'leader', 'to': 'rest'}")}},
-    {{.needs = READS, .weight = 1},
-     {LATE_ANSWERS,
-      FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")}},
-    {{.needs = READS | SIM_FEATURE_TRANSFER, .weight = 1},
-     {LATE_ANSWERS, FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,
-                          "'transfer': 'a follower'")}},
+    PRELUDE(READS, 2, 1700, 1000, LATE_ANSWERS,
+            FAULT(CUT, LINGERS, "cut from the leader", ANY, 0,
+                  "'cut': {'from': 'leader', 'to': 'rest'}")),
+    PRELUDE(
+        READS, 1, 1700, 1000, LATE_ANSWERS,
+        FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")),
+    PRELUDE(READS | SIM_FEATURE_TRANSFER, 1, 1700, 1000, LATE_ANSWERS,
+            FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,
+                  "'transfer': 'a follower'")),
+    PRELUDE(WRITES, 2, 800, 0, LAGGING_LOG),
+    PRELUDE(WRITES | SNAPSHOTS, 1, 500, 450, LAGGING_LOG, SNAPSHOT_OF_ALL),
+    PRELUDE(WRITES, 1, 700, 0, DIVERGED_LOG),
+    PRELUDE(WRITES | SNAPSHOTS, 2, 700, 650, DIVERGED_LOG, SNAPSHOT_OF_ALL),
 };
 
 const struct compose_table compose_preludes = TABLE(preludes);
@@ -227,19 +253,19 @@ static const struct compose_workload workloads[] = {
      "0, 3, 7, 20"},
     {{"Values of 4 KB", COMPOSE_LARGE, 2,
       "'clients': 4, 'rate': '22/s', 'keys': 1, 'once': '100%', 'deletes': "
-      "'0%', 'give_up': '100ms', 'value_bytes': 4000, 'operations': {'set': "
-      "1}"},
+      "'0%', 'give_up': '100ms', 'operations': {'set': 1}, "
+      "'value_bytes': " DIGITS_OF(COMPOSE_LARGE_BYTES)},
      WRITES,
      "0, 0, 0, 20"},
 };
 
 const struct compose_table compose_workloads = TABLE(workloads);
 
-static const struct compose_row sizes[] = {
-    {"", ANY, 9, "3"},
-    {"", COMPOSE_FIVE, 1, "4"},
-    {"", COMPOSE_FIVE, 1, "5"},
-    {"", COMPOSE_FIVE | ELECTIONS, 2, "5"},
+static const struct compose_size sizes[] = {
+    {{.weight = 9}, 3},
+    {{.needs = COMPOSE_FIVE, .weight = 1}, 4},
+    {{.needs = COMPOSE_FIVE, .weight = 1}, 5},
+    {{.needs = COMPOSE_FIVE | ELECTIONS, .weight = 2}, 5},
 };
 
 const struct compose_table compose_sizes = TABLE(sizes);
@@ -276,7 +302,8 @@ static const struct compose_ending endings[] = {
      .loses_unsynced = true},
     {{"the power fails after the recovery", WRITES, 3,
       "'when': {'progress': 'any'}, 'crash': 'all', 'for': '1ms'"},
-     .loses_unsynced = true},
+     .loses_unsynced = true,
+     .waits = true},
 };
 
 const struct compose_table compose_endings = TABLE(endings);

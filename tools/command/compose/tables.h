@@ -65,9 +65,11 @@ struct compose_fault {
     enum compose_span span;
 };
 
-/* Two faults before the sequence, which leave it a state to act on; or none. */
+/* Up to two faults before the sequence, which leave it a state to act on. */
 struct compose_prelude {
     struct compose_row row; /* It has neither a name nor a `json`. */
+    uint32_t for_ms;    /* The duration of the prelude and its first fault. */
+    uint32_t second_ms; /* The start of the second fault within that. */
     struct compose_fault faults[2];
 };
 
@@ -86,12 +88,17 @@ struct compose_workload {
         *snapshots_every; /* The values that the run's seed draws from. */
 };
 
-/* The `json` is a step after the faults have ended, or NULL. Unless it says
- * when it happens, it happens at once. */
+/* The `json` is a step after the faults have ended, or NULL. */
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Every crash of the run is a power failure. */
     bool is_for_good;    /* The step is never undone. */
+    bool waits;          /* The step says when it happens. */
+};
+
+struct compose_size {
+    struct compose_row row; /* It has neither a name nor a `json`. */
+    uint32_t nodes;
 };
 
 /* A table is an array of `count` structs of `size` bytes. */
@@ -101,15 +108,15 @@ struct compose_table {
 };
 
 extern const struct compose_table compose_faults, compose_preludes,
-    compose_events, compose_workloads, compose_endings;
+    compose_events, compose_workloads, compose_sizes, compose_endings;
 
 /* These have plain rows. Targets and links come in two tables: by role, and
  * around "it" for a start at an event that happens to a node. */
-extern const struct compose_table compose_sizes, compose_targets,
-    compose_event_targets, compose_links, compose_event_links;
+extern const struct compose_table compose_targets, compose_event_targets,
+    compose_links, compose_event_links;
 
 /* The size of the values in the workload that needs COMPOSE_LARGE. */
-#define COMPOSE_LARGE_BYTES 4000u
+#define COMPOSE_LARGE_BYTES 4000
 
 /* Strengths in milliseconds: below, near and above the election timeout. */
 #define COMPOSE_STRENGTHS 5u
