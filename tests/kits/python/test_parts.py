@@ -1,5 +1,6 @@
 """The other parts of the kit that need neither threads nor a simulator."""
 
+import linecache
 import socket
 import traceback
 from unittest import mock
@@ -73,6 +74,27 @@ class Declarations(Table):
 
     def run_row(self, kind, key):
         return module("declaration").declare(kind)[key]
+
+
+class Helpers(Table):
+    """Whether append() is tested, given more lines at the end of the user's class."""
+
+    ROWS = {
+        "nothing uses it": ("", True),
+        "a comment names it": (" # raftsim calls self.append here", True),
+        "a string names it": (" name = 'self.append'", True),
+        "another class has its own": ("class Raft:\n def f(self): self.append(1)", True),
+        "a list has its own": (" def f(self): self.log.append(1)", True),
+        "the class calls it": (" def f(self): self.append(1, 2)", False),
+        "the class passes it on": (" def f(self): return (self\n .append)", False),
+    }
+
+    def run_row(self, more):
+        source = f"class Mine(Base):\n def append(self, key, value): pass\n{more}\n"
+        names = {"Base": node_class(write=nothing, read=nothing)}
+        exec(compile(source, "mine.py", "exec"), names)
+        with mock.patch.object(linecache, "getlines", lambda _: [source]):
+            return "append" in module("declaration").calls_of(names["Mine"])
 
 
 PORTS = {node: ("localhost", 9000 + node) for node in (1, 2, 3)}

@@ -1,5 +1,6 @@
 """Checks the user's class, and says what raftsim needs to know of it."""
 
+import ast
 import inspect
 import linecache
 import os
@@ -38,10 +39,15 @@ OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
 FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 
-def is_helper(method: Any) -> bool:
-    """Returns whether the method's own file uses it."""
-    source = "".join(linecache.getlines(method.__code__.co_filename))
-    return re.search(rf"\bself\.{method.__name__}\b(?!\.)", source) is not None
+def is_helper(kind: type[Node], method: Any) -> bool:
+    """Returns whether the class uses the method itself, in the method's file."""
+    tree = ast.parse("".join(linecache.getlines(method.__code__.co_filename)))
+    names = [base.__name__ for base in kind.__mro__]
+    return any(isinstance(node, ast.Attribute) and node.attr == method.__name__
+               and ast.unparse(node.value) == "self"
+               for each in ast.walk(tree)
+               if isinstance(each, ast.ClassDef) and each.name in names
+               for node in ast.walk(each))
 
 
 def calls_of(kind: type[Node]) -> list[str]:
@@ -50,7 +56,7 @@ def calls_of(kind: type[Node]) -> list[str]:
         method = getattr(kind, name, None)
         if ("read" in calls and inspect.isfunction(method)
                 and list(inspect.signature(method).parameters)[1:] == parameters
-                and not is_helper(method)):
+                and not is_helper(kind, method)):
             calls.append(name)
     return calls
 

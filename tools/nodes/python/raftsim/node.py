@@ -46,7 +46,7 @@ class Node:
     value to the end of what the key has, if anything, and delete(self, key). Both return
     what write() returns. read() then returns all values of the key in their order, in
     one text or in a list. Such a method is taken for a helper, and is not called, if its
-    parameters have other names, or if its file uses self.append or self.delete.
+    parameters have other names, or if the class uses self.append or self.delete.
     """
 
     # The Raft's shortest and longest election timeout, in seconds.
