@@ -15,7 +15,9 @@ setattr(sys.modules["builtins"], busy.ENTER, busy.enter)
 
 
 def load(source: str, name: str) -> dict[str, Any]:
-    names = {"clock": module("clock"), "Lock": module("threads").Lock}
+    names = {"clock": module("clock"), "Lock": module("threads").Lock,
+             "key": type("Peer", (module("chance").Ordered,), {})(),
+             "local": __import__("_threading_local").local()}
     exec(busy.compile_counted(source.encode(), f"/raft/{name}.py"), names)
     return names
 
@@ -75,6 +77,19 @@ class Holds(Table):
             " pass\n if len(r.log) == 0: # asks\n  [].append(1)\n  r.n = 1", []),
         "a loop's counter does not count": (
             " pass\n while r.n == 0: # asks\n  r.n = 1", []),
+        "the kit's hash of a plain object does not count": (
+            " d = {}\n if key not in d: # asks\n  d[key] = r.n = 1", []),
+        "not within a method of a dictionary either": (
+            " d = {key: 1}\n r.n = 1 # asks\n d.pop(key)\n r.n = len(d)", [(5, 1)]),
+        "a thread's local data does not count": (
+            " local.a = 0\n if local.a == 0: # asks\n  r.n = 1", []),
+        "a loop turns": (" for _ in 0, 1:\n  r.n += 1 # asks", [(4, 1)]),
+        "so does one without a condition": (
+            " while True:\n  r.n += 1 # asks\n  if r.n == 2: break", [(5, 1)]),
+        "a loop tests its condition before a switch": (
+            " while r.n < 2:\n  r.n += 1 # asks", []),
+        "a loop that is left does not turn": (
+            " for _ in 0, 1:\n  r.n += 1 # asks\n  break", []),
         "a call of Python lets another thread in": (
             " pass\n if r.n == 0 and g(): # asks\n  r.n = 1", [(1, 0)]),
         "a call of C does so before its result is stored": (

@@ -19,7 +19,7 @@ from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json
 from .places import FOLDER, GLUE, is_raft, sources_at
 
-ADD, REACH = "_raftsim_file", "_raftsim_reach"
+ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 
 # An installed package is a Raft if one of its first files has one of these, and a vote.
 SIGNS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
@@ -82,6 +82,21 @@ def shares(statement: ast.stmt, variables: set[str]) -> bool:
     return False
 
 
+def switches_after_body(node: ast.AST) -> bool:
+    """Tells whether it is a loop in which CPython can switch threads right after the
+    body. A loop with a condition tests that first."""
+    return isinstance(node, ast.For) or (isinstance(node, ast.While)
+                                         and isinstance(node.test, ast.Constant))
+
+
+def turn_after(statement: ast.stmt) -> ast.stmt:
+    """Returns a call into C, at which a pause that is waiting begins."""
+    call = ast.parse(f"{TURN}()").body[0]
+    for node in ast.walk(call):
+        ast.copy_location(node, statement)
+    return call
+
+
 class Marker:
     def __init__(self, path: str, source: bytes) -> None:
         self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
@@ -120,6 +135,8 @@ class Marker:
                     can_switch = isinstance(inner, ast.With)
                 self.visit(inner, prefix, is_marked)
                 marked.append(inner)
+            if is_marked and field == "body" and switches_after_body(node):
+                marked.append(turn_after(marked[-1]))
             if marked:
                 setattr(node, field, marked)
 
@@ -179,3 +196,4 @@ marks = Marks()
 def install() -> None:
     setattr(builtins, ADD, marks.add)
     setattr(builtins, REACH, marks.reach)
+    setattr(builtins, TURN, sys.getprofile)  # any function in C without an effect

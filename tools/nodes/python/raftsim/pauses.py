@@ -18,8 +18,9 @@ from collections import Counter
 from types import FrameType
 from typing import Any, NamedTuple
 
-from . import busy, clock, marks, problems
+from . import busy, chance, clock, marks, problems
 from .observer import Observer, role_named
+from .patching import LIBRARY_FOLDERS
 from .pipe import Json
 from .places import Place, outwards, places_of, stack_of
 from .scheduler import Task, scheduler
@@ -44,12 +45,23 @@ MAX_HELD = 3
 UNCHECKED = "len", "isinstance", "append"
 
 # The Raft's source does not call these files. The kit has put those calls in.
-INSERTED = busy.__file__, marks.__file__
+INSERTED = busy.__file__, chance.__file__, marks.__file__
+
+# These files stand for types in C, whose operators do not let another thread in.
+STAND_INS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
+NOT_OPERATORS = "__init__", "__enter__", "__exit__"
 
 
 def is_own(frame: FrameType | None) -> bool:
     return frame is not None and marks.is_own(frame.f_code.co_filename,
                                               frame.f_code.co_qualname)
+
+
+def is_inserted(frame: FrameType) -> bool:
+    """Tells whether the Raft would make no such call without the kit."""
+    path, name = frame.f_code.co_filename, frame.f_code.co_name
+    return path in INSERTED or (path.startswith(STAND_INS) and name.startswith("__")
+                                and name not in NOT_OPERATORS)
 
 
 def is_in_event_loop() -> bool:
@@ -156,7 +168,7 @@ class Pauses:
             return
         path = frame.f_code.co_filename
         if event == "call":
-            is_there = is_own(frame) or (is_own(frame.f_back) and path not in INSERTED
+            is_there = is_own(frame) or (is_own(frame.f_back) and not is_inserted(frame)
                                          and path != clock.__file__)
         elif event == "return":
             is_there = path == clock.__file__ and is_own(frame.f_back)
