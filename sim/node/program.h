@@ -147,6 +147,7 @@ struct sim_program_start {
     uint64_t snapshot_every, snapshot_keep;
     /* /host/preempts holds until then, by the node's clock. 0 means never. */
     uint64_t preempts_until_us;
+    uint32_t machine_version; /* The scenario's, or 0 if it has none. */
     const struct sim_image *image;
     /* It is NULL if the node makes no system calls. */
     struct sim_kernel *kernel;

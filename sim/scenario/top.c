@@ -170,9 +170,8 @@ static const struct sim_key top_keys[] = {
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
      .max = UINT32_MAX, .otherwise = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "
-             "that `raftsim shrink` made this file on. It does not change the "
-             "run. If raftsim has another one, it says that a pass proves "
-             "little."},
+             "that `raftsim shrink` made this file on. If raftsim cannot "
+             "simulate that version, it says that a pass proves little."},
     {"compose", &compose, .otherwise = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "

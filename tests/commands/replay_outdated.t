@@ -171,3 +171,19 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   $ raftsim replay f/one-1.json --node ./lab --json | members raftsim_changed
   "raftsim_changed":true
   [1]
+
+## The files of versions 3 and 4 ask the Go kit for its earlier draws
+
+  $ sed -i 's/^    case $line in/&\n    *one_stream*) echo "{\\"crashed\\": \\"Old\\"}" ;;/' picky; new
+  one-1.json
+  $ check() { pick -o '"check":"[^"]*"' | uniq; }
+  $ FAILS=1 raftsim replay f/one-1.json --search 0 --json | check
+  "check":"contract.program_crashed: KeyError"
+  [3]
+  $ sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
+  $ raftsim replay f/one-1.json --search 0 --json | check
+  "check":"contract.program_crashed: Old"
+  [3]
+  $ raftsim run one.json --set machine_version=4 --node ./picky --json | check
+  "check":"contract.program_crashed: Old"
+  [3]

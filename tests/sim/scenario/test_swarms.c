@@ -26,7 +26,7 @@ static const struct excuse {
 } excuses[] = {
     {"shrunk_with", "It does not change a run."},
     {"compose", "The command replaces such a file by a scenario."},
-    {"machine_version", "It does not change a run."},
+    {"machine_version", "It is for the files of older versions."},
     {"workload.full_size", "It is for the few runs of `test` about size."},
     {"workload.stop_after", "It is for the few runs of `test` about size."},
     {"seed", "A sweep gives each run its own."},

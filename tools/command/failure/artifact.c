@@ -12,6 +12,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
+#include "tools/command/load/one_stream.h"
 #include "tools/command/load/program.h"
 
 static bool is_one(struct sim_json *json, const struct input_text *text)
@@ -239,6 +240,10 @@ static void read_scenario(struct sim_json *json, const char *path,
     artifact->scenario = input_parse(path, text, size, &artifact->seed);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
+    } else if (artifact->scenario->machine_version == 0 &&
+               program_has_one_stream(artifact->machine_version)) {
+        artifact->scenario->machine_version =
+            (uint32_t)artifact->machine_version;
     }
 }
 

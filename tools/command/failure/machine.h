@@ -9,10 +9,11 @@
 
 #include "sim/node/traits.h"
 #include "tools/command/load/node.h"
+#include "tools/command/load/one_stream.h"
 
 /* Raise it for a release in which runs behind a kit get other hashes. Files of
  * the first version do not have the number. */
-#define MACHINE_VERSION 4u
+#define MACHINE_VERSION 5u
 
 /* Returns whether a run of this type may differ from the one in a file because
  * raftsim has changed. The file names `node` (NULL: none), and has `version`
@@ -21,10 +22,11 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const char *node, uint64_t version)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
-     * lab. */
+     * lab. Version 5 differs from 4 only as one_stream.h says. */
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
-    bool is_same = version == MACHINE_VERSION || (version == 3 && !is_lab);
+    bool is_same =
+        version == MACHINE_VERSION || version == 4 || (version == 3 && !is_lab);
     return node != NULL && !node_is_builtin(node) && !is_same &&
            sim_traits_of(type).makes_calls;
 }

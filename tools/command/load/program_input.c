@@ -1,6 +1,7 @@
 /* This file writes the lines that a program gets. */
 #include "sim/base/memory.h"
 #include "sim/node/set_json.h"
+#include "tools/command/load/one_stream.h"
 #include "tools/command/load/program_internal.h"
 
 /* Writes a time as the program's clock shows it, and returns that. */
@@ -149,6 +150,9 @@ static void put_declared(struct program_node *node,
     sim_json_put_number(line, "snapshot_keep", start->snapshot_keep);
     if (start->preempts_until_us > 0) {
         put_time(node, "preempts_until_us", start->preempts_until_us);
+    }
+    if (program_has_one_stream(start->machine_version)) {
+        sim_json_put_bool(line, "one_stream", true);
     }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {
         put_data(line, start);

@@ -24,6 +24,7 @@
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/subcommands/shrink/tree.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
 
@@ -239,6 +240,10 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     begin_with(shrinking, artifact->expanded.bytes, &artifact->failure);
+    if (artifact->scenario->machine_version != 0) {
+        put(shrinking->shrink.best.scenario, "machine_version",
+            cJSON_CreateNumber(artifact->scenario->machine_version));
+    }
     return EXIT_AS_EXPECTED;
 }
 

@@ -8,6 +8,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/shrink/script.h"
@@ -277,10 +278,13 @@ void shrink_describe(struct shrink *shrink, const char *file,
     if (!node_is_builtin(node)) {
         cJSON_AddStringToObject(result->scenario, "shrunk_with", node);
     }
+    uint64_t version = 0;
+    json_number(get(result->scenario, "machine_version"), &version);
     drop(result->scenario, "machine_version");
     if (sim_traits_of(shrink->trials.node_type).makes_calls) {
-        cJSON_AddNumberToObject(result->scenario, "machine_version",
-                                MACHINE_VERSION);
+        cJSON_AddNumberToObject(
+            result->scenario, "machine_version",
+            program_has_one_stream(version) ? 4 : MACHINE_VERSION);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_CERTAIN) {

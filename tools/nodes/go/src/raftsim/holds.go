@@ -50,7 +50,7 @@ const (
 )
 
 func (h *holds) begin(t *turns) {
-	h.rarity, h.roles = 2<<t.chance.Intn(3), map[uint64]role{}
+	h.rarity, h.roles = 2<<t.draws.life.Intn(3), map[uint64]role{}
 	sites.Offer = func(s *sites.Site) { t.reach(s) }
 }
 
@@ -82,7 +82,7 @@ func (t *turns) offerHold(s *sites.Site) {
 	if !s.Talks {
 		odds *= h.rarity
 	}
-	if now+holdCredit*int64(timeout)/int64(s.Visits) < h.rested || t.chance.Intn(odds) >= 2 {
+	if now+holdCredit*int64(timeout)/int64(s.Visits) < h.rested || t.draws.hold.Intn(odds) >= 2 {
 		return
 	}
 	role, longest := h.roles[watch.Goroutine()], timeout/2 // long enough for the next heartbeat
@@ -95,7 +95,7 @@ func (t *turns) offerHold(s *sites.Site) {
 		h.rested = now
 	}
 	h.isOn = true
-	h.rested += holdShare * t.delay(longest, 2<<t.chance.Intn(4), s.Talks)
+	h.rested += holdShare * t.delay(longest, 2<<t.draws.hold.Intn(4), s.Talks)
 	h.isOn = false
 	watch.Before()
 }
@@ -104,7 +104,7 @@ func (t *turns) offerHold(s *sites.Site) {
 // call. It returns how long the goroutine has to wait first, which is 0 without host.preempts.
 // No election waits for a service, so that may be long enough for a follower to fall behind.
 func (n *Node) Late(call string) time.Duration {
-	h, chance, now := &n.turns.holds, n.turns.chance, n.clock.now
+	h, chance, now := &n.turns.holds, n.turns.draws.service, n.clock.now
 	if now >= h.until || now < h.served || chance.Intn(lateShare) != 0 {
 		return 0
 	}

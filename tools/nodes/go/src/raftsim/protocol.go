@@ -57,6 +57,7 @@ type input struct {
 	SnapshotEvery           uint64 `json:"snapshot_every"`
 	SnapshotKeep            uint64 `json:"snapshot_keep"`
 	PreemptsUntil           int64  `json:"preempts_until_us"`
+	OneStream               bool   `json:"one_stream"`
 }
 
 type answer struct {

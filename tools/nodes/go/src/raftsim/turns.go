@@ -1,7 +1,6 @@
 package raftsim
 
 import (
-	"math/rand"
 	"runtime"
 	"strings"
 	"time"
@@ -25,7 +24,7 @@ const (
 // also be delayed before a lock, until a later step. That happens only while no
 // mutex is held, because other goroutines would only wait for it.
 type turns struct {
-	chance         *rand.Rand
+	draws          draws
 	yields, delays bool // in this life
 	open           bool // false in start and in Try, which neither yield nor are delayed
 
@@ -53,8 +52,8 @@ type place struct {
 }
 
 func (t *turns) seed(seed uint64) {
-	t.chance = rand.New(rand.NewSource(int64(seed) + 1))
-	t.yields, t.delays = t.chance.Intn(2) == 0, t.chance.Intn(4) != 0
+	t.draws = newDraws(seed, the.step.start.OneStream)
+	t.yields, t.delays = t.draws.life.Intn(2) == 0, t.draws.life.Intn(4) != 0
 	t.places = map[[3]uintptr]*place{}
 }
 
@@ -94,7 +93,7 @@ func turn(atLock bool, held int) {
 	if held > 0 { // another goroutine may wait for the mutex that this one has just let go
 		odds = 2
 	}
-	if t.yields && t.chance.Intn(odds) == 0 {
+	if t.yields && t.draws.yield.Intn(odds) == 0 {
 		runtime.Gosched()
 		t.holds.yields()
 	}
@@ -136,7 +135,7 @@ func (t *turns) visit(p *place) {
 	if p.visits < hotVisits {
 		p.visits++
 	}
-	if t.chance.Intn(1+p.visits) == 0 {
+	if t.draws.delay.Intn(1+p.visits) == 0 {
 		took := t.delay(the.ElectionMin/8, 2, false)
 		t.rested = the.clock.now + took*(delayShare-1)
 	}
@@ -172,7 +171,7 @@ func (t *turns) again() {
 // end because of it, but in a step of its own: raftsim takes what a step does for
 // the reaction to its input.
 func (t *turns) arrive(now int64) {
-	if a := t.delayed; a != nil && (a.at <= now || t.chance.Intn(t.odds) == 0) {
+	if a := t.delayed; a != nil && (a.at <= now || t.draws.arrival.Intn(t.odds) == 0) {
 		a.at = now + 1
 	}
 }
