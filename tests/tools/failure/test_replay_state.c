@@ -1,6 +1,7 @@
 /* The one answer to "is it fixed?". */
 #include <criterion/criterion.h>
 
+#include "tools/command/failure/rate.h"
 #include "tools/command/failure/replay_state.h"
 
 Test(replay_state, without_a_guilty_step_only_the_same_run_shows_a_fix)
@@ -10,52 +11,52 @@ Test(replay_state, without_a_guilty_step_only_the_same_run_shows_a_fix)
         enum replay_state state;
         bool is_undecided;
     } rows[] = {
-        {{REPLAY_PASSED, true, 0, false, 0, false, false},
+        {{REPLAY_PASSED, true, 0, false, 0, false, false, false},
          REPLAY_STATE_FIXED,
          false},
-        {{REPLAY_PASSED, true, 1, false, 0, false, false},
+        {{REPLAY_PASSED, true, 1, false, 0, false, false, false},
          REPLAY_STATE_DIVERGED,
          true},
-        {{REPLAY_PASSED, false, 0, false, 0, false, false},
+        {{REPLAY_PASSED, false, 0, false, 0, false, false, false},
          REPLAY_STATE_UNRECORDED,
          true},
-        {{REPLAY_OUTDATED, true, 0, false, 0, false, false},
+        {{REPLAY_OUTDATED, true, 0, false, 0, false, false, false},
          REPLAY_STATE_OUTDATED,
          true},
-        {{REPLAY_OUTDATED, true, 7, false, 0, false, false},
+        {{REPLAY_OUTDATED, true, 7, false, 0, false, false, false},
          REPLAY_STATE_OUTDATED,
          true},
-        {{REPLAY_OUTDATED, false, 0, false, 0, false, false},
+        {{REPLAY_OUTDATED, false, 0, false, 0, false, false, false},
          REPLAY_STATE_OUTDATED,
          true},
-        {{REPLAY_SAME, true, 0, false, 0, false, false},
+        {{REPLAY_SAME, true, 0, false, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_SAME, true, 7, false, 0, false, false},
+        {{REPLAY_SAME, true, 7, false, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_SAME, false, 0, false, 0, false, false},
+        {{REPLAY_SAME, false, 0, false, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_OTHER, true, 0, false, 0, false, false},
+        {{REPLAY_OTHER, true, 0, false, 0, false, false, false},
          REPLAY_STATE_FAILS_OTHERWISE,
          false},
-        {{REPLAY_OTHER, true, 7, false, 0, false, false},
+        {{REPLAY_OTHER, true, 7, false, 0, false, false, false},
          REPLAY_STATE_FAILS_OTHERWISE,
          false},
-        {{REPLAY_INTERRUPTED, true, 0, false, 0, false, false},
+        {{REPLAY_INTERRUPTED, true, 0, false, 0, false, false, false},
          REPLAY_STATE_INTERRUPTED,
          false},
-        {{REPLAY_PASSED, true, 7, true, 0, false, false},
+        {{REPLAY_PASSED, true, 7, true, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_PASSED, false, 0, true, 0, false, false},
+        {{REPLAY_PASSED, false, 0, true, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_OTHER, true, 7, true, 0, false, false},
+        {{REPLAY_OTHER, true, 7, true, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
-        {{REPLAY_OUTDATED, true, 0, true, 0, false, false},
+        {{REPLAY_OUTDATED, true, 0, true, 0, false, false, false},
          REPLAY_STATE_STILL_FAILING,
          false},
     };
@@ -89,4 +90,59 @@ Test(replay_state, a_fix_passes_the_guilty_step_and_a_clean_search)
     cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
     facts.diverged_at = 0;
     cr_expect(replay_is_undecided(replay_decide(&facts)));
+}
+
+Test(replay_state, a_rate_that_is_gone_decides_only_what_is_otherwise_open)
+{
+    const struct replay_facts fix = {
+        .end = REPLAY_PASSED, .diverged_at = 1, .is_rate_gone = true};
+    struct replay_facts facts = fix;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FIXED);
+    facts.breaks_rule = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_BREAKS_RULE);
+    facts = fix;
+    facts.found_again = true;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_STILL_FAILING);
+    facts = fix;
+    facts.end = REPLAY_OTHER;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_FAILS_OTHERWISE);
+    facts.end = REPLAY_OUTDATED;
+    cr_expect_eq(replay_decide(&facts), REPLAY_STATE_OUTDATED);
+}
+
+/* Returns the chance that a defect which fails with the chance `p` gets a rate
+ * in at most `max_runs`, and then passes the search for that rate. */
+static double chance_of_escape(double p, uint64_t max_runs)
+{
+    double open[RATE_ENOUGH_FAILED + 1] = {1}; /* By the failures so far. */
+    double sum = 0;
+    for (uint64_t runs = 1; runs <= max_runs; runs++) {
+        for (uint64_t failed = RATE_ENOUGH_FAILED; failed > 0; failed--) {
+            open[failed] = open[failed] * (1 - p) + open[failed - 1] * p;
+            if (failed == RATE_ENOUGH_FAILED || runs == max_runs) {
+                uint64_t needed = rate_runs_needed(
+                    &(struct rate){.runs = runs, .failed = failed});
+                double escapes = needed > 0 ? open[failed] : 0;
+                while (needed-- > 0) {
+                    escapes *= 1 - p;
+                }
+                sum += escapes;
+                open[failed] = 0;
+            }
+        }
+        open[0] *= 1 - p;
+    }
+    return sum;
+}
+
+Test(replay_state, a_defect_that_keeps_its_rate_escapes_less_than_once_in_1000)
+{
+    for (uint64_t max_runs = 3; max_runs <= RATE_MAX_RUNS; max_runs += 21) {
+        for (unsigned per_mille = 1; per_mille < 1000;
+             per_mille += 1 + per_mille / 4) {
+            double chance = chance_of_escape(per_mille / 1000.0, max_runs);
+            cr_expect(chance > 0 && chance < 0.001, "%u: %g", per_mille,
+                      chance);
+        }
+    }
 }

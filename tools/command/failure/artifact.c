@@ -161,6 +161,19 @@ static void read_guilt(struct sim_json *json, struct guilt *guilt)
     }
 }
 
+static void read_rate(struct sim_json *json, struct rate *rate)
+{
+    const struct sim_json_value *object =
+        sim_json_member(json, sim_json_top(json), "rate");
+    const char *steps = newer_text_of(json, object, "steps");
+    if (object != NULL && steps != NULL) {
+        read_number(json, object, "runs", &rate->runs);
+        read_number(json, object, "failed", &rate->failed);
+        read_number(json, object, "timeouts_us", &rate->timeouts_us);
+        rate->steps = strtoull(steps, NULL, 16);
+    }
+}
+
 static void read_last_steps(struct sim_json *json, struct artifact *artifact)
 {
     struct sim_text text = {0};
@@ -221,6 +234,7 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
     }
     read_failure(json, artifact);
     read_guilt(json, &artifact->guilt);
+    read_rate(json, &artifact->rate);
     read_last_steps(json, artifact);
 }
 

@@ -11,6 +11,7 @@
  *                        and a "text" that describes this one failure.
  *   steps, time_us, hash They describe the whole run.
  *   guilty               It has "step" and "rule", if they are known (guilt.h).
+ *   rate                 It has the fields of rate.h, if `test` measured them.
  *   faults               Its lines say which fault struck when.
  *   last_steps           It has the last lines of the trace.
  *   scenario             It is expanded; see sim/scenario/expand.h.
@@ -26,6 +27,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/guilt.h"
+#include "tools/command/failure/rate.h"
 #include "tools/command/runner/runner.h"
 
 #define ARTIFACT_FORMAT "raftsim failure 1"
@@ -34,6 +36,7 @@
 struct artifact {
     struct failure failure;
     struct guilt guilt;
+    struct rate rate;
     char *text; /* It tells people what happened. */
     /* It has lines of the trace, each with its newline, or is "". */
     char *last_steps;
@@ -68,6 +71,9 @@ char *artifact_keep_told(const char *directory, const char *file,
                          const struct runner_options *limits,
                          const struct failure *failure, const char *words,
                          const char *last_steps);
+
+/* Adds a rate to the file at `path`, or prints why it cannot. */
+void artifact_add_rate(const char *path, const struct rate *rate);
 
 /* Returns whether files can probably be saved there, and prints on stderr if
  * they cannot. It creates nothing. */

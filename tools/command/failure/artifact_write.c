@@ -378,3 +378,20 @@ char *artifact_keep_told(const char *directory, const char *file,
     return finish(directory, &writer,
                   artifact_path(directory, file, text, seed, failure->what));
 }
+
+void artifact_add_rate(const char *path, const struct rate *rate)
+{
+    size_t size;
+    char *bytes = input_read_any(path, &size);
+    const char *at = bytes != NULL ? strstr(bytes, "\n  \"failure\":") : NULL;
+    if (at != NULL) {
+        char *text = sim_format(
+            "%.*s\n  \"rate\": { \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
+            ", \"steps\": \"%" PRIx64 "\", \"timeouts_us\": %" PRIu64 " },%s",
+            (int)(at - bytes), bytes, rate->runs, rate->failed, rate->steps,
+            rate->timeouts_us, at);
+        atomic_file_write(path, text, strlen(text));
+        free(text);
+    }
+    free(bytes);
+}

@@ -8,6 +8,9 @@
 #include "tools/command/failure/died.h"
 #include "tools/command/failure/machine.h"
 
+/* These runs take a Raft in Python a minute or two. */
+#define USUAL_SEARCH_RUNS 100u
+
 static enum replay_end end_of(const struct artifact *artifact,
                               const struct runner_outcome *outcome,
                               const struct replay *replay)
@@ -20,6 +23,16 @@ static enum replay_end end_of(const struct artifact *artifact,
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
     return replay_end_of(failure, &artifact->failure);
+}
+
+/* Returns whether the node's timeouts are still those of the saved rate. With
+ * others, the scenario's faults may miss a defect that is still there. */
+static bool keeps_timeouts(const struct rate *rate,
+                           const struct sim_node_type *type)
+{
+    uint64_t now_us = sim_traits_of(type).timeouts_us;
+    return now_us <= rate->timeouts_us + rate->timeouts_us / 4 &&
+           rate->timeouts_us <= now_us + now_us / 4;
 }
 
 void replay_differs(const struct artifact *artifact,
@@ -51,6 +64,10 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     if (!guilt_is_checked(&replay->guilt, &outcome->result)) {
         replay->guilt = (struct guilt){0};
     }
+    if (replay->guilt.step == artifact->guilt.step &&
+        keeps_timeouts(&artifact->rate, simulation->node_type)) {
+        replay->rate = artifact->rate;
+    }
     replay->breach_step = outcome->breach_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->same_hash = outcome->result.hash == artifact->hash;
@@ -71,8 +88,18 @@ static uint64_t diverged_at(const struct sim_parting *parting)
     return parting->parted && parting->has_recorded ? parting->step : 0;
 }
 
-enum replay_state replay_state(const struct replay *replay)
+/* Returns whether so many runs failed differently that the defect may only have
+ * another symptom: more than a quarter of those that the rate predicts. */
+static bool has_many_others(const struct replay *replay)
 {
+    const struct replay_search *search = &replay->search;
+    return 4 * search->others * replay->rate.runs >
+           search->runs * replay->rate.failed;
+}
+
+static enum replay_state state_of(const struct replay *replay, bool uses_rate)
+{
+    uint64_t needed = uses_rate ? rate_runs_needed(&replay->rate) : 0;
     const struct replay_search *search = &replay->search;
     return replay_decide(&(struct replay_facts){
         .end = replay->end,
@@ -82,7 +109,19 @@ enum replay_state replay_state(const struct replay *replay)
         .guilty_step = replay->guilt.step,
         .breaks_rule = replay->breach_step > 0 || search->breaches > 0,
         .is_search_clean = search->runs > 0 && search->others == 0,
+        .is_rate_gone =
+            needed > 0 && search->passed >= needed && !has_many_others(replay),
     });
+}
+
+enum replay_state replay_state(const struct replay *replay)
+{
+    return state_of(replay, true);
+}
+
+bool replay_rests_on_rate(const struct replay *replay)
+{
+    return state_of(replay, true) != state_of(replay, false);
 }
 
 const struct replay_words replay_words[REPLAY_STATES] = {
@@ -108,14 +147,19 @@ struct attempt {
 };
 
 /* Returns an enum replay_end, which a child process hands back as its code. A
- * run that breaks the rule counts as the same, so that the parent makes it. */
+ * run that breaks the rule counts as the same, so that the parent makes it. One
+ * that passes without a step that the failure needs shows nothing. */
 static enum exit_code make_attempt(struct died_work *self)
 {
     struct attempt *attempt = (struct attempt *)self;
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
                &attempt->replay);
     const struct replay *replay = &attempt->replay;
+    bool misses_step =
+        replay->end == REPLAY_PASSED &&
+        (replay->rate.steps & ~attempt->outcome.result.struck.steps) != 0;
     return (enum exit_code)(replay->breach_step > 0 ? REPLAY_SAME
+                            : misses_step           ? REPLAY_INTERRUPTED
                                                     : replay->end);
 }
 
@@ -130,6 +174,7 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     enum exit_code end;
     if (died_run(&attempt->base, &end, &death)) {
         search->others += (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
+        search->passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
         return (enum replay_end)end == REPLAY_SAME;
     }
     if (!failure_equal(&death.failure, &artifact->failure)) {
@@ -162,7 +207,8 @@ static void try_seed(const struct artifact *artifact,
     if (other->scenario != NULL &&
         (!died_needs_child(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
-        make_attempt(&attempt.base);
+        enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
+        search->passed += end == REPLAY_PASSED ? 1 : 0;
         search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
         search->breaches += attempt.replay.breach_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
@@ -177,9 +223,25 @@ static void try_seed(const struct artifact *artifact,
     sim_scenario_free(other->scenario);
 }
 
+/* Returns how long a search without a limit is, as far as is known now. It
+ * makes up for runs that do not count, with at most as many again. */
+static uint64_t usual_runs(const struct replay *replay)
+{
+    const struct replay_search *search = &replay->search;
+    enum replay_state state = replay_state(replay);
+    uint64_t needed = rate_runs_needed(&replay->rate);
+    uint64_t lost = search->runs - search->passed;
+    bool goes_on =
+        (state == REPLAY_STATE_DIVERGED || state == REPLAY_STATE_UNRECORDED) &&
+        needed + lost > USUAL_SEARCH_RUNS && lost <= needed &&
+        !has_many_others(replay);
+    return goes_on ? needed + lost : USUAL_SEARCH_RUNS;
+}
+
 void replay_search(const struct artifact *artifact,
-                   const struct runner_options *options, uint64_t max_runs,
-                   const char *directory, struct replay *replay)
+                   const struct runner_options *options,
+                   const uint64_t *max_runs, const char *directory,
+                   struct replay *replay)
 {
     struct replay_search *search = &replay->search;
     struct progress_bar bar;
@@ -192,10 +254,13 @@ void replay_search(const struct artifact *artifact,
         return;
     }
     progress_bar_start(&bar);
-    while (search->runs < max_runs && !search->found &&
-           !runner_is_interrupted()) {
+    while (!search->found && !runner_is_interrupted()) {
+        uint64_t runs = max_runs != NULL ? *max_runs : usual_runs(replay);
+        if (search->runs >= runs) {
+            break;
+        }
         if (progress_bar_due(&bar)) {
-            progress_bar_draw(&bar, search->runs, max_runs,
+            progress_bar_draw(&bar, search->runs, runs,
                               "searching its scenario");
         }
         search->seed = artifact->seed + ++search->runs;
@@ -304,7 +369,8 @@ static bool misses_guilty_step(const struct replay *replay)
 static void add_guilt(struct sim_text *text, const struct replay *replay)
 {
     const struct guilt *guilt = &replay->guilt;
-    if (guilt->step == 0 || replay->end != REPLAY_PASSED) {
+    if (guilt->step == 0 || replay->end != REPLAY_PASSED ||
+        replay_rests_on_rate(replay)) {
         return;
     }
     if (guilt->shown_in > guilt->step) {
@@ -335,6 +401,33 @@ static void add_guilt(struct sim_text *text, const struct replay *replay)
     }
 }
 
+/* Adds what the saved rate shows. Returns whether a longer search can use it.
+ */
+static bool add_rate(struct sim_text *text, const struct artifact *artifact,
+                     const struct replay *replay)
+{
+    const struct rate *rate = &artifact->rate;
+    uint64_t needed = rate_runs_needed(&replay->rate);
+    if (rate->runs == 0) {
+        return false;
+    }
+    sim_text_add(
+        text, " When it was saved, the defect showed with %" PRIu64 " of %s, ",
+        rate->failed, sim_count(rate->runs, "other seed").text);
+    if (needed > 0) {
+        sim_text_add(text,
+                     "so it takes %" PRIu64 " good runs to rule out chance. "
+                     "%" PRIu64
+                     " made the same steps of the script and passed.",
+                     needed, replay->search.passed);
+    } else {
+        sim_text_put(text, replay->rate.runs > 0
+                               ? "which is too few to rule out chance."
+                               : "but with other timeouts or rules.");
+    }
+    return needed > replay->search.passed && !has_many_others(replay);
+}
+
 /* Prints what the answer rests on, and what to do if there is none. */
 static void print_grounds(const struct artifact *artifact,
                           const struct replay *replay, FILE *out)
@@ -349,12 +442,17 @@ static void print_grounds(const struct artifact *artifact,
     }
     add_guilt(&text, replay);
     add_search(&text, artifact, search);
-    if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
+    if (replay_rests_on_rate(replay)) {
+        add_rate(&text, artifact, replay);
+    } else if (replay_state(replay) == REPLAY_STATE_BREAKS_RULE) {
         sim_text_put(&text, " So the defect may only have moved. 'raftsim "
                             "test' shows where the rule is broken.");
     } else if (replay_is_undecided(replay_state(replay))) {
+        bool can_use_rate =
+            !replay->raftsim_changed && add_rate(&text, artifact, replay);
         /* A longer search could not call it fixed either. */
-        bool is_final = misses_guilty_step(replay) && search->runs > 0;
+        bool is_final =
+            !can_use_rate && misses_guilty_step(replay) && search->runs > 0;
         sim_text_add(&text,
                      " So it cannot be told whether the defect is still there. "
                      "%s the file if 'raftsim test' passes.",
@@ -374,6 +472,9 @@ static void print_grounds(const struct artifact *artifact,
 
 static const char *how_fixed(const struct replay *replay)
 {
+    if (replay_rests_on_rate(replay)) {
+        return "FIXED: its scenario no longer fails";
+    }
     if (replay->guilt.rule[0] != '\0') {
         return "FIXED: the run now keeps the rule";
     }
@@ -424,8 +525,8 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     print_state(replay, out);
     fprintf(out, " (%s)\n", implementation);
     /* After the guilty step, a fixed run is bound to take another way. */
-    bool rests_on_guilt =
-        replay->guilt.step != 0 && replay_state(replay) == REPLAY_STATE_FIXED;
+    bool rests_on_guilt = replay->guilt.step != 0 &&
+                          state_of(replay, false) == REPLAY_STATE_FIXED;
     if (!replay->raftsim_changed && !rests_on_guilt) {
         print_parting(replay, out);
     }

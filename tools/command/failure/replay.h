@@ -12,6 +12,8 @@ struct replay_search {
     uint64_t runs;     /* It is 0 if there was no search. */
     uint64_t others;   /* So many runs failed another check. */
     uint64_t breaches; /* So many runs broke the guilty step's rule. */
+    /* Runs that made the steps of the saved rate, and did not fail. */
+    uint64_t passed;
     bool found;
     uint64_t seed;          /* The last run had this seed. */
     enum failure_type type; /* The failure that was found has this type. */
@@ -25,6 +27,7 @@ struct replay {
     struct sim_parting parting;
     struct guilt guilt;   /* It is the file's. */
     uint64_t breach_step; /* It first broke that rule now; 0 means none. */
+    struct rate rate;     /* The file's, if it holds for this node. */
     bool same_hash;       /* It was the very same run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
@@ -42,14 +45,18 @@ struct replay {
 void replay_run(struct artifact *artifact, struct runner_options *options,
                 struct runner_outcome *outcome, struct replay *replay);
 
-/* If the failure did not repeat, runs its scenario with up to `max_runs`
- * further seeds, until one fails the same check. That run is saved in
- * `directory`. */
+/* If the failure did not repeat, runs its scenario with further seeds, until
+ * one fails the same check. That run is saved in `directory`. Without
+ * `max_runs`, the search is as long as the saved rate needs. */
 void replay_search(const struct artifact *artifact,
-                   const struct runner_options *options, uint64_t max_runs,
-                   const char *directory, struct replay *replay);
+                   const struct runner_options *options,
+                   const uint64_t *max_runs, const char *directory,
+                   struct replay *replay);
 
 enum replay_state replay_state(const struct replay *replay);
+
+/* Returns whether the failure is fixed, and only its rate shows that. */
+bool replay_rests_on_rate(const struct replay *replay);
 
 /* These are the words of `raftsim replay`, by state. */
 extern const struct replay_words replay_words[REPLAY_STATES];

@@ -25,6 +25,9 @@ enum replay_state replay_decide(const struct replay_facts *facts)
     if (facts->breaks_rule) {
         return REPLAY_STATE_BREAKS_RULE;
     }
+    if (facts->is_rate_gone) {
+        return REPLAY_STATE_FIXED;
+    }
     if (facts->diverged_at != 0) {
         return has_made_guilty_step(facts) && facts->is_search_clean
                    ? REPLAY_STATE_FIXED

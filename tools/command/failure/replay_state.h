@@ -29,12 +29,14 @@ struct replay_facts {
     /* The run, or one of the search, broke the rule of the guilty step. */
     bool breaks_rule;
     bool is_search_clean; /* There was a search, and none of its runs failed. */
+    bool is_rate_gone;    /* The search rules out the saved rate (rate.h). */
 };
 
 /* A failure is fixed if nothing fails or breaks the guilty step's rule, and the
  * run either made each recorded step, or made them through the guilty one and a
- * search was clean. The states between FIXED and INTERRUPTED are undecided: the
- * run did not fail, but the defect may still be there. */
+ * search was clean, or else its rate is gone. The states between FIXED and
+ * INTERRUPTED are undecided: the run did not fail, but the defect may still be
+ * there. */
 enum replay_state {
     REPLAY_STATE_STILL_FAILING,
     REPLAY_STATE_FAILS_OTHERWISE,

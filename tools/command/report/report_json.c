@@ -278,6 +278,10 @@ static void put_replay(struct sim_json_writer *json,
     sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
     sim_json_put_text(json, "state", replay_words[replay_state(replay)].key);
+    if (replay_state(replay) == REPLAY_STATE_FIXED) {
+        sim_json_put_text(json, "evidence",
+                          replay_rests_on_rate(replay) ? "rate" : "run");
+    }
     if (replay->raftsim_changed) {
         sim_json_put_bool(json, "raftsim_changed", true);
     }

@@ -237,7 +237,8 @@ static const struct option_row run_request_rows[] = {
      .reach = REACH_WORKERS,
      .commands = "replay",
      .help = "If a failure no longer occurs, look for it with up to N further "
-             "seeds of its scenario (default: 100)."},
+             "seeds of its scenario (default: 100, or up to 2000 if its rate "
+             "needs more)."},
     {.name = "strict",
      .type = &option_flag,
      .offset = offsetof(struct run_request, strict),

@@ -19,9 +19,6 @@
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/replay/debug.h"
 
-/* These runs take a Raft in Python a minute or two. */
-#define USUAL_SEARCH_RUNS 100u
-
 struct replaying {
     struct run_request request;
     const char *program;
@@ -103,11 +100,10 @@ static void settle(const struct replaying *replaying, const char *path,
 {
     const struct option_number *runs = &replaying->request.search;
     char *copy = sim_strdup(path);
-    replay_search(artifact, &replaying->runner,
-                  runs->given ? runs->value : USUAL_SEARCH_RUNS,
-                  scenario_files_is_stream(path) ? "raftsim-failures"
-                                                 : dirname(copy),
-                  replay);
+    replay_search(
+        artifact, &replaying->runner, runs->given ? &runs->value : NULL,
+        scenario_files_is_stream(path) ? "raftsim-failures" : dirname(copy),
+        replay);
     free(copy);
     replay->is_strict = replaying->is_strict;
     replaying->counts[replay_state(replay)]++;

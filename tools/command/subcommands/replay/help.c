@@ -19,7 +19,8 @@ static const struct help_line description[] = {
 
 static const struct help_line results[] = {
     {"STILL FAILING", "The same check fails, in the replay or with another "
-                      "seed of its scenario."},
+                      "seed of its scenario. A crash is the same if only "
+                      "numbers, such as its line, have changed."},
     {"FAILS DIFFERENTLY", "The replay fails another check."},
     {"FIXED",
      "The run reached the first step that broke the rule behind the failure, "
@@ -28,10 +29,19 @@ static const struct help_line results[] = {
      "not fail, and neither does any run of the search. A failure is also "
      "fixed if the run made all recorded steps without failing, and the search "
      "did not find it."},
+    {NULL,
+     "If the run takes another way, the file's rate can still show a fix. "
+     "'test' counts how many other seeds show the defect when it saves a "
+     "failure. If at least 3 did, the failure is fixed once so many runs pass "
+     "that 20 would have shown it. A defect that keeps its rate escapes that "
+     "less than once in 1000 times. A run counts only if it makes the steps of "
+     "the script that all those failures made. The rate is not used if the "
+     "node declares other election timeouts, or if other failures are more "
+     "than a quarter as frequent as this one was."},
     {"UNDECIDED",
      "The run did not fail, but it took another way before that step, "
      "the file names no such step, the rule is still broken, or the search "
-     "was left out or met other failures."},
+     "was left out or met other failures; and no rate shows a fix."},
     {NULL,
      "A run makes a recorded step if the same node gets the same kind of input "
      "at the same time. It takes another way after most changes to the "
@@ -48,7 +58,8 @@ static const struct help_line results[] = {
     {NULL,
      "With --json, each line has the member \"replay\". Its \"state\" is "
      "\"still_failing\", \"fails_otherwise\", \"fixed\", \"undecided\" or "
-     "\"interrupted\", and \"search\" describes the search. Its \"end\" is "
+     "\"interrupted\", and \"search\" describes the search. A fix has the "
+     "\"evidence\" \"run\" or \"rate\". Its \"end\" is "
      "about the replay's own run only: \"same\", \"other\", \"fixed\" for any "
      "run that did not fail, or \"outdated\" in its place if "
      "\"raftsim_changed\". It has \"binary_changed\" if the node names another "

@@ -1,8 +1,8 @@
 /* The evidence of a test's findings. Workers make all of it, because each part
  * runs the node again, which may die or hang.
  *
- * Only shrinking depends on the time that is left. Saving, explaining and
- * drawing take at most two runs each, and the verdict needs them. */
+ * Only rates and shrinking depend on the time that is left. Saving, explaining
+ * and drawing take at most two runs each, and the verdict needs them. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <errno.h>
@@ -39,6 +39,9 @@
 
 /* Shrinking is not begun with less time than this. */
 #define MIN_SHRINK_US UINT64_C(100000)
+
+/* Without a budget, measuring one rate takes at most this long. */
+#define USUAL_RATE_US UINT64_C(15000000)
 
 static void show_progress(struct test *test, const char *doing)
 {
@@ -112,6 +115,111 @@ static bool save(struct test *test, struct test_finding *finding,
     free((char *)text.bytes);
     free((char *)item.path);
     return run->saved != NULL;
+}
+
+/* --- rates ---------------------------------------------------------------- */
+
+struct rate_plan {
+    struct plan plan;
+    struct test *test;
+    struct artifact artifact; /* Its rate is being measured. */
+    uint64_t end_us;          /* By the wall clock. */
+};
+
+static bool shows_defect(const struct failed_run *run,
+                         const struct artifact *artifact)
+{
+    bool shows = failure_equal(&run->id, &artifact->failure);
+    for (uint32_t i = 0; i < run->n_breaches; i++) {
+        shows |= strcmp(run->breaches[i].rule, artifact->guilt.rule) == 0;
+    }
+    return shows;
+}
+
+/* Counts no run after a gap, because those that fail end sooner. */
+static void take_rate(struct plan *self, const struct plan_batch *batch,
+                      struct driver *driver)
+{
+    struct artifact *artifact = &((struct rate_plan *)self)->artifact;
+    const struct outcome *outcome = batch->outcomes;
+    struct rate *rate = &artifact->rate;
+    if (batch->n_outcomes == 0 || rate->failed == RATE_ENOUGH_FAILED ||
+        outcome->seed != artifact->seed + 1 + rate->runs) {
+        return;
+    }
+    rate->runs++;
+    if (outcome->failure != NULL && shows_defect(outcome->failure, artifact)) {
+        rate->steps &= outcome->struck.steps;
+        if (++rate->failed == RATE_ENOUGH_FAILED) {
+            driver_stop(driver);
+        }
+    }
+}
+
+static void watch_rate(struct plan *self, struct driver *driver)
+{
+    const struct rate_plan *plan = (struct rate_plan *)self;
+    show_progress(plan->test, "trying other seeds");
+    if (driver->end == DRIVER_DONE && wall_clock_us() >= plan->end_us) {
+        driver_give_up(driver, NULL, NULL);
+    }
+}
+
+/* Adds its rate to a saved failure, by the seeds that `replay` will search. */
+static void measure_rate(struct test *test, const char *saved, uint64_t runs,
+                         uint64_t time_us)
+{
+    struct rate_plan plan = {test->plan, test,
+                             .end_us = wall_clock_us() + time_us};
+    struct artifact *artifact = &plan.artifact;
+    struct test_source source = {test_first_place(TEST_FOLLOW_UP), NULL, NULL};
+    if (artifact_read(saved, artifact) && artifact->rate.runs == 0 &&
+        artifact->seed < UINT64_MAX - runs) {
+        source.file =
+            test_write_scratch(test, "/rate", artifact->expanded.bytes);
+    }
+    if (source.file != NULL) {
+        struct plan_item item = test_item(test, &source);
+        item.request.seeds.range =
+            (struct seeds){artifact->seed + 1, artifact->seed + runs};
+        item.batch_size = 1;
+        plan.plan.items = &item;
+        plan.plan.n_items = 1;
+        plan.plan.take = take_rate;
+        plan.plan.turn = watch_rate;
+        plan.plan.shards = 0;
+        plan.plan.progress = PLAN_QUIET;
+        artifact->rate =
+            (struct rate){.steps = UINT64_MAX,
+                          .timeouts_us = sim_traits_of(test->type).timeouts_us};
+        plan_run(&plan.plan);
+        artifact_add_rate(saved, &artifact->rate);
+        free((char *)item.path);
+    }
+    artifact_clear(artifact);
+}
+
+/* With --time, the rates get half of what is left. With --no-shrink, which asks
+ * for haste, each gets no more runs than the test has made. */
+static void measure_rates(struct test *test)
+{
+    const struct test_verdict *verdict = &test->verdict;
+    uint64_t runs = test_verdict_runs(verdict);
+    uint64_t began_us = wall_clock_us();
+    uint64_t all_us = test_left_us(test) / 2;
+    runs = test->no_shrink && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
+    for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
+         i++) {
+        const struct test_finding *finding = &verdict->findings[i];
+        if (finding->example.run.saved != NULL && !runner_is_interrupted() &&
+            !failure_is_hang(&finding->id) &&
+            finding->id.type != FAILURE_NOT_REPEATABLE) {
+            measure_rate(test, finding->example.run.saved, runs,
+                         test->has_budget ? all_us / verdict->n_findings
+                                          : USUAL_RATE_US);
+        }
+    }
+    test->time_us += test->has_budget ? 0 : wall_clock_us() - began_us;
 }
 
 /* --- other commands ------------------------------------------------------- */
@@ -382,6 +490,7 @@ bool test_explain_findings(struct test *test)
 void test_shrink_and_draw(struct test *test)
 {
     struct test_finding *findings = test->verdict.findings;
+    measure_rates(test);
     shrink_all(test);
     for (size_t i = 0; i < test->verdict.n_findings && test->pages != NULL;
          i++) {

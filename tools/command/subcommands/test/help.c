@@ -72,6 +72,12 @@ static const struct help_line description[] = {
     {NULL, "Every failure is explained, even after the time is up. Shrinking "
            "takes up to 30 seconds for each cause, or up to ten minutes with "
            "--runs. On a terminal, a bar shows its progress."},
+    {NULL,
+     "Before shrinking, each saved failure gets its rate, by which 'replay' "
+     "can confirm a fix: up to 150 other seeds of its scenario run, until "
+     "5 have failed. That takes up to 15 seconds for each, or with --time "
+     "half of what is left. With --no-shrink, it takes no more runs than the "
+     "test made."},
     {NULL, NULL},
 };
 

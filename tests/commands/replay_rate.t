@@ -1,0 +1,95 @@
+A fix whose run diverges, and edits that only move a defect. The program `picky` has a timer at WAIT.
+It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failure the rate that `test` would.
+
+  $ cat >picky <<'END'
+  > #!/bin/sh
+  > while read -r line; do
+  >     case $line in
+  >     *'"stop"'*) echo '{}' ;;
+  >     *'"life"'*) seed=${line#*'"seed":'}
+  >         echo "{\"role\": \"follower\", \"term\": 0, \"vote\": 0, \"deadline_us\": ${WAIT:-1000}}" ;;
+  >     *'"timer"'*) [ $((${seed%%,*} % FAILS)) = 0 ] && echo "{\"crashed\": \"$ERROR\"}" ||
+  >         echo '{"role": "follower", "term": 0, "vote": 0, "deadline_us": 9000000}' ;;
+  >     *) echo '{"declare": {"stays_alive": true}}' ;;
+  >     esac
+  > done
+  > END
+  $ chmod +x picky
+  $ export ERROR='panic: index -1 of 0xc0f in raft.go:144 in cut'
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >one.json
+  $ FAILS=1 raftsim run one.json --node ./picky --failures f >/dev/null
+  [3]
+  $ rate() { # RUNS FAILED [STEPS [TIMEOUTS]]
+  >     sed -i "/\"rate\"/d; 1a \"rate\": {\"runs\": $1, \"failed\": $2, \"steps\": \"${3:-0}\", \"timeouts_us\": ${4:-0}}," f/one-1.json
+  > }
+  $ export FAILS=1000003 WAIT=2000
+  $ replay() { raftsim replay f/one-1.json --node ./picky "$@"; }
+  $ answer() { replay "$@" | unwrap | pick -o '(STILL|FAILS|FIXED|UNDECIDED)[^(]*[a-zA-Z]|(in|after) [0-9]+ runs?|but with other timeouts'; }
+
+## A run that diverges is fixed if its rate is gone
+
+  $ answer --search 20
+  UNDECIDED: the run took another way
+  in 20 runs
+  $ rate 5 5; replay --search 20 --strict | sed -n '/^FIXED/,$p' | unwrap | pick -o '^FIXED[^(]*fails|When it.*passed\.'
+  FIXED: its scenario no longer fails
+  When it was saved, the defect showed with 5 of 5 other seeds, so it takes 20 good runs to rule out chance. 20 made the same steps of the script and passed.
+  $ replay --search 20 --json | members state evidence
+  "state":"fixed"
+  "evidence":"rate"
+  $ answer --search 19
+  UNDECIDED: the run took another way
+  in 19 runs
+
+## The search is as long as the rate needs
+
+  $ rate 30 5; answer
+  FIXED: its scenario no longer fails
+  in 120 runs
+  $ WAIT=1000 replay --json | members state evidence runs
+  "state":"fixed"
+  "evidence":"run"
+  "runs":100
+
+## A rate shows nothing if it is too low, or was measured under other conditions
+
+  $ rate 2 2; answer --search 30
+  UNDECIDED: the run took another way
+  in 30 runs
+  $ rate 5 5 1; answer --search 30
+  UNDECIDED: the run took another way
+  in 30 runs
+  $ rate 5 5 0 900000; answer --search 30
+  UNDECIDED: the run took another way
+  in 30 runs
+  but with other timeouts
+
+## A defect that has moved, or has another symptom, is not fixed
+
+  $ rate 20 5; FAILS=7 answer
+  STILL FAILING with another seed
+  after 3 runs
+  [3]
+  $ ERROR=KeyError FAILS=7 answer
+  UNDECIDED: the run took another way
+  in 100 runs
+
+## The test measures the rate, with --no-shrink in no more runs than it made (all)
+
+  $ FAILS=1 raftsim test --node ./picky --runs 8 --no-shrink -j 2 -f all >/dev/null 2>&1
+  [3]
+  $ cat all/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+' | uniq
+  "runs": 5, "failed": 5
+  $ FAILS=1 raftsim test --node ./picky --runs 4 --no-shrink -j 1 -f few >/dev/null 2>&1
+  [3]
+  $ cat few/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+'
+  "runs": 4, "failed": 4
+
+## One more save in a lab changes no step before the failure (all)
+
+  $ command -v go >/dev/null || exit 80
+  $ raftsim build-go ../tests/nodes/lab -o lab 2>/dev/null
+  $ raftsim run test/churn --portable --seeds 1..40 --until-failure --node './lab forgotten-vote' --failures lost >/dev/null
+  [1]
+  $ raftsim replay lost --node ./lab --search 1 | pick -o '^FIXED'
+  FIXED

@@ -1,0 +1,39 @@
+/* How often a saved failure came with other seeds of its scenario, measured
+ * before the code is changed. It can show a fix whose run diverges.
+ *
+ * The scenario is the saved one. A shrunk one would fail more often, but it
+ * has exact times, which a change that only moves the defect also misses. */
+#ifndef TOOLS_RATE_H
+#define TOOLS_RATE_H
+
+#include <stdint.h>
+
+/* A rate needs at least RATE_MIN_FAILED failures, and a search that would have
+ * had RATE_EXPECTED at that rate. Whatever the true rate, a defect that keeps
+ * it then escapes less than once in 1,000 times. */
+#define RATE_MIN_FAILED 3u
+#define RATE_EXPECTED 20u
+
+/* Measuring ends at either of these. */
+#define RATE_ENOUGH_FAILED 5u
+#define RATE_MAX_RUNS 150u
+
+struct rate {
+    uint64_t runs;
+    uint64_t failed; /* Runs with the same failure, or its broken rule. */
+    uint64_t steps;  /* The steps of the script that all of those made. */
+    uint64_t
+        timeouts_us; /* The node's trait, to which the scenario is scaled. */
+};
+
+/* Returns how many runs have to pass, or 0 if the rate shows nothing. */
+static inline uint64_t rate_runs_needed(const struct rate *rate)
+{
+    if (rate->failed < RATE_MIN_FAILED || rate->failed > rate->runs ||
+        rate->runs > RATE_MAX_RUNS) {
+        return 0;
+    }
+    return (RATE_EXPECTED * rate->runs + rate->failed - 1) / rate->failed;
+}
+
+#endif
