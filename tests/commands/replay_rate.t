@@ -74,6 +74,19 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   UNDECIDED: the run took another way
   in 100 runs
 
+## A crash is known by its message and function, and not by its line
+
+  $ export FAILS=1
+  $ ERROR='panic: index 12 of 0xd8 in raft.go:145 in cut' answer
+  STILL FAILING in the same way
+  [3]
+  $ ERROR='panic: index -1 of 0xc0f in raft.go:145 in add' answer --search 0
+  FAILS DIFFERENTLY
+  [3]
+  $ ERROR='panic: no leader in raft.go:145 in cut' answer --search 0
+  FAILS DIFFERENTLY
+  [3]
+
 ## The test measures the rate, with --no-shrink in no more runs than it made (all)
 
   $ FAILS=1 raftsim test --node ./picky --runs 8 --no-shrink -j 2 -f all >/dev/null 2>&1

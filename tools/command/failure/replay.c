@@ -1,7 +1,9 @@
 #include "tools/command/failure/replay.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/run/recording_json.h"
 #include "tools/command/cli/terminal.h"
@@ -10,6 +12,30 @@
 
 /* These runs take a Raft in Python a minute or two. */
 #define USUAL_SEARCH_RUNS 100u
+
+/* Skips numbers such as "144", "-1" and "0xc0f8". */
+static const char *skip_numbers(const char *text)
+{
+    while (isdigit((unsigned char)text[*text == '-'])) {
+        text += *text == '-';
+        text += strspn(text, strncmp(text, "0x", 2) == 0 ? "0123456789abcdefx"
+                                                         : "0123456789");
+    }
+    return text;
+}
+
+/* Returns whether two crashes have the same message and function. Their checks
+ * may differ, because those name the line, which most edits move. */
+static bool is_same_crash(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a = skip_numbers(a);
+        b = skip_numbers(b);
+        if (*a != *b || *a == '\0') {
+            return *a == *b;
+        }
+    }
+}
 
 static enum replay_end end_of(const struct artifact *artifact,
                               const struct runner_outcome *outcome,
@@ -21,6 +47,10 @@ static enum replay_end end_of(const struct artifact *artifact,
     }
     if (failure->type == FAILURE_NONE) {
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
+    }
+    if (failure->is_crash && artifact->failure.is_crash &&
+        is_same_crash(failure_words(&outcome->result), artifact->text)) {
+        return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
 }
