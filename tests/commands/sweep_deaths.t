@@ -144,3 +144,10 @@ These run batch after batch. Whatever kills one, the node did not.
   $ members failed <r | uniq; pick -o '"done":[^]]*\]\]' <r
   "failed":0
   "done":\[\["1","\d+"\]\] (re)
+
+## Workers end when raftsim is killed, with all that they have started
+
+  $ program w 'sleep 1000 & echo $! >started; mv started pid; wait'
+  $ raftsim sweep good.json --seeds 1..1 --command ./w --max-wall-time 1h &>out &
+  $ disown; await test -e pid; kill -KILL $!
+  $ is_gone() { ! grep -qs ') [^Z]' /proc/$1/stat; }; await is_gone $(cat pid)

@@ -20,11 +20,11 @@ Test(pool_limits, knows_how_many_workers_it_has_files_for)
 {
     struct rlimit limit;
     cr_expect_eq(pool_afford(1), 1);
-    limit_files(30, 400);
+    limit_files(30, 600);
     cr_expect_eq(pool_afford(100), 100);
     cr_assert_eq(getrlimit(RLIMIT_NOFILE, &limit), 0);
     cr_expect_geq(limit.rlim_cur, 200);
-    cr_expect_eq(limit.rlim_max, 400);
+    cr_expect_eq(limit.rlim_max, 600);
     uint32_t most = pool_afford(POOL_MAX_WORKERS);
     cr_expect_geq(most, 100);
     cr_expect_lt(most, 150);

@@ -106,7 +106,7 @@ static bool find_batch(const struct planner *planner, struct plan_batch *batch)
 }
 
 /* Returns the job for a batch. The limit on processor time ends a worker that
- * hangs after this process is gone. */
+ * hangs while this process is stopped. */
 static struct job *begin_batch(struct planner *planner,
                                const struct plan_batch *batch)
 {

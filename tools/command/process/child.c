@@ -60,9 +60,7 @@ static void set_limit(uint8_t resource, uint64_t value)
 static void confine(const struct child_options *options)
 {
 #ifdef __linux__
-    if (!options->may_outlive) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL);
-    }
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
 #endif
     if (!options->takes_turns) {
         core_leave();
@@ -229,8 +227,7 @@ bool child_start(struct child *child, const struct child_options *options)
     if (pid > 0 && options->own_group) {
         setpgid(pid, pid); /* The child may not have done so yet. */
     }
-    if (pid > 0 && options->own_group && options->argv != NULL &&
-        !options->may_outlive) {
+    if (pid > 0 && options->own_group && options->argv != NULL) {
         tie_group(child);
     }
     if (pid > 0 && options->argv != NULL) {

@@ -41,10 +41,9 @@ struct child_options {
     FILE *input; /* It replaces `in` as standard input, unless it is NULL. */
     /* In a process group of its own, the child does not get a terminal's
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
-     * ends with this process, unless `may_outlive` is set. */
+     * ends with this process, as every child does on Linux. */
     bool own_group;
     bool takes_turns; /* It takes turns with this process (child_join()). */
-    bool may_outlive; /* Without this, Linux kills it when this process ends. */
     bool no_core;     /* It leaves no core file. */
     uint64_t cpu_us;  /* The system ends it 1 to 2 s past this, unless 0. */
     /* This limits its address space. With 0, it has this process's limit. */

@@ -23,9 +23,9 @@
 /* How long to wait for the end of a worker whose pipe has just closed. */
 #define ENDING_US 500u
 
-/* Open files: the three pipes of a worker; and what the process has besides,
- * the pipes of a start included. */
-#define FILES_OF_WORKER 3u
+/* Open files: the three pipes of a worker and both ends of its tie; and what
+ * the process has besides, the pipes of a start included. */
+#define FILES_OF_WORKER 5u
 #define FILES_BESIDES 32u
 
 enum job_state {
@@ -239,7 +239,7 @@ static void tell_all(struct pool *pool)
 /* --- the workers ---------------------------------------------------------- */
 
 /* The pool measures processor time itself; the system's limit is for a program
- * whose pool is gone. That may finish the file that it is writing. */
+ * whose pool is stopped. */
 static void start_job(struct pool *pool, struct job *job)
 {
     struct pool_worker *worker = &job->worker;
@@ -251,7 +251,6 @@ static void start_job(struct pool *pool, struct job *job)
         .out = CHILD_PIPE,
         .err = CHILD_PIPE,
         .own_group = true,
-        .may_outlive = job->words.count > 0,
         .no_core = true,
         .cpu_us = job->limits.cpu_us,
         .memory_bytes = job->limits.memory_bytes};

@@ -18,9 +18,8 @@
  * their work, piece by piece, with pool_say(). All are in process groups of
  * their own, so that the Ctrl-C of a terminal reaches only who runs the pool,
  * and leave no core files. When a job ends, for whatever reason, everything
- * that its worker started in its group ends as well. Should the pool's own
- * process be killed, they end with the next line that they print, or at
- * their limit of processor time.
+ * that its worker started in its group ends as well. If the pool's own process
+ * is killed, Linux kills them all.
  *
  * What a worker prints to standard error is not shown; the end of it is kept
  * for who asks why a job ended.
