@@ -293,6 +293,11 @@ It stops after the whole batch, so that the number of workers does not matter.
   $ sweep good.json --seeds 0..0 --start-from 1 --json - | pick -o '"done":[^]]*'
   "done":[["0","0"
 
+## --start-from git says when git is missing
+
+  $ command=$(command -v raftsim); refused env PATH="$PWD" "$command" sweep good.json --start-from git
+  raftsim: --start-from git: git cannot be started; install it, or give a seed
+
 ## --start-from git takes each commit to seeds of its own (all)
 
   $ export HOME=$PWD XDG_CONFIG_HOME=; git init -q . 2>/dev/null

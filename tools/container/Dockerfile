@@ -1,8 +1,8 @@
-# This image has raftsim with its kits for Python, Go and native servers, and gdb.
+# This image has raftsim with its kits for Python, Go and native servers, and gdb, git and make.
 # tools/manual/systems.md says how to build and use it.
 FROM debian:12
 COPY . /src/raftsim
-RUN /src/raftsim/tools/dependencies install go hashicorp python native debugger && \
+RUN /src/raftsim/tools/dependencies install go hashicorp python native debugger git make && \
     /src/raftsim/tools/install && \
     rm -rf /var/lib/apt/lists/*
 # A user without an account in the image needs a home too, for caches.

@@ -39,9 +39,11 @@ static bool read_commit(uint64_t *start)
     child_finish(&git, CHILD_SILENT);
     if (git.end.kind != CHILD_EXITED || git.end.code != 0 ||
         !start_from_commit(hash, start)) {
-        fputs("raftsim: --start-from git: git cannot tell which commit is "
-              "checked out; run this in a git repository, or give a seed\n",
-              stderr);
+        fprintf(stderr, "raftsim: --start-from git: %s, or give a seed\n",
+                git.end.kind == CHILD_NOT_STARTED
+                    ? "git cannot be started; install it"
+                    : "git cannot tell which commit is checked out; run this "
+                      "in a git repository");
         return false;
     }
     return true;
