@@ -90,12 +90,12 @@ The shipped files are valid.
 
 ## A want of memory is not a mistake in the file
 
-  $ { printf '['; yes '[],' | head -n 1600000; printf '[]]'; } >large.json
+  $ { printf '{"faults": ['; yes '0,' | head -n 190000; printf '0]}'; } >large.json
   $ unless_sanitized
   $ (ulimit -v 100000 && raftsim check - <large.json)
   raftsim: out of memory
   [3]
-  $ truncate -s 1G large.json; (ulimit -v 100000 && raftsim check large.json)
+  $ truncate -s 1G large.json; (ulimit -v 100000 && raftsim merge large.json)
   raftsim: large.json: the file does not fit into memory
   raftsim: out of memory
   [3]

@@ -57,6 +57,7 @@ REFUSED_IN_JSON = {
 }
 
 TOO_LARGE = "the file is too large: the limit is 4 GiB"
+SCENARIO_TOO_LARGE = "the file is too large: a scenario may have 16 MiB and 200000 values"
 
 
 class OddFiles(unittest.TestCase):
@@ -138,14 +139,23 @@ class OddFiles(unittest.TestCase):
                 cut = self.texts[kind][:-1]
                 self.expect_refusal(command, cut, r"\d+", "the file ends here")
 
-    def test_all_files_have_one_limit(self):
+    def test_a_file_beyond_its_limit_is_named(self):
         with open(self.folder / "huge.json", "wb") as file:
             file.truncate(5 << 30)  # It is a hole, and takes no room.
-        for command in READERS:
+        for command, kind in READERS.items():
             with self.subTest(command=command):
                 code, text = self.raftsim(command.format("huge.json"))
                 self.assertEqual(code, 2)
-                self.assertIn(f"huge.json: {TOO_LARGE}", text)
+                limit = SCENARIO_TOO_LARGE if kind == "scenario" else TOO_LARGE
+                self.assertIn(f"huge.json: {limit}", text)
+
+    def test_each_reader_of_scenarios_limits_their_values(self):
+        many = json.dumps({**GOOD, "faults": [0] * 200_000}).encode()
+        for name in "check", "run", "sweep --seeds 1..1", "explain", "shrink", "view":
+            with self.subTest(command=name):
+                code, text = self.answer(name + " {}", many)
+                self.assertEqual(code, 2)
+                self.assertEqual(text.count(f"f.json: {SCENARIO_TOO_LARGE}"), 1, text)
 
 
 if __name__ == "__main__":

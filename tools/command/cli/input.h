@@ -27,8 +27,14 @@ char *input_read(const char *path, size_t *size);
 struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed);
 
-/* The same, but hands over what is wrong instead of printing it, to be freed
- * with sim_scenario_problems_free(). */
+/* Returns whether a scenario fits into a worker, and prints the limits if not.
+ * A single value can take kilobytes. A NULL `text` checks only the size. */
+#define INPUT_SCENARIO_MIB 16u
+#define INPUT_SCENARIO_VALUES 200000u
+bool input_check_size(const char *path, const char *text, uint64_t size);
+
+/* The same as input_parse(), but hands over what is wrong instead of printing
+ * it, to be freed with sim_scenario_problems_free(). */
 struct sim_scenario *input_try(const char *text, size_t size,
                                const uint64_t *seed,
                                struct sim_scenario_problems *problems);

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/json.h"
@@ -14,6 +15,7 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/text_file.h"
 #include "tools/command/compose/compose.h"
 #include "tools/command/load/node.h"
 #include "tools/command/runner/adapt.h"
@@ -395,9 +397,13 @@ static bool asks_to_compose(const char *bytes, size_t size)
 bool run_request_composes(const char *path)
 {
     size_t size = 0;
-    char *bytes = scenario_files_is_stream(path) || access(path, R_OK) != 0
+    struct stat file;
+    /* The reader of the scenario reports a file that is missing or too large.
+     */
+    char *bytes = scenario_files_is_stream(path) || stat(path, &file) != 0 ||
+                          file.st_size > INPUT_SCENARIO_MIB << 20
                       ? NULL
-                      : input_read(path, &size);
+                      : text_file_read(path, &size);
     bool composes = bytes != NULL && asks_to_compose(bytes, size);
     free(bytes);
     return composes;
@@ -448,7 +454,7 @@ static char *compose(const struct run_request *request, size_t *size)
 char *run_request_edit(const struct run_request *request, const char *path,
                        char *bytes, size_t *size)
 {
-    if (!can_set(request)) {
+    if (!input_check_size(path, bytes, *size) || !can_set(request)) {
         free(bytes);
         return NULL;
     }
