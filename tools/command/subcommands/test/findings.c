@@ -112,6 +112,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     arguments_free(&verdict->substituted);
     arguments_free(&verdict->set);
     arguments_free(&verdict->left_out);
+    arguments_free(&verdict->omitted);
     free(verdict->findings);
     lines_clear(&verdict->lines);
     free(verdict->node);

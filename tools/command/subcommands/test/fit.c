@@ -14,29 +14,45 @@
 /* So many seeds show what a scenario draws. */
 #define SAMPLE_SEEDS 8u
 
-/* Returns whether the node has what the scenario needs. */
-static bool suits_node(const struct test *test,
-                       const struct test_scenario *scenario)
+/* Returns why the scenario at a place is not run, or NULL. */
+static const char *omission_of(const struct test *test, uint64_t place)
 {
+    const struct test_verdict *verdict = &test->verdict;
+    struct test_scenario scenario = test_scenario_at(place);
     struct program_limits limits = program_limits(test->type);
-    return scenario->name != NULL &&
-           test_scenario_suits(scenario,
-                               scope_tests_state(&test->verdict.scope)) &&
-           (scenario->needs & test->verdict.lacks) == 0 &&
-           (scenario->needs & TEST_OPT_INS & ~test->type->features) == 0 &&
-           !(scenario->has_large_values && test->verdict.cuts_commands) &&
-           ((scenario->needs & SIM_FEATURE_SERVICE) == 0 ||
-            sim_traits_of(test->type).serves_writes) &&
-           (limits.max_nodes == 0 || scenario->min_nodes <= limits.max_nodes) &&
-           (scenario->max_nodes == 0 ||
-            scenario->max_nodes >= limits.min_nodes);
+    bool tests_state = scope_tests_state(&verdict->scope);
+    uint32_t lacks =
+        verdict->lacks | (TEST_OPT_INS & ~test->type->features) |
+        (sim_traits_of(test->type).serves_writes ? 0u : SIM_FEATURE_SERVICE);
+    if (!test_scenario_suits(&scenario, tests_state)) {
+        return tests_state ? "needs_hidden_state" : "needs_shown_state";
+    }
+    bool fits_size =
+        (limits.max_nodes == 0 || scenario.min_nodes <= limits.max_nodes) &&
+        (scenario.max_nodes == 0 || scenario.max_nodes >= limits.min_nodes);
+    return (scenario.needs & lacks) != 0 ? "needs_feature"
+           : scenario.has_large_values && verdict->cuts_commands ? "value_size"
+           : !fits_size ? TEST_FOR_CLUSTER_SIZE
+           : arguments_have(&verdict->left_out, scenario.name) ? "set"
+                                                               : NULL;
 }
 
 bool test_can_run(const struct test *test, uint64_t place)
 {
-    struct test_scenario scenario = test_scenario_at(place);
-    return suits_node(test, &scenario) &&
-           !arguments_have(&test->verdict.left_out, scenario.name);
+    return test_scenario_at(place).name != NULL &&
+           omission_of(test, place) == NULL;
+}
+
+void test_note_omissions(struct test *test)
+{
+    for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
+         place++) {
+        const char *name = test_scenario_at(place).name;
+        if (name != NULL && !test_can_run(test, place)) {
+            arguments_add(&test->verdict.omitted, "%s: %s", name,
+                          omission_of(test, place));
+        }
+    }
 }
 
 /* Returns the features that the seeds of a valid text use on a cluster of a
@@ -143,7 +159,7 @@ bool test_leave_out_misfits(struct test *test)
     for (uint64_t place = 0; place < test_first_place(TEST_COMPOSING);
          place++) {
         struct test_scenario scenario = test_scenario_at(place);
-        if (!suits_node(test, &scenario)) {
+        if (!test_can_run(test, place)) {
             continue;
         }
         if (test_settings_fit(test, place, &scenario)) {
@@ -165,7 +181,8 @@ bool test_leave_out_misfits(struct test *test)
     }
     struct test_scenario composed =
         test_scenario_at(test_first_place(TEST_COMPOSING));
-    if (suits_node(test, &composed) && !fit_composed(test, &composed)) {
+    if (test_can_run(test, test_first_place(TEST_COMPOSING)) &&
+        !fit_composed(test, &composed)) {
         arguments_add(left_out, "%s", composed.name);
     }
     struct arguments swarms = shipped_swarms();

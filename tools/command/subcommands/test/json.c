@@ -29,6 +29,7 @@ const struct field test_verdict_fields[] = {
      .misfit = test_other_node},
     {"set", FIELD_WORDS, AT(set)},
     {"left_out", FIELD_WORDS, AT(left_out), FIELD_IF_SET},
+    {"omitted", FIELD_WORDS, AT(omitted), FIELD_IF_SET},
     {"lacks", FIELD_FEATURES, AT(lacks), .misfit = test_other_node},
     {"unchecked", FIELD_PROPERTIES, AT(unchecked)},
     {"election_timeout_us", FIELD_NUMBER, AT(election_timeout_us), FIELD_IF_SET,

@@ -12,39 +12,29 @@
 #define NAME_WIDTH 18
 #define RESULT_WIDTH 12
 
-/* Returns the runs of a topic's floor for a node that supports every size, and
- * has no service of its own. */
-static uint64_t whole_floor(const struct test_verdict *verdict, uint32_t topic)
-{
-    uint64_t runs = 0;
-    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
-         i++) {
-        struct test_scenario scenario =
-            test_scenario_at(test_first_place(topic) + i);
-        if (scenario.name != NULL &&
-            test_scenario_suits(&scenario,
-                                scope_tests_state(&verdict->scope)) &&
-            (scenario.needs & (verdict->lacks | SIM_FEATURE_SERVICE)) == 0 &&
-            !(scenario.has_large_values && verdict->cuts_commands) &&
-            !arguments_have(&verdict->left_out, scenario.name)) {
-            runs +=
-                test_own_seeds(&scenario, verdict->floor[TEST_COMPOSING] > 0);
-        }
-    }
-    return runs;
-}
-
-/* Returns whether a scenario of the topic was left out because of --set. */
-static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
+/* Returns whether the list has a scenario of the topic, with this suffix. */
+static bool lists(const struct arguments *list, uint32_t topic,
+                  const char *suffix)
 {
     for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
          i++) {
         const char *name = test_scenario_at(test_first_place(topic) + i).name;
-        if (name != NULL && arguments_have(&verdict->left_out, name)) {
+        if (name != NULL &&
+            arguments_have(list, sim_words("%s%s", name, suffix).text)) {
             return true;
         }
     }
     return false;
+}
+
+static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
+{
+    return lists(&verdict->left_out, topic, "");
+}
+
+static bool omits_size(const struct test_verdict *verdict, uint32_t topic)
+{
+    return lists(&verdict->omitted, topic, ": " TEST_FOR_CLUSTER_SIZE);
 }
 
 /* Returns whether the topic is one that the node has not opted into. */
@@ -70,8 +60,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                 ? "the node has no new version"
                 : "the node is not a program that declares detects_damage");
     } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
-               (lacks & SIM_FEATURE_FILES) == 0 &&
-               whole_floor(verdict, topic) == 0) {
+               (lacks & SIM_FEATURE_FILES) == 0 && verdict->floor[topic] == 0 &&
+               !omits_size(verdict, topic)) {
         sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
     } else if (lacks != scope_missing(&verdict->scope, lacks)) {
         sim_text_put(text, "a scenario cannot control the node's own leases");
@@ -105,8 +95,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 {
     const char *before = ": ";
     test_add_count(text, verdict->runs[topic], "run");
-    if (verdict->floor[topic] < whole_floor(verdict, topic) &&
-        verdict->floor[topic] > 0) {
+    if (omits_size(verdict, topic)) {
         sim_text_put(text, " (without a scenario for another size of cluster)");
     }
     if (has_misfit(verdict, topic)) {

@@ -415,6 +415,7 @@ bool test_search(struct test *test)
     if (!test_leave_out_misfits(test)) {
         return false;
     }
+    test_note_omissions(test);
     struct floor floor = plan_floor(test);
     run_floor(test, &floor);
     run_rounds(test);

@@ -63,6 +63,7 @@ bool test_settings_fit(const struct test *test, uint64_t place,
 /* Notes in the verdict which scenarios the settings do not fit. Returns false,
  * after printing why, if that is most of them, or if a setting is refused. */
 bool test_leave_out_misfits(struct test *test);
+void test_note_omissions(struct test *test); /* It fills in `omitted`. */
 
 /* Returns whether the scenario at a place before the follow-up's is run. */
 bool test_can_run(const struct test *test, uint64_t place);

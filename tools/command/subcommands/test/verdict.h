@@ -93,12 +93,15 @@ struct test_finding {
     size_t cause; /* The first finding with the same cause has this index. */
 };
 
+#define TEST_FOR_CLUSTER_SIZE "cluster_size" /* A reason in `omitted`. */
+
 /* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;
     struct arguments substituted; /* implementation.h explains this list. */
     struct arguments set;         /* These are the values of --set. */
     struct arguments left_out;    /* --set does not fit these scenarios. */
+    struct arguments omitted; /* "SCENARIO: REASON" for all that is not run. */
     struct scope scope;
     /* Topics need these SIM_FEATURE_..., which the node lacks. */
     uint32_t lacks;
