@@ -287,6 +287,18 @@ the calls with which the program writes a file of 18 bytes as it starts.
   raftsim: a goroutine keeps running in main.go
   {"error":"a goroutine has run for seconds without blocking. If it polls a variable, the loop needs a lock, a select or a sleep"}
 
+## The output replaces only an earlier one, and is written into what is not a regular file (all)
+
+  $ build $rafts/odd -o odd; build $rafts/odd -o odd
+  $ echo 'module mine' >go.mod; cp "$(command -v cat)" program; ln -s go.mod link
+  $ for file in go.mod program link; do refused build $rafts/odd -o $file | cut -d';' -f1; done; cat go.mod
+  raftsim: --output go.mod would overwrite a file that is not a program of 'raftsim build-go'
+  raftsim: --output program would overwrite a file that is not a program of 'raftsim build-go'
+  raftsim: --output link would overwrite a file that is not a program of 'raftsim build-go'
+  module mine
+  $ : >go.mod; build $rafts/odd -o link; test -L link -a -x go.mod && cmp go.mod odd
+  $ mkfifo fifo; cmp fifo odd & build $rafts/odd -o fifo; wait $! && test -p fifo
+
 ## A package without a module is built, and again when it has changed (all)
 
   $ mkdir 'my raft' && cp $rafts/raft/*.go 'my raft'

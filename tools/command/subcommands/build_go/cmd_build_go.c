@@ -24,7 +24,8 @@ static const struct option_row options[] = {
      .offset = offsetof(struct command, output),
      .preset = "raftsim-node",
      .hint = HINT_FILE,
-     .help = "Write the program to FILE."},
+     .help = "Write the program to FILE. A regular file is replaced only if it "
+             "is empty or such a program."},
     {.name = "field",
      .value = "MEANING=NAME",
      .type = &option_list,

@@ -7,6 +7,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"flag"
 	"fmt"
@@ -85,6 +86,36 @@ func replace(path string, content []byte, mode os.FileMode) error {
 	return os.Rename(temporary, path)
 }
 
+// checkOutput accepts a path that is missing, empty, not a regular file, or an earlier output,
+// as output_check() of the command does.
+func checkOutput(path string) error {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return nil
+	}
+	// A program keeps the names of its functions even if it is stripped.
+	old, _ := os.ReadFile(path)
+	if bytes.HasPrefix(old, []byte("\x7fELF")) && bytes.Contains(old, []byte("raftsim.(*Node).")) {
+		return nil
+	}
+	return fmt.Errorf("--output %s would overwrite a file that is not a program of 'raftsim build-go'; "+
+		"choose another name, or remove the file first", path)
+}
+
+// writeOutput replaces only a regular file, and writes into a device, a FIFO or a link's target.
+func writeOutput(path string, program []byte) error {
+	if info, err := os.Lstat(path); err != nil || info.Mode().IsRegular() {
+		return replace(path, program, 0o777)
+	}
+	if err := os.WriteFile(path, program, 0o777); err != nil {
+		return fmt.Errorf("cannot write %s: %w", path, err.(*os.PathError).Err)
+	}
+	if target, err := os.Stat(path); err == nil && target.Mode().IsRegular() && target.Mode()&0o100 == 0 {
+		return os.Chmod(path, target.Mode()|target.Mode()&0o444>>2)
+	}
+	return nil
+}
+
 // update builds the program in the cache, unless its sources are as they were.
 func (j *job) update() error {
 	if j.tool.isConfirmed() && j.isFresh() { // workers must not wait for another build
@@ -120,6 +151,9 @@ func run(sources, cache, folder, output string, fields []string) error {
 	if info, _ := os.Stat(dir); err != nil || !info.IsDir() {
 		return fmt.Errorf("%s is not a folder; give the folder of a package in Go", folder)
 	}
+	if err := checkOutput(output); err != nil {
+		return err
+	}
 	tool, err := findToolchain(sources, cache)
 	if err != nil {
 		return err
@@ -143,7 +177,7 @@ func run(sources, cache, folder, output string, fields []string) error {
 	if err != nil {
 		return err
 	}
-	return replace(output, program, 0o777)
+	return writeOutput(output, program)
 }
 
 func main() {
