@@ -175,6 +175,19 @@ void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
     }
 }
 
+bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes)
+{
+    if (fs->stored_estimate > limit_bytes) {
+        fs->stored_estimate = 0;
+        for (size_t i = 0; i < fs->n_inodes; i++) {
+            const struct sim_inode *inode = fs->inodes[i];
+            fs->stored_estimate +=
+                inode->n_links > 0 ? inode->live.n_stored : 0;
+        }
+    }
+    return fs->stored_estimate > limit_bytes;
+}
+
 void fs__apply(const struct fs_change *change, bool is_live)
 {
     struct sim_inode *inode = change->inode;
@@ -255,6 +268,8 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
 {
     assert(!file->is_folder);
     assert(size > 0);
+    fs->stored_estimate +=
+        offset + size - sim_lesser(offset + size, file->live.n_stored);
     make(fs,
          (struct fs_change){
              .kind = FS_WRITE, .inode = file, .offset = offset, .size = size},

@@ -106,6 +106,9 @@ struct sim_inode *sim_fs_look_up(const struct sim_inode *folder,
 void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
                  size_t size);
 
+/* Returns whether the files that have a name store more than so many bytes. */
+bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes);
+
 /* Adds the absolute path of a folder that has a name. */
 void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder);
 

@@ -42,6 +42,8 @@ struct sim_fs {
     struct fs_change *changes;
     size_t n_changes, changes_capacity;
     size_t n_bytes; /* The changes hold so many bytes. */
+    /* The stored bytes at the last count, plus what writes have added since. */
+    uint64_t stored_estimate;
     uint64_t moment;
     uint64_t settled; /* No change before this moment can be taken back. */
     bool keeps_names;

@@ -57,6 +57,11 @@ int64_t files__space(struct sim_kernel *kernel,
     return 0;
 }
 
+bool sim_kernel_exceeds_disk(struct sim_kernel *kernel)
+{
+    return sim_fs_exceeds(kernel->fs, (uint64_t)SIM_KERNEL_DISK_MIB << 20);
+}
+
 /* --- corruption ----------------------------------------------------------- */
 
 /* Returns the place of a file's corrupted byte in words, to be freed. */

@@ -81,6 +81,14 @@ uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
 /* Returns whether the disk has let a call fail in this life. */
 bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
+/* A disk is in the simulator's memory, with a live and a durable copy of each
+ * byte. So it holds far less than the size that programs are told. */
+#define SIM_KERNEL_DISK_MIB 512u
+
+/* Returns whether the files have more data than that, without the holes at
+ * their ends. No call fails for it, because the program is not at fault. */
+bool sim_kernel_exceeds_disk(struct sim_kernel *kernel);
+
 /* Returns the first corrupted byte that any life has read, as in "offset 12 of
  * raft.log", or NULL. */
 const char *sim_kernel_damage_read(const struct sim_kernel *kernel);

@@ -268,24 +268,12 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   raftsim: --node './odd raw': the program uses syscall.RawSyscall6 (system call 291), which raftsim cannot simulate. Leave it out under the build tag raftsim
   raftsim: --node './odd dials': the program connects to port 7099, which belongs to no node. Give it the addresses of Node.Address, or set Options.NodeOfPort or NodeOfHost
 
-## An endless step is stopped (long)
+## A goroutine that never blocks is shown with its stack (long)
 
-Without raftsim, whose patience a loaded machine could exhaust first. `answer` replies to
-the calls with which the program writes a file of 18 bytes as it starts.
-
-  $ slow
   $ build $rafts/odd -o odd
-  $ answer() {
-  >     echo '{"input": "start", "node": 1, "nodes": 1, "life": 1}'
-  >     while read -r line; do
-  >         case $line in '["write'*) echo '[18,[]]' ;; '["'*) echo '[0,[]]' ;; *) echo "$line" >&2 ;; esac
-  >     done
-  > }
-  $ mkfifo replies
-  $ spin() { ./odd spins <replies | answer >replies; }
-  $ refused spin | sed 's/ in .*main.go:[0-9]*$/ in main.go/'
-  raftsim: a goroutine keeps running in main.go
-  {"error":"a goroutine has run for seconds without blocking. If it polls a variable, the loop needs a lock, a select or a sleep"}
+  $ RAFTSIM_STEP_SECONDS=2 refused run idle.json --node './odd spins' | pick -o 'node 1 has .* without blocking|odd/main.go' | uniq
+  node 1 has a thread that has run for 2 s without blocking
+  odd/main.go
 
 ## The output replaces only an earlier one, and is written into what is not a regular file (all)
 

@@ -483,3 +483,11 @@ Its text does not tell causes apart.
   a loop in mine.py:10 in start has sent 10,000 datagrams without waiting. Let it sleep. If it should already, look for an exception that it catches after the send.
   $ starts 'import _socket; _socket.socket()'
   A real socket, as for TLS, cannot be simulated; it is used in mine.py:9 in start. Turn TLS off, and use the module socket.
+
+## A thread that never blocks is shown with its stack (long)
+
+  $ loop='import itertools, threading\n        def spin():\n            for _ in itertools.count(): pass'
+  $ sed "s/^    def start(self):/&\n        $loop\n        threading.Thread(target=spin).start()/" $threaded >mine.py
+  $ RAFTSIM_STEP_SECONDS=3 node=./mine.py refused run short.json | pick -o 'node 1 has .* without blocking|mine.py:.*'
+  node 1 has a thread that has run for 3 s without blocking
+  mine.py:11, in Threaded.start.<locals>.spin

@@ -48,8 +48,13 @@ DIFFERENCES = [
                {"permissions_are_kept": "-rw-r--r--"}),
     Difference(PYTHON + GO, ACCUSATION, LARGE_FILES),
     Difference(NATIVE, ACCUSATION, LARGE_FILES, {"missing_large_files": "'EFBIG'"}),
+    Difference(ALL, REFUSAL, "The files of a node can hold 512 MiB of data together, "
+               "although `statfs` reports more."),
     Difference(ALL, MISS, "Synced data never changes, reads never fail, and a sector "
                "that is overwritten is never torn."),
+    Difference(ALL, MISS, "After a failed `fsync`, the unwritten data vanishes when the "
+               "process ends. Linux may keep it in the page cache, so that the next "
+               "process reads it, and a later power failure loses it."),
     Difference(ALL, MISS, "While a node starts, an `fsync` takes no time and does not "
                "fail."),
     Difference(ALL, MISS,

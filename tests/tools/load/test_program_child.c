@@ -21,3 +21,18 @@ Test(program_child, is_not_waited_for_without_end)
                      "the program closed its output without an answer");
     program_child_end(&child);
 }
+
+/* The shell that fills the memory is a child of the program, and never ends. */
+Test(program_child, crashes_if_one_of_its_processes_fills_the_memory)
+{
+    char *const argv[] = {
+        "sh", "-c", "(x=$(yes | head -c 30000000); sleep 1000; echo $x); exit",
+        NULL};
+    struct program_child child = {
+        .patience_s = 600, .memory_mib = 20, .quiet = true};
+    char *line;
+    cr_assert(program_child_start(&child, argv));
+    cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
+    cr_expect_str_eq(child.end.crash, "out of memory");
+    program_child_end(&child);
+}

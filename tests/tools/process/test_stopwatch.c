@@ -26,11 +26,11 @@ Test(stopwatch, counts_processor_time_or_sleep)
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct stopwatch watch = stopwatch_at(0);
-        stopwatch_add(&watch, (struct stopwatch_sample){MS, 7000 * MS, 0});
+        stopwatch_add(&watch, (struct stopwatch_sample){MS, 7000 * MS, 0, 0});
         stopwatch_add(&watch,
                       (struct stopwatch_sample){(1 + rows[i].gap_ms) * MS,
                                                 (7000 + rows[i].used_ms) * MS,
-                                                rows[i].n_busy});
+                                                rows[i].n_busy, 0});
         cr_expect_eq(watch.taken_us, rows[i].taken_ms * MS, "%s", rows[i].name);
         cr_expect_eq(watch.asleep_us, rows[i].asleep_ms * MS, "%s",
                      rows[i].name);

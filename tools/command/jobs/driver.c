@@ -11,8 +11,12 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/load/program.h"
+#include "tools/command/load/program_child.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/runner.h"
+
+#define OUT_OF_MEMORY "raftsim: out of memory\n" /* sim_out_of_memory() */
 
 /* A worker is a process. Callbacks may submit more and so move the array, so
  * refer to a worker by its number across them. */
@@ -58,7 +62,8 @@ void driver_give_up(struct driver *driver, const char *program,
                     const char *problem)
 {
     progress_bar_clear(&driver->bar);
-    if (driver->end != DRIVER_GIVEN_UP && problem != NULL) {
+    if (!driver->has_printed_problem && problem != NULL) {
+        driver->has_printed_problem = true;
         fprintf(stderr, "raftsim: %s: %s\n", program, problem);
     }
     end_all(driver, DRIVER_GIVEN_UP);
@@ -355,6 +360,19 @@ static void take_line(struct pool_client *self, uint32_t number,
     sim_remarks_clear(&remarks);
 }
 
+/* Returns whether the worker has no code of the node in it. */
+static bool runs_program(const struct job *job)
+{
+    return job->request.type != NULL && program_is_type(job->request.type);
+}
+
+static bool said_last(const struct child_end *end, const char *text)
+{
+    size_t size = strlen(end->complaint);
+    return size >= strlen(text) &&
+           strcmp(end->complaint + size - strlen(text), text) == 0;
+}
+
 /* Returns whether the worker had a usage error, or a shell did not find it. */
 static bool has_refused(const struct job *job, const struct child_end *end)
 {
@@ -371,6 +389,12 @@ static void take_refusal(struct driver *driver, const struct job *job,
     size_t size = strlen(end->complaint);
     if (end->kind == CHILD_NOT_STARTED) {
         sim_text_add(&problem, "could not be started: %s", strerror(end->code));
+    } else if (end->kind == CHILD_STOPPED) {
+        sim_text_put(&problem, "was stopped in the middle of a run");
+    } else if (said_last(end, OUT_OF_MEMORY)) {
+        sim_text_put(&problem,
+                     "reached the limit on its own memory, which holds the "
+                     "nodes' files and messages; raise --max-memory");
     } else {
         sim_text_add(&problem, "refused its work (exit code %d)", end->code);
     }
@@ -378,6 +402,16 @@ static void take_refusal(struct driver *driver, const struct job *job,
         sim_text_add(&problem, ":\n%.*s",
                      (int)size - (end->complaint[size - 1] == '\n'),
                      end->complaint);
+    }
+    if (end->kind != CHILD_NOT_STARTED && runs_program(job)) {
+        struct run_request run =
+            run_request_single(&job->request, seeds_left(job).first, false);
+        memcpy(run.draws, job->draws, DRAWS_SIZE);
+        char *command = run_request_command(
+            &run, job->executable, job->replays ? "replay" : "run",
+            job->files[job->n_done % job->n_files]);
+        sim_text_add(&problem, "\nRepeat: %s", command);
+        free(command);
     }
     driver_give_up(driver, job->executable, problem.bytes);
     free(problem.bytes);
@@ -398,12 +432,17 @@ static void take_loss(struct driver *driver, uint32_t number,
                       const struct child_end *end)
 {
     struct job *job = driver->workers[number].job;
-    if (end->kind != CHILD_NOT_STARTED &&
-        driver->workers[number].words.count > 0) {
+    bool is_refusal = end->kind == CHILD_NOT_STARTED || has_refused(job, end);
+    /* Each life of a program begins afresh, and a retry would wait as long. */
+    bool is_final =
+        end->kind == CHILD_NOT_STARTED || (is_refusal && runs_program(job));
+    if (!is_final && driver->workers[number].words.count > 0) {
         /* It may have died of what earlier jobs left in it. No outcome may
          * depend on which they were. */
         resume(driver, job);
-    } else if (end->kind == CHILD_NOT_STARTED || has_refused(job, end)) {
+    } else if (is_refusal ||
+               (said_last(end, OUT_OF_MEMORY) && runs_program(job) &&
+                job->refusal != REFUSAL_NEVER)) {
         take_refusal(driver, job, end);
     } else if (was_terminated(end) && !job->was_terminated &&
                !job->request.until_failure) {
@@ -423,8 +462,11 @@ static void take_end(struct pool_client *self, uint32_t number,
     if (worker.job != NULL && end->wall_us > 0) {
         worker.job->has_begun = true;
     }
-    if (worker.job == NULL || end->kind == CHILD_STOPPED ||
-        end->kind == CHILD_INTERRUPTED) {
+    if (worker.job != NULL && end->kind == CHILD_STOPPED &&
+        driver->end == DRIVER_GIVEN_UP && said_last(end, PROGRAM_SLOW_STEP)) {
+        take_refusal(driver, worker.job, end); /* It has used up the time. */
+    } else if (worker.job == NULL || end->kind == CHILD_STOPPED ||
+               end->kind == CHILD_INTERRUPTED) {
         /* That says nothing of a run. */
     } else if (worker.death != NULL) {
         outcome_add_last_steps(worker.death, end, worker.was_good);

@@ -83,6 +83,7 @@ struct driver {
     uint64_t n_runs, n_failed; /* in all jobs */
     enum driver_end end;
 
+    bool has_printed_problem;
     struct pool *pool;
     struct driver_worker *workers; /* indexed by the pool's numbers */
     size_t n_submitted, capacity;

@@ -8,6 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "tools/command/cli/options.h"
 #include "tools/command/load/program_internal.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30)
@@ -16,6 +17,7 @@
 static struct program *latest;
 static bool shows_errors;
 static unsigned patience_s = PROGRAM_PATIENCE_S;
+static uint64_t step_limit_s = PROGRAM_PATIENCE_S;
 
 /* --- a question ----------------------------------------------------------- */
 
@@ -55,6 +57,9 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->base.type = &latest->type;
     node->program = latest;
     node->options = *options;
+    node->child.node = options->id;
+    node->child.memory_mib = PROGRAM_MEMORY_MIB;
+    node->child.is_kit = latest->watches || latest->watches_ends;
     node->child.patience_s = patience_s;
     node->speed = PROGRAM_SPEED;
     return &node->base;
@@ -263,7 +268,7 @@ void program_show_errors(bool shows)
 
 void program_limit_patience(uint64_t seconds)
 {
-    patience_s = (unsigned)sim_lesser(seconds, PROGRAM_PATIENCE_S);
+    patience_s = (unsigned)sim_lesser(seconds, step_limit_s);
 }
 
 void program_set_watcher(struct program_watcher *watcher)
@@ -371,6 +376,18 @@ static void name_it(struct program *program)
     free(name.bytes);
 }
 
+static bool read_step_limit(void)
+{
+    const char *text = getenv("RAFTSIM_STEP_SECONDS");
+    if (text == NULL ||
+        (options_number(text, &step_limit_s) && step_limit_s > 0)) {
+        program_limit_patience(UINT32_MAX);
+        return true;
+    }
+    fputs("raftsim: RAFTSIM_STEP_SECONDS must be a number above 0\n", stderr);
+    return false;
+}
+
 const struct sim_node_type *program_type(const char *word,
                                          struct arguments argv)
 {
@@ -391,7 +408,7 @@ const struct sim_node_type *program_type(const char *word,
     program->type.program = &program->traits;
     name_it(program);
     program_end_resting();
-    bool good = program__ask_declaration(program);
+    bool good = read_step_limit() && program__ask_declaration(program);
     if (program__trial_bytes() > 0) {
         program->limits.max_command_bytes = program__trial_bytes();
     }

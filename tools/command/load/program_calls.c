@@ -251,6 +251,18 @@ bool program__converse(struct program_node *node, char **answer)
         if (node->kernel == NULL || strncmp(*answer, "[\"", 2) != 0) {
             return true;
         }
+        if (n_calls >= MAX_CALLS && node->child.is_kit) {
+            program_child_refuse(&node->child,
+                                 sim_format("has a thread that has made %u "
+                                            "system calls" PROGRAM_NEVER_BLOCKS,
+                                            MAX_CALLS));
+        } else if (sim_kernel_exceeds_disk(node->kernel)) {
+            program_child_refuse(
+                &node->child,
+                sim_format("has more than %u MiB of data in its files, which "
+                           "is all that raftsim's simulated disk holds.",
+                           SIM_KERNEL_DISK_MIB));
+        }
         if (n_calls >= MAX_CALLS) {
             return program_child_fail(
                 &node->child,

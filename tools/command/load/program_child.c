@@ -1,3 +1,6 @@
+/* SIGWINCH needs this. */
+#define _DEFAULT_SOURCE
+
 #include "tools/command/load/program_child.h"
 
 #include <ctype.h>
@@ -16,6 +19,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/load/error_line.h"
 #include "tools/command/load/program.h"
+#include "tools/command/process/pool.h"
 #include "tools/command/process/stopwatch.h"
 
 #define CHUNK_SIZE ((size_t)65536)
@@ -28,6 +32,12 @@
 
 /* A program that sleeps so long without an answer may get a hint. */
 #define HINT_US UINT64_C(2000000)
+
+#define SLOW_STEP_US UINT64_C(3000000)
+
+/* A kit has this long to print a stack, of which so many lines are shown. */
+#define STACK_US UINT64_C(3000000)
+#define STACK_LINES 16u
 
 #define FLUSH "it must answer each line with one line, and flush its output"
 
@@ -244,6 +254,69 @@ void program_child_abandon(struct program_child *child)
     _exit(EXIT_BAD_INPUT);
 }
 
+/* Ends a kit, and prints the stack of its running thread. The signal is sent
+ * again, because it may come where the kit cannot unwind. */
+static void print_stack(struct program_child *child)
+{
+    struct child *process = &child->process;
+    struct stopwatch watch = stopwatch_at(wall_clock_us());
+    child->size = 0;
+    while (child->is_kit && process->out >= 0 &&
+           !stopwatch_has_reached(&watch, process->pid, STACK_US)) {
+        kill(-process->pid, SIGWINCH);
+        poll(&(struct pollfd){process->out, POLLIN, 0}, 1, 50);
+        pass_on_errors(child);
+        read_answer(child);
+    }
+    child->text[child->size] = '\0';
+    char *rest = child->text;
+    for (unsigned count = 0; rest != NULL && count < STACK_LINES;) {
+        char *line = strsep(&rest, "\n");
+        if (strchr("[{", line[0]) == NULL) { /* Calls and answers begin so. */
+            line[0] = (char)(line[0] == '\t' ? ' ' : line[0]); /* As in Go. */
+            terminal_make_plain(line, TERMINAL_ONE_LINE);
+            fprintf(stderr, "  %.200s\n", line);
+            count++;
+        }
+    }
+}
+
+void program_child_refuse(struct program_child *child, const char *text)
+{
+    pass_on_errors(child);
+    child->quiet = true;
+    fprintf(stderr, "raftsim: node %" PRIu32 " %s\n", child->node, text);
+    print_stack(child);
+    program_child_abandon(child);
+}
+
+/* Returns whether the node is within its memory, and lets it crash if not. The
+ * step at which a sample sees that varies, so the run is not made again. */
+static bool check_memory(struct program_child *child, uint64_t now_us)
+{
+    if (child->memory_mib == 0 || now_us < child->memory_check_us) {
+        return true;
+    }
+    /* Most lives end before a sample is due, and one of many threads is slow.
+     */
+    uint64_t mib =
+        child->memory_check_us == 0
+            ? 0
+            : stopwatch_sample_of(child->process.pid, now_us).resident_bytes >>
+                  20;
+    child->memory_check_us =
+        now_us + STOPWATCH_SAMPLE_US + 20 * (wall_clock_us() - now_us);
+    if (mib < child->memory_mib) {
+        return true;
+    }
+    program_child_crashed(child,
+                          sim_words("out of memory: the machine has %u GiB",
+                                    child->memory_mib >> 10)
+                              .text);
+    child->end.is_silent = true;
+    return false;
+}
+
 static void hint(struct program_child *child)
 {
     fputs("raftsim: the program has not answered yet; " FLUSH ". A node for "
@@ -251,6 +324,44 @@ static void hint(struct program_child *child)
           "Python.\n",
           stderr);
     child->hints = false;
+}
+
+/* Returns whether a program that has not answered is within its limits. A
+ * worker reports a step that lasts until `*slow_us`, which then becomes
+ * UINT64_MAX. */
+static bool may_wait(struct program_child *child, struct stopwatch *watch,
+                     uint64_t *slow_us)
+{
+    if (!check_memory(child, wall_clock_us())) {
+        if (watch->has_sample &&
+            !child->quiet) { /* A long step is the likely place. */
+            fputs("raftsim: a node runs out of memory\n", stderr);
+            print_stack(child);
+        }
+        return false;
+    }
+    bool is_late = stopwatch_has_reached(watch, child->process.pid,
+                                         child->patience_s * UINT64_C(1000000));
+    bool sleeps = watch->asleep_us > watch->taken_us / 2;
+    if (is_late && child->is_kit) {
+        program_child_refuse(
+            child,
+            sim_format("has a thread that has %s for %u s%s "
+                       "RAFTSIM_STEP_SECONDS sets this limit.",
+                       sleeps ? "waited" : "run", child->patience_s,
+                       sleeps ? " in a call that raftsim does not simulate."
+                              : PROGRAM_NEVER_BLOCKS));
+    }
+    if (watch->wall_us >= *slow_us && watch->taken_us >= STOPWATCH_SAMPLE_US &&
+        child->node != SIM_NONE && getenv(POOL_WORKER_VARIABLE) != NULL) {
+        fprintf(stderr, "raftsim: node %" PRIu32 PROGRAM_SLOW_STEP,
+                child->node);
+        *slow_us = UINT64_MAX;
+    }
+    if (child->hints && watch->asleep_us >= HINT_US) {
+        hint(child);
+    }
+    return !is_late || program_child_give_up(child);
 }
 
 /* --- an input and its answer ---------------------------------------------- */
@@ -261,9 +372,9 @@ static char *exchange(struct program_child *child, const char *text,
 {
     struct child *process = &child->process;
     uint64_t now_us = wall_clock_us();
-    uint64_t patience_us = child->patience_s * UINT64_C(1000000);
     struct stopwatch watch = stopwatch_at(now_us);
     char *end = NULL;
+    uint64_t slow_us = now_us + SLOW_STEP_US;
     if (!child->hints) {
         child_join(process, now_us);
     }
@@ -291,14 +402,13 @@ static char *exchange(struct program_child *child, const char *text,
                                LINE_MAX_SIZE >> 20);
             return NULL;
         }
-        if (end == NULL &&
-            stopwatch_has_reached(&watch, process->pid, patience_us)) {
-            program_child_give_up(child);
+        if (end == NULL ? !may_wait(child, &watch, &slow_us)
+                        : !check_memory(child, now_us)) {
             return NULL;
         }
-        if (child->hints && watch.asleep_us >= HINT_US) {
-            hint(child);
-        }
+    }
+    if (slow_us == UINT64_MAX) {
+        fputc('\n', stderr); /* The slow step is over. */
     }
     return end;
 }
@@ -341,7 +451,10 @@ void program_child_end(struct program_child *child)
         child_finish(&child->process, CHILD_STOPPED);
     }
     free(child->text);
-    *child = (struct program_child){.patience_s = child->patience_s,
+    *child = (struct program_child){.node = child->node,
+                                    .memory_mib = child->memory_mib,
+                                    .is_kit = child->is_kit,
+                                    .patience_s = child->patience_s,
                                     .quiet = child->quiet,
                                     .kept = child->kept};
 }

@@ -11,8 +11,22 @@
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
-/* Before the start, all but the first four members are zero. */
+/* The resident memory of a node's machine. Runtimes reserve far more. */
+#define PROGRAM_MEMORY_MIB 4096u
+
+/* A worker's standard error ends with this for as long as a slow step lasts. */
+#define PROGRAM_SLOW_STEP " has been in one step for seconds\n"
+
+/* On Linux, another thread might end such a loop, so it is not a finding. */
+#define PROGRAM_NEVER_BLOCKS                                                   \
+    " without blocking, and raftsim runs one thread at a time. If it waits "   \
+    "for another thread, let it sleep."
+
+/* Before the start, all members after `hints` are zero. */
 struct program_child {
+    uint32_t node;
+    unsigned memory_mib; /* The limit of each of its processes; 0 for none. */
+    bool is_kit;         /* Whether it prints its stack at SIGWINCH. */
     /* An answer may take this long, as process/stopwatch.h measures it. The
      * first answer includes the start. */
     unsigned patience_s;
@@ -23,7 +37,8 @@ struct program_child {
     bool hints;
     bool started;
     struct child process;
-    char *text; /* It has printed this since the last input. */
+    uint64_t memory_check_us; /* The wall clock of the next check, or 0. */
+    char *text;               /* It has printed this since the last input. */
     size_t size, capacity;
     size_t answered; /* So many bytes of that were the answer. */
     /* This sentence says what it did wrong. */
@@ -55,6 +70,10 @@ bool program_child_fail(struct program_child *child, const char *format, ...)
 /* These do the same if it does not answer, or says that it has crashed. */
 bool program_child_give_up(struct program_child *child);
 void program_child_crashed(struct program_child *child, const char *crash);
+
+/* Abandons the run at a limit of raftsim. Prints "node 1 ", the text, and the
+ * stack of its running thread. */
+void program_child_refuse(struct program_child *child, const char *text);
 
 /* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
 void program_child_abandon(struct program_child *child);

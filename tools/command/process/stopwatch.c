@@ -22,10 +22,11 @@
 /* These number the fields of proc_pid_stat(5). The times are those of a
  * process, and of the children that it has reaped. */
 enum { FIELD_STATE = 3, FIELD_FIRST_TIME = 14, FIELD_LAST_TIME = 17 };
+enum { FIELD_RESIDENT_PAGES = 24 };
 
 struct census {
     struct tree_visitor base;
-    uint64_t cpu_ticks;
+    uint64_t cpu_ticks, n_pages;
     uint32_t n_busy;
 };
 
@@ -40,24 +41,29 @@ static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
     line[fread(line, 1, sizeof line - 1, file)] = '\0';
     fclose(file);
     const char *at = strrchr(line, ')'); /* The name may have spaces. */
-    for (int field = FIELD_STATE; field <= FIELD_LAST_TIME && at != NULL &&
+    for (int field = FIELD_STATE; field <= FIELD_RESIDENT_PAGES && at != NULL &&
                                   (at = strchr(at + 1, ' ')) != NULL;
          field++) {
         if (field == FIELD_STATE) {
             census->n_busy += at[1] == 'R' || at[1] == 'D';
-        } else if (field >= FIELD_FIRST_TIME && thread == process) {
+        } else if (field == FIELD_RESIDENT_PAGES) {
+            census->n_pages =
+                sim_greater(census->n_pages, strtoull(at + 1, NULL, 10));
+        } else if (field >= FIELD_FIRST_TIME && field <= FIELD_LAST_TIME &&
+                   thread == process) {
             census->cpu_ticks += strtoull(at + 1, NULL, 10);
         }
     }
 }
 
-static struct stopwatch_sample sample_of(pid_t process, uint64_t now_us)
+struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
 {
     struct census census = {.base = {count_thread}};
     tree_visit(process, &census.base);
     return (struct stopwatch_sample){
         .wall_us = now_us,
         .cpu_us = census.cpu_ticks * 1000000u / (uint64_t)sysconf(_SC_CLK_TCK),
+        .resident_bytes = census.n_pages * (uint64_t)sysconf(_SC_PAGESIZE),
         .n_busy = (uint32_t)sim_lesser(
             census.n_busy, (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
 }
@@ -85,7 +91,7 @@ bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
     uint64_t now_us = wall_clock_us();
     if (now_us - watch->wall_us >=
         sim_lesser(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
-        stopwatch_add(watch, sample_of(process, now_us));
+        stopwatch_add(watch, stopwatch_sample_of(process, now_us));
     }
     return watch->taken_us >= limit_us;
 }

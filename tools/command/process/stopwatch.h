@@ -29,6 +29,7 @@ struct stopwatch_sample {
     uint64_t wall_us;
     uint64_t cpu_us; /* They have used this much since they began. */
     uint32_t n_busy; /* They would use so many processors on an idle machine. */
+    uint64_t resident_bytes; /* Of the largest process: forks share pages. */
 };
 
 /* Returns a stopwatch that starts now, without a system call. */
@@ -41,6 +42,8 @@ static inline struct stopwatch stopwatch_at(uint64_t now_us)
  * it at least every STOPWATCH_SAMPLE_US. */
 bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
                            uint64_t limit_us);
+
+struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us);
 
 /* Adds the time between the latest sample and this one. */
 void stopwatch_add(struct stopwatch *watch, struct stopwatch_sample sample);

@@ -41,7 +41,7 @@ static char *script_with(const char *last)
     sim_text_add(&script,
                  "set confirm off\n"
                  "set pagination off\n"
-                 "handle SIGSYS SIGPROF nostop noprint\n"
+                 "handle SIGSYS nostop noprint\n"
                  "attach %d\n",
                  getpid());
     for (const struct object *at = stacks_objects(); at->path != NULL; at++) {

@@ -27,9 +27,6 @@ long process_lack(const char *what, int error);
  * frees it. */
 char *process_take_warning(void);
 
-/* Ends the program if it asks for memory while it has filled the machine's. */
-void process_note_allocation(size_t size);
-
 /* Passes on the program's last words, and ends as it would have. `place` is
  * where its own code has faulted, or 0. */
 _Noreturn void process_end_by_signal(int signal, uintptr_t place);

@@ -135,6 +135,9 @@ static const struct help_line errors[] = {
 
 static const struct help_line environment[] = {
     {"RAFTSIM_NODES", "Folders with adapters, separated by ':'."},
+    {"RAFTSIM_STEP_SECONDS",
+     "How long one step of a program may take, not counting waits for a busy "
+     "machine (default: 20)."},
     {NULL, NULL},
 };
 

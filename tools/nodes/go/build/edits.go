@@ -30,7 +30,8 @@ var edits = []edit{
 	{file: "runtime/proc.go", old: "beforeIdle(now, pollUntil)", new: "simIdle()"},
 	{file: "runtime/mgcscavenge.go", old: "func (s *scavengerState) wake() {", new: "@ return;"},
 	{file: "runtime/signal_unix.go", old: "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",
-		new: "@ if sig == _SIGVTALRM { simTick((&sigctxt{info, ctxt}).sigpc()); return };"},
+		new: "@ if sig == _SIGWINCH { simShowStack(&sigctxt{info, ctxt}, gp); return };" +
+			"if sig == _SIGVTALRM { simTick(); return };"},
 
 	// Nothing comes from the system: its random bytes and cycles, and the environment,
 	// whose size would move the addresses of all objects.

@@ -4,6 +4,7 @@ import errno
 import gc
 import inspect
 import os
+import signal as signals
 import sys
 from os import _exit, fork, waitpid
 from typing import Any, NoReturn
@@ -319,4 +320,5 @@ def run(kind: type[Node]) -> NoReturn:
             _exit(status if status > 0 else 128 - status)
         start = pipe.receive()
     sys.argv[1:], pipe.is_forked = [], True
+    signals.signal(signals.SIGWINCH, problems.show_stack)
     Life(kind, start).run()

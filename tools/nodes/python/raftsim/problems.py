@@ -2,16 +2,18 @@
 
 import atexit
 import os
+import signal
 import sys
 import traceback
 from collections.abc import Callable
-from os import write
+from os import _exit, write
+from types import FrameType
 from typing import NoReturn
 
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
 from .places import GLUE as GLUE
-from .places import exception_item, is_of_raft
+from .places import exception_item, is_of_raft, outwards
 
 # Each of these adds to the answer that reports a crash.
 before_crash: list[Callable[[Json], None]] = []
@@ -110,6 +112,27 @@ def crashed(error: BaseException) -> NoReturn:
     for add in before_crash:
         add(answer)
     pipe.give_up(answer)
+
+
+def line_of(frame: FrameType) -> int:
+    """The jump at the end of a loop may have no line, so an earlier one counts."""
+    return [line for start, _, line in frame.f_code.co_lines()
+            if line is not None and start <= frame.f_lasti][-1]
+
+
+def show_stack(number: int, main: FrameType | None) -> None:
+    """Prints where the running thread is, and ends the process. Python calls this in the
+    main thread, and all threads but one wait in the scheduler. If that one is there too,
+    the signal comes again."""
+    kit = LIBRARY_FOLDERS[1]
+    for frame in main, *sys._current_frames().values():
+        if frame and frame.f_code.co_filename not in (__file__, kit + "scheduler.py"):
+            signal.signal(number, signal.SIG_IGN)
+            lines = [f"\nat {each.f_code.co_filename}:{line_of(each)}, in "
+                     f"{each.f_code.co_qualname}" for each in outwards(frame)
+                     if not each.f_code.co_filename.startswith(kit)]
+            write(pipe.output, "".join(lines).encode(errors="replace"))
+            _exit(2)
 
 
 def advice_for(error: BaseException) -> str:

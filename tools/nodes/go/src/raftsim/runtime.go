@@ -24,7 +24,7 @@ func setClock(now, wall int64)
 func setSeed(seed uint64)
 
 // setHooks names what is called before a lock, a select or a Gosched, at a
-// panic that is not recovered, and at an exit; and where the runtime reports an endless step.
+// panic that is not recovered, and at an exit; and where the runtime prints a stack.
 //
 //go:linkname setHooks
 func setHooks(turn func(atLock bool, held int), panics func(value interface{}), exits func(code int), answers int)

@@ -19,8 +19,8 @@ import (
 const (
 	startLimit = time.Minute // how long start may sleep
 
-	// Goroutines that never block are noticed after one to two such periods of
-	// processor time.
+	// In a trial run or a shadow, goroutines that never block are noticed after one to
+	// two such periods of processor time.
 	tickSeconds = 2
 )
 
@@ -54,8 +54,9 @@ func init() {
 	if !isAlone() {
 		forkLives(&n.step.pipe)
 		in, limit = n.step.pipe.read(), boot+int64(startLimit)
+	} else {
+		startTicks()
 	}
-	startTicks()
 	n.take(in)
 
 	debug.SetGCPercent(-1)
@@ -75,7 +76,7 @@ func init() {
 	<-watching
 }
 
-// startTicks is needed in each new process: see simTick in the runtime.
+// startTicks limits the steps of a process that is not raftsim's node: see simTick in the runtime.
 func startTicks() {
 	tick := [2]syscall.Timeval{{Sec: tickSeconds}, {Sec: tickSeconds}}
 	const virtual = 1

@@ -28,6 +28,8 @@ var sim struct {
 	inMain  bool
 	answers uintptr // the descriptor
 
+	showsStack bool // the runtime prints to that descriptor
+
 	settled, settledAtTick uint64
 }
 
@@ -67,7 +69,12 @@ func SimWait(ns int64) int64 {
 func SimStack() (low, high uintptr) { return getg().stack.lo, getg().stack.hi }
 
 //go:nosplit
-func write(fd uintptr, p unsafe.Pointer, n int32) int32 { return write1(fd, p, n) }
+func write(fd uintptr, p unsafe.Pointer, n int32) int32 {
+	if sim.showsStack {
+		fd = sim.answers
+	}
+	return write1(fd, p, n)
+}
 
 // simIdle is called by the scheduler when it has nothing to run. It returns a
 // goroutine to wake, or whether to look again.
@@ -127,16 +134,23 @@ func simMain(own func()) func() {
 	return own
 }
 
-// simTick handles the signal that comes every few seconds of processor time. If
-// no goroutine has settled since the last one, the step will not end.
-func simTick(pc uintptr) {
+// simShowStack prints where the running goroutine is, and ends the process. If the
+// runtime is on a stack of its own, the signal comes again.
+func simShowStack(c *sigctxt, gp *g) {
+	if sim.answers != 0 && gp == gp.m.curg {
+		sim.showsStack = true
+		print("\n")
+		tracebacktrap(c.sigpc(), c.sigsp(), c.siglr(), gp)
+		exit(2)
+	}
+}
+
+// simTick handles the signal that comes every few seconds of processor time in a process
+// that raftsim does not time. If no goroutine has settled since the last one, the step will not end.
+func simTick() {
 	if sim.settled != sim.settledAtTick {
 		sim.settledAtTick = sim.settled
 		return
-	}
-	if f := findfunc(pc); f.valid() {
-		file, line := funcline(f, pc)
-		print("raftsim: a goroutine keeps running in ", funcname(f), ", ", file, ":", line, "\n")
 	}
 	simEnd(`{"error":"a goroutine has run for seconds without blocking. ` +
 		`If it polls a variable, the loop needs a lock, a select or a sleep"}` + "\n")

@@ -1,0 +1,61 @@
+The limits that raftsim sets for the programs of all kits, here with the native one.
+The node misbehaves after its start, so that a worker meets the limit.
+
+  $ [ -z "$(left_out platform)$(left_out native)" ] || exit 80
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >idle.json
+  $ cat >wild.c <<'END'
+  > #include <arpa/inet.h>
+  > #include <fcntl.h>
+  > #include <stdio.h>
+  > #include <unistd.h>
+  > static char block[1 << 20], name[16];
+  > static void misbehave(char how) {
+  >     for (int i = 0;; i++) {
+  >         if (how == 'c') getpid();
+  >         if (how == 'o') close(open("file", O_CREAT | O_WRONLY, 0644));
+  >         if (how == 'd' && sprintf(name, "%d", i)) pwrite(creat(name, 0644), block, 1, 200 << 20);
+  >     }
+  > }
+  > int main(int count, char **words) {
+  >     struct sockaddr_in own = {AF_INET, htons(7001)};
+  >     int listener = socket(AF_INET, SOCK_STREAM, 0);
+  >     bind(listener, (void *)&own, sizeof own), listen(listener, 9), usleep(500000);
+  >     misbehave(words[1][0]);
+  > }
+  > END
+  $ cc -g -w -o wild wild.c
+  $ starts() {
+  >     echo '{"command": "./wild '$1'", "nodes": [1, 1], "election_timeout_ms": [150, 300],
+  >         "addresses": ["127.0.0.1:{7000+node}"], "client": {"protocol": "lines",
+  >         "write": {"request": "put {key} {value}", "ok": "ok"},
+  >         "read": {"request": "get {key}", "ok": "is *", "missing": "none"}}}' >mine.json
+  > }
+  $ said() { refused raftsim "$@" idle.json --node mine.json | pick -o 'node 1 has (a|more) [^,]*|raise --max-memory|^Repeat'; }
+
+## A thread that never blocks is not a finding, and a sweep names its run (long)
+
+  $ starts clock; RAFTSIM_STEP_SECONDS=1 said sweep --seeds 1..9 -j 1
+  node 1 has a thread that has run for 1 s without blocking
+  Repeat
+  $ starts open; said run
+  node 1 has a thread that has made 200000 system calls without blocking
+
+## The thread is shown with its stack (long)
+
+  $ [ -z "$(left_out debugger)" ] || exit 80
+  $ starts spin; RAFTSIM_STEP_SECONDS=1 refused raftsim run idle.json --node mine.json | pick -o 'in (misbehave|main)$'
+  in misbehave
+  in main
+
+## The size of the disk and a worker's memory are raftsim's own limits (long)
+
+  $ unless_sanitized; starts disk; said run
+  node 1 has more than 512 MiB of data in its files
+  $ said sweep --seeds 1..1 -j 1 --max-memory 100MiB
+  raise --max-memory
+  Repeat
+
+## The limit on a step has to be a number
+
+  $ starts spin; RAFTSIM_STEP_SECONDS=soon refused raftsim run idle.json --node mine.json
+  raftsim: RAFTSIM_STEP_SECONDS must be a number above 0
