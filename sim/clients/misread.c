@@ -86,6 +86,10 @@ struct sim_misread sim_misread_of(const struct sim_clients *clients,
         uint64_t value = write->request.value;
         bool is_over = end_of(write) < read->invoked;
         if (!write->request.appends) {
+            if (value == seen && seen != 0 && written == 0 &&
+                write->outcome == SIM_HISTORY_FAILED) {
+                return (struct sim_misread){SIM_MISREAD_DIRTY, value, id - 1};
+            }
             if (value == 0 && seen != 0 && is_over && written != 0 &&
                 written < write->invoked) {
                 found =

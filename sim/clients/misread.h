@@ -1,4 +1,4 @@
-/* Says what a read shows of a service's appends and deletes. */
+/* Says what a read shows of a service's writes. */
 #ifndef SIM_CLIENTS_MISREAD_H
 #define SIM_CLIENTS_MISREAD_H
 
@@ -8,13 +8,14 @@ enum sim_misread_kind {
     SIM_MISREAD_NONE,      /* None of the others is certain. */
     SIM_MISREAD_TWICE,     /* The value has an append twice. */
     SIM_MISREAD_REFUSED,   /* It has an append that was refused. */
+    SIM_MISREAD_DIRTY,     /* Its only write was refused. */
     SIM_MISREAD_MISSING,   /* It lacks an append that was acknowledged. */
     SIM_MISREAD_CAME_BACK, /* A delete had removed it. */
 };
 
 struct sim_misread {
     enum sim_misread_kind kind;
-    uint64_t value; /* This value was appended or deleted. */
+    uint64_t value; /* This value was written, appended or deleted. */
     uint32_t write; /* This operation did that. */
 };
 

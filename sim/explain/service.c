@@ -110,24 +110,8 @@ static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 static bool reads_refused(const struct why_walk *walk,
                           const struct sim_history_operation *read)
 {
-    const struct sim_history *history = sim_clients_history(walk->clients);
-    bool was_refused = false;
-    if (sim_misread_of(walk->clients, read).kind == SIM_MISREAD_REFUSED) {
-        return true;
-    }
-    for (uint32_t id = sim_history_next(history, 0);
-         is_read(read) && read->result.value != 0 &&
-         id < sim_history_count(history);
-         id = sim_history_next(history, id + 1)) {
-        const struct sim_history_operation *write = operation_of(walk, id);
-        if (!is_read(write) && write->request.value == read->result.value) {
-            if (write->outcome != SIM_HISTORY_FAILED) {
-                return false;
-            }
-            was_refused = true;
-        }
-    }
-    return was_refused;
+    enum sim_misread_kind kind = sim_misread_of(walk->clients, read).kind;
+    return kind == SIM_MISREAD_REFUSED || kind == SIM_MISREAD_DIRTY;
 }
 
 void why__rest_on_result(struct why_walk *walk, uint32_t number, uint32_t cost)

@@ -85,7 +85,7 @@ static void show_headline(const struct sim_lost_write *lost,
     }
 }
 
-/* Each text has the number of the value that was appended or deleted. */
+/* Each text has the number of the value that was written or deleted. */
 static const struct {
     const char *label, *before, *after;
 } misreads[] = {
@@ -93,6 +93,8 @@ static const struct {
                            "was applied twice"},
     [SIM_MISREAD_REFUSED] = {"has it", "The append of",
                              "was refused, but took effect"},
+    [SIM_MISREAD_DIRTY] = {"has it", "The write of",
+                           "was refused, but a read returned it"},
     [SIM_MISREAD_MISSING] = {"misses the append", "The append of",
                              "was acknowledged, but a later read lacks it"},
     [SIM_MISREAD_CAME_BACK] = {"misses the delete", "The value",

@@ -141,6 +141,16 @@ Test(clients_lasting, a_refused_append_must_not_be_read)
     cr_assert_not(holds());
 }
 
+Test(clients_lasting, a_refused_write_must_not_be_read)
+{
+    begin_script(false);
+    struct call unknown = do_write(SIM_WRITE_SET, SIM_ANSWER_UNKNOWN);
+    struct call refused = do_write(SIM_WRITE_SET, SIM_ANSWER_NOT_LEADER);
+    cr_assert_eq(do_read(&unknown, 1), SIM_MISREAD_NONE);
+    cr_assert_eq(do_read(&refused, 1), SIM_MISREAD_DIRTY);
+    cr_assert_not(holds());
+}
+
 Test(clients_lasting, only_an_acknowledged_delete_has_to_show)
 {
     begin_script(false);
