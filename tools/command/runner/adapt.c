@@ -359,14 +359,12 @@ static void limit_draws(cJSON *nodes, double most)
     cJSON *list = json_member(nodes, "one_of");
     const cJSON *drawn = json_member(nodes, "drawn");
     int count = cJSON_GetArraySize(list);
-    double smallest = SIM_MAX_NODES;
     double largest = 0;
     FOR_EACH_DRAW(each, nodes)
     {
-        smallest = each->valuedouble < smallest ? each->valuedouble : smallest;
         largest = each->valuedouble > largest ? each->valuedouble : largest;
     }
-    if (drawn != NULL || smallest > most || largest <= most) {
+    if (drawn != NULL || largest <= most) {
         return; /* There is no choice, or no need to limit it. */
     }
     cJSON *places = cJSON_AddArrayToObject(nodes, "drawn");
