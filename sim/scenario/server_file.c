@@ -56,6 +56,16 @@ static bool parse_number(struct scenario_reader *reader,
     return scenario__parse_count(reader, &whole, key, number);
 }
 
+/* Parses a number that may be negative, and gives its magnitude. */
+static bool parse_offset(struct scenario_reader *reader,
+                         const struct sim_json_value *value,
+                         const struct sim_key *key, uint64_t *number)
+{
+    struct sim_json_value magnitude = *value;
+    magnitude.integer = llabs(value->integer);
+    return parse_number(reader, &magnitude, key, number);
+}
+
 static void read_range(struct scenario_reader *reader,
                        const struct sim_json_value *value,
                        const struct sim_key *key, void *out)
@@ -98,6 +108,8 @@ static void read_each(struct scenario_reader *reader,
 
 static const struct sim_key_type number = {SIM_FORM_COUNT,
                                            .parse = parse_number};
+static const struct sim_key_type offset = {SIM_FORM_COUNT,
+                                           .parse = parse_offset};
 static const struct sim_key_type range = {
     SIM_FORM_RANGE, .item = &number,
     .hint = "write the minimum and the maximum, as in [3, 5]",
@@ -149,7 +161,7 @@ static const struct sim_key request_keys[] = {
 static const struct sim_key frame_keys[] = {
     {"length", &length, .required = true},
     {"before", &number, .min = 1},
-    {"extra", &number, .min = 1},
+    {"extra", &offset, .min = 1},
     {"counts_itself", .type = &scenario__flag},
     {0},
 };

@@ -56,6 +56,8 @@ Any other text keeps these braces.
   works
   $ raw '@0\u0004ok' '' '@0\u0006none' '"frame": {"length": "be16", "counts_itself": true}'; works | cut -d, -f1
   wrote v1
+  $ raw 'RR\u0005ok' '' 'RR\u0007none' '"frame": {"length": "u8", "before": 2, "counts_itself": true, "extra": -2}' RRok; works | cut -d, -f1
+  wrote v1
 
 With `until`, a reply has several frames. A frame that is cut short is no reply.
 

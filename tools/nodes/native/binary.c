@@ -84,17 +84,17 @@ static const struct number_form *form_of(const cJSON *frame)
     return form_named(name, strlen(name));
 }
 
-static size_t count_of(const cJSON *frame, const char *key)
+static int count_of(const cJSON *frame, const char *key)
 {
     const cJSON *item = settings_member(frame, key);
-    return item != NULL ? (size_t)item->valueint : 0;
+    return item != NULL ? item->valueint : 0;
 }
 
 size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
                          struct sim_text *text)
 {
     const struct number_form *form = form_of(frame);
-    size_t from = count_of(frame, "before");
+    size_t from = (size_t)count_of(frame, "before");
     size_t end = from + form->size;
     uint64_t length = 0;
     if (size < end) {
@@ -105,9 +105,10 @@ size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
     }
     bool counts_itself =
         cJSON_IsTrue(settings_member(frame, "counts_itself")) != 0;
-    uint64_t whole = lesser(length, UINT32_MAX) + count_of(frame, "extra") +
-                     (counts_itself ? from : end);
-    whole = greater(whole, end);
+    int64_t stated =
+        (int64_t)(lesser(length, UINT32_MAX) + (counts_itself ? from : end)) +
+        count_of(frame, "extra");
+    uint64_t whole = stated > (int64_t)end ? (uint64_t)stated : end;
     for (size_t i = 0; whole <= size && i < whole; i++) {
         unsigned char byte = (unsigned char)bytes[i];
         if (i < from || i >= end) {
