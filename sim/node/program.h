@@ -123,8 +123,10 @@ struct sim_claim {
 
 /* The nodes' own service has answered so much in a run. */
 struct sim_service_counts {
-    uint64_t writes; /* These writes were answered with OK. */
-    uint64_t values; /* Reads returned these values. */
+    uint64_t writes;              /* These writes were answered with OK. */
+    uint64_t values;              /* Reads returned these values. */
+    uint64_t empty_reads;         /* Reads of a key without a value. */
+    uint64_t uninterpreted_reads; /* Reads whose reply fits no pattern. */
     /* These nodes have claimed the latest lead: that of `term`, or without
      * terms, in close succession. */
     struct sim_set leaders;
@@ -158,7 +160,8 @@ struct sim_program_start {
     struct sim_intern *long_commands;
     /* The node adds to these counts of the run. */
     struct sim_apply_counts *applies;
-    const struct sim_service_counts *served; /* These count the whole run. */
+    /* These count the whole run. The node adds to `uninterpreted_reads`. */
+    struct sim_service_counts *served;
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not tell theirs. */
     uint64_t *longest_wait_us;
@@ -199,6 +202,10 @@ struct sim_program {
     struct sim_unshown_votes (*unshown_votes)(const struct sim_node *node);
     struct sim_claim (*claim)(const struct sim_node *node);
     struct sim_program_end (*end)(const struct sim_node *node);
+    /* Is called before a stall is reported, and ends the process if the user's
+     * file is the cause. Returns the patterns that the last failed read or
+     * write did not fit, or "". */
+    const char *(*review_replies)(struct sim_node *node, bool of_reads);
 };
 
 /* Returns NULL if the type's nodes are not programs. Other modules ask

@@ -76,7 +76,15 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
                                   bool of_reads)
 {
     const char *call = of_reads ? "read" : "write";
+    const struct sim_program *program = sim_program_of(cluster->type);
+    const char *patterns = "";
     uint32_t count = 0;
+    for (uint32_t node = 1; program != NULL && node <= cluster->n; node++) {
+        struct sim_node *running = cluster->machines[node].node;
+        if (running != NULL && program->review_replies != NULL) {
+            patterns = program->review_replies(running, of_reads);
+        }
+    }
     if (!cluster->traits.hides_commits) {
         return;
     }
@@ -88,6 +96,9 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
                              : sim_words(". The last %s failed", call).text,
                          node, reason_of(cluster, node, of_reads));
         }
+    }
+    if (count > 0 && patterns[0] != '\0') {
+        sim_text_add(text, " (%s)", patterns);
     }
     if ((of_reads ? cluster->counts.reads : cluster->counts.served.writes) ==
         0) {

@@ -125,18 +125,16 @@ A black box shows nothing but the results of its service. complete.py is one wit
   No write was answered with OK in time
   The last write failed at node 1 with "connection refused"
   No write has worked in this run, which a wrong port or a wrong request can also cause
-  $ run writes.json wrong-read --set expect.progress_within=2s | says 'asked to read k.|The last read failed[^.]*'
-  asked to read k0
-  The last read failed at node 1 with "404 Not Found"
-  [1]
 
 ## Calls that never fit, and reads that never work, are mistakes of the user (all)
 
-  $ mistake() { refused run "$@" | sed -n 's/^raftsim: --node .*: \(no\|writes\) /\1 /p'; }
+  $ mistake() { refused run "$@" | sed -n 's/^raftsim: --node .*: \(no [^.]*\).*/\1/p; /^  node 1: /p'; }
   $ mistake writes.json 'wrong-port misfit'
-  no write has worked. The last one failed with: connection refused. Check its port and its request.
-  $ mistake writes.json wrong-read --set duration=8s --set 'workload.operations={"set": 1, "read": 1}'
-  writes work, but no read has returned a value. The last one failed with: 404 Not Found. Check the request of the read.
+  no write has worked in a run without faults
+    node 1: connection refused
+  $ mistake writes.json wrong-read --set expect.progress_within=2s
+  no read has returned a value in a run without faults
+    node 1: 404 Not Found
 
 ## A run does not count if its faults were over before a write was served
 

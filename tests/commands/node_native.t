@@ -359,11 +359,12 @@ It is a violation if the log stays like that.
   $ wrong() { settings black_box -e "$1"; error short.json; }
   $ wrong 's/{7000+node}/{6000+node}/'
   node ? reaches no other node. It listens on the ports [?00?, ?00?], and has tried 127.0.0.1:700?, which "addresses" gives to no other node. (glob)
-  $ wrong 's/GET /HEAD /'
-  writes work, but no read has returned a value. The last one failed with: the server answered: 400 . Check the request of the read.
+  $ wrong 's/GET /HEAD /' | pick -o 'no read has[^.]*|answered: 400' | uniq
+  no read has returned a value in a run without faults
+  answered: 400
   $ wrong 's/"GET .keys.{key}"/&, "ok": "*", "missing": "410 *"/'
-  /client/read: the reply * is "ok", but has no value. If it means that the key has none, let "missing" match it. * (glob)
-  $ settings black_box -e 's/{8000+node}/{9000+node}/'; error short.json | pick -o 'Connection refused'
+  the server answered: *. /client/read: "ok" is '*', and "missing" is '410 *'. The reply is "ok", but has no value. If it means that the key has none, let "missing" match it. * (glob)
+  $ settings black_box -e 's/{8000+node}/{9000+node}/'; error short.json | pick -o 'Connection refused' | uniq
   Connection refused
   $ settings with_state -e '1a"form": {"others": {"ask_first": {"request": "POST /join"}}},'; error
   mine.json:2:20: /form/others: a request needs the protocol of a "client"
@@ -372,19 +373,12 @@ It is a violation if the log stays like that.
   the program ended with exit code 2: usage: server NODE NODES [DEFECT]
   The server did not start, so nothing was tested. See 'raftsim help native'.
 
-A server that takes no write may as well be broken, so that fails, with its last answer.
+A server that takes no write may as well be broken, so its replies are shown.
 
-  $ hint() {
-  >   settings black_box -e "$1"
-  >   run short.json --set 'expect={"progress_within": "1s"}' | unwrap |
-  >     pick -o '[^:]*"\. No write has worked in this run, which a wrong port'
-  > }
-  $ hint 's/{8000+node}/{9000+node}/'
-  Connection refused". No write has worked in this run, which a wrong port
-  [1]
-  $ hint 's/PUT /POST /'
-  400 ". No write has worked in this run, which a wrong port
-  [1]
+  $ wrong 's/PUT /POST /' | pick -o 'the server takes no writes|answered: 400|/client/write.*' | uniq
+  the server takes no writes
+  answered: 400
+  /client/write: "ok" is '2?? *'
 
 ## Settings may have a byte order mark and CR LF, or be UTF-16 (all)
 

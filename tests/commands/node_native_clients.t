@@ -83,9 +83,9 @@ forms that it is given.
   $ for written in "$ok@c" "$ok"'Content-Length: 9\r\n\r\ndone@c' "$ok"'Transfer-Encoding:chunked\r\n\r\n4\r\ndone\r\n@c' \
   >   '+OK\r\n' "$ok"'Content-Length: -1\r\n\r\n' "$ok"'Content-Length: 1\r\n'"$empty" \
   >   "$ok"'Transfer-Encoding: chunked\r\n\r\nplain\r\n'; do http '' '' "$written"; first; done
-  unknown (port 7001: Connection reset by peer)
-  unknown (port 7001: Connection reset by peer)
-  unknown (port 7001: Connection reset by peer)
+  unknown (port 7001: Connection reset by peer after 17 bytes: HTTP/1.1 200 OK\r\n)
+  unknown (port 7001: Connection reset by peer after 42 bytes: HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\ndone)
+  unknown (port 7001: Connection reset by peer after 55 bytes: HTTP/1.1 200 OK\r\nTransfer-Encoding:chunked\r\n\r\n4\r\ndone\r\n)
   unknown (the server answered: (not HTTP) +OK)
   unknown (the server answered: (not HTTP) Content-Length: -1)
   unknown (the server answered: (not HTTP) Content-Length: 0)

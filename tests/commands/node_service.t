@@ -209,10 +209,13 @@ After many right values, that is the server's defect.
 
 ## A write and a read that never work are mistakes (long)
 
-  $ mistake 's/return Client(self.clients).call(\[key, value/Client(self.clients).call([key, value/'
-  the leader commits writes, but none has been answered with OK. The last one failed with: write() returned None, not True. Let the write wait for the server's answer, and pass its OK on.
-  $ cp ../tests/python/store.py .; mistake 's/reply\["value"\]/reply["val"]/'
-  writes work, but no read has returned a value. The leader's last one failed with: read() raised KeyError in store.py:28 in read: 'val'. Let the read return the value that the server answers.
+  $ never() { sed -i "$1" store.py; refused run calm.json | pick -o 'no [a-z]* has[^.]*|[a-z]*\(\) r.*' | sed 's/:[0-9][0-9]*//' | uniq; }
+  $ never 's/return Client(self.clients).call(\[key, value/Client(self.clients).call([key, value/'
+  no write has worked in a run without faults
+  write() returned None, not True
+  $ cp ../tests/python/store.py .; never 's/reply\["value"\]/reply["val"]/'
+  no read has returned a value in a run without faults
+  read() raised KeyError in store.py in read: 'val'
 
 ## write() and read() may be async (all)
 

@@ -34,32 +34,32 @@ class Writes(Table):
 
 class Reads(Table):
     ROWS = {
-        "a value": ("cmd0ax", ("ok", "0a")),
-        "a line of bytes": (b"VALUE cmd0ax\r\n", ("ok", "0a")),
+        "a value": ("cmd0ax", ("ok", ["0a"])),
+        "a line of bytes": (b"VALUE cmd0ax\r\n", ("ok", ["0a"])),
         "no value": ("", ("ok", None)),
         "a dict without the key": (KeyError("k0"), ("ok", None)),
         "a reply without a value": (KeyError("value"), ("unknown", None)),
         "a timeout": (TimeoutError(), ("unknown", None)),
         "None": (None, mistake(f"read() returned None. {UNCLEAR}")),
-        "False": (False, mistake("read() returned False.")),
-        "an error text": ("NOT_LEADER", mistake("read() returned 'NOT_LEADER'.")),
-        "a reply": ({"v": "cmd0ax"}, mistake("read() returned {'v': 'cmd0ax'}.")),
-        "two values": ("cmd0ax cmd0bx", mistake("read() returned 'cmd0ax cmd0bx'.")),
+        "False": (False, ("ok", [])),
+        "an error text": ("NOT_LEADER", ("ok", [])),
+        "a reply": ({"v": "cmd0ax"}, ("ok", [])),
+        "two values": ("cmd0ax cmd0bx", ("ok", ["0a", "0b"])),
     }
 
     def run_row(self, thing):
         result = service.result_of_read("k0", *ending(thing))
-        return result["outcome"], result.get("value")
+        return result["outcome"], result.get("values")
 
 
 class ReadsOfLists(Table):
     ROWS = {
-        "a text": ("cmd0ax, cmd0bx", ("ok", "0a0b")),
-        "a value twice": (["cmd0ax", b"cmd0ax"], ("ok", "0a0a")),
+        "a text": ("cmd0ax, cmd0bx", ("ok", ["0a", "0b"])),
+        "a value twice": (["cmd0ax", b"cmd0ax"], ("ok", ["0a", "0a"])),
         "an empty list": ([], ("ok", None)),
-        "a list of errors": (["failed"], mistake("read() returned ['failed'].")),
+        "a list of errors": (["failed"], ("ok", [])),
     }
 
     def run_row(self, thing):
         result = service.result_of_read("k0", *ending(thing), has_lists=True)
-        return result["outcome"], result.get("value")
+        return result["outcome"], result.get("values")

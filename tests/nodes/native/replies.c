@@ -4,13 +4,14 @@
  *
  *   @v  the value           @n  its size
  *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
- *   @o  the latest value of any key
+ *   @o  the latest value of any key        @q  the one before it
  *   @0  a zero byte         @b  one byte that has the value's size
  *   @p  a short pause       @w  a wait of WAIT_S seconds    @c  a close
  *
  * A request has "key=KEY;", and a write also a value. The store loses a write
- * to the key "lost", and then answers with LOST. It prints its arguments, and
- * its first request, with '~' for a zero.
+ * to the key "lost", and then answers with LOST. It answers a read of the key
+ * "odd" with ODD. It prints its arguments, and its first request, with '~' for
+ * a zero.
  *
  * With the variable GLUE, it also shows the state of a
  * leader whose log has the writes that it has kept. */
@@ -24,7 +25,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MAX_KEYS 64
+#define MAX_KEYS 256
 #define MAX_WRITES 256
 #define MAX_CONNECTIONS 1024
 #define HEAD_SIZE 10
@@ -64,6 +65,10 @@ static bool reply(int client, const char *form, const char *value)
             break;
         case 'o':
             dprintf(client, "%s", writes[n_writes - (n_writes > 0)].value);
+            break;
+        case 'q':
+            dprintf(client, "%s",
+                    n_writes > 1 ? writes[n_writes - 2].value : "");
             break;
         case 'n':
             dprintf(client, "%zu", strlen(value));
@@ -110,6 +115,7 @@ static bool answer(int client, const char *request)
     if (value == NULL) {
         seen = *entry;
         const char *form = seen.value[0] != '\0' ? "FOUND" : "MISSING";
+        form = strcmp(seen.key, "odd") == 0 ? "ODD" : form;
         return reply(client, variable(form), seen.value);
     }
     if (strcmp(seen.key, "lost") == 0) {

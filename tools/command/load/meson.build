@@ -17,6 +17,7 @@ command_sources += files(
   'program_input.c',
   'program_log.c',
   'program_repeats.c',
+  'program_reply.c',
   'program_service.c',
   'program_start.c',
   'program_values.c',

@@ -55,12 +55,12 @@ const struct help_line program_answer_keys[] = {
      "and an `outcome`: `ok`, `unknown`, or `refused`, perhaps with a "
      "`leader`. "
      "A read that is `ok` has the `value`, unless the key has none; after "
-     "appends, that is the values joined in their order. The trace "
-     "shows the string `reason`, and the stall of a black box quotes it. "
-     "`misfit` "
-     "is true if the call did not fit the server, such as a closed port or an "
-     "unknown command; if only that happens, raftsim exits with 2. "
-     "`pipelined` is true if calls shared a connection."},
+     "appends, that is the values joined in their order. Or it has `values`, "
+     "all words in the reply that may be one, and `missing` if the reply may "
+     "also mean none. Traces and errors show the string `reason`. The string "
+     "`mismatch` has the patterns that a reply did not fit; without an "
+     "`outcome`, the call still waits. `misfit` is true for a closed port or "
+     "an unknown command. `pipelined` is true if calls shared a connection."},
     {"claim",
      "With `claims`: object with the boolean `leads`, when the node has said "
      "something new about that. If it is true, the object has the `term`, if "

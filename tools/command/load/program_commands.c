@@ -82,8 +82,12 @@ const uint8_t *program__bytes(const struct program_answer *answer,
                               const struct sim_json_value *value,
                               uint32_t *size)
 {
-    struct program_node *node = answer->node;
-    const char *text = sim_json_string(value);
+    return program__bytes_of(answer->node, sim_json_string(value), size);
+}
+
+const uint8_t *program__bytes_of(struct program_node *node, const char *text,
+                                 uint32_t *size)
+{
     size_t n_digits = text == NULL ? 1 : strlen(text);
     uint8_t *bytes =
         sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));

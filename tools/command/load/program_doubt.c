@@ -35,10 +35,6 @@
 /* A server that fails only in a smaller cluster has a defect. */
 #define LEAST_TRIAL_NODES 3u
 
-/* A read that uses the wrong key, or returns a refusal as a value, still works
- * now and then. */
-#define PROVING_READS 16u
-
 /* A wrong pattern of the leader has shown by the time of so many writes. */
 #define PROVING_WRITES 8u
 
@@ -46,15 +42,11 @@
 #define PATIENCE_CHANGES 500u
 
 static const char *const part_names[PROGRAM_PARTS] = {
-    [PROGRAM_PROPOSALS] = "commands",
-    [PROGRAM_WRITES] = "writes",
-    [PROGRAM_APPENDS] = "appends",
-    [PROGRAM_DELETES] = "deletes",
-    [PROGRAM_READS] = "reads",
-    [PROGRAM_LEADER] = "leader",
-    [PROGRAM_SNAPSHOTS] = "snapshots",
-    [PROGRAM_TRANSFER] = "transfer",
-    [PROGRAM_ADD] = "add",
+    [PROGRAM_PROPOSALS] = "commands", [PROGRAM_WRITES] = "writes",
+    [PROGRAM_APPENDS] = "appends",    [PROGRAM_DELETES] = "deletes",
+    [PROGRAM_READS] = "reads",        [PROGRAM_MISSING] = "missing",
+    [PROGRAM_LEADER] = "leader",      [PROGRAM_SNAPSHOTS] = "snapshots",
+    [PROGRAM_TRANSFER] = "transfer",  [PROGRAM_ADD] = "add",
     [PROGRAM_REMOVE] = "remove",
 };
 
@@ -76,7 +68,11 @@ static bool has_worked_in_run(const struct program_node *node,
         return node->n_done[part - PROGRAM_WRITES] > 0;
     case PROGRAM_READS:
         return node->served->values >=
-               (program__trial_bytes() > 0 ? 1 : PROVING_READS);
+               (program__trial_bytes() > 0
+                    ? 1
+                    : PROGRAM_PROVING_READS + node->program->n_ambiguous);
+    case PROGRAM_MISSING:
+        return node->served->empty_reads > 0;
     case PROGRAM_LEADER:
         return node->program->is_on_trial &&
                sim_set_count(&node->served->leaders) == 1 &&
@@ -177,6 +173,9 @@ static int run_trial(const struct program *program, enum program_part part,
     arguments_add(&words, "--node=%s", program->word);
     if (is_order(program, part)) {
         add_orders(&words, part);
+    }
+    if (part == PROGRAM_MISSING) {
+        arguments_add(&words, "--set=workload.keys=1000");
     }
     if (bytes > 0) {
         /* Reads through the log and tests of progress have short commands. */
@@ -313,6 +312,20 @@ void program__doubt(struct program_node *node, enum program_part part,
         program__print_problem(program, problem);
     }
     program_child_abandon(&node->child);
+}
+
+void program__review(struct program_node *node, enum program_part part)
+{
+    struct program *program = node->program;
+    uint32_t n_nodes = nodes_of_trial(program, node->options.n_nodes);
+    if (program->is_on_trial ||
+        sim_set_has(&program->reviewed_sizes[part], n_nodes)) {
+        return;
+    }
+    if (run_trial(program, part, n_nodes, 0, 0) == EXIT_BAD_INPUT) {
+        program_child_abandon(&node->child);
+    }
+    sim_set_add(&program->reviewed_sizes[part], n_nodes);
 }
 
 /* A file that shows a change as an ordinary entry would make a correct Raft

@@ -12,6 +12,7 @@
  *   program_log.c      follows its log and its snapshots.
  *   program_apply.c    follows what it commits and applies.
  *   program_repeats.c  spares it some repetitions of a command.
+ *   program_reply.c    decides what the reply to a read or a write means.
  *   program_service.c  has the writes and reads that its own service answers.
  *   program_values.c   reads numbers, words, entries, members and messages.
  *   program_view.c     interprets the state in an answer.
@@ -46,12 +47,20 @@ enum program_part {
     PROGRAM_APPENDS,
     PROGRAM_DELETES,
     PROGRAM_READS,
+    PROGRAM_MISSING, /* Reads of a key without a value. */
     PROGRAM_LEADER,
     PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_order. */
     PROGRAM_TRANSFER,
     PROGRAM_ADD,
     PROGRAM_REMOVE,
     PROGRAM_PARTS,
+};
+
+/* The last reads, or writes, that failed. */
+#define PROGRAM_QUOTES 9u
+struct program_failures {
+    char reasons[PROGRAM_QUOTES][320]; /* One for each node, or "". */
+    char patterns[480];                /* The last one's "mismatch", or "". */
 };
 
 struct program {
@@ -81,6 +90,10 @@ struct program {
     uint32_t done; /* Each sim_order that has worked in any run has a bit. */
     /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
+    /* The sizes at which program__review() has found no mistake. */
+    struct sim_set reviewed_sizes[PROGRAM_PARTS];
+    struct program_failures failures[2]; /* By `is_read`. */
+    uint64_t n_ambiguous; /* Reads of a trial that returned several values. */
     /* The last size that program_cuts_commands() has tried, and its answer. */
     uint32_t cut_trial_bytes;
     bool cuts;
@@ -220,9 +233,10 @@ struct program_node {
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
-    const struct sim_service_counts *served; /* They count for the whole run. */
-    struct program_doubt failed_writes, failed_reads, empty_reads;
-    struct program_doubt misfits[2]; /* One is for writes, and one for reads. */
+    struct sim_service_counts *served; /* They count for the whole run. */
+    struct program_doubt empty_reads;
+    /* The calls that may have failed because of the file, by `is_read`. */
+    uint64_t n_suspect_calls[2];
     /* These count its calls of each enum sim_write_way. */
     struct program_doubt failed_ways[SIM_WRITE_DELETE + 1];
     uint64_t n_done[SIM_WRITE_DELETE + 1];
@@ -357,6 +371,10 @@ const uint8_t *program__bytes(const struct program_answer *answer,
                               const struct sim_json_value *value,
                               uint32_t *size);
 
+/* Does the same for a text, which may be NULL. */
+const uint8_t *program__bytes_of(struct program_node *node, const char *text,
+                                 uint32_t *size);
+
 /* Reads the command, or its stand-in, that the bytes begin with. Returns how
  * many of them it takes, or 0 if there is none. */
 uint32_t program__first_command(const struct program_node *node,
@@ -423,7 +441,14 @@ bool program__print_error(const struct program *program,
 void program__doubt(struct program_node *node, enum program_part part,
                     const char *problem);
 
-/* Does that for the "doubt" of an answer, if it has one. */
+/* Gives the part a trial, and ends the process only if that finds a mistake. */
+void program__review(struct program_node *node, enum program_part part);
+
+/* A read that uses the wrong key, or returns a refusal as a value, still works
+ * now and then. */
+#define PROGRAM_PROVING_READS 16u
+
+/* These call program__doubt() before a change, and for an answer's "doubt". */
 void program__doubt_changes(struct program_node *node);
 void program__take_doubt(struct program_node *node, struct sim_json *json);
 
@@ -522,6 +547,30 @@ void program__apply_up_to(struct program_node *node, uint64_t index);
 /* Ends a step, in place of sim_answers_end(). */
 void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
+/* --- program_reply.c ------------------------------------------------------ */
+
+/* Gives `output` the value of a result that is the OK of a read. `key` is the
+ * hash of the key that was asked for. */
+void program__judge_read(const struct program_answer *answer,
+                         const struct sim_json_value *result, uint64_t key,
+                         struct sim_output *output);
+
+/* Notes a result that is not OK, and doubts calls that never work. */
+void program__take_failure(const struct program_answer *answer,
+                           const struct sim_json_value *result, bool is_read);
+
+/* Calls program__doubt() with the last failures beside their patterns. */
+void program__doubt_replies(struct program_node *node, enum program_part part,
+                            const char *problem);
+
+/* Implements `review_replies` of struct sim_program. */
+const char *program__review_replies(struct sim_node *base, bool of_reads);
+
+/* Returns a string for people as one short line, which lasts as long as the
+ * outputs do. It is empty for NULL and for any other value. */
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value);
+
 /* --- program_service.c ---------------------------------------------------- */
 
 /* Returns whether the input is a write or a read for the program's service. */
@@ -538,11 +587,6 @@ const char *program__name_of_write(const struct sim_input *input);
 /* Writes the keys of a call, and notes it in its new `request`. */
 void program__put_call(struct program_node *node, const struct sim_input *input,
                        struct program_request *request);
-
-/* Returns a string for people as one short line, which lasts as long as the
- * outputs do. It is empty for NULL and for any other value. */
-const char *program__remark(const struct program_answer *answer,
-                            const struct sim_json_value *value);
 
 /* Accepts the input if it is a write, and takes "results". */
 void program__take_results(const struct program_answer *answer);

@@ -11,25 +11,16 @@
 #include "sim/base/text.h"
 #include "sim/clients/clients.h"
 #include "sim/model/kv.h"
-#include "tools/command/cli/terminal.h"
 #include "tools/command/load/program_internal.h"
 
 /* An overloaded node gets one call of a client in so many election timeouts. */
 #define SHED_TIMEOUTS 16u
 
 /* A kind of call is written wrongly if it has never worked in the run, and has
- * gone wrong so often at one node over so many election timeouts. Calls may
- * fail for long under faults. Empty reads end a run with a violation, so they
- * have to be noticed within the shortest scenario. */
+ * gone wrong so often at one node. Empty reads end a run with a violation, so
+ * they have to be noticed within the shortest scenario. */
 #define DOUBT_CALLS 3u
-#define FAILED_TIMEOUTS 30u
 #define EMPTY_TIMEOUTS 2u
-
-/* A server may open its port only when it has joined a cluster. This is still
- * less than the shortest wait for progress of 'raftsim test'. */
-#define MISFIT_TIMEOUTS 60u
-
-#define REASON_SIZE 160
 
 static uint64_t hash_of_key(const struct sim_command *command)
 {
@@ -162,38 +153,6 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
 
 /* --- mistakes in the code that calls the service -------------------------- */
 
-static void doubt_calls(struct program_node *node, bool are_reads,
-                        char *problem)
-{
-    program__doubt(node, are_reads ? PROGRAM_READS : PROGRAM_WRITES, problem);
-    free(problem);
-}
-
-/* Returns how far the node is seen to have come. */
-static uint64_t count_applied(const struct program_node *node)
-{
-    return node->program->traits.hides_commits ? node->n_written
-                                               : node->log.applied;
-}
-
-/* Counts a call that went wrong, and returns whether that has lasted. A single
- * node is not doubted: a mistake shows in every cluster, but a server that
- * fails only when it is alone has a defect. */
-static bool has_lasted(const struct program_answer *answer,
-                       struct program_doubt *doubt, uint64_t n_timeouts)
-{
-    const struct program_node *node = answer->node;
-    uint64_t now_us = answer->input->now_us;
-    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
-        *doubt = (struct program_doubt){.term = node->hard_state.term,
-                                        .since_us = now_us,
-                                        .applied = count_applied(node)};
-    }
-    return node->options.n_nodes > 1 && ++doubt->count >= DOUBT_CALLS &&
-           now_us - doubt->since_us >=
-               n_timeouts * node->options.election_timeout_min_us;
-}
-
 static bool has_applied_write(const struct program_log *log, uint64_t key)
 {
     struct sim_command command;
@@ -207,25 +166,9 @@ static bool has_applied_write(const struct program_log *log, uint64_t key)
     return false;
 }
 
-static void doubt_write(const struct program_answer *answer,
-                        const struct sim_output *output)
-{
-    struct program_node *node = answer->node;
-    if (output->result.outcome != SIM_OUTCOME_OK && node->role == SIM_LEADER &&
-        has_lasted(answer, &node->failed_writes, FAILED_TIMEOUTS) &&
-        node->log.applied >= node->failed_writes.applied + DOUBT_CALLS) {
-        doubt_calls(node, false,
-                    sim_format("the leader commits writes, but none has been "
-                               "answered with OK. The last one failed with: "
-                               "%s. Let the write wait for the server's "
-                               "answer, and pass its OK on.",
-                               output->result.reason));
-    }
-}
-
 /* An append or a delete that never works would leave a pass that claims it. */
 static void doubt_way(struct program_node *node,
-                      const struct program_request *request, const char *reason)
+                      const struct program_request *request)
 {
     struct program_doubt *doubt = &node->failed_ways[request->way];
     if (request->way == SIM_WRITE_SET || !request->was_serving ||
@@ -235,42 +178,12 @@ static void doubt_way(struct program_node *node,
     doubt->applied = doubt->count == 0 ? node->n_written : doubt->applied;
     if (++doubt->count >= DOUBT_CALLS &&
         node->n_written >= doubt->applied + DOUBT_CALLS) {
-        char *problem = sim_format(
-            "writes work, but no %s has been answered with OK. The last one "
-            "failed with: %s. Let it answer as a write does.",
-            way_names[request->way], reason);
-        program__doubt(node, (enum program_part)(PROGRAM_WRITES + request->way),
-                       problem);
-        free(problem);
-    }
-}
-
-static void doubt_read(const struct program_answer *answer,
-                       const struct program_request *request,
-                       const struct sim_output *output)
-{
-    struct program_node *node = answer->node;
-    if (output->result.value != NULL ||
-        !has_applied_write(&node->log, request->key)) {
-        return;
-    }
-    if (output->result.outcome == SIM_OUTCOME_OK) {
-        if (has_lasted(answer, &node->empty_reads, EMPTY_TIMEOUTS)) {
-            doubt_calls(node, true,
-                        sim_format("no read has returned a value, although "
-                                   "writes of its key are committed. Let the "
-                                   "write and the read use the key that they "
-                                   "are given, and the same store. If they do, "
-                                   "the server does not apply its writes."));
-        }
-    } else if (node->role == SIM_LEADER && node->served->writes > 0 &&
-               has_lasted(answer, &node->failed_reads, FAILED_TIMEOUTS)) {
-        doubt_calls(node, true,
-                    sim_format("writes work, but no read has returned a "
-                               "value. The leader's last one failed with: "
-                               "%s. Let the read return the value that the "
-                               "server answers.",
-                               output->result.reason));
+        program__doubt_replies(
+            node, (enum program_part)(PROGRAM_WRITES + request->way),
+            sim_words("writes work, but no %s has been answered with OK. Let "
+                      "it answer as a write does.",
+                      way_names[request->way])
+                .text);
     }
 }
 
@@ -289,146 +202,48 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
 }
 
 /* A node that hides its commits is known to work only while it answers writes
- * with OK. */
-static void doubt_read_by_answers(const struct program_answer *answer,
-                                  const struct program_request *request,
-                                  const struct sim_output *output)
+ * with OK. A single node is not doubted if there can be more: a mistake shows
+ * in every cluster, but a server that fails only when it is alone has a defect.
+ */
+static void doubt_empty_read(const struct program_answer *answer,
+                             const struct program_request *request)
 {
     struct program_node *node = answer->node;
-    bool is_empty = output->result.outcome == SIM_OUTCOME_OK;
-    struct program_doubt *doubt =
-        is_empty ? &node->empty_reads : &node->failed_reads;
-    if (output->result.value != NULL ||
-        !has_acknowledged(node, request->key, request->asked_us) ||
-        !has_lasted(answer, doubt,
-                    is_empty ? EMPTY_TIMEOUTS : FAILED_TIMEOUTS) ||
-        node->n_written < doubt->applied + DOUBT_CALLS) {
+    struct program_doubt *doubt = &node->empty_reads;
+    bool hides = node->program->traits.hides_commits;
+    uint64_t now_us = answer->input->now_us;
+    if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
+        !(hides ? has_acknowledged(node, request->key, request->asked_us)
+                : has_applied_write(&node->log, request->key))) {
         return;
     }
-    doubt_calls(
-        node, true,
-        is_empty ? sim_format("no read has returned a value, although writes "
-                              "of its key are answered with OK. Let the write "
-                              "and the read use the key that they are given. "
-                              "If they do, the server does not apply its "
-                              "writes.")
-                 : sim_format("writes work, but no read has returned a value. "
-                              "The last one failed with: %s. Check the "
-                              "request of the read.",
-                              output->result.reason));
-}
-
-/* Only the code that makes a call can tell a wrong port from a lost election.
- */
-static void doubt_fit(const struct program_answer *answer, bool is_misfit,
-                      const struct sim_output *output)
-{
-    struct program_node *node = answer->node;
-    bool is_read = output->result.is_read;
-    struct program_doubt *doubt = &node->misfits[is_read];
-    if (!is_misfit ||
-        (is_read ? node->served->values : node->served->writes) > 0) {
-        doubt->count = 0;
-    } else if (has_lasted(answer, doubt, MISFIT_TIMEOUTS)) {
-        doubt_calls(node, is_read,
-                    sim_format("no %s has worked. The last one failed with: "
-                               "%s. Check its port and its request.",
-                               is_read ? "read" : "write",
-                               output->result.reason));
+    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
+        *doubt = (struct program_doubt){.term = node->hard_state.term,
+                                        .since_us = now_us,
+                                        .applied = node->n_written};
+    }
+    if (++doubt->count >= DOUBT_CALLS &&
+        now_us - doubt->since_us >=
+            EMPTY_TIMEOUTS * node->options.election_timeout_min_us &&
+        (!hides || node->n_written >= doubt->applied + DOUBT_CALLS)) {
+        program__doubt(node, PROGRAM_READS,
+                       "no read has returned a value, although writes of its "
+                       "key are committed. Let the "
+                       "write and the read use the key that they are given, "
+                       "and the same store. If they do, "
+                       "the server does not apply its writes.");
     }
 }
 
 /* --- results -------------------------------------------------------------- */
 
-/* Joins the values of the commands that the bytes are made of. Returns false
- * unless each is a write of the key, and all but the first are appends. */
-static bool take_list(const struct program_answer *answer, uint64_t key,
-                      const uint8_t *bytes, uint32_t size,
-                      struct sim_output *output)
-{
-    struct program_node *node = answer->node;
-    struct sim_command command;
-    uint8_t *list = NULL;
-    size_t length = 0;
-    size_t capacity = 0;
-    uint32_t at = 0;
-    while (at < size) {
-        uint32_t n =
-            program__first_command(node, bytes + at, size - at, &command);
-        if (n == 0 || hash_of_key(&command) != key) {
-            break;
-        }
-        if (at > 0 && command.op != SIM_COMMAND_APPEND) {
-            doubt_calls(node, true,
-                        sim_format("a read returned a written value twice, or "
-                                   "behind another one. With appends, each "
-                                   "value may stand in a reply only once."));
-            break;
-        }
-        list = sim_grow(list, &capacity, length + command.value_size + 1, 1);
-        memcpy(list + length, command.value, command.value_size);
-        length += command.value_size;
-        at += n;
-    }
-    sim_answers_own(&node->answers, list);
-    output->result.value = list;
-    output->result.size = (uint32_t)length;
-    return at == size;
-}
-
-/* Bytes that are not a write of the key count as a value that no client wrote.
- * In a pipeline, the server may have mixed up its replies. */
-static void take_value(const struct program_answer *answer,
-                       const struct sim_json_value *value, bool is_pipelined,
-                       const struct program_request *request,
-                       struct sim_output *output)
-{
-    struct sim_command command;
-    uint32_t size;
-    const uint8_t *bytes = program__bytes(answer, value, &size);
-    if (bytes == NULL || size == 0) {
-        sim_json_unfit(answer->json, value, "the value of a write",
-                       "leave \"value\" out if the key has none");
-        return;
-    }
-    bool is_write = sim_command_decode(bytes, size, &command);
-    if (!is_write && answer->node->program->traits.serves_appends &&
-        take_list(answer, request->key, bytes, size, output)) {
-        return;
-    }
-    bool is_of_key = is_write && hash_of_key(&command) == request->key;
-    if (is_write && !is_of_key && !is_pipelined) {
-        doubt_calls(answer->node, true,
-                    sim_format("a read returned a value that was written to "
-                               "another key, %.*s. Let the write and the read "
-                               "use the key that they are given.",
-                               (int)command.key_size,
-                               (const char *)command.key));
-    }
-    if (!is_of_key) {
-        command = (struct sim_command){.value = bytes, .value_size = size};
-    }
-    output->result.value = command.value_size > 0 ? command.value : bytes;
-    output->result.size = command.value_size;
-}
-
-const char *program__remark(const struct program_answer *answer,
-                            const struct sim_json_value *value)
-{
-    if (value == NULL || sim_json_string(value) == NULL) {
-        return "";
-    }
-    char *reason = sim_format("%.*s", REASON_SIZE, sim_json_string(value));
-    terminal_make_plain(reason, TERMINAL_ONE_LINE);
-    return sim_answers_own(&answer->node->answers, reason);
-}
-
 static void take_result(const struct program_answer *answer,
                         const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {
-        {"id", ""},     {"outcome", ""}, {"value", ""},     {"leader", ""},
-        {"reason", ""}, {"misfit", ""},  {"pipelined", ""}, {NULL, NULL}};
+        {"id", ""},      {"outcome", ""},  {"value", ""},     {"leader", ""},
+        {"reason", ""},  {"misfit", ""},   {"pipelined", ""}, {"values", ""},
+        {"missing", ""}, {"mismatch", ""}, {NULL, NULL}};
     const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
@@ -436,10 +251,11 @@ static void take_result(const struct program_answer *answer,
     struct sim_json *json = answer->json;
     const struct sim_json_value *outcome =
         program__member(json, item, "outcome");
-    const struct sim_json_value *value = program__member(json, item, "value");
     uint64_t id = program__number(json, item, "id");
+    bool has_mismatch = program__member(json, item, "mismatch") != NULL;
     if (id == 0 || id > node->n_requests ||
-        !node->requests[id - 1].is_unanswered || outcome == NULL) {
+        !node->requests[id - 1].is_unanswered ||
+        (outcome == NULL && !has_mismatch)) {
         sim_json_unfit(json, item, "the result of a call that is waiting",
                        "give its \"id\" and an \"outcome\", once");
         return;
@@ -447,6 +263,10 @@ static void take_result(const struct program_answer *answer,
     program__refuse_unknown(json, item, keys);
     struct program_request *request = &node->requests[id - 1];
     bool is_read = request->kind == SIM_INPUT_READ;
+    if (outcome == NULL) {
+        program__take_failure(answer, item, is_read);
+        return;
+    }
     request->is_unanswered = false;
     request->answered_us = answer->input->now_us;
     request->outcome =
@@ -457,21 +277,18 @@ static void take_result(const struct program_answer *answer,
         json, program__member(json, item, "leader"), node->options.n_nodes);
     output->result.reason =
         program__remark(answer, program__member(json, item, "reason"));
-    if (is_read && request->outcome == SIM_OUTCOME_OK && value != NULL) {
-        take_value(answer, value, program__is_true(json, item, "pipelined"),
-                   request, output);
-    }
-    node->n_written += !is_read && request->outcome == SIM_OUTCOME_OK;
-    node->n_done[request->way] +=
-        !is_read && request->outcome == SIM_OUTCOME_OK;
-    doubt_way(node, request, output->result.reason);
-    doubt_fit(answer, program__is_true(json, item, "misfit"), output);
-    if (is_read && node->served->values == 0) {
-        (node->program->traits.hides_commits
-             ? doubt_read_by_answers
-             : doubt_read)(answer, request, output);
-    } else if (!is_read && node->served->writes == 0) {
-        doubt_write(answer, output);
+    if (request->outcome != SIM_OUTCOME_OK) {
+        node->served->uninterpreted_reads += is_read && has_mismatch;
+        program__take_failure(answer, item, is_read);
+        doubt_way(node, request);
+    } else if (!is_read) {
+        node->n_written++;
+        node->n_done[request->way]++;
+    } else {
+        program__judge_read(answer, item, request->key, output);
+        if (output->result.value == NULL && node->served->values == 0) {
+            doubt_empty_read(answer, request);
+        }
     }
 }
 

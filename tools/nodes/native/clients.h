@@ -4,8 +4,8 @@
  * With "pipelines", about every second request follows another on its
  * connection without waiting for the reply.
  *
- * Only an answer that the settings describe counts. Any other leaves the
- * outcome unknown, because a wrong one would accuse the Raft. */
+ * A reply that fits no pattern leaves the outcome unknown, and goes to raftsim
+ * with the patterns. raftsim also decides what the values in a reply mean. */
 #ifndef NATIVE_CLIENTS_H
 #define NATIVE_CLIENTS_H
 

@@ -76,8 +76,9 @@ static const struct help_line keys[] = {
      "that is not printable ASCII."},
     {"client.frame.before",
      "The number of bytes before the length (default: none)."},
-    {"client.frame.extra", "The number of bytes after the length that it does "
-                           "not count (default: none)."},
+    {"client.frame.extra",
+     "The number of bytes that the length does not count, or negative if it "
+     "counts more (default: none)."},
     {"client.frame.counts_itself",
      "`true` if the length also counts its own bytes."},
     {"client.port", "A string with the port for clients (default: that of the "
@@ -91,7 +92,8 @@ static const struct help_line keys[] = {
      "to any node (default for Redis: `SET {key} {value}`)."},
     {"client.read",
      "The request that reads, with `{key}` (default for Redis: `GET {key}`). "
-     "The value may stand anywhere in the reply."},
+     "The value may stand anywhere in the reply, also twice. Two different "
+     "values fail the run."},
     {"client.append",
      "A request that adds `{value}` to the end of what `{key}` has, if "
      "anything. It shows a write that is applied twice. The reply to a read "
@@ -172,7 +174,10 @@ static const struct help_line request[] = {
      "long, so that late replies are checked too."},
     {"missing",
      "A pattern that matches the reply to a read of a key without a value "
-     "(default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`)."},
+     "(default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 *`). A test "
+     "counts the reads that fit neither pattern. If a pattern does not fit in "
+     "a run without faults either, raftsim shows the replies in place of a "
+     "stall, and exits with 2."},
     {"encoding",
      "For a read: `base64` or `hex`, if the reply has the value in that form."},
     {"refused", "A list of patterns for replies which mean that a write, or a "

@@ -22,6 +22,18 @@ static void add_unchecked(struct sim_text *text,
     }
 }
 
+static void add_uninterpreted(struct sim_text *text,
+                              const struct test_verdict *verdict)
+{
+    uint64_t count = test_sum(verdict->counts[RUN_COUNT_UNINTERPRETED]);
+    if (count > 0) {
+        sim_text_add(
+            text,
+            "Not checked: %s whose reply fit no pattern, such as an error.",
+            sim_count(count, "read").text);
+    }
+}
+
 static void add_settings(struct sim_text *text,
                          const struct test_verdict *verdict)
 {
@@ -91,6 +103,8 @@ struct arguments test_caveats(const struct test_verdict *verdict,
         arguments_add(&caveats, "Large values were not tested, because the "
                                 "node states a lower limit.");
     }
+    add_uninterpreted(&text, verdict);
+    take_caveat(&caveats, &text);
     add_unchecked(&text, verdict);
     take_caveat(&caveats, &text);
     if (has_rules) {
@@ -215,6 +229,8 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
         sim_text_add(&text, "%s%s%s", i == 0 ? "Not tested: " : joint,
                      gaps.argv[i], is_last ? ". -v has the details." : "");
     }
+    test_print_paragraph(&text, 0, out);
+    add_uninterpreted(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_settings(&text, verdict);
     test_print_paragraph(&text, 0, out);

@@ -1,7 +1,7 @@
 """Hands clients' calls to the methods of the same names, and reports what they return.
 
-Only True, a value and "" are answers. Whatever might also be the sign of a failure is
-unknown, because a wrong answer would accuse the Raft.
+Only True is the OK of a write, because a wrong answer would accuse the Raft. raftsim
+decides what the values in the result of a read mean.
 """
 
 import reprlib
@@ -15,6 +15,9 @@ from .node import Refused, defines
 from .observer import COMMAND, word_of
 from .pipe import Json
 from .proposals import Proposals
+
+ADVICE = ("Return the value that write() was given, or \"\" if the server says that the key "
+          "has none. Raise an exception if the server refuses, fails or does not answer.")
 
 
 def failure(name: str, error: BaseException) -> Json:
@@ -48,18 +51,11 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
     if isinstance(text, str) and not text:
         return {"outcome": "ok"}
     found = COMMAND.findall(text) if isinstance(text, str) else []
-    if len(found) == 1 or found and has_lists:
-        return {"outcome": "ok", "value": "".join(found)}
-    problem = f"read() returned {reprlib.repr(returned)}"
-    problems.doubt(
-        "reads",
-        f"{problem}. Return the value that write() was given, or \"\" if the server says "
-        "that the key has none. Raise an exception if the server refuses, fails or does "
-        "not answer.")
+    result: Json = {"reason": f"read() returned {reprlib.repr(returned)}", "mismatch": ADVICE}
     if returned is not None:
-        problems.invalid("read() returned a value that no client has written: "
-                         + reprlib.repr(returned))
-    return {"outcome": "unknown", "reason": problem}
+        return {"outcome": "ok", "values": found, **result}
+    problems.doubt("reads", f"read() returned None. {ADVICE}")
+    return {"outcome": "unknown", **result}
 
 
 class Service:

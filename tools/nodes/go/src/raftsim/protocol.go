@@ -17,7 +17,6 @@ const (
 	// A command has a header of 32 bytes and a key of up to 8, and then at most two
 	// values: four digits for each byte of a value.
 	commandDigits = 80
-	headerDigits  = 64
 
 	// raftsim gives a stand-in for a command that is too long, of at least five bytes.
 	minCommandDigits = 10

@@ -3,6 +3,7 @@ package raftsim
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"raftsim/watch"
 )
@@ -15,11 +16,12 @@ const keyOfReads = "reads"
 
 // result is what the Raft's service told a client.
 type result struct {
-	ID      uint64 `json:"id"`
-	Outcome string `json:"outcome"`
-	Value   string `json:"value,omitempty"`
-	Leader  int    `json:"leader,omitempty"`
-	Reason  string `json:"reason,omitempty"`
+	ID       uint64    `json:"id"`
+	Outcome  string    `json:"outcome"`
+	Values   *[]string `json:"values,omitempty"` // nil if the key has no value
+	Leader   int       `json:"leader,omitempty"`
+	Reason   string    `json:"reason,omitempty"`
+	Mismatch string    `json:"mismatch,omitempty"`
 }
 
 // splitFeatures returns the features of the protocol, and the calls of the service.
@@ -62,20 +64,27 @@ func (n *Node) put(in *input) {
 
 func (n *Node) get(in *input) {
 	value, err := n.raft.Get(in.Key)
-	least := headerDigits
-	if most := n.options.MaxCommandLength / 2 * 2; most != 0 && most < least {
-		least = most
-	}
-	if err == nil && value != "" && len(known(value)) < least {
-		doubt("reads", fmt.Sprintf(`Get returned %.80q. Return the value that Put was given, or "" if the `+
-			"server says that the key has none. Return an error if the server refuses, fails or does not answer", value),
-			fmt.Sprintf("Get returned a value that no client has written: %.80q", value))
-	}
 	n.addResult(in, "Get", value, err)
 }
 
+// valuesIn returns the runs of digits that may be values. raftsim decides what they mean.
+func valuesIn(reply string) *[]string {
+	values := []string{}
+	for _, word := range strings.FieldsFunc(reply, func(c rune) bool { return !strings.ContainsRune("0123456789abcdef", c) }) {
+		if len(word)%2 == 0 {
+			values = append(values, word)
+		}
+	}
+	return &values
+}
+
 func (n *Node) addResult(in *input, name, value string, err error) {
-	r := result{ID: in.ID, Outcome: "ok", Value: value}
+	r := result{ID: in.ID, Outcome: "ok"}
+	if value != "" {
+		r.Values, r.Reason = valuesIn(value), fmt.Sprintf("Get returned %.200q", value)
+		r.Mismatch = `Return the value that Put was given, or "" if the server says that the key has none. ` +
+			"Return an error if the server refuses, fails or does not answer."
+	}
 	if err != nil {
 		r = result{ID: in.ID, Outcome: "unknown", Reason: fmt.Sprintf("%s returned %q", name, err)}
 	} else {
