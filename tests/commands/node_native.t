@@ -245,8 +245,8 @@ The same holds in a sweep, which saves no failure.
 
 ## A loop without calls is refused (long)
 
-  $ trick loop; error
-  the native kit cannot simulate a thread that runs for * s without a system call. If it waits for another one, let it sleep or yield.* (glob)
+  $ trick loop; RAFTSIM_STEP_SECONDS=1 error | pick -o 'has a thread .* without blocking'
+  has a thread that has run for 1 s without blocking
 
 ## A thread may poll under a lock, or wait in the middle of a compaction
 
