@@ -54,7 +54,7 @@ taken for what, in many layouts of structs, is tested without a cluster, in test
 
   $ built
   $ raftsim test --node ./lab --runs 61 --rules -j 1 -qv 2>/dev/null | pick '^(snapshots|PASSED|FAILED|UNDECIDED)'
-  snapshots passed 6 runs
+  snapshots passed 3 runs
   PASSED: 61 runs (--node ./lab)
   $ for defect in forgotten-vote even-majority race figure-8; do
   >     raftsim test --node "./lab $defect" --runs 200 --stop-after 1 --no-shrink -j 1 -qv 2>/dev/null |

@@ -30,6 +30,7 @@ it; its arguments choose variants and plant defects.
   transfers passed
   members passed
   unsynced passed
+  composed passed
   UNDECIDED: 44 runs
   [1]
 

@@ -297,13 +297,13 @@ After many right values, that is the server's defect.
 ## 'raftsim test' finds each defect of the service in its first runs (long)
 
   $ for defect in deposed_read follower_read dirty_read early_ok; do
-  >   DEFECT=$defect raftsim test -v --runs 5 --node ./store.py >out 2>&1
-  >   pick -o '^churn UNSAFE' <out
+  >   DEFECT=$defect raftsim test -q --runs 10 --stop-after 1 --no-shrink --node ./store.py >out 2>&1
+  >   pick -o '^UNSAFE' <out
   > done
-  churn UNSAFE
-  churn UNSAFE
-  churn UNSAFE
-  churn UNSAFE
+  UNSAFE
+  UNSAFE
+  UNSAFE
+  UNSAFE
 
 ## The service of a Raft in Go (all)
 

@@ -66,7 +66,7 @@ The lines of causes, without the numbers that depend on the swarms.
   acknowledged-unsynced.json nodes:3 nodes:1 nodes:5
   busy-snapshots.json nodes:3
   commands-while-deposed.json nodes:3
-  composed.json nodes:3 nodes:5
+  composed.json nodes:4 nodes:3
   corrupted-log.json nodes:3
   corrupted-snapshot.json nodes:3
   corrupted-start.json nodes:3
@@ -202,7 +202,7 @@ This Raft declares transfers, and refuses each.
   $ cc -shared -fPIC -O1 -I../tests/.. -I../tests/nodes node.c ../tests/nodes/tick_raft.c -o no-transfer.so
   $ check --node ./no-transfer.so --runs 30 --no-shrink | pick '^\[|^(elections|transfers)'
   [1] STALLS: progress.transfer_does_not_work, in 24 runs
-  elections passed 3 runs
+  elections passed 2 runs
   transfers STALLS 2 runs: 24 of all topics with [1]
   [1]
 

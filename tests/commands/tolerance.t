@@ -63,7 +63,7 @@ builds the toy Raft in that way.
 ## A program that needs every node (long)
 
   $ change ../tools/nodes/template.py 's/stored\[len(stored) \/\/ 2\]/stored[-1]/' >mine.py; found "$python mine.py"
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## A program that drops an answer which comes after the next heartbeat (long)
@@ -95,11 +95,11 @@ builds the toy Raft in that way.
   $ slow; cp ../tests/python/threaded.py .
   $ change ../tests/python/threaded_raft.py 's/if self.is_majority(1 + sum(\(.*\))):/if all(\1):/' >threaded_raft.py
   $ found threaded.py
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
   $ change ../tests/python/threaded_raft.py 's/self.is_majority(len(self.votes))/len(self.votes) == len(self.addresses)/' >threaded_raft.py
   $ found threaded.py
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## A Raft in Go that needs every node (long)
@@ -107,7 +107,7 @@ builds the toy Raft in that way.
   $ slow; command -v go >/dev/null || exit 80
   $ cp -r ../tests/nodes/go/ mine
   $ change ../tests/nodes/go/raft/raft.go 's/copies > s.servers\/2/copies == s.servers/' >mine/raft/raft.go; found mine/raft
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## A lab that needs every node (long)
@@ -116,7 +116,7 @@ builds the toy Raft in that way.
   $ cp -r ../tests/nodes/lab/ mine
   $ change ../tests/nodes/lab/raft/replication.go 's/enough := 2\*copies > len(r.peers)/enough := copies == len(r.peers)/' >mine/raft/replication.go
   $ found ./mine
-  [1] STALLS: progress.minority_not_tolerated minority-down STALLS
+  [1] STALLS: progress.minority_not_tolerated composed STALLS
   [1]
 
 ## The failure names the fault, and can be explained and shrunk (all)
