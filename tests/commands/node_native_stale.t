@@ -69,7 +69,7 @@ The verdict says what was not checked.
   >   {"at": "200ms", "read": {"to": 1, "key": "a"}}]' >script.json
   $ store done @v; verdict
   AS EXPECTED
-  $ store done cmd00x; verdict
+  $ store done "cmd$(printf %080d)x"; verdict
   FAILED: linearizability was violated
   [1]
   $ store no @v; verdict

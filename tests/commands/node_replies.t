@@ -7,18 +7,18 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   $ cat >table <<'END'
   > @v|client 1 read v2
   > value: @v, again: @v|client 1 read v2
-  > cmd00x cafe 12 @v (cmd)|client 1 read v2
-  > @q|linearizability was violated
-  > @v@q|linearizability was violated
-  > @q @v|linearizability was violated
-  > @v @v @q|linearizability was violated
+  > cmd00x cafe 12 @v cmd|client 1 read v2
+  > @q|got v1 instead of v2
+  > @v@q|written by nobody
+  > @q @v|v3 = two-or-more-values
+  > @v @v @q|v3 = two-or-more-values
   > cmd00x garbage|a value that no client has written
   > END
-  $ check() { # NODE, which `prepare FORM` makes ready
+  $ check() { # `prepare FORM` sets $node
   >   while IFS='|' read -r form wanted; do
-  >     prepare "$form"; raftsim run odd.json --node "$1" --trace trace >out 2>&1 </dev/null
+  >     prepare "$form"; raftsim run odd.json --node "$node" --trace trace >out 2>&1 </dev/null
   >     grep -q '^AS EXPECTED' out && cp trace out
-  >     unwrap <out | grep -E "$wanted" >/dev/null && echo right || echo "$form: $(cat out)"
+  >     unwrap <out | grep -E "$wanted" >/dev/null && echo right || echo "$form: $(tail -n 3 out)"
   >   done <table | uniq -c | squeeze
   > }
   $ native() { # CLIENT [WRITTEN [FOUND [MISSING [LOST]]]]
@@ -38,7 +38,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
 
 ## The native kit (all)
 
-  $ native "$lines"; prepare() { odd="is $1\\n" native "$lines"; }; check mine.json
+  $ native "$lines"; prepare() { odd="is $1\\n" native "$lines"; node=mine.json; }; check
   8 right
 
 ## The Python kit (all)
@@ -56,7 +56,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   >         return odd if key == "odd" else super().read(key)
   > raftsim.run(Odd)
   > END
-  $ prepare() { export ODD=$1; }; check ./odd.py
+  $ prepare() { export ODD=$1; node=./odd.py; }; check
   8 right
 
 ## The Go kit (all)
@@ -76,7 +76,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   >     for _, e := range s.log[:s.commit+1] {
   >         if strings.HasPrefix(e.Command, key+"=") { value, previous = valueOf(e.Command), value }
   >     }
-  >     if key == "odd" { value = strings.NewReplacer("@v", value, "@q", previous).Replace(os.Getenv("ODD")) }
+  >     if key == "odd" { value = strings.NewReplacer("@v", value, "@q", previous).Replace(strings.Join(os.Args[1:], " ")) }
   >     return value, nil
   > }
   > func valueOf(command string) string { return command[strings.Index(command, "=")+1:] }
@@ -85,7 +85,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   >   -e 's/uint64(index), command)/uint64(index), valueOf(command))/' \
   >   -e 's/Options{/&Features: []string{"put", "get"}, /' store/raftsim.go
   $ raftsim build-go store -o go-store 2>&1 | without_build_notices
-  $ prepare() { export ODD=$1; }; check ./go-store
+  $ prepare() { node="./go-store $1"; }; check
   8 right
 
 ## A server whose replies always have another value is not accused (all)

@@ -16,8 +16,9 @@ from .observer import COMMAND, word_of
 from .pipe import Json
 from .proposals import Proposals
 
-ADVICE = ("Return the value that write() was given, or \"\" if the server says that the key "
-          "has none. Raise an exception if the server refuses, fails or does not answer.")
+ADVICE = ("Return the value that write() was given, or \"\" if the server says that the "
+          "key has none. Raise an exception if the server refuses, fails or does not "
+          "answer.")
 
 
 def failure(name: str, error: BaseException) -> Json:
@@ -51,7 +52,8 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
     if isinstance(text, str) and not text:
         return {"outcome": "ok"}
     found = COMMAND.findall(text) if isinstance(text, str) else []
-    result: Json = {"reason": f"read() returned {reprlib.repr(returned)}", "mismatch": ADVICE}
+    result: Json = {"reason": f"read() returned {reprlib.repr(returned)}",
+                    "mismatch": ADVICE}
     if returned is not None:
         return {"outcome": "ok", "values": found, **result}
     problems.doubt("reads", f"read() returned None. {ADVICE}")
