@@ -35,7 +35,7 @@ enum sim_property sim_check_property(enum sim_check check);
  * identifier if the check is newer. Several checks can share their words. */
 const char *sim_check_kind(enum sim_check check);
 
-/* Returns the headline with its placeholders, or NULL for a contract check. */
+/* Returns the headline with its placeholders, or NULL if it has none. */
 const char *sim_check_headline(enum sim_check check);
 
 /* Returns the headline and the exhibits of the violation. A module that checks
@@ -58,6 +58,11 @@ void sim_checker_stall_is(struct sim_checker *checker, enum sim_stall_kind kind,
 
 /* Returns the check that failed first. Call it only after a violation. */
 const char *sim_checker_failed_name(const struct sim_checker *checker);
+
+/* Checks a snapshot that fits no log, and returns false after a violation. If
+ * the node received it, it did so in `term`, which is 0 at a start. */
+bool sim_checker_unknown_snapshot(struct sim_checker *checker, uint32_t node,
+                                  struct sim_position last, uint64_t term);
 
 /* Gives the node this excuse, until it crashes. */
 void sim_checker_excuse(struct sim_checker *checker, uint32_t node,

@@ -15,6 +15,8 @@ static const struct {
                                    "never caught up with the leader"},
     [SIM_STALL_NO_WRITE_SERVED] = {"no_write_served",
                                    "No write was answered with OK in time"},
+    [SIM_STALL_OLD_LEADER] = {"old_leader", "still leads an old term"},
+    [SIM_STALL_KEEPS_EXITING] = {"keeps_exiting", "exits after each start"},
 };
 
 const char *sim_stall_kind_name(enum sim_stall_kind kind)

@@ -10,6 +10,8 @@ enum sim_stall_kind {
     SIM_STALL_FOLLOWER_BEHIND,
     SIM_STALL_NEVER_CAUGHT_UP, /* The audit after the run has found that. */
     SIM_STALL_NO_WRITE_SERVED, /* The nodes hide their commits. */
+    SIM_STALL_OLD_LEADER,
+    SIM_STALL_KEEPS_EXITING,
     SIM_STALL_KINDS,
 };
 

@@ -1,5 +1,6 @@
 #include "sim/explain/blame.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "sim/explain/internal.h"
@@ -206,6 +207,14 @@ static void add_message(const struct sim_recorder *rec, uint32_t number,
     blame->changes[blame->n_changes++] = sending(rec, number);
 }
 
+static void set_reply(const struct sim_recorder *rec,
+                      const struct rec_message *sent, struct sim_blame *blame)
+{
+    blame->reply_node = sent->from;
+    blame->reply_to = sent->to;
+    blame->reply_step = sim_rec_get(rec, sent->made)->step;
+}
+
 /* Notes the sender of the last message that a leader has received by the step
  * in which it wins or commits, unless that node supports it, or has sent the
  * message before there was anything to answer. */
@@ -231,8 +240,7 @@ static void add_reply(const struct sim_recorder *rec, uint32_t record,
     }
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_OTHER &&
         sent->made > asked && !sim_set_has(&supporters, sent->from)) {
-        blame->reply_node = sent->from;
-        blame->reply_step = sim_rec_get(rec, sent->made)->step;
+        set_reply(rec, sent, blame);
     }
 }
 
@@ -287,6 +295,41 @@ static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
                : REC_NONE;
 }
 
+/* Notes the reply on which another node has relied for the lost change of
+ * `record`: the last message before the commit of entry `index`, or else the
+ * first one to the candidate. A sync that has ended before that reply may have
+ * covered the change, and the restart may be at fault. */
+static void add_early_reply(const struct sim_recorder *rec, uint32_t record,
+                            uint32_t start, uint64_t index,
+                            struct sim_blame *blame)
+{
+    uint32_t vote = sim_rec_get(rec, record)->view.hard_state.vote;
+    uint32_t synced = start;
+    const struct rec_message *reply = NULL;
+    bool relies = false;
+    for (uint32_t at = record; at < start && !relies; at++) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (r->kind == REC_STEP && r->node == blame->node) {
+            synced = r->input == SIM_INPUT_WRITTEN && at < synced ? at : synced;
+        } else if (index > 0 ? r->view.role == SIM_LEADER : r->node == vote) {
+            reply = sent != NULL ? sent : reply;
+            relies = index > 0 ? r->view.commit_index >= index
+                               : sent != NULL && sent->from == blame->node;
+        }
+    }
+    if (relies && reply != NULL && reply->from == blame->node &&
+        reply->made >= record && reply->made < synced) {
+        struct sim_text text =
+            sim_text_in(blame->headline, sizeof blame->headline);
+        sim_text_add(&text, "Node %" PRIu32 " replied before %s was durable",
+                     blame->node,
+                     index > 0 ? sim_words("entry %" PRIu64, index).text
+                               : "its vote");
+        set_reply(rec, reply, blame);
+    }
+}
+
 static void add_loss(const struct sim_recorder *rec, uint32_t start,
                      struct sim_blame *blame)
 {
@@ -310,6 +353,13 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
     }
     blame->was_lost = true;
     blame->kept_files = why__keeps_files(rec, start);
+    if (!blame->kept_files) {
+        uint64_t kept =
+            sim_log_tree_common(rec->tree, sim_rec_get(rec, record)->tip,
+                                sim_rec_get(rec, start)->tip);
+        add_early_reply(rec, record, start,
+                        kind == SIM_STATE_CHANGE_APPEND ? kept + 1 : 0, blame);
+    }
     if (blame->kept_files && kind == SIM_STATE_CHANGE_VOTE) {
         add_vote(rec, record,
                  sim_rec_get(rec, sim_rec_get(rec, start)->before)->before,
@@ -390,6 +440,18 @@ static void blame_start(const struct sim_recorder *rec,
                         const struct sim_violation *violation,
                         struct sim_blame *blame)
 {
+    /* The last node that loses an entry need not be the one that replied. */
+    for (uint32_t at = (uint32_t)rec->n_records;
+         at-- > 0 && !blame->led_there &&
+         violation->property == SIM_COMMITTED_ON_QUORUM;) {
+        const struct rec_record *r = sim_rec_get(rec, at);
+        if (r->kind == REC_START) {
+            struct sim_blame found = {
+                .led_there = true, .node = r->node, .step = r->step};
+            add_loss(rec, at, &found);
+            *blame = found.reply_node != SIM_NONE ? found : *blame;
+        }
+    }
     for (size_t i = story->n_lines; i-- > 0 && !blame->led_there;) {
         uint32_t record = story->lines[i].record;
         /* A line may also be about the end, after the last record. */
@@ -527,14 +589,40 @@ static void blame_answer(const struct sim_recorder *rec,
     blame->is_read = result->is_read;
 }
 
+/* Notes the last message that may have brought a wrong snapshot. */
+static void add_sender(const struct sim_recorder *rec,
+                       const struct sim_evidence *evidence,
+                       struct sim_blame *blame)
+{
+    SIM_REC_FOR_EACH_BACK (at, rec,
+                           evidence->count > 2 ? rec->failed : REC_NONE) {
+        const struct rec_message *sent = sim_rec_input(rec, at);
+        if (sent != NULL &&
+            sim_set_has(&evidence->exhibits[2].nodes, sent->from) &&
+            sim_rec_leads(rec, sent->made) &&
+            (sent->message.kind == SIM_MESSAGE_OTHER ||
+             sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
+            set_reply(rec, sent, blame);
+            return;
+        }
+    }
+}
+
 void sim_why_blame_harm(const struct sim_recorder *rec,
                         const struct sim_evidence *evidence,
                         const struct sim_clients *clients,
                         struct sim_blame *blame)
 {
-    if (!blame->led_there && rec->failed != REC_NONE &&
-        (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER ||
-         rec->check == SIM_CHECK_RESTORED_OUT_OF_RANGE)) {
+    if (rec->check == SIM_CHECK_SNAPSHOT_HAS_WRONG_TERM) {
+        blame_change(
+            rec, rec->failed,
+            (struct sim_state_change){SIM_STATE_CHANGE_SNAPSHOT,
+                                      evidence->exhibits[0].position.index},
+            blame);
+        add_sender(rec, evidence, blame);
+    } else if (!blame->led_there && rec->failed != REC_NONE &&
+               (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER ||
+                rec->check == SIM_CHECK_RESTORED_OUT_OF_RANGE)) {
         /* Both checks show the wrong index, and then the last right one. */
         uint64_t index = evidence->exhibits[0].position.index;
         blame_change(rec, rec->failed,

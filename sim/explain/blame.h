@@ -67,8 +67,11 @@ struct sim_blame {
 
     /* If the node has counted a majority that it did not have, and its last
      * message was an unreadable one from a node that is not part of it: where
-     * that was sent. The mistake may be on either side. */
+     * that was sent. The mistake may be on either side. The fields also name
+     * the sender of a wrong snapshot, and the node's own reply if it came
+     * before the change that `was_lost` was durable. */
     uint32_t reply_node; /* It is SIM_NONE if there is no such message. */
+    uint32_t reply_to;
     uint64_t reply_step;
 
     /* A vote that was followed by a second one, or lost in a restart; else all

@@ -351,6 +351,15 @@ static void end_for_overload(struct sim_progress *progress)
                                                  .number = progress->backlog});
 }
 
+static bool leads_old_term(const struct sim_cluster *cluster, uint32_t node)
+{
+    const struct sim_view *view = &cluster->machines[node].view;
+    return node != SIM_NONE && cluster->leader != SIM_NONE &&
+           view->role == SIM_LEADER &&
+           view->hard_state.term <
+               cluster->machines[cluster->leader].view.hard_state.term;
+}
+
 /* Finds what a wait still lacks, as a topic and in words. */
 static void find_missing(const struct sim_progress *progress,
                          struct sim_question *question, struct sim_text *text)
@@ -381,7 +390,16 @@ static void find_missing(const struct sim_progress *progress,
         question->topic = sim_has_no_leader(cluster) ? SIM_TOPIC_FEW_ELECTIONS
                                                      : SIM_TOPIC_STRAGGLER;
         question->node = straggler;
-        sim_text_add(text, "node %" PRIu32 " has applied ", straggler);
+        sim_text_add(text, "node %" PRIu32 " ", straggler);
+        if (leads_old_term(cluster, straggler)) {
+            sim_text_add(
+                text,
+                "leads term %" PRIu64 ", although term %" PRIu64
+                " has a leader, and ",
+                cluster->machines[straggler].view.hard_state.term,
+                cluster->machines[cluster->leader].view.hard_state.term);
+        }
+        sim_text_put(text, "has applied ");
         if (applied > 0) {
             sim_text_add(text, "only %" PRIu64, applied);
         } else {
@@ -486,6 +504,13 @@ static void fail_wait(struct sim_progress *progress)
         sim_progress_fail(progress, SIM_CHECK_NOT_RECOVERED_IN_TIME, question,
                           &text);
         name_stall(progress);
+    }
+    if (find_exited(progress, ENDLESS_EXITS) != SIM_NONE) {
+        sim_checker_stall_is(progress->cluster->checker,
+                             SIM_STALL_KEEPS_EXITING, question.node);
+    } else if (leads_old_term(progress->cluster, question.node)) {
+        sim_checker_stall_is(progress->cluster->checker, SIM_STALL_OLD_LEADER,
+                             question.node);
     }
 }
 

@@ -174,8 +174,12 @@ struct sim_program_start {
 struct sim_program_end {
     /* It is empty, or such as "KeyError at raft.py:120". */
     char crash[SIM_CAUSE_SIZE];
-    bool has_ended; /* The program has crashed, or its process has ended. */
-    bool is_silent; /* The program did not answer in time. */
+    bool has_ended;  /* The program has crashed, or its process has ended. */
+    bool is_silent;  /* The program did not answer in time. */
+    bool is_invalid; /* Its Raft has a state that no answer can show. */
+    /* The end of a snapshot that fits no log, or zero, and the node's term. */
+    struct sim_position snapshot;
+    uint64_t term;
     /* It has exited on purpose, with this code. It still takes steps, in which
      * it does nothing, until the simulator restarts it. */
     bool has_exited;

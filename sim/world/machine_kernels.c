@@ -28,6 +28,7 @@ static uint32_t post(void *context, const struct sim_kernel_packet *given)
     packet->given_term = cluster->machines[given->from].view.hard_state.term;
     packet->recorded = given->is_again ? given->number : REC_NONE;
     if (given->is_new) {
+        cluster->machines[given->from].starting_until_us = 0;
         observers__send(cluster, packet);
     }
     uint32_t number = packet->recorded;

@@ -37,6 +37,11 @@ void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
 void observers__unshown_votes(struct sim_cluster *cluster, uint32_t node,
                               struct sim_unshown_votes votes);
 
+/* Reports a snapshot that fits no log, unless `last` is zero. Returns false if
+ * that is a violation. */
+bool observers__unknown_snapshot(struct sim_cluster *cluster, uint32_t node,
+                                 struct sim_position last, uint64_t term);
+
 /* These report a crash, and then the end of the reports about its disk. */
 void observers__crash(struct sim_cluster *cluster, uint32_t node);
 void observers__down(struct sim_cluster *cluster, uint32_t node);

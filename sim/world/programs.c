@@ -95,6 +95,8 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     machine->threads = 0;
     if (machine->kernel != NULL) {
         cluster__tell_day(cluster, node);
+        machine->starting_until_us =
+            cluster->now_us + cluster->scenario->raft.election_timeout_max_us;
     }
     if (machine->store != NULL) {
         start.data = sim_store_read(machine->store, &start.n_data);
@@ -106,11 +108,45 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     return true;
 }
 
-void cluster__note_program_end(struct sim_cluster *cluster, uint32_t node)
+/* --- a failure ------------------------------------------------------------ */
+
+void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
+                           bool is_start)
 {
-    const struct sim_program *program = cluster->type->program;
-    if (program != NULL && cluster->contract[0] == '\0') {
-        cluster->program_end = program->end(cluster->machines[node].node);
+    const struct sim_machine *machine = &cluster->machines[node];
+    const struct sim_node_type *type = cluster->type;
+    const char *reason =
+        type->reason != NULL ? type->reason(machine->node) : NULL;
+    const struct sim_program_end end = type->program != NULL
+                                           ? type->program->end(machine->node)
+                                           : (struct sim_program_end){0};
+    if (cluster->contract[0] != '\0' ||
+        !observers__unknown_snapshot(cluster, node, end.snapshot,
+                                     is_start ? 0 : end.term)) {
+        return;
+    }
+    bool cannot_restart =
+        machine->lives > 1 &&
+        (is_start
+             ? end.has_ended || end.is_invalid
+             : end.has_ended && cluster->now_us < machine->starting_until_us);
+    cluster->program_end = end;
+    sim_cluster_breach(cluster,
+                       end.crash[0] != '\0' ? SIM_CHECK_STEP_REFUSED_INPUT
+                       : cannot_restart     ? SIM_CHECK_CANNOT_RESTART
+                       : end.has_ended      ? SIM_CHECK_NODE_ENDED
+                       : end.is_invalid     ? SIM_CHECK_INVALID_STATE
+                                            : SIM_CHECK_STEP_REFUSED_INPUT,
+                       "node %u: %s", node,
+                       reason != NULL ? reason : "step() refused its input");
+    if (cannot_restart) {
+        cluster->headline =
+            sim_words("Node %u cannot start after %s", node,
+                      !machine->has_crashed              ? "it was stopped"
+                      : cluster__loses_unsynced(cluster) ? "a power failure"
+                                                         : "a crash");
+    } else if (end.crash[0] != '\0') {
+        cluster->headline = sim_words("Node %u crashed: %s", node, end.crash);
     }
 }
 

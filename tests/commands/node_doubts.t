@@ -50,7 +50,7 @@ A leader that never takes a command is still the mistake of the file.
   exit code 3
   a value that no client has written
   read() returned
-  FAILED: the contract between node and simulator was broken
+  FAILED: a node reached an invalid state
   $ raftsim replay saved/*.json --node ./garbled.py 2>&1 | unnamed | tail -n 1
     The run is identical to the recorded one, byte for byte.
   [3]

@@ -251,7 +251,7 @@ One place is one cause, whatever the state in its text. That of an assertion is 
   second-fails 3 the program crashed:
   loses-state 3 the program reached an invalid state:
   last-falls 3 the program reached an invalid state:
-  vote-falls 3 the program gave an invalid answer:
+  vote-falls 3 the program reached an invalid state:
 
 ## What cannot be simulated is refused by name, and is no finding (all)
 

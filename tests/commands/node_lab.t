@@ -109,11 +109,11 @@ Node 1 gets a command that is committed only in the next term. No snapshot is se
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "snapshots": {"every": 1}, "network": {"delay": "5ms"}, "faults": [
   >     {"at": "0s", "expire_timer": 1}, {"at": "40ms", "propose": {"to": 1, "key": "k0"}}, {"at": "47ms", "isolate": 1, "for": "5ms"},
   >     {"at": "48ms", "expire_timer": 2}, {"at": "100ms", "propose": {"to": 2, "key": "k0"}}]' >later.json
-  $ verdicts() { raftsim run later.json --seeds 1..4 --node "$1" 2>/dev/null | pick -o 'its snapshot has .* term 1|^4 of 4' | uniq; }
+  $ verdicts() { raftsim run later.json --seeds 1..4 --node "$1" 2>/dev/null | pick -o 'snapshot_of_committed was violated|^4 of 4' | uniq; }
   $ copy wrong; sed -i 's/^\t\tr.compact(index, r.epochAt(index), image)/&; r.CutEpoch = r.Epoch/' wrong/raft/raft.go
   $ verdicts wrong
-  its snapshot has the term 2, but ends with an entry of term 1
-  [3]
+  snapshot_of_committed was violated
+  [1]
   $ built; verdicts ./lab
   4 of 4
 
@@ -157,7 +157,7 @@ It may also cover the committed no-op of that term, even if the commit index is 
   >     rm -rf wrong found; copy wrong; sed -i "$3" "wrong/raft/$2"
   >     raftsim run "test/$1" --portable --seeds 1..40 --until-failure --node wrong --failures found >/dev/null 2>&1
   >     raftsim explain found/*.json | unwrap >told
-  >     pick -o 'Guilty step: Node [0-9] [a-z ]*(replaced|won)|node [0-9] installed [^.]*although it had one|contract|WRITE' <told |
+  >     pick -o 'Guilty step: Node [0-9] [a-z ]*(replaced|won)|node [0-9]: it installed [^.]*although it had one|contract|WRITE' <told |
   >         sed 's/[0-9][0-9]*/N/g' | uniq
   > }
   $ blames snapshot-over-conflict raft.go 's/ && r.epochAt(index) == epoch {/ {/'
@@ -167,7 +167,7 @@ It may also cover the committed no-op of that term, even if the commit index is 
   $ blames partitions replication.go 's/^\tif !r.leads(epoch) {/\tif false {/'
   Guilty step: Node N acts as the leader of a term that it has not won
   $ blames snapshots replication.go 's/installsOld && image.Cut >= r.Cut/image.Cut < r.Cut/'
-  node N installed a snapshot up to entry N, although it had one
+  node N: it installed a snapshot up to entry N, although it had one
 
 ## A request keeps an entry that its sender compacts before it leaves (all)
 

@@ -297,11 +297,11 @@ It is a violation if the log stays like that.
   $ crash exit
   my last words
   node 1: the program ended with exit code 7: my last words
-  FAILED: the contract between node and simulator was broken
+  FAILED: the process of a node ended
   [3]
   $ RAFTSIM_PRINTS=1 crash exit | tail -n 2
   node 1: the program ended with exit code 7: my last words
-  FAILED: the contract between node and simulator was broken
+  FAILED: the process of a node ended
   [3]
 
 ## Mistakes in the settings are named

@@ -49,9 +49,10 @@ each order without a program; here real threads make them.
 ## A snapshot that keeps the term of the one before it is found (all)
 
   $ sed -i 's/self.term_at(self.commit))/self.log.base_term)/' any_order.py
-  $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'its snapshot has[^;.]*term 1' | sed -n 1p
-  its snapshot has the term 0, but ends with an entry of term 1
-  [3]
+  $ raftsim run busy.json --node ./any_order.py 2>&1 | unwrap | pick -o 'with the term 0|FAILED: [a-z_]*'
+  with the term 0
+  FAILED: snapshot_of_committed
+  [1]
 
 ## A second vote is seen while an unrelated thread holds a lock (all)
 
@@ -87,13 +88,13 @@ each order without a program; here real threads make them.
   $ scenario '"nodes": 3, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >script.json
   $ half() {
   >   raftsim run script.json --node "python3 -S ../tests/commands/half_changes.py $*" 2>&1 | unnamed |
-  >     pick -o '^(AS EXPECTED|FAILED: [a-z_]*)|no node has entry .*' | head -n 1
+  >     pick -o '^(AS EXPECTED|FAILED: [a-z_]*)' | head -n 1
   > }
   $ for case in commit applies-old old-request snapshot role; do echo "$case: $(half $case); $(half $case at-rest)"; done
   commit: AS EXPECTED; FAILED: state_machine_safety
   applies-old: AS EXPECTED; FAILED: committed_on_quorum
   old-request: AS EXPECTED; FAILED: committed_on_quorum
-  snapshot: AS EXPECTED; no node has entry 3
+  snapshot: AS EXPECTED; FAILED: snapshot_of_committed
   role: AS EXPECTED; FAILED: election_safety
 
 Half of a change counts as soon as the node acts on it.

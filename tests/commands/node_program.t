@@ -100,7 +100,7 @@ A line of a log is not taken for the error.
   >   DOES="[ \$n -lt 2 ] || { echo $log >&2; echo disk is full >&2; exit 1; }" \
   >     raftsim run x.json --json --node "sh $follower" 2>/dev/null | members check contract | sort -u
   > done | sort | uniq -c
-        3 "check":"contract.step_refused_input"
+        3 "check":"node.ended"
         3 "contract":"node 1: the program ended with exit code 1: disk is full"
   [3]
 
@@ -161,7 +161,7 @@ Releases saved such failures.
   x.json, seed 1 (--node 'sh ../tests/nodes/follower.sh')
     x
   
-    A node crashed:
+    Node 1 crashed: KeyError
       node 1: the program ended with exit code 1: KeyError: 3
   
   [3]
@@ -169,7 +169,7 @@ Releases saved such failures.
 ## A state that no answer can show is a finding
 
   $ DOES='[ $n -lt 2 ] || { echo "{\"invalid\": \"its term is -1\"}"; read -r x; }' run x.json --node "sh $follower" |
-  >   pick 'invalid state' | uniq
+  >   pick 'invalid state:' | uniq
   node 1: the program reached an invalid state: its term is -1
   [3]
 
@@ -266,7 +266,7 @@ If it ends at some time of its own, that is what is wrong with it.
   node 1: the program gave an invalid answer: "store" and "sync" need a declared "storage"; it printed: {"role": "follower", "term": 0, "vote": null, "store": [{"key": "a", "set": 1}]}
   [3]
   $ answers "{$base, \"snapshot\": {\"index\": 5, \"term\": 1}}"
-  node 1: the program gave an invalid answer: /snapshot: no node has entry 5 of term 1; it printed: ...: null, "snapshot": {"index": 5, "term": 1}}
+  node 1: the program reached an invalid state: its snapshot ends with entry 5 of term 1, which does not fit the logs
   [3]
   $ answers "{'debug': 1}"
   node 1: the program printed a line that is no answer: {'debug': 1}; print anything else to standard error
@@ -308,7 +308,7 @@ If it ends at some time of its own, that is what is wrong with it.
   [3]
   $ export DOES='[ $n -lt 2 ] || { echo "{\"crashed\": \"Bad in f\"}"; read -r x; }'
   $ run x.json --node "sh $follower" --failures f | pick 'crashed'
-  A node crashed:
+  Node 1 crashed: Bad in f
   node 1: the program crashed: Bad in f
   FAILED: the program crashed (--node 'sh ../tests/nodes/follower.sh')
   [3]
@@ -407,8 +407,8 @@ Another node stays in the command that repeats the run.
   $ echo '{"description": "x", "workload": {"clients": 0}}' >storm.json
   $ DOES='[ $n != 1 ] || { me=${input#*\"node\":}; m="{\"to\":$((${me%%,*} % 3 + 1)),\"kind\":\"other\"}"; }
   >   more=",\"send\":[$m,$m,$m,$m,$m,$m,$m,$m],\"declare\":{\"assumes\":[\"late_messages\"]}"' run storm.json -m 5000 --node "sh $follower" |
-  >   unwrap | pick -o 'SEND while [0-9]* messages' | uniq
-  SEND while 10020 messages
+  >   unwrap | pick -o 'it sends while [0-9]* messages' | uniq
+  it sends while 10020 messages
   [3]
 
 ## No reason is made up for what a program does at a timer

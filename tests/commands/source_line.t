@@ -137,7 +137,7 @@ A vote that is cleared for a new term is none of these, nor is one that only a l
   The crash loses no write, and the restart reads raft-N.jsonl:
   at for line in self.file:
   $ raft ''; DEFECT=no_fsync places test/unsynced --portable
-  It then writes to raft-N.jsonl:
+  That reply does not wait for a sync of this write to raft-N.jsonl:
   at self.file.flush()
   $ raft '/self.file.write(json.dumps(.term/{n;d}'; places test/churn --portable --set host.preempts=false
   Without a system call that writes to it, it then syncs raft-N.jsonl:

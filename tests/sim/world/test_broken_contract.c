@@ -133,7 +133,7 @@ static const struct breach {
      ", but the node has applied up to "},
     {&broken_restores_again, compacting,
      ", but the node has already applied up to "},
-    {&broken_restores_no_log, compacting, "RESTORE up to entry "},
+    {&broken_restores_no_log, compacting, "restored a snapshot up to entry "},
     {&broken_restores_no_image, compacting, "RESTORE without a state up to "},
     {&broken_restores_half_an_image, compacting, "that are not an image"},
 };

@@ -81,8 +81,7 @@ Test(host, nodes_that_know_no_members_begin_with_nothing)
     for (uint32_t node = 1; node <= 4; node++) {
         cr_expect_eq(sim_disk_snapshot(rig->cluster->machines[node].disk),
                      SIM_NO_SNAPSHOT);
-        cr_expect(
-            sim_set_has(&rig->cluster->members->voters, node));
+        cr_expect(sim_set_has(&rig->cluster->members->voters, node));
     }
     rig_free(rig);
 }
@@ -442,7 +441,7 @@ static const struct breach breaches[] = {
     {.words = "RESTORE up to 2, but the node has already applied up to 6",
      .output = {.kind = SIM_OUTPUT_RESTORE, .restore = {.position = {1, 2}}},
      .has_output = true},
-    {.words = "RESTORE up to entry 8 of term 1, which is not in any log",
+    {.words = "snapshot up to entry 8 of term 1, which is not in any log",
      .output = {.kind = SIM_OUTPUT_RESTORE, .restore = {.position = {1, 8}}},
      .has_output = true},
     {.words = "RESTORE up to 6 with 8 bytes that are not an image",

@@ -278,7 +278,7 @@ Test(diagnosis, the_answer_of_a_service)
 Test(diagnosis, what_the_statement_relied_on)
 {
     static const struct sim_blame commit = {
-        BLAMES(1, {SIM_STATE_CHANGE_COMMIT, 2}), .reply_node = 2,
+        BLAMES(1, {SIM_STATE_CHANGE_COMMIT, 2}), .reply_node = 2, .reply_to = 1,
         .reply_step = 4};
 #define COMMITS DID("commit", 2, 10)
     static const struct row rows[] = {
@@ -320,6 +320,36 @@ Test(diagnosis, what_the_statement_relied_on)
     {                                                                          \
         20, .items = USES("read", "data/state", 30)                            \
     }
+
+Test(diagnosis, a_reply_before_the_sync_is_shown_with_the_write)
+{
+    static const struct sim_blame early = {LOSES, .until_step = 10,
+                                           .reply_node = 1, .reply_to = 2,
+                                           .reply_step = 5};
+    static const struct row rows[] = {
+        {"the write follows the reply",
+         &early,
+         {{5, .items = VOTES SENDS(2, 0, 15) USES("write", "data/state", 20)},
+          RESTART},
+         "send 15, write 20"},
+        {"the write is in a later step",
+         &early,
+         {{5, .items = SENDS(2, 0, 15)},
+          {6, .items = USES("write", "data/state", 20)},
+          RESTART},
+         "send 15, write 20"},
+        {"a log for people is not that write",
+         &early,
+         {{5, .items = SENDS(2, 0, 15) USES("write", "debug.log", 20)},
+          RESTART},
+         "send 15"},
+        {"a message to another node is not the reply",
+         &early,
+         {{5, .items = VOTES SENDS(3, 0, 15)}, RESTART},
+         "vote 10"},
+    };
+    EXPECT_ROWS(rows);
+}
 
 Test(diagnosis, a_lost_change_is_followed_through_renames)
 {

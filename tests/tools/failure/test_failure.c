@@ -68,3 +68,24 @@ Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
     cr_expect(failure_equal(&key, &unnamed));
     cr_expect_not(failure_equal(&key, &bad));
 }
+
+Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
+{
+    struct failure old, term, ended, other;
+    struct arguments names = {0};
+    failure_from(&old, "contract", "contract.step_refused_input", "");
+    failure_from(&term, "snapshot_of_committed",
+                 "snapshot_of_committed.snapshot_has_wrong_term", "");
+    failure_from(&ended, "contract", "node.ended", "");
+    failure_from(&other, "snapshot_of_committed",
+                 "snapshot_of_committed.snapshot_went_back", "");
+    cr_expect_str_eq(ended.check, "node.ended");
+    cr_expect(failure_equal(&old, &term));
+    cr_expect(failure_equal(&ended, &old));
+    cr_expect_not(failure_equal(&old, &other));
+    cr_expect_not(failure_equal(&ended, &term));
+    arguments_add(&names, "contract");
+    cr_expect(failure_is_allowed(&term, &names));
+    cr_expect_not(failure_is_allowed(&other, &names));
+    arguments_free(&names);
+}

@@ -350,7 +350,7 @@ Test(program_log, keeps_the_entries_that_a_snapshot_covers)
 Test(program_log, refuses_a_snapshot_that_it_cannot_place)
 {
     LIFE(OWN_DISK, {"'snapshot': {'index': 3, 'term': 1}",
-                    "no node has entry 3 of term 1"});
+                    "ends with entry 3 of term 1, which does not fit"});
     LIFE(OWN_DISK, {"'snapshot': {'index': 3, 'term': 2}, 'append': [" C "]",
                     "\"append\" needs \"truncate\""});
 }
@@ -359,7 +359,7 @@ Test(program_log, refuses_a_snapshot_with_another_term_than_its_entry)
 {
     LIFE(OWN_DISK, FILLED, {"'commit': 2", "commit 2"},
          {"'snapshot': {'index': 2, 'term': 2}",
-          "its snapshot has the term 2, but ends with an entry of term 1"});
+          "ends with entry 2 of term 2, which does not fit"});
 }
 
 Test(program_log, restores_only_when_the_log_has_the_right_entry)
@@ -397,5 +397,6 @@ Test(program_log, finds_a_snapshot_by_its_index_alone)
 {
     LIFE(NO_LOG, {"'snapshot': {'index': 2}, 'apply': [{'restore': 2}]",
                   "snapshot ab truncate 1 restore 2ab commit 2"});
-    LIFE(NO_LOG, {"'snapshot': {'index': 7}", "no node has entry 7"});
+    LIFE(NO_LOG,
+         {"'snapshot': {'index': 7}", "ends with entry 7, which does not fit"});
 }

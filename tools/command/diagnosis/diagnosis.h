@@ -71,7 +71,7 @@ struct diagnosis_memory {
 struct diagnosis {
     uint32_t node; /* It is SIM_NONE if no step is to blame. */
     uint64_t step;
-    const char *rule, *headline; /* They are NULL if the step broke no rule. */
+    const char *rule, *headline; /* Each may be NULL. */
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;

@@ -247,18 +247,25 @@ static const struct watched_item *find_send(const struct watched_item *step,
     return found;
 }
 
-static void add_reply(const struct search *search)
+static const struct watched_item *find_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
-    struct diagnosis_statement *statement = &search->diagnosis->statement;
     const struct watched_item *send = NULL;
     for (const struct watched_item *at = search->watched->items;
          at != search->watched->end; at++) {
         if (at->what == WATCHED_STEP && at->step.node == blame->reply_node &&
             at->step.number == blame->reply_step) {
-            send = find_send(at, blame->node);
+            send = find_send(at, blame->reply_to);
         }
     }
+    return send;
+}
+
+static void add_reply(const struct search *search)
+{
+    const struct sim_blame *blame = search->blame;
+    struct diagnosis_statement *statement = &search->diagnosis->statement;
+    const struct watched_item *send = find_reply(search);
     if (has_line(send)) {
         statement->reply = place_of(
             search->diagnosis, send,
@@ -267,8 +274,29 @@ static void add_reply(const struct search *search)
                        blame->reply_step, blame->reply_node,
                        statement->kind == SIM_STATE_CHANGE_COMMIT
                            ? "lacks that entry"
+                       : statement->kind == SIM_STATE_CHANGE_SNAPSHOT
+                           ? "is its leader"
                            : "shows no vote for it in this term"));
         statement->reply_decision = find_decision(search->diagnosis, send);
+    }
+}
+
+/* Makes a reply the statement, and adds the write that it did not wait for. */
+static void set_early_reply(const struct search *search,
+                            const struct watched_item *send)
+{
+    const struct sim_state_change change = {SIM_STATE_CHANGE_SEND, 0};
+    const struct watched_item *read = NULL;
+    set_statement(search->diagnosis, send, &change, send->step.number, false);
+    for (const struct watched_item *at = search->watched->items;
+         at != search->watched->end && read == NULL; at++) {
+        if (at->what == WATCHED_STEP && at->step.node == send->step.node &&
+            at->step.number >= search->blame->change_step &&
+            at->step.number <= search->blame->until_step) {
+            read = add_access(
+                search, at + 1, WATCHED_WRITE,
+                "That reply does not wait for a sync of this write to");
+        }
     }
 }
 
@@ -420,8 +448,8 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     diagnosis->node = blame->node;
     diagnosis->step = blame->step;
     diagnosis->led_there = blame->led_there;
-    if (blame->rule != NULL) {
-        diagnosis->rule = blame->rule;
+    diagnosis->rule = blame->rule;
+    if (blame->headline[0] != '\0') {
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);
     }
@@ -429,6 +457,10 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     if (blame->voted.vote != SIM_NONE && has_line(found)) {
         set_statement(diagnosis, found, &clearing, found->step.number, false);
         diagnosis->statement.decision = find_decision(diagnosis, found);
+        return;
+    }
+    if (blame->was_lost && has_line(found = find_reply(&search))) {
+        set_early_reply(&search, found);
         return;
     }
     for (size_t i = 0; i < blame->n_changes; i++) {

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "sim/check/checks.h"
 #include "tools/command/failure/failure_text.h"
 #include "tools/command/load/program.h"
 
@@ -35,12 +34,6 @@ void failure_of(struct failure *failure, const struct sim_result *result,
 const struct sim_unmet *failure_unmet(const struct sim_result *result)
 {
     return &result->unmet[result->rule != NULL ? result->n_unmet - 1 : 0];
-}
-
-bool failure_is_behind_snapshot(const struct sim_result *result)
-{
-    return result->verdict == SIM_VERDICT_CONTRACT && result->check != NULL &&
-           sim_check_named(result->check) == SIM_CHECK_TRUNCATES_BEFORE_LOG;
 }
 
 const char *failure_words(const struct sim_result *result)
@@ -96,8 +89,35 @@ static bool may_be_same_crash(const struct failure *a, const struct failure *b)
     return a->may_be_any_crash && (b->is_crash || b->may_be_any_crash);
 }
 
+/* Returns the check that a release had for this failure, or "". Its `what` was
+ * "contract". Both still work in --allow, and in the files of that release. */
+static const char *old_check_of(const struct failure *failure)
+{
+    static const char refused[] = "contract.step_refused_input";
+    static const struct {
+        const char *now, *old;
+    } renamed[] = {
+        {PROGRAM_CRASHED ": " PROGRAM_ABORT, refused},
+        {"node.ended", refused},
+        {"node.cannot_restart", refused},
+        {"node.invalid_state", refused},
+        {"snapshot_of_committed.snapshot_has_wrong_term", refused},
+    };
+    for (size_t i = 0; i < sizeof renamed / sizeof *renamed; i++) {
+        if (strcmp(failure->check, renamed[i].now) == 0) {
+            return renamed[i].old;
+        }
+    }
+    return "";
+}
+
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
+    if (both_known(a->check, b->check) &&
+        (strcmp(old_check_of(a), b->check) == 0 ||
+         strcmp(old_check_of(b), a->check) == 0)) {
+        return true;
+    }
     if (strcmp(a->what, b->what) != 0 ||
         (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
         return false;
@@ -131,9 +151,9 @@ bool failure_is_allowed(const struct failure *failure,
         return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
-    /* An earlier release had no name of its own for a bare abort. */
-    if (strcmp(failure->check, PROGRAM_CRASHED ": " PROGRAM_ABORT) == 0 &&
-        arguments_have(names, sim_check_name(SIM_CHECK_STEP_REFUSED_INPUT))) {
+    const char *old = old_check_of(failure);
+    if (old[0] != '\0' &&
+        (arguments_have(names, old) || arguments_have(names, "contract"))) {
         return true;
     }
     return arguments_have(names, failure->check) ||

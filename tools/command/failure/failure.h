@@ -18,7 +18,8 @@
  *
  * The check of a program that crashed is "contract.program_crashed: " and what
  * tells that crash from others. Earlier revisions saved it as
- * "contract.step_refused_input", which therefore matches every crash.
+ * "contract.step_refused_input", which therefore matches every crash. So does
+ * any other name that a release had for a failure: see failure.c.
  *
  * An expectation with "/expect/keeps_rules" among its places also has the name
  * of the rule that was broken. One that was saved without it matches every
@@ -113,11 +114,6 @@ bool failure_is_hang(const struct failure *failure);
 /* Returns the unmet expectation that stands for the result: a broken rule, or
  * else the first. */
 const struct sim_unmet *failure_unmet(const struct sim_result *result);
-
-/* Returns whether the simulator refused a step because of a defect of the Raft
- * itself that the paper's words can describe. The user then need not know that
- * there is a contract. */
-bool failure_is_behind_snapshot(const struct sim_result *result);
 
 /* Returns the run's own sentence on the failure, or "". It is valid as long as
  * the result. */

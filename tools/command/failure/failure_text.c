@@ -210,7 +210,9 @@ void failure_from(struct failure *failure, const char *what,
                   const char *exactly, const char *rule)
 {
     size_t size = strlen(what);
-    bool is_check = strncmp(exactly, what, size) == 0 && exactly[size] == '.';
+    bool is_check =
+        (strncmp(exactly, what, size) == 0 && exactly[size] == '.') ||
+        sim_check_named(exactly) != SIM_CHECK_COUNT;
     failure_read(failure, what, is_check ? exactly : "",
                  is_check ? "" : exactly, rule);
 }

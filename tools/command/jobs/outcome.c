@@ -135,9 +135,10 @@ static bool read_failure(const cJSON *line, const char *verdict,
         &failure->unmet,
         read_text(cJSON_GetArrayItem(unmet, cJSON_GetArraySize(unmet) - 1),
                   "text", LINE_SIZE));
+    failed_run_set(&failure->headline,
+                   read_text(cJSON_IsObject(violation) ? violation : line,
+                             "headline", LINE_SIZE));
     if (failure->id.type == FAILURE_VIOLATION) {
-        failed_run_set(&failure->headline,
-                       read_text(violation, "headline", LINE_SIZE));
         failure->stall = sim_stall_kind_read(json_text(violation, "stall"),
                                              failure->headline);
     }

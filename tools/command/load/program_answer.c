@@ -529,13 +529,14 @@ bool program__take_answer(struct program_node *node,
                                    node->is_watched || doubts || has_lines)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
+        node->child.end.is_invalid = true;
     } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
         take_object(
             &(struct program_answer){node, input, &json, sim_json_top(&json)});
     } else if (is_json) {
         sim_json_refuse(&json, sim_json_top(&json), "not an object");
     }
-    if (json.n_problems > 0) {
+    if (json.n_problems > 0 && !node->child.end.is_invalid) {
         report_invalid(&node->child, line, &json,
                        is_json ? has_known_key(&json)
                                : strncmp(line, "{\"", 2) == 0);

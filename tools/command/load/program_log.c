@@ -10,6 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
+#include "sim/model/words.h"
 #include "tools/command/load/program_internal.h"
 
 /* --- the copy ------------------------------------------------------------- */
@@ -214,6 +215,26 @@ static void read_snapshot(const struct program_answer *answer,
                                     json->text + data->begin);
 }
 
+/* Fails the step. The checker decides whether the term is the mistake. */
+static void refuse_snapshot(struct program_node *node, struct sim_position last)
+{
+    if (node->program->shows_variables &&
+        has_position(&node->log,
+                     (struct sim_position){last.index, last.term})) {
+        program__doubt(node, PROGRAM_SNAPSHOTS,
+                       "the snapshot's index and term seem to be swapped.");
+    }
+    program_child_fail(&node->child,
+                       "reached an invalid state: its snapshot ends with %s, "
+                       "which does not fit the logs",
+                       sim_words_entry(last).text);
+    node->child.end.is_invalid = true;
+    if (!node->program->traits.hides_log) {
+        node->child.end.snapshot = last;
+        node->child.end.term = node->hard_state.term;
+    }
+}
+
 static void take_snapshot(const struct program_answer *answer)
 {
     struct program_node *node = answer->node;
@@ -226,19 +247,13 @@ static void take_snapshot(const struct program_answer *answer)
         return;
     }
     /* No leader can replace a committed entry, so the term is the mistake. */
-    if (!is_in_log && !node->program->traits.hides_log &&
-        position.index <= sim_lesser(node->commit, log->n_entries)) {
-        program_child_fail(
-            &node->child,
-            "reached an invalid state: its snapshot has the term %" PRIu64
-            ", but ends with an entry of term %" PRIu64,
-            position.term, program__position_of(log, position.index).term);
-        return;
-    }
-    if (!is_in_log && !replace(node, position)) {
-        sim_json_refuse(answer->json, value_of(answer, "snapshot"),
-                        "no node has entry %" PRIu64 " of term %" PRIu64,
-                        position.index, position.term);
+    bool is_committed =
+        !node->program->traits.hides_log &&
+        position.index <= sim_lesser(node->commit, log->n_entries);
+    if (!is_in_log && (is_committed || !replace(node, position))) {
+        if (answer->json->n_problems == 0) {
+            refuse_snapshot(node, position);
+        }
         return;
     }
     free(log->data);
@@ -488,7 +503,9 @@ void program__take_change(const struct program_answer *answer)
     if (change->has_snapshot && !are_entries_first) {
         take_snapshot(answer);
     }
-    take_entries(answer);
+    if (!node->child.end.is_invalid) {
+        take_entries(answer);
+    }
     if (are_entries_first) {
         take_snapshot(answer);
     }

@@ -279,6 +279,7 @@ static void reject_valueless(const struct program_answer *answer,
                        "reached an invalid state: a read returned a value that "
                        "no client has written: %s",
                        reason);
+    node->child.end.is_invalid = true;
     free(problem);
 }
 

@@ -1,5 +1,6 @@
 #include "tools/command/report/report.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -230,11 +231,10 @@ static void print_reasons(FILE *out, const struct report *report)
     const struct sim_result *result = &report->outcome->result;
     unsigned width = terminal_width(out);
     if (result->verdict == SIM_VERDICT_CONTRACT) {
-        fputs(result->crash[0] != '\0' ? "\n  A node crashed:\n"
-              : failure_is_behind_snapshot(result)
-                  ? "\n  A node went back behind its snapshot:\n"
-                  : "\n  The contract between node and simulator was broken:\n",
-              out);
+        fprintf(out, "\n  %s\n",
+                result->headline[0] != '\0'
+                    ? result->headline
+                    : "The contract between node and simulator was broken");
         terminal_wrap(out, result->contract, 4, width);
     }
     if (result->violated) {
@@ -362,8 +362,10 @@ static void print_verdict(FILE *out, const struct report *report)
         terminal_print(
             out, TERMINAL_BAD,
             result->crash[0] != '\0' ? "FAILED: the program crashed"
-            : failure_is_behind_snapshot(result)
-                ? "FAILED: a node went back behind its snapshot"
+            : result->headline[0] != '\0'
+                ? sim_words("FAILED: %c%s", tolower(result->headline[0]),
+                            result->headline + 1)
+                      .text
                 : "FAILED: the contract between node and simulator was "
                   "broken");
         break;

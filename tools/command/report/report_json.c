@@ -368,6 +368,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     }
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
+        json_put_if_any(json, "headline", result->headline);
     }
     if (report->last_steps != NULL) {
         put_lines(json, "last_steps", report->last_steps);

@@ -26,9 +26,7 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "not reproducible");
     } else if (result->verdict == SIM_VERDICT_CONTRACT) {
         snprintf(text, room, "%s%s",
-                 result->crash[0] != '\0' || failure_is_behind_snapshot(result)
-                     ? ""
-                     : "broke the contract: ",
+                 result->headline[0] != '\0' ? "" : "broke the contract: ",
                  result->contract);
     } else if (result->is_exhausted) {
         snprintf(text, room,

@@ -103,7 +103,8 @@ void runner_catch_interrupt(void)
 bool runner_is_ended_by_node(const struct sim_result *result)
 {
     return result->verdict == SIM_VERDICT_CONTRACT &&
-           strcmp(result->check, "contract.step_refused_input") == 0;
+           (strcmp(result->check, "contract.step_refused_input") == 0 ||
+            strncmp(result->check, "node.", strlen("node.")) == 0);
 }
 
 /* This sink writes the trace to files. `file` has no buffer, which would be

@@ -72,7 +72,7 @@ export function sentenceOf(explanation, evidence) {
     return { good: false, text: violation.headline };
   }
   if (contract) {
-    return { good: false, text: evidence?.cause?.headline ?? CONTRACT };
+    return { good: false, text: evidence?.cause?.headline ?? explanation.headline ?? CONTRACT };
   }
   if (first !== undefined) {
     const breach = evidence?.failure.until_us === undefined ? evidence?.cause : null;

@@ -115,7 +115,7 @@ export function buildStory(scene, choose) {
     }
   }
   if (contract) {
-    const title = scene.evidence?.cause ? "What went wrong" : "The node broke its contract";
+    const title = scene.evidence?.cause || explanation.headline ? "What went wrong" : "The node broke its contract";
     parts.push(make("h2", title), make("p", contract));
   }
   if (marks.length > 0) {

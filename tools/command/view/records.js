@@ -134,6 +134,7 @@
  * @property {string | null} [property]
  * @property {{pointer: string, text: string, in_the_way?: string}[]} [unmet]
  * @property {string} [contract]
+ * @property {string} [headline]
  * @property {string} [in_the_way]
  * @property {StoryLine[]} [steps]
  * @property {number} [steps_left_out]

@@ -16,6 +16,7 @@
 #include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/threads.h"
+#include "tools/nodes/native/watch.h"
 
 #define BLOCK_BYTES 4096
 #define SECTOR_BYTES 512u
@@ -39,6 +40,7 @@ static long take_data(long result, void *data)
 static long read_file(struct description *file, void *data, size_t size)
 {
     memory_write_back();
+    watch_note_call("read", 0, ((struct file *)file)->path);
     return take_data(machine_call("read", "in", file->number, (long)size),
                      data);
 }
@@ -60,6 +62,7 @@ static long write_file(struct description *file, const void *data, size_t size)
     if (appends(file) && !((struct file *)file)->was_opened_to_append) {
         machine_call("seek", "iii", file->number, 0, SEEK_END);
     }
+    watch_note_call("write", 0, ((struct file *)file)->path);
     long result = machine_call("write", "ib", file->number, data, size);
     if (result > 0) {
         memory_note_change(file, -1, data, (size_t)result);
@@ -246,6 +249,7 @@ static long read_at(const struct description *file, void *data, size_t size,
         return result_of(pread(file->number, data, size, offset));
     }
     memory_write_back();
+    watch_note_call("read", 0, ((const struct file *)file)->path);
     return take_data(
         machine_call("pread", "inn", file->number, (long)size, offset), data);
 }
@@ -264,6 +268,7 @@ static long write_at(struct description *file, const void *data, size_t size,
         offset = status.st_size;
     }
     file->n_references++;
+    watch_note_call("write", 0, ((struct file *)file)->path);
     result = machine_call("pwrite", "ibn", file->number, data, size, offset);
     if (result > 0) {
         memory_note_change(file, offset, data, (size_t)result);

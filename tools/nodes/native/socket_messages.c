@@ -12,6 +12,7 @@
 #include "tools/nodes/native/sockets_internal.h"
 #include "tools/nodes/native/threads.h"
 #include "tools/nodes/native/trap.h"
+#include "tools/nodes/native/watch.h"
 
 #define MAX_DATAGRAM_BYTES (1L << 20)
 #define KNOWN_MESSAGE_FLAGS                                                    \
@@ -100,6 +101,7 @@ static long try_send(struct description *base, void *argument)
         traffic.is_begun = true;
         sim_set_add(&traffic.sent_to, to);
         glue_note_send();
+        watch_note_call("send", to, "");
     }
     return (size_t)result < size ? -EAGAIN : 0;
 }

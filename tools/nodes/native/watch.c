@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/memory.h"
 #include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/output.h"
 #include "tools/nodes/native/settings.h"
@@ -11,7 +12,17 @@
 /* A mutex of glibc has the id of its owner so many ints after its futex. */
 #define OWNER_OF_MUTEX 2
 
+/* A step reports only so many calls, because each has to be unwound. */
+#define MAX_CALLS 64u
+
 static struct {
+    struct watched_call {
+        const char *what;
+        uint32_t to;
+        char *path;
+        struct call_stack stack;
+    } calls[MAX_CALLS];
+    size_t n_calls;
     bool is_on;
     char *lines; /* These were reported last. */
     struct call_stack panic;
@@ -27,8 +38,17 @@ void watch_note_panic(void)
     watch.panic = stacks_of(current);
 }
 
+void watch_note_call(const char *what, uint32_t to, const char *path)
+{
+    if (watch.is_on && settings.shows_state && watch.n_calls < MAX_CALLS) {
+        watch.calls[watch.n_calls++] = (struct watched_call){
+            what, to, sim_strdup(path), stacks_of(current)};
+    }
+}
+
 static void put_item(struct sim_json_writer *answer, const char *what,
-                     bool value, const char *text, const struct places *places)
+                     uint32_t value, const char *text,
+                     const struct places *places)
 {
     sim_json_open_object(answer, NULL);
     sim_json_put_text(answer, "what", what);
@@ -147,6 +167,13 @@ void watch_report(struct sim_json_writer *answer)
         return;
     }
     sim_json_open_list(answer, "watched");
+    for (size_t i = 0; i < watch.n_calls; i++) {
+        const struct watched_call *call = &watch.calls[i];
+        struct places places = stacks_places(&call->stack);
+        put_item(answer, call->what, call->to, call->path, &places);
+        free(call->path);
+    }
+    watch.n_calls = 0;
     put_lines(answer);
     if (watch.panic.count > 0) {
         struct places places = stacks_places(&watch.panic);

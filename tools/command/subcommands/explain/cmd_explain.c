@@ -308,8 +308,8 @@ static void print_story(const struct explanation *explanation,
     if (result->violated) {
         print_violation(&explanation->outcome, story, out);
     } else {
-        print_paragraph(failure_is_behind_snapshot(result)
-                            ? "What went wrong"
+        print_paragraph(result->headline[0] != '\0'
+                            ? result->headline
                             : "The node broke its contract with the simulator",
                         result->contract, out);
     }

@@ -75,8 +75,9 @@ static const struct help_line output[] = {
 static const struct help_line json[] = {
     {NULL, "With --json, the output is one object:"},
     {"file, seed", "the file as given; the seed as a string"},
-    {"verdict", "as 'raftsim run --json' has it, and so are \"violation\", "
-                "\"unmet\", \"contract\", \"node\" and \"substituted\""},
+    {"verdict",
+     "as 'raftsim run --json' has it, and so are \"violation\", "
+     "\"unmet\", \"contract\", \"headline\", \"node\" and \"substituted\""},
     {"run_steps, run_time_us", "how long the run was: \"steps\" and "
                                "\"virtual_time_us\" of 'raftsim run --json'"},
     {"property", "what the violated property promises, or null"},

@@ -151,7 +151,8 @@ const struct help_page help_rules = {
 
 /* These failures have a name, but are neither a property nor a rule. */
 static const struct help_line other_failures[] = {
-    {CONTRACT, "The node did something that its interface to the simulator "
+    {CONTRACT, "The node crashed, ended or ran wild, or it did something that "
+               "its interface to the simulator "
                "does not allow. The failure's message says what. See 'raftsim "
                "help nodes' and 'raftsim help protocol'."},
     {"died", "The node ended the process in which it ran, as a panic or a "

@@ -111,6 +111,7 @@ static const struct help_line json[] = {
                  "and node"},
     {"violation", "headline is its first line, text the paragraph, and stall "
                   "the kind of a stall, such as no_leader"},
+    {"headline", "beside contract, if that describes a defect of the Raft"},
     {"remarks", "each with a permanent id, a pointer into the scenario and a "
                 "text; if --strict fails a single run for them, verdict is "
                 "tested_nothing"},

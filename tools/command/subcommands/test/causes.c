@@ -82,7 +82,9 @@ static bool stalls_anyway(const struct test_finding *plain,
                           const struct test_finding *hard)
 {
     enum sim_stall_kind kind = plain->example.run.stall;
-    bool is_behind = kind == SIM_STALL_FOLLOWER_BEHIND;
+    bool is_behind = kind == SIM_STALL_FOLLOWER_BEHIND ||
+                     kind == SIM_STALL_OLD_LEADER ||
+                     kind == SIM_STALL_KEEPS_EXITING;
     return fails(plain, SIM_CHECK_NOT_RECOVERED_IN_TIME) &&
            (fails(hard, is_behind ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
                                   : SIM_CHECK_MINORITY_NOT_TOLERATED) ||

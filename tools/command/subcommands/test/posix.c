@@ -60,9 +60,12 @@ static bool take(struct test_stage *self, const struct test_source *source,
             .text = sim_format(
                 "The node syncs a new file or folder in %s, but not that "
                 "folder itself. ext4, XFS and btrfs keep the name anyway. With "
-                "only what POSIX promises, the same scenario and seed fail %s.",
+                "only what POSIX promises, the same scenario and seed fail: "
+                "%s.",
                 posix->reliance->folder,
-                failure_check_name(&outcome->failure->id))}};
+                outcome->failure->headline[0] != '\0'
+                    ? outcome->failure->headline
+                    : outcome->failure->problem)}};
     failed_run_set(
         &finding.example.run.headline,
         sim_format("The folder %s is not synced", posix->reliance->folder));

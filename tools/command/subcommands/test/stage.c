@@ -69,7 +69,7 @@ static char *sentence_of(const struct outcome *outcome)
     if (type == FAILURE_DIED) {
         return sim_format("The node died: %s.", failure->problem);
     }
-    if (failure->id.is_crash) {
+    if (type == FAILURE_CONTRACT && failure->headline[0] != '\0') {
         return sim_format("On %s.", failure->problem);
     }
     return sim_format("The %s %s.",

@@ -1,0 +1,84 @@
+A defect of the Raft has a headline in Raft's words, and the line of the source. Only a mistake in
+the connection to raftsim is told as a broken contract.
+
+  $ cp ../tests/released/failing.sh ../tests/released/scenarios/alone.json .
+  $ cp ../tests/python/{compacting,threaded,compacting_raft,lossy_raft,store_raft,threaded_raft}.py .
+  $ told() { raftsim "$@" 2>/dev/null | sed -E 's/\b[0-9]+\b/N/g; s/^ +> +N +/at /' >out; }
+  $ power() {
+  >   scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false},
+  >     "disk": {"loses_unsynced": true, "unfinished_writes": "'"$1"'"},
+  >     "faults": [{"at": "0s", "expire_timer": 1}, {"at": "300ms", "crash": '"$2"', "for": "10ms"}]' >power.json
+  > }
+
+## Each way in which a program ends a run has its headline
+
+  $ for way in abort exit restart crashed invalid unknown_snapshot snapshot_term; do
+  >   echo $way: $(raftsim run alone.json --node "sh failing.sh $way" --json 2>/dev/null | members headline)
+  > done
+  abort: "headline":"Node 1 crashed: abort"
+  exit: "headline":"The process of a node ended"
+  restart: "headline":"Node 1 cannot start after a crash"
+  crashed: "headline":"Node 1 crashed: KeyError in raft.py:3"
+  invalid: "headline":"A node reached an invalid state"
+  unknown_snapshot: "headline":"A node reached an invalid state"
+  snapshot_term: "headline":"The snapshot of node 1 has the wrong term"
+  $ for way in exit restart snapshot_term nonsense; do
+  >   raftsim run alone.json --node "sh failing.sh $way" 2>/dev/null | unnamed | pick '^FAILED'
+  > done
+  FAILED: the process of a node ended
+  FAILED: node 1 cannot start after a crash
+  FAILED: snapshot_of_committed was violated
+  FAILED: the contract between node and simulator was broken
+  [3]
+
+## A node that cannot start after a power failure is told so (all)
+
+  $ sed -i 's/^        self.file.truncate(size)/&; assert self.term == 0/' threaded_raft.py
+  $ power lost 2; told explain power.json --node threaded.py; pick 'cannot start|^at |contract' <out
+  Node N cannot start after a power failure
+  at self.file.truncate(size); assert self.term == N
+
+A crash after the node has answered another one is no failure of its start.
+
+  $ sed -i 's/assert self.term == 0/self.is_new = self.term == 0/; s/^                file.flush()/&; file.readline(); assert self.storage.is_new/' threaded_raft.py
+  $ told run power.json --node threaded.py; pick 'cannot start|Node N crashed' <out
+  Node N crashed: AssertionError in threaded_raft.py:N
+
+## A reply before the fsync is shown with the write that it did not wait for (all)
+
+  $ power lost '[2, 3]'; DEFECT=no_fsync told explain power.json --node threaded.py
+  $ pick 'Guilty step|^at |That reply' <out
+  Guilty step: Node N replied before its vote was durable
+  at file.flush()
+  That reply does not wait for a sync of this write to raft-N.jsonl:
+  at self.file.flush()
+
+A restart that drops what was synced is not told so.
+
+  $ sed -i 's/^        self.file.truncate(size)/&; del self.log[1:]/' threaded_raft.py
+  $ told explain power.json --node threaded.py; unwrap <out | pick -o 'replied before|restarted without committed entry'
+  restarted without committed entry
+
+## A snapshot with the wrong term is unsafe, and its sender is named (all)
+
+  $ sed -i 's/self.log = Log(before, term)/self.log = Log(before, term + 1)/' compacting_raft.py
+  $ scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false}, "snapshots": {"every": 3, "keep": 0},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "10ms", "crash": 3, "for": "600ms"}]' >late.json
+  $ told explain late.json --node compacting.py; pick 'wrong term|^at |last message' <out
+  The snapshot of node N has the wrong term
+  at self.log = Log(before, term + N)
+  The last message before that was sent in step N by node N, which is its
+  at self.file.flush()
+  $ unwrap <out | pick -o 'installed a snapshot from leader N|contract'
+  installed a snapshot from leader N
+
+## A leader of an old term is not called a follower (all)
+
+  $ sed -i 's/^                    self.see_term(request."term".)/                    if self.role == "leader": return\n&/
+  > s/^        self.see_term(reply."term".)/        if reply["term"] > self.term: return/' threaded_raft.py
+  $ scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false}, "expect": {"progress_within": "2s"},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "100ms", "isolate": 1, "for": "800ms"}]' >old.json
+  $ raftsim run old.json --node threaded.py --json | members headline stall
+  "headline":"Node 1 still leads an old term"
+  "stall":"old_leader"
+  [1]
