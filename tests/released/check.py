@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Today's build has every option, key, field and page that record.py found in a release.
+"""Today's build has every option, key, field, check and page of each release.
 
     check.py BUILD
 
@@ -11,13 +11,33 @@ from pathlib import Path
 
 import facts
 
+# Scripts compare failure.check. So a way to fail gets another check only if the old one
+# was wrong, and tools/manual/output.md has to say so. These are the checks of today.
+CORRECTED = {
+    "signal": "node.ended",
+    "exit": "node.ended",
+    "restart": "node.cannot_restart",
+    "invalid": "node.invalid_state",
+    "unknown_snapshot": "node.invalid_state",
+    "snapshot_term": "snapshot_of_committed.snapshot_has_wrong_term",
+}
+MANUAL = facts.HERE.parents[1] / "tools/manual/output.md"
+
+
+def is_corrected(build, today, way, old):
+    """The old name has to waive the failure, as it did in its release."""
+    new, old = CORRECTED.get(way, ""), old.replace("+", " ")
+    return ((way, new) in today and f"`{new}`" in MANUAL.read_text()
+            and facts.run_failing(build, way, "--allow", old).returncode == 0)
+
 
 def lost_facts(build):
     for kind in facts.KINDS:
         today = kind(build)
         for release in facts.releases():
             for group, item in sorted(facts.recorded(kind.__name__, [release]) - today):
-                yield f"{release}/{kind.__name__}.txt: {group} {item} is gone"
+                if not is_corrected(build, today, group, item):
+                    yield f"{release}/{kind.__name__}.txt: {group} {item} is gone"
 
 
 def abbreviations():

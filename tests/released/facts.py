@@ -1,4 +1,4 @@
-"""What a build offers to scripts: options, keys, fields of JSON, and installed pages.
+"""What a build offers to scripts: options, keys, fields of JSON, checks, and pages.
 
 Each function in KINDS returns a set of facts, which are pairs of a group and an item.
 record.py stores those of a release in RELEASE/KIND.txt, and check.py looks for them in
@@ -7,6 +7,7 @@ today's build. A line of such a file has a group, and then some of its items.
 
 import json
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -36,6 +37,10 @@ OUTPUTS = {
     "test": "raftsim test --runs 4 -j 1 --json -; [ $? != 2 ] || exit 2",
 }
 
+# failing.sh fails in these ways.
+WAYS = ("abort", "signal", "exit", "restart", "error", "crashed", "invalid", "nonsense",
+        "stranger", "unknown_snapshot", "snapshot_term")
+
 
 def releases():
     """Returns the folders of the releases, oldest first."""
@@ -45,7 +50,8 @@ def releases():
 def recorded(kind, folders):
     facts = set()
     for folder in folders:
-        for line in (HERE / folder / f"{kind}.txt").read_text().splitlines():
+        file = HERE / folder / f"{kind}.txt"  # A kind may be newer than the release.
+        for line in file.read_text().splitlines() if file.exists() else []:
             group, *items = line.split()
             facts |= {(group, item) for item in items}
     return facts
@@ -129,6 +135,26 @@ def fields(build):
     return facts
 
 
+def run_failing(build, way, *options):
+    return raftsim(build, "run", HERE / "scenarios/alone.json", "--json", "--node",
+                   f"sh {shlex.quote(str(HERE / 'failing.sh'))} {way}", *options)
+
+
+def checks(build):
+    """The items are the names that --allow takes, and for each of WAYS the value of
+    failure.check, with + for a space."""
+    def names(topic):
+        page = raftsim(build, "help", topic).stdout
+        return re.findall(r"^ {4}([a-z_.]+)$", page, re.MULTILINE)
+
+    found = [name for page in ["contract", *names("properties")] for name in names(page)]
+    facts = {("name", name) for name in found + names("rules")}
+    for way in WAYS:
+        failure = json.loads(run_failing(build, way).stdout)["failure"]
+        facts.add((way, failure["check"].replace(" ", "+")))
+    return facts
+
+
 def installed(build, place):
     """Returns the source of each file installed under `place`, by its path there."""
     plan = json.loads((build / "meson-info/intro-installed.json").read_text())
@@ -151,4 +177,4 @@ def pages(build):
     }
 
 
-KINDS = options, keys, fields, pages
+KINDS = options, keys, fields, checks, pages

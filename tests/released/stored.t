@@ -90,3 +90,15 @@ The simulated machine has changed since, so a run that passes proves nothing.
   $ replay power-1.json --search 2
   UNDECIDED: raftsim has changed
   [1]
+
+## A failure that ad35bfd0 saved under a check that has been split since is the same failure
+
+  $ cp $released/failing.sh .
+  $ for way in exit restart invalid snapshot_term; do
+  >   raftsim replay $released/ad35bfd0/saved/$way.json --node "sh failing.sh $way" 2>&1 | pick -o '^(STILL FAILING|FAILS DIFFERENTLY)'
+  > done
+  STILL FAILING
+  STILL FAILING
+  STILL FAILING
+  STILL FAILING
+  [1]
