@@ -76,15 +76,8 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
                                   bool of_reads)
 {
     const char *call = of_reads ? "read" : "write";
-    const struct sim_program *program = sim_program_of(cluster->type);
-    const char *patterns = "";
+    const char *patterns = sim_cluster_review_replies(cluster, of_reads);
     uint32_t count = 0;
-    for (uint32_t node = 1; program != NULL && node <= cluster->n; node++) {
-        struct sim_node *running = cluster->machines[node].node;
-        if (running != NULL && program->review_replies != NULL) {
-            patterns = program->review_replies(running, of_reads);
-        }
-    }
     if (!cluster->traits.hides_commits) {
         return;
     }

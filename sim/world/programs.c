@@ -199,6 +199,22 @@ void sim_cluster_restart_exited(struct sim_cluster *cluster, uint32_t node,
     }
 }
 
+/* --- before a stall is reported ------------------------------------------- */
+
+const char *sim_cluster_review_replies(const struct sim_cluster *cluster,
+                                       bool of_reads)
+{
+    const struct sim_program *program = cluster->type->program;
+    const char *patterns = "";
+    for (uint32_t node = 1; program != NULL && node <= cluster->n; node++) {
+        struct sim_node *running = cluster->machines[node].node;
+        if (running != NULL && program->review_replies != NULL) {
+            patterns = program->review_replies(running, of_reads);
+        }
+    }
+    return patterns;
+}
+
 /* --- data of its own ------------------------------------------------------ */
 
 bool cluster__loses_unsynced(const struct sim_cluster *cluster)
