@@ -384,7 +384,7 @@ void artifact_add_rate(const char *path, const struct rate *rate)
     size_t size;
     char *bytes = input_read_any(path, &size);
     const char *at = bytes != NULL ? strstr(bytes, "\n  \"failure\":") : NULL;
-    if (at != NULL) {
+    if (at != NULL && rate->runs > 0) {
         char *text = sim_format(
             "%.*s\n  \"rate\": { \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
             ", \"steps\": \"%" PRIx64 "\", \"timeouts_us\": %" PRIu64 " },%s",

@@ -37,7 +37,7 @@
 /* A command that is bounded by runs has hung if it takes this long. */
 #define HUNG_US UINT64_C(600000000)
 
-/* Shrinking is not begun with less time than this. */
+/* Neither shrinking nor a rate is begun with less time than this. */
 #define MIN_SHRINK_US UINT64_C(100000)
 
 /* Without a budget, measuring one rate takes at most this long. */
@@ -173,7 +173,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
                              .end_us = wall_clock_us() + time_us};
     struct artifact *artifact = &plan.artifact;
     struct test_source source = {test_first_place(TEST_FOLLOW_UP), NULL, NULL};
-    if (artifact_read(saved, artifact) && artifact->rate.runs == 0 &&
+    if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
         artifact->seed < UINT64_MAX - runs) {
         source.file =
             test_write_scratch(test, "/rate", artifact->expanded.bytes);
