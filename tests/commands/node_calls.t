@@ -60,7 +60,7 @@ argument says. The kernels have unit tests, and the kits are held to Linux by pr
   node 1 is down: a write failed
   restart: node 1
   AS EXPECTED
-  $ story '"nodes": 1'; echo "$saves" | run | pick '^node 1 has|crashed: panic'
+  $ story '"nodes": 1'; echo "$saves" | run | pick '^node 1 has|program crashed: panic'
   node 1 has 0
   node 1: the program crashed: panic
   [3]

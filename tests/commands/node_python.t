@@ -367,7 +367,7 @@ It logs them at once, and commits one at a time.
 It is also named if the Raft catches it and ends its process.
 
   $ changed 's/^    def campaign.*/&\n        try: 1 \/ 0\n        except Exception: os._exit(1)/'
-  $ node=./mine.py run first-election | unwrap | pick -o 'crashed: [^ ]* in [a-z_.]*'
+  $ node=./mine.py run first-election | unwrap | pick -o 'crashed: [^ ]* in [a-z_.]*' | uniq
   crashed: ZeroDivisionError in threaded_raft.py
   [3]
 
@@ -418,7 +418,7 @@ Its text does not tell causes apart.
   $ later() {
   >   changed "s/^    def on_append.*/&\n        if $1: $2; return False/"
   >   node=./mine.py run short.json "${@:3}" | unwrap |
-  >     pick -o '(invalid state|^raftsim).*' | sed -n '1s/ FAILED: .*//; 1s/ from [0-9][0-9]* / from N /; 1p'
+  >     pick -o '(invalid state:|^raftsim).*' | sed -n '1s/ FAILED: .*//; 1s/ from [0-9][0-9]* / from N /; 1p'
   > }
   $ later 'not self.log' 'self.commit = -1' --failures kept
   invalid state: its commit index went from N to -1
