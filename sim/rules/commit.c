@@ -282,10 +282,26 @@ static bool installs_by_index(const struct rule_step *s)
            sim_show_entry(s->evidence, "the snapshot ends with", place);
 }
 
+/* Returns whether the entries after `from` up to `to` have no commands. A
+ * snapshot that ends at `to` then holds the state at `from`. */
+static bool are_skipped(const struct rule_step *s, uint64_t from, uint64_t to)
+{
+    const struct sim_log_tree *tree = s->rec->tree;
+    for (; s->machine->traits.skips_empty_entries && to > from; to--) {
+        sim_tip tip = sim_log_tree_ancestor(tree, s->r->tip, to);
+        if (tip == SIM_NO_TIP ||
+            sim_log_tree_entry(tree, tip).kind != SIM_ENTRY_INTERNAL) {
+            return false;
+        }
+    }
+    return to == from;
+}
+
 static bool begins_with_other_state(const struct rule_step *s)
 {
     uint64_t had = s->before->snapshot.index;
-    if (s->r->input != SIM_INPUT_START || s->r->rare->restored.index == had ||
+    if (s->r->input != SIM_INPUT_START ||
+        are_skipped(s, s->r->rare->restored.index, had) ||
         (s->r->excuses & SIM_EXCUSE_ENDED) != 0) {
         return false;
     }

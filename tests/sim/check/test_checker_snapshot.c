@@ -77,7 +77,9 @@ Test(checker_snapshot, may_commit_a_stored_no_op_if_commits_are_hidden)
         {SIM_SHOWS_COMMIT_INDEX, SIM_ENTRY_INTERNAL, true,
          SIM_SNAPSHOT_OF_COMMITTED},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t k = 0; k < 2 * (sizeof cases / sizeof *cases); k++) {
+        size_t i = k / 2;
+        bool is_seen_at_boot = k % 2 == 1;
         struct paper *c = start_applied();
         struct sim_node_type type = {.features = SIM_FEATURE_SNAPSHOTS,
                                      .shows = cases[i].shows};
@@ -90,7 +92,14 @@ Test(checker_snapshot, may_commit_a_stored_no_op_if_commits_are_hidden)
             paper_replicate(c, 1, 2);
         }
         sim_checker_set_type(c->checker, &type);
-        snapshot(c, 1, tip);
+        if (is_seen_at_boot) {
+            paper_crash(c, 1);
+            c->servers[1].view.role = SIM_FOLLOWER;
+            c->servers[1].view.snapshot = sim_log_tree_position(c->tree, tip);
+            paper_boot_as_it_is(c, 1);
+        } else {
+            snapshot(c, 1, tip);
+        }
         paper_finish(c, cases[i].broken);
     }
 }

@@ -104,7 +104,7 @@ func (n *node) begin(sim *raftsim.Node) raftsim.Raft {
 	n.sim, n.random = sim, rand.New(rand.NewSource(int64(sim.Seed)+3))
 	n.load()
 	n.terms, n.delivered = map[uint64]uint64{0: 0}, map[uint64]string{}
-	n.service = service{node: n, wanted: make(chan bool, 1), resume: make(chan bool)}
+	n.service = service{node: n, wanted: make(chan bool, 1), resume: make(chan bool), hidden: map[uint64]bool{}}
 	if saved, found := n.savedMark(); found {
 		n.terms[saved.index] = saved.term
 		n.service.restore(saved)
@@ -335,6 +335,7 @@ func (n *node) reach(term uint64) {
 
 func (n *node) serve(from int, m *raftsim.Message) *raftsim.Message {
 	if given, found := markIn(m.Body); found {
+		n.service.noteHidden()
 		n.terms[given.index] = given.term
 	}
 	if m.Term > n.current {

@@ -25,6 +25,8 @@ type service struct {
 	pending  []event // the deliveries of this step
 	applied  mark    // the last entry that was reported to raftsim
 	upcoming mark    // the entry after that, if it was seen to hold a command
+
+	hidden map[uint64]bool // the results of isHidden, for entries that a snapshot has replaced
 }
 
 type event struct {
@@ -139,9 +141,23 @@ func (s *service) isHidden(log *log, index uint64) bool {
 	if log.has(index) {
 		return log.entry(index).Command == "" && index < log.last
 	}
+	if saved, _ := s.savedMark(); index <= saved.index {
+		return s.hidden[index]
+	}
+	// A leader's no-op may have replaced the command that was seen there.
+	next := s.upcoming
+	isCommand := index == next.index && index == log.snapshot && s.snapshotTerm(s.raft, next.term) == next.term
 	_, given := s.terms[log.snapshot]
-	saved, _ := s.savedMark()
-	return !given && index != s.upcoming.index && index > saved.index && index <= log.snapshot
+	return !given && !isCommand && index <= log.snapshot
+}
+
+// noteHidden is called before a leader's snapshot may replace the log. Deliveries from that
+// log may still be on their way.
+func (s *service) noteHidden() {
+	log := s.logOf(s.raft)
+	for index := s.applied.index + 1; index <= log.last; index++ {
+		s.hidden[index] = s.isHidden(&log, index)
+	}
 }
 
 // report tells raftsim what was delivered in this step.
