@@ -129,6 +129,40 @@ It may also cover the committed no-op of that term, even if the commit index is 
   $ verdicts ./lab
   4 of 4
 
+## A Raft may hide its no-ops from the service, and let a snapshot cover them (all)
+
+Its commit index is not found, which every verdict says, also when the build comes from the cache.
+Node 2 takes a snapshot up to the no-op of its term, and starts from it.
+
+  $ copy src; patch -s -d src -p1 <../tests/nodes/lab-hidden-no-ops.patch
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "network": {"delay": "5ms"}, "faults": [
+  >     {"at": "0s", "expire_timer": 1}, {"at": "20ms", "propose": {"to": 1, "key": "k0"}},
+  >     {"at": "150ms", "isolate": 1, "for": "30ms"}, {"at": "150ms", "expire_timer": 2}, {"at": "200ms", "compact": 2},
+  >     {"at": "250ms", "crash": 2, "for": "10ms"}, {"at": "600ms", "propose": {"to": "leader", "key": "k0"}}]' >covers.json
+  $ verdict() { raftsim run "$1" --rules --node "$2" 2>/dev/null | pick -o '^(Remark: [a-z ]*|AS EXPECTED|FAILED: [a-z_ ]*[a-z])'; }
+  $ verdict covers.json src
+  Remark: cannot tell which field holds the commit index
+  Remark: these fields were recognised only by their values
+  AS EXPECTED
+  $ raftsim run covers.json --node src --json | pick -o 'name it with --field commit=NAME'
+  name it with --field commit=NAME
+
+Node 1 has a command where the leader's snapshot has that no-op.
+
+  $ sed 's/"for": "30ms"}/"for": "250ms"}, {"at": "151ms", "propose": {"to": 1, "key": "k1"}}/; s/"crash": 2/"crash": 3/' covers.json >replaced.json
+  $ verdict replaced.json src | tail -n 1
+  AS EXPECTED
+
+A snapshot of a no-op that only the leader has is still a failure.
+
+  $ cp -r src eager; sed -i 's/index := r.settled()$/index := r.end()/' eager/raft/raft.go
+  $ sed 's/{"at": "200ms"/{"at": "162ms", "isolate": 2, "for": "100ms"}, &/' covers.json >alone.json
+  $ verdict alone.json src | tail -n 1
+  AS EXPECTED
+  $ verdict alone.json eager | tail -n 1
+  FAILED: snapshot_of_committed was violated
+  [1]
+
 ## Figure 8 is found, replayed, explained and shown (all)
 
   $ built
@@ -489,6 +523,14 @@ The field with that end is found, and is not taken for the commit index.
   log room
   log-end free
   commit settled
+  $ passes snapshots ./lab
+  AS EXPECTED (--node ./lab)
+
+If that field is not found, the leftovers are not taken for entries.
+
+  $ sed -i 's/free int/free [1]int/; s/r.free = /r.free[0] = /' src/raft/raft.go
+  $ raftsim build-go src --field log=room -o lab 2>&1 | pick '^(log|note)'
+  note: cannot tell which field holds the log's last index, so only terms, leaders and what is applied are checked; name it with --field log-end=NAME
   $ passes snapshots ./lab
   AS EXPECTED (--node ./lab)
 

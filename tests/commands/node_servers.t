@@ -54,7 +54,7 @@ What packaged servers need of the native kit.
   $ CGO_ENABLED=0 go build -o in_go main.go; starts ./in_go; prints
   node 1: 2023 <nil> true
   node 1: fork/exec /bin/true: resource temporarily unavailable symlink a b: operation not permitted
-  $ run idle.json --double-check 1 --trace - | unwrap | pick -o 'the simulated machine has no [a-z ]*|AS EXPECTED'
+  $ run idle.json --double-check 1 --trace - | unwrap | pick -o 'the simulated machine has no [a-z ]*|AS EXPECTED' | uniq
   the simulated machine has no child processes
   AS EXPECTED
 

@@ -531,6 +531,24 @@ func TestSnapshotTerm(t *testing.T) {
 	}
 }
 
+func TestGuessedFields(t *testing.T) {
+	unusual := func(m moment) interface{} {
+		type raft struct {
+			ballot, commit, cut int
+			log                 []entry
+		}
+		return &raft{m.vote, m.commit, m.snapshot, m.entries(0)}
+	}
+	const start = "these fields were recognised only by their values: "
+	t.Run("usual names", func(t *testing.T) { expect(t, "the guess", infer(t, paper).guessedFields(), "") })
+	t.Run("other names", func(t *testing.T) {
+		expect(t, "the guess", infer(t, unusual).guessedFields(), start+"vote=ballot, snapshot-index=cut")
+	})
+	t.Run("a name that the user gives", func(t *testing.T) {
+		expect(t, "the guess", infer(t, unusual, "vote=ballot").guessedFields(), start+"snapshot-index=cut")
+	})
+}
+
 func TestOptions(t *testing.T) {
 	const usage = ": write MEANING=NAME, where MEANING is one of log, log-end, entry-term, vote, commit, snapshot-index, " +
 		"snapshot-term, term, last-index, last-term, prev-index, prev-term, leader-commit, granted, success, match"

@@ -44,6 +44,7 @@ void outcome_clear(struct outcome *outcome)
     free(outcome->samples);
     outcome->samples = NULL;
     lines_clear(&outcome->lines);
+    arguments_free(&outcome->guesses);
 }
 
 /* --- a line --------------------------------------------------------------- */
@@ -60,6 +61,7 @@ static const struct field outcome_fields[] = {
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(is_without)},
+    {"guesses", FIELD_WORDS, AT(guesses)},
     {0},
 };
 

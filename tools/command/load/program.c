@@ -424,6 +424,7 @@ void program_forget(void)
     latest = program->before;
     arguments_free(&program->words);
     arguments_free(&program->substituted);
+    arguments_free(&program->guesses);
     lines_clear(&program->lines);
     free(program->binary);
     free(program->errors.bytes);

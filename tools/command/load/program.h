@@ -61,6 +61,11 @@ bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
  * The list is empty for a type that is not a program. */
 const struct arguments *program_substituted(const struct sim_node_type *type);
 
+/* Returns a sentence for each guess that was made about the program: by its
+ * build, and in the runs since the last call of program_forget_guesses(). */
+const struct arguments *program_guesses(const struct sim_node_type *type);
+void program_forget_guesses(const struct sim_node_type *type);
+
 /* Returns the name that a program declares for its build, which is safe to
  * print, or NULL. `type` may be NULL. */
 const char *program_binary(const struct sim_node_type *type);

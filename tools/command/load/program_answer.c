@@ -125,6 +125,8 @@ const struct help_line program_answer_keys[] = {
      "`deletes`, `reads` or "
      "`snapshots`, as `about` says, do not work in a run without faults "
      "either, raftsim prints the `text` and exits with 2."},
+    {"guesses", "List of strings, also beside `crashed` or `invalid`: what it "
+                "has assumed. The verdict prints them as remarks."},
     {"declare", "Object: the declaration. It counts only in the answer to the "
                 "very first `start`, which lacks `life`."},
     {NULL, NULL},
@@ -518,6 +520,11 @@ bool program__take_answer(struct program_node *node,
     if (has_lines) {
         lines_take(&node->program->lines, &json, sim_json_top(&json));
     }
+    bool has_guesses = is_json && program__member(&json, sim_json_top(&json),
+                                                  "guesses") != NULL;
+    if (has_guesses) {
+        program__take_guesses(node->program, &json, sim_json_top(&json));
+    }
     if (doubts) {
         program__take_doubt(node, &json);
     }
@@ -525,8 +532,9 @@ bool program__take_answer(struct program_node *node,
         program_child_crashed(&node->child, crash);
         node->survives =
             program__is_true(&json, sim_json_top(&json), "stays_alive");
-    } else if (invalid != NULL && (sim_json_top(&json)->n_values == 1 ||
-                                   node->is_watched || doubts || has_lines)) {
+    } else if (invalid != NULL &&
+               (sim_json_top(&json)->n_values == 1 || node->is_watched ||
+                doubts || has_lines || has_guesses)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
         node->child.end.is_invalid = true;

@@ -1,5 +1,6 @@
 /* What a program declares in its answer to the first input. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
@@ -12,6 +13,8 @@
 
 #define MAX_TIMEOUT_US INT64_C(3600000000)
 #define MAX_MIN_NODES 9u
+#define MAX_GUESSES 100u
+#define MAX_GUESS_BYTES 400
 
 const struct help_line program_declaration_keys[] = {
     {"stays_alive",
@@ -129,6 +132,7 @@ const struct help_line program_declaration_keys[] = {
     {"substituted",
      "List of strings: the libraries that its build took in place of those "
      "that its sources ask for. Every verdict names them."},
+    {"guesses", "List, as in an answer: those that hold for all runs."},
     {NULL, NULL},
 };
 
@@ -446,6 +450,49 @@ static void take_substituted(struct program *program, struct sim_json *json,
     }
 }
 
+void program__add_guess(struct program *program, const char *text)
+{
+    char *line = sim_format("%.*s", MAX_GUESS_BYTES, text);
+    terminal_make_plain(line, TERMINAL_ONE_LINE);
+    if (program->guesses.count < MAX_GUESSES &&
+        !arguments_have(&program->guesses, line)) {
+        arguments_add(&program->guesses, "%s", line);
+    }
+    free(line);
+}
+
+void program__take_guesses(struct program *program, struct sim_json *json,
+                           const struct sim_json_value *object)
+{
+    PROGRAM_FOR_EACH(item, json, object, "guesses")
+    {
+        const char *text = sim_json_string(item);
+        if (text != NULL && text[0] != '\0') {
+            program__add_guess(program, text);
+        } else {
+            sim_json_unfit(json, item, "a guess", "write it as a string");
+        }
+    }
+}
+
+const struct arguments *program_guesses(const struct sim_node_type *type)
+{
+    static const struct arguments none = {0};
+    return program_is_type(type) ? &((const struct program *)type)->guesses
+                                 : &none;
+}
+
+void program_forget_guesses(const struct sim_node_type *type)
+{
+    struct program *program = (struct program *)type;
+    while (program_guesses(type)->count > 0 &&
+           program->guesses.count > program->n_declared_guesses) {
+        const char **last = &program->guesses.argv[--program->guesses.count];
+        free((char *)*last);
+        *last = NULL;
+    }
+}
+
 static void take_binary(struct program *program, struct sim_json *json,
                         const struct sim_json_value *object)
 {
@@ -534,6 +581,8 @@ static void take_object(struct program *program, struct sim_json *json,
     take_timeouts(program, json, object);
     take_name(program, json, object);
     take_substituted(program, json, object);
+    program__take_guesses(program, json, object);
+    program->n_declared_guesses = program->guesses.count;
     take_binary(program, json, object);
     lines_take(&program->lines, json, object);
 }

@@ -40,6 +40,8 @@
 /* A configuration has this size, in an entry and first in a snapshot's meta. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES
 
+#define PROGRAM_ROLE_NAME_SIZE 48u
+
 /* A user's file for a kit has these parts, and each may or may not work. */
 enum program_part {
     PROGRAM_PROPOSALS,
@@ -83,8 +85,13 @@ struct program {
     struct sim_text errors; /* It printed these while it was loaded. */
     struct program_limits limits;
     struct arguments substituted;
-    struct lines lines; /* It has told these since they were last taken. */
-    char *binary;       /* It names the program's build, or is NULL. */
+    struct arguments guesses; /* Those of its declaration, then of its runs. */
+    size_t n_declared_guesses;
+    /* The first name of a role that a node had after its own campaign. */
+    char leader_name[PROGRAM_ROLE_NAME_SIZE];
+    bool has_candidates; /* Whether a name was taken to mean a candidate. */
+    struct lines lines;  /* It has told these since they were last taken. */
+    char *binary;        /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
     uint64_t first_failure_us; /* Its order has first failed then, or is 0. */
     uint32_t done; /* Each sim_order that has worked in any run has a bit. */
@@ -198,6 +205,8 @@ struct program_view {
      * of any such vote in this term, and of the vote in `last`. */
     bool has_sent_vote, has_sent_last_vote;
     struct sim_unshown_votes unshown; /* These votes belong to this step. */
+    /* A name for the leader's role that no answer of this life has had yet. */
+    char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
 };
 
 struct program_node {
@@ -386,6 +395,13 @@ uint32_t program__first_command(const struct program_node *node,
 /* Takes what the first answer declares, if anything. If that is refused or is
  * an "error", prints it on stderr and returns false. */
 bool program__take_declaration(struct program *program, const char *line);
+
+/* Adds a guess for the verdict, unless it is known. */
+void program__add_guess(struct program *program, const char *text);
+
+/* Adds the "guesses" of a declaration or an answer. */
+void program__take_guesses(struct program *program, struct sim_json *json,
+                           const struct sim_json_value *object);
 
 /* --- program_input.c: each writes `node->line` ---------------------------- */
 

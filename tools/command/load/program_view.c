@@ -12,6 +12,8 @@
  * change. Any other part waits, and raftsim keeps what it had, until the node
  * is at rest or has acted on that part. */
 #include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -89,6 +91,27 @@ bool program__role_named(const char *text, enum sim_role *role)
     return is_known;
 }
 
+/* Notes the role that a name was taken for. A name may end with values, as in
+ * "Leader { term: 3 }", which are left out. */
+static void note_role_name(struct program_node *node, const char *text,
+                           enum sim_role role)
+{
+    char name[PROGRAM_ROLE_NAME_SIZE];
+    int size = (int)strcspn(text, "({[@0123456789");
+    snprintf(name, sizeof name, "%.*s", size > 0 ? size : (int)sizeof name,
+             text);
+    if (strcasecmp(name, sim_role_name(role)) != 0) {
+        program__add_guess(node->program,
+                           sim_words("the role \"%s\" was taken to mean %s",
+                                     name, sim_role_name(role))
+                               .text);
+    }
+    node->program->has_candidates |= role == SIM_CANDIDATE;
+    if (role == SIM_LEADER) {
+        memcpy(node->view.new_leader_name, name, sizeof name);
+    }
+}
+
 bool program__serve_role(struct program_node *node, const char *line)
 {
     struct sim_json json;
@@ -106,6 +129,7 @@ bool program__serve_role(struct program_node *node, const char *line)
     sim_json_open_list(&node->line, NULL);
     if (name != NULL && program__role_named(name, &role)) {
         sim_json_put_text(&node->line, NULL, sim_role_name(role));
+        note_role_name(node, name, role);
     }
     sim_json_close_list(&node->line);
     sim_json_end_line(&node->line);
@@ -231,6 +255,42 @@ static struct sight read_sight(const struct program_answer *answer)
 }
 
 /* --- role, term and vote -------------------------------------------------- */
+
+/* Tests a name that was taken to mean the leader, at its first use in a life.
+ * Followers may be called "awaiting_leader", and would then seem to lead
+ * without an election. The name that the Raft's elected leaders have is never
+ * blamed. */
+static void check_leader_name(struct program_node *node,
+                              const struct node_state now)
+{
+    struct program *program = node->program;
+    char *name = node->view.new_leader_name;
+    const struct node_state last = node->view.last;
+    bool has_campaigned = now.vote == node->options.id ||
+                          (last.role != SIM_FOLLOWER && last.term == now.term);
+    bool is_guess = strcasecmp(name, sim_role_name(SIM_LEADER)) != 0;
+    if (now.term > 0 && has_campaigned && program->leader_name[0] == '\0') {
+        memcpy(program->leader_name, name, sizeof program->leader_name);
+    }
+    if (node->options.n_nodes > 1 && strcmp(name, program->leader_name) != 0 &&
+        (now.term == 0 ||
+         (is_guess && !has_campaigned && program->has_candidates))) {
+        char *problem = sim_format(
+            "the role \"%s\" was taken to mean leader, but a node has it "
+            "without an election, in term %" PRIu64 ". Let your file call each "
+            "role \"follower\", \"candidate\" or \"leader\".%s",
+            name, now.term,
+            now.term == 0 ? " If a leader can have term 0, add 1 to all terms."
+                          : "");
+        if (is_guess && program->leader_name[0] != '\0') {
+            program__print_problem(program, problem);
+            program_child_abandon(&node->child);
+        }
+        program__doubt(node, PROGRAM_PROPOSALS, problem);
+        free(problem);
+    }
+    name[0] = '\0';
+}
 
 /* A higher term always counts. Notes whether the role and the vote that come
  * with it may be left over from an older term. */
@@ -532,6 +592,10 @@ void program__take_view(const struct program_answer *answer)
     const struct sight sight = read_sight(answer);
     if (answer->input->kind == SIM_INPUT_START) {
         node->view.last = sight.state;
+    }
+    if (node->view.new_leader_name[0] != '\0' &&
+        sight.state.role == SIM_LEADER) {
+        check_leader_name(node, sight.state);
     }
     take_state(node, &sight);
     take_log(answer, &sight);

@@ -9,6 +9,7 @@
 #include "tools/command/cli/arguments.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
 
 static void *field_of(const struct field *row, const void *owner)
 {
@@ -244,6 +245,10 @@ static void merge_field(const struct field *row, void *field, const void *other)
     case FIELD_ALL:
         assert(row->type == FIELD_FLAG);
         *(bool *)field &= *(const bool *)other;
+        break;
+    case FIELD_GUESSES:
+        assert(row->type == FIELD_WORDS);
+        implementation_join_guesses(field, other);
         break;
     }
 }

@@ -42,8 +42,9 @@ enum field_merge {
     FIELD_KEEP, /* The first report's value stays. */
     FIELD_SUM,
     FIELD_MAX,
-    FIELD_ANY, /* A flag or a bit is set if either report has it. */
-    FIELD_ALL, /* A flag is set if both reports have it. */
+    FIELD_ANY,     /* A flag or a bit is set if either report has it. */
+    FIELD_ALL,     /* A flag is set if both reports have it. */
+    FIELD_GUESSES, /* The lists are joined (implementation.h). */
 };
 
 /* A row that is all zero ends a table. */

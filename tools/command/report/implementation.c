@@ -1,6 +1,7 @@
 #include "tools/command/report/implementation.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text.h"
 #include "tools/command/cli/json_tree.h"
@@ -40,6 +41,48 @@ void implementation_end_line(const char *node,
     char *words = implementation_words(node, substituted);
     fprintf(out, " (%s)\n", words);
     free(words);
+}
+
+static int compare_texts(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static bool is_same_guess(const char *a, const char *b)
+{
+    const char *detail = strstr(a, ": ");
+    return strncmp(a, b,
+                   detail != NULL ? (size_t)(detail - a) + 2 : SIZE_MAX) == 0;
+}
+
+void implementation_join_guesses(struct arguments *guesses,
+                                 const struct arguments *more)
+{
+    if (more->count == 0) {
+        return;
+    }
+    struct arguments all = *guesses;
+    *guesses = (struct arguments){0};
+    arguments_add_all(&all, more);
+    qsort(all.argv, all.count, sizeof *all.argv, compare_texts);
+    for (size_t i = 0; i < all.count; i++) {
+        if (i == 0 || !is_same_guess(all.argv[i - 1], all.argv[i])) {
+            arguments_add(guesses, "%s", all.argv[i]);
+        }
+    }
+    arguments_free(&all);
+}
+
+void implementation_print_guesses(const struct arguments *guesses, FILE *out)
+{
+    struct arguments sorted = {0};
+    implementation_join_guesses(&sorted, guesses);
+    for (size_t i = 0; i < sorted.count; i++) {
+        fputs("Remark: ", out);
+        terminal_hang(out, TERMINAL_PLAIN, sorted.argv[i], strlen("Remark: "),
+                      terminal_width(out));
+    }
+    arguments_free(&sorted);
 }
 
 void implementation_put_substituted(struct sim_json_writer *json,

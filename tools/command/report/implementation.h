@@ -26,6 +26,15 @@ char *implementation_words(const char *node,
 void implementation_end_line(const char *node,
                              const struct arguments *substituted, FILE *out);
 
+/* Adds guesses (program_guesses()) to a list that only this function fills. Its
+ * result does not depend on the order of the calls. Guesses that differ only
+ * after ": " count as one, because that part may have values of a run. */
+void implementation_join_guesses(struct arguments *guesses,
+                                 const struct arguments *more);
+
+/* Prints a remark for each guess. */
+void implementation_print_guesses(const struct arguments *guesses, FILE *out);
+
 /* Writes the member "substituted", unless the list is empty. */
 void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct arguments *substituted);

@@ -407,6 +407,10 @@ void report_print(const struct report *report, FILE *out)
     if (!report->is_quiet || report_is_too_idle(report)) {
         report_print_remarks(report->remarks, out);
     }
+    if (!report->is_quiet || report_exit_code(report) != EXIT_AS_EXPECTED) {
+        implementation_print_guesses(
+            program_guesses(report->options->simulation.node_type), out);
+    }
     print_reasons(out,
                   report); /* They come last, so that they stay in sight. */
     print_verdict(out, report);

@@ -53,7 +53,7 @@ char *report_implementation(const struct runner_options *options);
 /* Ends a verdict with these words, as implementation_end_line() does. */
 void report_end_verdict(const struct runner_options *options, FILE *out);
 
-/* Writes the members "node" and "substituted". */
+/* Writes the members "node", "substituted" and "guesses". */
 void report_put_implementation(struct sim_json_writer *json,
                                const struct runner_options *options);
 

@@ -394,6 +394,11 @@ void report_put_implementation(struct sim_json_writer *json,
     sim_json_put_text(json, "node", options->node);
     implementation_put_substituted(
         json, program_substituted(options->simulation.node_type));
+    const struct arguments *guesses =
+        program_guesses(options->simulation.node_type);
+    if (guesses->count > 0) {
+        json_put_words(json, "guesses", guesses);
+    }
 }
 
 void report_print_json(const struct report *report, FILE *out)

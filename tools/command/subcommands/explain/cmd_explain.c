@@ -17,8 +17,10 @@
 #include "tools/command/failure/decided.h"
 #include "tools/command/failure/died.h"
 #include "tools/command/failure/subject.h"
+#include "tools/command/load/program.h"
 #include "tools/command/report/explain_json.h"
 #include "tools/command/report/features.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
@@ -391,6 +393,8 @@ static void print_title(const struct explanation *explanation, FILE *out)
                       terminal_width(out));
     }
     print_lacks(&explanation->subject, out);
+    implementation_print_guesses(
+        program_guesses(explanation->subject.runner.simulation.node_type), out);
 }
 
 /* Prints the result of a run that has nothing to explain. */

@@ -315,6 +315,7 @@ enum exit_code run_scenario(struct run *run, const char *path,
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);
     lines_clear(&lines);
+    program_forget_guesses(simulation->node_type);
     sim_difference_clear(&difference);
     return code;
 }

@@ -24,6 +24,7 @@ const struct field sweep_report_fields[] = {
     {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
      .misfit = "its node was built with other libraries than that of the other "
                "reports"},
+    {"guesses", FIELD_WORDS, AT(guesses), FIELD_IF_SET, .merge = FIELD_GUESSES},
     {"double_check", FIELD_SEED, AT(double_check), FIELD_IF_SET | FIELD_CHECKED,
      .misfit =
          "it ran other seeds twice (--double-check) than the other reports"},

@@ -195,6 +195,7 @@ void sweep_report_clear(struct sweep_report *report)
     free(report->scenarios);
     free(report->node);
     arguments_free(&report->substituted);
+    arguments_free(&report->guesses);
     free(report->diagram);
     ranges_clear(&report->seeds);
     *report = (struct sweep_report){0};

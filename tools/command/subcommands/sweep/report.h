@@ -60,6 +60,7 @@ struct sweep_report {
     bool single;           /* Each seed is a batch, since nodes are programs. */
     char *node; /* It names the Raft (load/node.h); it is never NULL. */
     struct arguments substituted;     /* See report/implementation.h. */
+    struct arguments guesses;         /* See program_guesses(). */
     struct sweep_corpus corpus;       /* It was replayed before the seeds. */
     struct sweep_scenario *scenarios; /* They are in the order given. */
     uint32_t n_scenarios;

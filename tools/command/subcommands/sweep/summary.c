@@ -148,6 +148,7 @@ void sweep_print_summary(const struct sweep_report *report,
     }
     print_alike(report, summary, &alike, out);
     print_origins(report, summary, out);
+    implementation_print_guesses(&report->guesses, out);
     fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
             sim_count(runs, "run").text);
     implementation_end_line(report->node, &report->substituted, out);

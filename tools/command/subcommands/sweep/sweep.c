@@ -12,6 +12,7 @@
 #include "tools/command/cli/folder.h"
 #include "tools/command/failure/alike.h"
 #include "tools/command/failure/artifact.h"
+#include "tools/command/report/implementation.h"
 #include "tools/command/runner/batches.h"
 
 struct sweeper {
@@ -148,6 +149,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         scenario->lacks |=
             batch->outcomes[i].lacks | batch->outcomes[i].is_without;
+        implementation_join_guesses(&sweep->report.guesses,
+                                    &batch->outcomes[i].guesses);
         if (batch->outcomes[i].failure != NULL) {
             take_failure(sweeper, batch->item, &batch->outcomes[i], driver);
         }

@@ -110,6 +110,7 @@ void test_verdict_clear(struct test_verdict *verdict)
         free(verdict->findings[i].follow_up.harm);
     }
     arguments_free(&verdict->substituted);
+    arguments_free(&verdict->guesses);
     arguments_free(&verdict->set);
     arguments_free(&verdict->left_out);
     arguments_free(&verdict->omitted);

@@ -27,6 +27,7 @@ const struct field test_verdict_fields[] = {
     {"node", FIELD_LINE, AT(node), FIELD_REQUIRED, .misfit = test_other_node},
     {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
      .misfit = test_other_node},
+    {"guesses", FIELD_WORDS, AT(guesses), FIELD_IF_SET, .merge = FIELD_GUESSES},
     {"set", FIELD_WORDS, AT(set)},
     {"left_out", FIELD_WORDS, AT(left_out), FIELD_IF_SET},
     {"omitted", FIELD_WORDS, AT(omitted), FIELD_IF_SET},

@@ -222,6 +222,9 @@ static void add_caveats(struct sim_text *html,
                         const struct test_verdict *verdict)
 {
     struct arguments caveats = test_caveats(verdict, false);
+    for (size_t i = 0; i < verdict->guesses.count; i++) {
+        arguments_add(&caveats, "Remark: %s", verdict->guesses.argv[i]);
+    }
     uint32_t n_rules_off = scope_count_rules_off(&verdict->scope, false);
     if (caveats.count + n_rules_off > 0) {
         sim_text_put(html, "<h2>Limits of this test</h2>\n");

@@ -79,6 +79,7 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_pairs(verdict, out);
     test_print_reached(&verdict->lines, true, out);
     test_print_scope(verdict, out);
+    implementation_print_guesses(&verdict->guesses, out);
     test_print_shards(verdict, out);
     test_add_doubt(&doubt, verdict);
     test_print_paragraph(&doubt, 0, out);

@@ -249,6 +249,7 @@ static void print_failed(const struct screen *screen, FILE *out)
     const struct test_verdict *verdict = screen->verdict;
     const struct test_finding *worst = worst_of(verdict);
     print_raft(screen, out);
+    implementation_print_guesses(&verdict->guesses, out);
     test_print_shards(verdict, out);
     for (size_t i = verdict->n_findings; i-- > 0;) {
         const struct test_finding *finding = &verdict->findings[i];
@@ -327,6 +328,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
             test_print_reached(&verdict->lines, false, out);
             test_print_scope_briefly(verdict, out);
         }
+        implementation_print_guesses(&verdict->guesses, out);
         test_print_shards(verdict, out);
     }
     test_add_doubt(&doubt, verdict);

@@ -9,6 +9,7 @@
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/load/program.h"
+#include "tools/command/report/implementation.h"
 
 /* A run of a topic takes milliseconds, unless the nodes are programs. */
 #define TOPIC_SILENCE_US UINT64_C(5000000)
@@ -112,6 +113,7 @@ void test_take_run(struct test *test, const struct test_source *source,
     uint32_t topic = test_topic_at(source->place);
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
+    implementation_join_guesses(&verdict->guesses, &outcome->guesses);
     if (topic != TEST_FOLLOW_UP) {
         verdict->digest += hash_of(source->name, outcome);
         property_counts_add(&verdict->properties, &outcome->properties);

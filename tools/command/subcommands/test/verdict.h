@@ -99,6 +99,7 @@ struct test_finding {
 struct test_verdict {
     char *node;
     struct arguments substituted; /* implementation.h explains this list. */
+    struct arguments guesses;     /* The same for this one. */
     struct arguments set;         /* These are the values of --set. */
     struct arguments left_out;    /* --set does not fit these scenarios. */
     struct arguments omitted; /* "SCENARIO: REASON" for all that is not run. */

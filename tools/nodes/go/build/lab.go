@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -325,11 +326,12 @@ func (l *lab) survey() (layout string, err error) {
 	folder, _ := filepath.EvalSymlinks(l.folder)
 	var report bytes.Buffer
 	var loss string
+	var guesses []string
 	for _, line := range strings.Split(string(output), "\n") {
 		var ending struct{ Crashed, Error string }
 		switch word, text, _ := strings.Cut(line, " "); {
 		case word == "layout":
-			layout = text
+			layout, guesses = text, nil
 			report.Reset()
 		case word == "loss":
 			loss = text
@@ -339,6 +341,9 @@ func (l *lab) survey() (layout string, err error) {
 			fmt.Fprintf(&report, "  %s\n", text)
 		case word == "note":
 			fmt.Fprintf(&report, "  note: %s\n", text)
+			fallthrough
+		case word == "guess":
+			guesses = append(guesses, text)
 		case json.Unmarshal([]byte(line), &ending) == nil:
 			failure = errors.New(ending.Crashed + ending.Error)
 		}
@@ -349,8 +354,11 @@ func (l *lab) survey() (layout string, err error) {
 	if layout == "" {
 		return "", fmt.Errorf("the Raft in %s does not start: %v", folder, failure)
 	} else if failure != nil {
-		fmt.Fprintf(&report, "  note: %s, because the Raft failed in a trial run: %v\n", loss, failure)
+		guesses = append(guesses, fmt.Sprintf("%s, because the Raft failed in a trial run: %v", loss, failure))
+		fmt.Fprintf(&report, "  note: %s\n", guesses[len(guesses)-1])
 	}
+	more, _ := json.Marshal(struct{ Guesses []string }{guesses})
+	layout += "." + base64.StdEncoding.EncodeToString(more)
 	title := fmt.Sprintf("raftsim: %s has the interface of the MIT 6.5840 labs. Its fields:\n", folder)
 	return layout, replace(l.surveyPath(), []byte(title+report.String()), 0o666)
 }

@@ -221,6 +221,22 @@ func (f *findings) findMethods() {
 	}
 }
 
+// guessedFields returns a sentence on those of the Raft's own fields that only their values
+// speak for, and neither their names nor the user. It is empty if there are none.
+func (f *findings) guessedFields() string {
+	var guesses []string
+	for i, p := range []*field{f.Log, f.End, f.Vote, f.Commit, f.Snapshot} {
+		m := []*meaning{theLog, logEnd, theVote, commitIndex, snapshotIndex}[i]
+		if p != nil && f.given[m] == "" && !m.isUsualName(p.Name) {
+			guesses = append(guesses, m.option+"="+p.Name)
+		}
+	}
+	if guesses == nil {
+		return ""
+	}
+	return "these fields were recognised only by their values: " + strings.Join(guesses, ", ")
+}
+
 // summary returns a line for each field that was found.
 func (f *findings) summary() (lines []string) {
 	add := func(m *meaning, where string, p *field) {

@@ -28,6 +28,7 @@ type layout struct {
 	AsksLocked   bool    // a candidate holds its lock while it asks for votes
 	Methods      map[string]*method
 	PreVotes     map[string]bool // the shapes of pre-votes
+	Guesses      []string        // the notes of the build, for each verdict
 }
 
 // method is an RPC whose meaning is known.

@@ -22,7 +22,8 @@ import (
 	"raftsim/watch"
 )
 
-// surveyed is the layout, as JSON in base 64, filled up with "_". The build sets it.
+// surveyed is the layout, as parts of JSON in base 64 with "." between them, filled up with
+// "_". The build sets it.
 var surveyed string
 
 // Main runs the node, or the survey. Its argument is the solution's function Make.
@@ -32,9 +33,11 @@ func Main(create interface{}) {
 		return
 	}
 	n := &node{server: newServer(create)}
-	text, _ := base64.StdEncoding.DecodeString(surveyed)
-	if err := json.Unmarshal(text, &n.layout); err != nil {
-		raftsim.Fail("%v", err)
+	for _, part := range strings.Split(surveyed, ".") {
+		text, _ := base64.StdEncoding.DecodeString(part)
+		if err := json.Unmarshal(text, &n.layout); err != nil {
+			raftsim.Fail("%v", err)
+		}
 	}
 	raftsim.Run(n.options(), n.begin)
 }
@@ -44,7 +47,7 @@ func (l *layout) options() raftsim.Options {
 	// run. The lab's servers restart within one process, so a solution's files hold at most
 	// its debugging output.
 	o := raftsim.Options{Name: "lab", ElectionTimeout: l.Timeout, Storage: "immediate", MinNodes: 3, ScratchFiles: true}
-	o.More = map[string]interface{}{"offers": []string{"snapshots"}}
+	o.More = map[string]interface{}{"offers": []string{"snapshots"}, "guesses": l.Guesses}
 	if l.Snapshot != nil {
 		o.Features = []string{"snapshots"}
 	}
@@ -444,8 +447,12 @@ func (n *node) state() raftsim.State {
 		term = log.placeholderTerm()
 	}
 	// With the lock held, the index may be set and the term not yet.
-	if log.snapshot > n.notes.Snapshot.Index && n.asked.IsZero() {
+	if log.snapshot > n.notes.Snapshot.Index && (n.asked.IsZero() || term == 0) {
 		term = n.snapshotTerm(n.raft, term)
+	}
+	if log.snapshot > 0 && term == 0 && n.SnapshotTerm == nil {
+		raftsim.Fail("a snapshot ends at index %d, which the service has not asked for, and raftsim cannot tell which "+
+			"field holds its term; name it with 'raftsim build-go --field snapshot-term=NAME'", log.snapshot)
 	}
 	n.notes.Snapshot = raftsim.Position{Index: log.snapshot, Term: term}
 	n.store()

@@ -359,7 +359,10 @@ func (s *survey) run(create interface{}) error {
 		s.Commit = s.need(commitIndex, "", "an entry counts as committed only when it is applied")
 	}
 	if hasLeftovers {
-		s.End = s.need(logEnd, "", "entries that stay in the slice behind a conflict count as part of the log")
+		s.End = s.need(logEnd, "", withoutLogLoss)
+	}
+	if hasLeftovers && s.End == nil { // they would count as part of the log
+		s.Log, s.Commit, s.Snapshot, s.Methods = nil, nil, nil, nil
 	}
 	if s.Snapshot != nil {
 		s.report("the field of the snapshot's index was not confirmed")
@@ -479,13 +482,16 @@ func (s *survey) report(loss string) {
 	if s.timeout != nil {
 		lines = append(lines, fmt.Sprintf("found election timeouts of %v to %v", s.Timeout[0], s.Timeout[1]))
 	}
+	if guess := s.guessedFields(); guess != "" {
+		lines = append(lines, "guess "+guess)
+	}
 	for _, note := range s.notes {
 		lines = append(lines, "note "+note)
 	}
 	raftsim.Print(strings.Join(lines, "\n") + "\n")
 }
 
-// runSurvey prints lines that begin with "layout", "loss", "found", "note" or "error".
+// runSurvey prints lines that begin with "layout", "loss", "found", "guess", "note" or "error".
 func runSurvey(create interface{}, fields []string) {
 	s := &survey{findings: newFindings(), campaigns: map[string]bool{}, sent: map[string]bool{}, past: map[string]*exchange{}}
 	err := s.give(fields)
