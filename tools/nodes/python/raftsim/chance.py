@@ -8,13 +8,16 @@ import os
 import random
 import sys
 import weakref
+from importlib.machinery import SourceFileLoader
 from typing import Any
 
-from . import problems
+from . import marks, problems
 from .patching import is_library, replace
+from .pipe import pipe
 
 _real_seed = random.Random.seed
 _real_build_class = builtins.__build_class__
+_real_exec_module = SourceFileLoader.exec_module
 
 
 class Entropy:
@@ -25,16 +28,38 @@ class Entropy:
         # Before the life: the generators that were made without a seed.
         self.unseeded: list[random.Random] | None = []
         self.state_at_import: object = None
+        self.importing = [problems.GLUE]  # the files whose imports have not ended
 
     def urandom(self, size: int) -> bytes:
         if self.unseeded is not None and not problems.is_import_of_library():
             problems.too_early("draws random numbers")
         return self.source.randbytes(size)
 
+    def check_draws(self) -> None:
+        """A timeout that is drawn by an import would be the same on all nodes. Draws
+        since the last call are those of the file that is being imported."""
+        if random.getstate() == self.state_at_import:
+            return
+        path, self.state_at_import = self.importing[-1], random.getstate()
+        name = path.rpartition("-packages" + os.sep if is_library(path) else os.sep)[2]
+        if not is_library(path) or marks.is_installed_raft(path):
+            where = "" if path == problems.GLUE else f" in {name}"
+            problems.too_early("draws random numbers" + where, is_now=False)
+        pipe.guesses.append(f"{name} draws random numbers while it is imported, which "
+                            "was taken to be harmless although all nodes get the same")
+
+    def exec_module(self, loader: Any, module: Any) -> None:
+        self.check_draws()
+        self.importing.append(loader.path)
+        try:
+            _real_exec_module(loader, module)
+        finally:
+            self.check_draws()
+            self.importing.pop()
+
     def check_imports(self) -> None:
-        """A timeout that is drawn by an import would be the same on all nodes."""
-        if random.getstate() != self.state_at_import:
-            problems.too_early("draws random numbers", is_now=False)
+        self.check_draws()
+        delattr(SourceFileLoader, "exec_module")
 
     def begin(self, seed: int) -> None:
         self.source.seed(seed)
@@ -111,5 +136,6 @@ def install() -> None:
             getrandom=lambda size, flags=0: entropy.urandom(size),
             cpu_count=lambda: 4, process_cpu_count=lambda: 4)
     replace(builtins, __build_class__=build_class)
+    replace(SourceFileLoader, exec_module=lambda *both: entropy.exec_module(*both))
     random.seed(0)
     entropy.state_at_import = random.getstate()

@@ -1,6 +1,7 @@
 """Checks the user's class, and says what raftsim needs to know of it."""
 
 import ast
+import functools
 import inspect
 import linecache
 import os
@@ -9,7 +10,7 @@ from typing import Any
 
 from . import problems
 from .node import Node, defines
-from .pipe import Json
+from .pipe import Json, pipe
 
 # Many short runs find more than a few long ones. Only the runs about size exceed these.
 USUAL_COMMANDS = 200
@@ -39,10 +40,11 @@ OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
 FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 
-def is_helper(kind: type[Node], method: Any) -> bool:
-    """Returns whether the class uses the method itself, in the method's file."""
+@functools.cache
+def is_helper(method: Any, classes: tuple[type, ...]) -> bool:
+    """Returns whether one of the classes uses the method, in the method's file."""
     tree = ast.parse("".join(linecache.getlines(method.__code__.co_filename)))
-    names = [base.__name__ for base in kind.__mro__]
+    names = [base.__name__ for base in classes]
     return any(isinstance(node, ast.Attribute) and node.attr == method.__name__
                and ast.unparse(node.value) == "self"
                for each in ast.walk(tree)
@@ -50,15 +52,17 @@ def is_helper(kind: type[Node], method: Any) -> bool:
                for node in ast.walk(each))
 
 
+def further_calls(kind: type[Node]) -> list[str]:
+    return [name for name, parameters in FURTHER_CALLS.items()
+            if defines(kind, "read")
+            and inspect.isfunction(method := getattr(kind, name, None))
+            and list(inspect.signature(method).parameters)[1:] == parameters]
+
+
 def calls_of(kind: type[Node]) -> list[str]:
-    calls = [name for name in ("write", "read") if defines(kind, name)]
-    for name, parameters in FURTHER_CALLS.items():
-        method = getattr(kind, name, None)
-        if ("read" in calls and inspect.isfunction(method)
-                and list(inspect.signature(method).parameters)[1:] == parameters
-                and not is_helper(kind, method)):
-            calls.append(name)
-    return calls
+    return [name for name in ("write", "read") if defines(kind, name)] + [
+        name for name in further_calls(kind)
+        if not is_helper(getattr(kind, name), kind.__mro__)]
 
 
 # Each word of Node.features needs this method, or this other word.
@@ -133,6 +137,9 @@ def declare(kind: Any) -> Json:
                          "an object: write 'raftsim.run(MyNode)'.")
     check_methods(kind)
     words = features_of(kind)
+    pipe.guesses += [f"{name}() was taken for a helper of {kind.__name__}, which uses "
+                     f"self.{name}, and so was not tested"
+                     for name in further_calls(kind) if name not in calls_of(kind)]
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases

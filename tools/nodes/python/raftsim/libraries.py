@@ -2,6 +2,7 @@
 
 import builtins
 import importlib.util
+import inspect
 import io
 import os
 import signal
@@ -11,9 +12,10 @@ import types
 from collections.abc import Callable
 from typing import Any
 
-from . import prints, refusals
+from . import prints, problems, refusals
 from .chance import entropy, serial_hash, serial_id
 from .clock import UPTIME_US, wall
+from .pipe import pipe
 from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads
@@ -39,7 +41,15 @@ def adjust_rotation(handlers: Any) -> None:
 
 def adjust_asyncio(asyncio: Any) -> None:
     """The classes in C hash by address, and sets of futures are everywhere."""
-    future: Any = type("Future", (asyncio.Future,), {"__hash__": serial_hash})
+    set_exception = asyncio.Future.set_exception
+
+    def set_and_note(future: Any, error: Any) -> None:
+        """An exception that was never raised has no traceback."""
+        set_exception(future, error)
+        future._raftsim_place = problems.here()
+
+    future: Any = type("Future", (asyncio.Future,),
+                       {"__hash__": serial_hash, "set_exception": set_and_note})
     task: Any = type("Task", (asyncio.Task, future), {"__hash__": serial_hash})
     asyncio.Future = asyncio.futures.Future = future
     asyncio.Task = asyncio.tasks.Task = task
@@ -63,8 +73,24 @@ def adjust_asyncio(asyncio: Any) -> None:
         return timer
 
     def handle_exception(loop: Any, context: dict[str, Any]) -> None:
-        if "exception" in context:
-            threads.uncaught(context["exception"])
+        """The loop logs an exception and goes on. That is a finding only if it has ended
+        a task, and not if it comes from a callback or an unread future."""
+        error, source = context.get("exception"), context.get("future")
+        if error is None:
+            return
+        trace = error.__traceback__
+        has_ended_task = (
+            isinstance(source, (task, asyncio.tasks._GatheringFuture))
+            or source is None and trace is not None
+            and trace.tb_frame.f_code.co_flags & inspect.CO_COROUTINE)
+        if has_ended_task or threads.tolerates(error):
+            threads.uncaught(error)
+        else:
+            problems.show(error)
+            place = "" if trace else getattr(source, "_raftsim_place", "")
+            pipe.guesses.append(
+                f"{problems.identify(error)}{place} was taken to be harmless, because "
+                f"asyncio only logs it: {str(error)[:200]}".removesuffix(": "))
 
     asyncio.BaseEventLoop.run_forever = run_and_note
     asyncio.BaseEventLoop.call_at = call_and_note

@@ -24,6 +24,7 @@ class Pipe:
         self.is_forked = False  # and so the process outlives this life
         self.is_watched = False  # the last input is
         self.doubt: Json | None = None  # for the next answer
+        self.guesses: list[str] = []  # for the next answer, or the declaration
         self.unsent: list[str] = []  # calls without a reply, for the next line
         # json.dumps() makes this anew for each call.
         parts: Any = json.encoder
@@ -72,6 +73,8 @@ class Pipe:
     def answer(self, answer: Json) -> None:
         if self.doubt is not None:
             answer["doubt"], self.doubt = self.doubt, None
+        if self.guesses and "error" not in answer:
+            answer.get("declare", answer)["guesses"], self.guesses = self.guesses, []
         self.owes_answer = False
         self.write_line(answer, "append" in answer and answer.keys() <= PLAIN_KEYS)
 

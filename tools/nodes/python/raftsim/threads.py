@@ -202,10 +202,13 @@ class Threads:
         del self.active[thread._ident]
         thread._raftsim_ended.notify()
 
-    def uncaught(self, error: BaseException) -> None:
+    def tolerates(self, error: BaseException) -> bool:
         """A call of gRPC that the network has failed counts as a ConnectionError."""
         kinds = type(error), getattr(error, "_raftsim_counts_as", type(error))
-        if not any(issubclass(kind, self.tolerated) for kind in kinds):
+        return any(issubclass(kind, self.tolerated) for kind in kinds)
+
+    def uncaught(self, error: BaseException) -> None:
+        if not self.tolerates(error):
             problems.crashed(error)
         print("a thread has ended with", repr(error), file=sys.stderr)
         self.endings.setdefault(problems.identify(error), False)
