@@ -155,8 +155,8 @@ The holder of a lock is shown once, however many threads wait for it.
 ## A refusal is not taken for an acknowledgement if all requests get it (long)
 
   $ cp -r ../tests/nodes/lab/ wrong; sed -i 's/isChecked && r.epochAt/isChecked || r.epochAt/' wrong/raft/replication.go
-  $ raftsim run test/churn --portable --node wrong --json 2>errors | pick -o '"check":"[a-z_]*' | uniq
+  $ raftsim run test/churn --portable --node wrong --json 2>/dev/null | tee report | pick -o '"check":"[a-z_]*' | uniq
   "check":"progress
   [1]
-  $ pick -o 'calls of Extend are not checked' <errors
+  $ pick -o 'calls of Extend are not checked' <report | uniq
   calls of Extend are not checked

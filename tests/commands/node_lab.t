@@ -482,8 +482,6 @@ With an empty entry in each heartbeat, the commit index is never that of a comma
   $ copy busy; sed -i 's/^var variant = .*/var variant, _ = "entry-beats", os.Args/' busy/raft/variants.go
   $ passes partitions busy
   AS EXPECTED (--node busy)
-  $ pick -o '^raftsim: note: cannot tell' <errors
-  raftsim: note: cannot tell
   $ fields busy | pick '^(commit|note)'
   note: cannot tell which field holds the commit index, so an entry counts as committed only when it is applied; name it with --field commit=NAME
 

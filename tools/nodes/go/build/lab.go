@@ -367,15 +367,3 @@ func (l *lab) survey() (layout string, err error) {
 func (j *job) surveyPath() string {
 	return filepath.Join(j.home, "survey.txt")
 }
-
-// printSurvey prints all of it, or only the notes on what goes unchecked.
-func (j *job) printSurvey(all bool) {
-	text, _ := os.ReadFile(j.surveyPath()) // Other packages have none.
-	for _, line := range strings.SplitAfter(string(text), "\n") {
-		if all {
-			fmt.Fprint(os.Stderr, line)
-		} else if strings.HasPrefix(line, "  note: ") {
-			fmt.Fprint(os.Stderr, "raftsim:", line[1:])
-		}
-	}
-}

@@ -162,8 +162,8 @@ func run(sources, cache, folder, output string, fields []string) error {
 	if err := j.update(); err != nil {
 		return err
 	}
-	if j.isNew || output != "" {
-		j.printSurvey(output != "")
+	if survey, err := os.ReadFile(j.surveyPath()); err == nil && output != "" { // only a lab has one
+		os.Stderr.Write(survey)
 	}
 	if j.substituted != nil && (j.isNew || output != "") {
 		fmt.Fprintf(os.Stderr, "raftsim: its modules are not downloaded, so it was built with the "+
