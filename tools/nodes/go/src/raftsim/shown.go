@@ -37,7 +37,7 @@ func (s *shown) update(now State, hides []string, a *answer) {
 	}
 	if a.Vote != nil && now.Vote < 0 || a.Commit != nil && int64(now.Commit) < 0 ||
 		int64(now.Term|now.Applied|now.Snapshot.Index|now.Snapshot.Term) < 0 {
-		panic("a vote, term or index is below 0")
+		blame(the.step.hasShownState || the.Life > 1, "State has a vote, term or index below 0")
 	}
 	if now.Snapshot != before.Snapshot {
 		a.Snapshot = &s.state.Snapshot
