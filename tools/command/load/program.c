@@ -406,6 +406,7 @@ const struct sim_node_type *program_type(const char *word,
     latest = program;
     program->type.name = program->name;
     program->type.program = &program->traits;
+    program->traits.review_replies = program__review_replies;
     name_it(program);
     program_end_resting();
     bool good = read_step_limit() && program__ask_declaration(program);

@@ -121,7 +121,6 @@ void program__take_failure(const struct program_answer *answer,
         return;
     }
     node->n_suspect_calls[is_read]++;
-    node->program->traits.review_replies = program__review_replies;
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
         answer->input->now_us / node->options.election_timeout_min_us;
