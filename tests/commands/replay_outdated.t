@@ -172,6 +172,19 @@ Node 1 wins the first election with some seeds, so the replay itself or the sear
   "raftsim_changed":true
   [1]
 
+## Versions 3 and 4 differ for the Python kit only if threads may be held
+
+  $ new; sed -i 's/"machine_version": [0-9]*/"machine_version": 3/' f/one-1.json
+  one-1.json
+  $ sed 's/\\"stays_alive/\\"watches\\": true, \\"debugs\\": true, &/' picky >python; chmod +x python
+  $ raftsim replay f/one-1.json --node ./python --json | grep -c raftsim_changed
+  0
+  [1]
+  $ sed -i 's/^  "scenario": {/&"host": {"preempts": true},/' f/one-1.json
+  $ raftsim replay f/one-1.json --node ./python --json | members raftsim_changed
+  "raftsim_changed":true
+  [1]
+
 ## The files of versions 3 and 4 ask the Go kit for its earlier draws
 
   $ sed -i 's/^    case $line in/&\n    *one_stream*) echo "{\\"crashed\\": \\"Old\\"}" ;;/' picky; new

@@ -8,8 +8,10 @@
 #include <string.h>
 
 #include "sim/node/traits.h"
+#include "sim/scenario/scenario.h"
 #include "tools/command/load/node.h"
 #include "tools/command/load/one_stream.h"
+#include "tools/command/load/program.h"
 
 /* Raise it for a release in which runs behind a kit get other hashes. Files of
  * the first version do not have the number. */
@@ -17,16 +19,22 @@
 
 /* Returns whether a run of this type may differ from the one in a file because
  * raftsim has changed. The file names `node` (NULL: none), and has `version`
- * (0: none). */
+ * (0: none) and `scenario` (NULL: not at hand). */
 static inline bool machine_has_changed(const struct sim_node_type *type,
-                                       const char *node, uint64_t version)
+                                       const char *node, uint64_t version,
+                                       const struct sim_scenario *scenario)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
-     * lab. Version 5 differs from 4 only as one_stream.h says. */
+     * lab. Version 5 differs from 4 as one_stream.h says, and in where the
+     * Python kit holds threads. No other kit declares both keys. */
+    bool holds_python = scenario != NULL && scenario->preempts &&
+                        type != NULL && program_watches(type) &&
+                        program_debugs(type);
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     bool is_same =
-        version == MACHINE_VERSION || version == 4 || (version == 3 && !is_lab);
+        version == MACHINE_VERSION ||
+        (!holds_python && (version == 4 || (version == 3 && !is_lab)));
     return node != NULL && !node_is_builtin(node) && !is_same &&
            sim_traits_of(type).makes_calls;
 }

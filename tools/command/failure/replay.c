@@ -103,7 +103,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->same_hash = outcome->result.hash == artifact->hash;
     replay->raftsim_changed =
         machine_has_changed(simulation->node_type, artifact->node,
-                            artifact->machine_version) &&
+                            artifact->machine_version, artifact->scenario) &&
         (!replay->same_hash || replay->failure.type == FAILURE_NONE);
     replay->binary_changed =
         artifact_has_other_binary(artifact, simulation->node_type);

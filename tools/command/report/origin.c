@@ -52,7 +52,8 @@ char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *shrunk_with, uint32_t machine_version)
 {
     const char *node = run_request_node(request);
-    if (machine_has_changed(request->type, shrunk_with, machine_version)) {
+    if (machine_has_changed(request->type, shrunk_with, machine_version,
+                            NULL)) {
         return note_of_change(path, "shrunk",
                               quoting_with_node(program, "test", NULL, node));
     }
@@ -98,7 +99,8 @@ char *origin_of_failure(const char *node, const struct sim_node_type *type,
                         const char *path, const struct artifact *artifact)
 {
     char *first = origin_of_node(node, type, program, command, path, artifact);
-    if (!machine_has_changed(type, artifact->node, artifact->machine_version)) {
+    if (!machine_has_changed(type, artifact->node, artifact->machine_version,
+                             artifact->scenario)) {
         return first;
     }
     char *second = note_of_change(

@@ -429,7 +429,8 @@ void report_print_json(const struct report *report, FILE *out)
     }
     if (machine_has_changed(report->options->simulation.node_type,
                             report->scenario->shrunk_with,
-                            report->scenario->machine_version)) {
+                            report->scenario->machine_version,
+                            report->scenario)) {
         sim_json_put_bool(json, "raftsim_changed", true);
     }
     put_lacks(json, report);
