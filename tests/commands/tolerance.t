@@ -307,7 +307,7 @@ Node 1 makes node 4 a voter while it is cut off. The next leader gives node 4 a 
 
 ## The end does not wait for a script whose request was rejected
 
-  $ scenario '"nodes": 1, "expect": {"despite_faults": true, "progress_within": "60s"},
+  $ scenario '"nodes": 1, "duration": "1s", "expect": {"despite_faults": true, "progress_within": "60s"},
   >   "faults": [{"at": "500ms", "remove": 1, "optional": true}, {"after": "0s", "crash": 1, "optional": true}]' >rejected.json
   $ raftsim run rejected.json | pick -o 'virtual time *[0-9]*' | squeeze
   virtual time 1
