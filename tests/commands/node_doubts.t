@@ -7,7 +7,7 @@ oddity is a finding or nothing. The mistakes that are refused are in node_python
   $ cp ../tests/python/{threaded,store,store_raft,threaded_raft}.py .
   $ run() {
   >   raftsim run "${@:2}" --node "./$1" >out 2>&1; echo "exit code $?"
-  >   unwrap <out | pick -o '(AS EXPECTED|FAILED[^(]*|a value that no client has written|read\(\) returned [a-z ]*|propose\(\) was called)' | uniq
+  >   unwrap <out | pick -o '(AS EXPECTED|FAILED[^(]*|not-a-value|read\(\) returned [a-z ]*|propose\(\) was called)' | uniq
   > }
   $ scenario '"nodes": 3, "workload": {"clients": 3, "rate": "20/s", "sessions": false},
   >   "nemeses": [{"when": {"leader_elected": "any"}, "isolate": "it", "for": "3s"}]' |
@@ -47,13 +47,12 @@ A leader that never takes a command is still the mistake of the file.
   $ sed 's/return reply\["value"\]/return reply["value"] if self.first_start else "garbage"/' \
   >   store.py >garbled.py
   $ run garbled.py restart.json --failures saved
-  exit code 3
-  a value that no client has written
-  read() returned
-  FAILED: a node reached an invalid state
+  exit code 1
+  not-a-value
+  FAILED: linearizability was violated
   $ raftsim replay saved/*.json --node ./garbled.py 2>&1 | unnamed | tail -n 1
     The run is identical to the recorded one, byte for byte.
-  [3]
+  [1]
 
 If each value is garbled, the file has never worked.
 

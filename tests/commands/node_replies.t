@@ -7,12 +7,13 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   $ cat >table <<'END'
   > @v|client 1 read v2
   > value: @v, again: @v|client 1 read v2
-  > cmd00x cafe 12 @v cmd|client 1 read v2
+  > cafe 12 @v cmd|client 1 read v2
+  > @v cmd00ffx|v3 = two-or-more-values
   > @q|got v1 instead of v2
   > @v@q|written by nobody
   > @q @v|v3 = two-or-more-values
   > @v @v @q|v3 = two-or-more-values
-  > cmd00x garbage|a value that no client has written
+  > cmd00x garbage|v3 = not-a-value
   > END
   $ check() { # `prepare FORM` sets $node
   >   while IFS='|' read -r form wanted; do
@@ -39,7 +40,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
 ## The native kit (all)
 
   $ native "$lines"; prepare() { odd="is $1\\n" native "$lines"; node=mine.json; }; check
-  8 right
+  9 right
 
 ## The Python kit (all)
 
@@ -57,7 +58,7 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   > raftsim.run(Odd)
   > END
   $ prepare() { export ODD=$1; node=./odd.py; }; check
-  8 right
+  9 right
 
 ## The Go kit (all)
 
@@ -85,8 +86,12 @@ value and `@q` its previous one. Only the key "odd" is answered so, and other re
   >   -e 's/uint64(index), command)/uint64(index), valueOf(command))/' \
   >   -e 's/Options{/&Features: []string{"put", "get"}, /' store/raftsim.go
   $ raftsim build-go store -o go-store 2>&1 | without_build_notices
+
+`Get` returns the value alone, so anything around it is damage.
+
+  $ sed -i '/^[^|]* /s/|.*/|v3 = not-a-value/' table; echo '@v0|v3 = not-a-value' >>table
   $ prepare() { node="./go-store $1"; }; check
-  8 right
+  10 right
 
 ## A server whose replies always have another value is not accused (all)
 

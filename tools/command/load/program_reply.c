@@ -224,19 +224,15 @@ static void take_value(struct program_node *node, uint64_t key,
     output->result.size = command.value_size;
 }
 
-/* Joins the digits of a result's "values". A word that is too short for a value
- * is other text, and without appends a repeated one adds nothing. Returns
- * whether different values remain, or with appends the same list twice. */
+/* Joins the digits of a result's "values". Without appends, a repeated word
+ * adds nothing. Returns whether words differ, or with appends if a list is
+ * repeated. */
 static bool join_values(const struct program_answer *answer,
                         const struct sim_json_value *result,
                         struct sim_text *digits)
 {
-    const struct program *program = answer->node->program;
-    bool has_lists = program->traits.serves_appends;
-    uint64_t most = program->limits.max_command_bytes;
-    uint64_t least = most > 0 && most <= SIM_COMMAND_HEADER_SIZE
-                         ? most
-                         : SIM_COMMAND_HEADER_SIZE + 1;
+    bool has_lists = answer->node->program->traits.serves_appends;
+    bool differ = false;
     const char *first = NULL;
     size_t period = 0;
     PROGRAM_FOR_EACH(item, answer->json, result, "values")
@@ -245,41 +241,18 @@ static bool join_values(const struct program_answer *answer,
         if (word == NULL) {
             sim_json_unfit(answer->json, item, "a value",
                            "give a string of hexadecimal digits");
-        } else if (strlen(word) >= 2 * least) {
+        } else {
             bool is_repeat = first != NULL && strcmp(word, first) == 0;
             period = is_repeat && period == 0 ? digits->size : period;
+            differ = differ || (first != NULL && !is_repeat);
             first = first != NULL ? first : word;
             sim_text_put(digits, has_lists || !is_repeat ? word : "");
         }
     }
-    if (!has_lists) {
-        return first != NULL && digits->size > strlen(first);
-    }
-    return period > 0 && digits->size % period == 0 &&
-           memcmp(digits->bytes, digits->bytes + period,
-                  digits->size - period) == 0;
-}
-
-/* To leave such a read unknown would hide each one that has lost a write. */
-static void reject_valueless(const struct program_answer *answer,
-                             const struct sim_json_value *result,
-                             const char *reason)
-{
-    struct program_node *node = answer->node;
-    char advice[sizeof node->program->failures->patterns];
-    quote(advice, sizeof advice,
-          program__member(answer->json, result, "mismatch"));
-    char *problem = sim_format("%s. %s", reason, advice);
-    program__doubt(node, PROGRAM_READS, problem);
-    if (node->served->empty_reads == 0) {
-        program__review(node, PROGRAM_MISSING);
-    }
-    program_child_fail(&node->child,
-                       "reached an invalid state: a read returned a value that "
-                       "no client has written: %s",
-                       reason);
-    node->child.end.is_invalid = true;
-    free(problem);
+    return !has_lists ? differ
+                      : period > 0 && digits->size % period == 0 &&
+                            memcmp(digits->bytes, digits->bytes + period,
+                                   digits->size - period) == 0;
 }
 
 void program__judge_read(const struct program_answer *answer,
@@ -296,29 +269,45 @@ void program__judge_read(const struct program_answer *answer,
     struct sim_command command;
     uint32_t size;
     bool is_ambiguous = join_values(answer, result, &digits);
-    bool is_empty = value == NULL && digits.size == 0;
+    bool is_empty =
+        value == NULL && digits.size == 0 &&
+        (values == NULL || program__is_true(json, result, "missing"));
+    uint64_t most = node->program->limits.max_command_bytes;
+    uint64_t least = most > 0 && most <= SIM_COMMAND_HEADER_SIZE
+                         ? most
+                         : SIM_COMMAND_HEADER_SIZE + 1;
+    bool is_valueless = value == NULL && digits.size < 2 * least && !is_empty;
     const uint8_t *bytes = program__bytes_of(
         node, value != NULL ? sim_json_string(value) : digits.bytes, &size);
     free(digits.bytes);
-    if (is_empty) {
-        if (values != NULL && !program__is_true(json, result, "missing")) {
-            reject_valueless(answer, result, reason);
-        }
+    if (is_valueless ||
+        (is_ambiguous && !node->program->traits.serves_appends)) {
+        /* To leave the read unknown would hide those that lose a write. */
+        const char *name = is_valueless ? "not-a-value" : "two-or-more-values";
+        output->result.value = (const uint8_t *)name;
+        output->result.size = (uint32_t)strlen(name);
+    } else if (is_empty) {
+        output->result.value = NULL;
     } else if (bytes == NULL || size == 0) {
         sim_json_unfit(json, value != NULL ? value : values,
                        "the value of a write",
                        "leave \"value\" out if the key has none");
-    } else if (is_ambiguous && !node->program->traits.serves_appends) {
-        static const uint8_t unwritten[] = "two-or-more-values";
-        output->result.value = unwritten;
-        output->result.size = sizeof unwritten - 1;
     } else if (!node->program->traits.serves_appends ||
                sim_command_decode(bytes, size, &command) ||
                !take_list(node, key, bytes, size, &is_ambiguous, output)) {
         take_value(node, key, bytes, size,
                    program__is_true(json, result, "pipelined"), output);
     }
-    if (is_ambiguous) {
+    if (is_valueless) {
+        char advice[sizeof node->program->failures->patterns];
+        quote(advice, sizeof advice, program__member(json, result, "mismatch"));
+        program__doubt(node, PROGRAM_READS,
+                       sim_answers_own(&node->answers,
+                                       sim_format("%s. %s", reason, advice)));
+        if (node->served->empty_reads == 0) {
+            program__review(node, PROGRAM_MISSING);
+        }
+    } else if (is_ambiguous) {
         doubt_ambiguous(node, reason);
     } else if (values != NULL) {
         output->result.reason = ""; /* The trace has the value itself. */

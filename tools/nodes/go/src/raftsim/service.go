@@ -3,7 +3,6 @@ package raftsim
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"raftsim/watch"
 )
@@ -16,12 +15,12 @@ const keyOfReads = "reads"
 
 // result is what the Raft's service told a client.
 type result struct {
-	ID       uint64    `json:"id"`
-	Outcome  string    `json:"outcome"`
-	Values   *[]string `json:"values,omitempty"` // nil if the key has no value
-	Leader   int       `json:"leader,omitempty"`
-	Reason   string    `json:"reason,omitempty"`
-	Mismatch string    `json:"mismatch,omitempty"`
+	ID       uint64   `json:"id"`
+	Outcome  string   `json:"outcome"`
+	Values   []string `json:"values,omitempty"` // nil if the key has no value
+	Leader   int      `json:"leader,omitempty"`
+	Reason   string   `json:"reason,omitempty"`
+	Mismatch string   `json:"mismatch,omitempty"`
 }
 
 // splitFeatures returns the features of the protocol, and the calls of the service.
@@ -67,21 +66,11 @@ func (n *Node) get(in *input) {
 	n.addResult(in, "Get", value, err)
 }
 
-// valuesIn returns the runs of digits that may be values. raftsim decides what they mean.
-func valuesIn(reply string) *[]string {
-	values := []string{}
-	for _, word := range strings.FieldsFunc(reply, func(c rune) bool { return !strings.ContainsRune("0123456789abcdef", c) }) {
-		if len(word)%2 == 0 {
-			values = append(values, word)
-		}
-	}
-	return &values
-}
-
 func (n *Node) addResult(in *input, name, value string, err error) {
 	r := result{ID: in.ID, Outcome: "ok"}
 	if value != "" {
-		r.Values, r.Reason = valuesIn(value), fmt.Sprintf("Get returned %.200q", value)
+		// Get returns the value alone, so anything around it is damage.
+		r.Values, r.Reason = []string{known(value)}, fmt.Sprintf("Get returned %.200q", value)
 		r.Mismatch = `Return the value that Put was given, or "" if the server says that the key has none. ` +
 			"Return an error if the server refuses, fails or does not answer."
 	}
