@@ -59,7 +59,7 @@ Glue is not asked after the exit.
   $ settings './ends abort'; run --allow contract.step_refused_input >out
   $ run --failures saved >out
   [3]
-  $ sed -i 's/contract.program_crashed: abort/contract.step_refused_input/' saved/*.json
+  $ sed -i 's/contract.program_crashed: abort/contract.step_refused_input/; s/"machine_version": [0-9]*/"machine_version": 3/' saved/*.json
   $ raftsim replay saved/*.json 2>&1 | pick -o 'STILL FAILING in the same way'
   STILL FAILING in the same way
   [3]

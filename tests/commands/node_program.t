@@ -336,7 +336,7 @@ Values do not count, and neither do words if there is a place.
 
 Earlier revisions saved every crash under one name.
 
-  $ sed -i 's/contract.program_crashed: Bad in f/contract.step_refused_input/' f/x-1.json
+  $ sed -i 's/contract.program_crashed: Bad in f/contract.step_refused_input/; s/"machine_version": [0-9]*/"machine_version": 3/' f/x-1.json
   $ raftsim replay f/x-1.json 2>&1 | pick STILL
   STILL FAILING in the same way (--node 'sh ../tests/nodes/follower.sh')
   [3]

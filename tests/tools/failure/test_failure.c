@@ -63,6 +63,7 @@ Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
     struct failure bad = crash("bad index", "crashed: bad index 7");
     struct failure unnamed;
     failure_read(&unnamed, "contract", "contract.step_refused_input", "", "");
+    failure_read_words(&unnamed, "");
     cr_expect(failure_equal(&mirror, &key));
     cr_expect(failure_equal(&unnamed, &mirror));
     cr_expect(failure_equal(&key, &unnamed));
@@ -71,7 +72,10 @@ Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
 
 Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
 {
-    struct failure old, term, ended, other;
+    struct failure old;
+    struct failure term;
+    struct failure ended;
+    struct failure other;
     struct arguments names = {0};
     failure_from(&old, "contract", "contract.step_refused_input", "");
     failure_from(&term, "snapshot_of_committed",
@@ -80,6 +84,9 @@ Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
     failure_from(&other, "snapshot_of_committed",
                  "snapshot_of_committed.snapshot_went_back", "");
     cr_expect_str_eq(ended.check, "node.ended");
+    cr_expect_not(failure_equal(&old, &term), "today's checks differ");
+    cr_expect_not(failure_equal(&ended, &old));
+    failure_read_words(&old, "");
     cr_expect(failure_equal(&old, &term));
     cr_expect(failure_equal(&ended, &old));
     cr_expect_not(failure_equal(&old, &other));

@@ -142,7 +142,10 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     if (what != NULL && kind != NULL && text != NULL && check != NULL &&
         rule != NULL) {
         failure_read(&artifact->failure, what, check, kind, rule);
-        failure_read_words(&artifact->failure, text);
+        /* Since this version, the check says how a program has failed. */
+        if (artifact->machine_version < 5) {
+            failure_read_words(&artifact->failure, text);
+        }
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
     }

@@ -84,49 +84,43 @@ static bool both_known(const char *a, const char *b)
     return a[0] != '\0' && b[0] != '\0';
 }
 
-static bool may_be_same_crash(const struct failure *a, const struct failure *b)
+#define REFUSED_INPUT "contract.step_refused_input"
+
+/* Returns whether earlier releases called this failure REFUSED_INPUT, with the
+ * `what` "contract". Both still work in --allow, and in their files. */
+static bool was_refused_input(const struct failure *failure)
 {
-    return a->may_be_any_crash && (b->is_crash || b->may_be_any_crash);
+    static const char *checks[] = {
+        REFUSED_INPUT,
+        "node.ended",
+        "node.cannot_restart",
+        "node.invalid_state",
+        (PROGRAM_CRASHED ": " PROGRAM_ABORT),
+        "snapshot_of_committed.snapshot_has_wrong_term"};
+    const struct arguments all = {.argv = checks,
+                                  .count = sizeof checks / sizeof *checks};
+    return arguments_have(&all, failure->check);
 }
 
-/* Returns the check that a release had for this failure, or "". Its `what` was
- * "contract". Both still work in --allow, and in the files of that release. */
-static const char *old_check_of(const struct failure *failure)
+/* Only a failure that an earlier release has saved `may_be_any_crash`. */
+static bool may_have_become(const struct failure *old,
+                            const struct failure *now)
 {
-    static const char refused[] = "contract.step_refused_input";
-    static const struct {
-        const char *now, *old;
-    } renamed[] = {
-        {PROGRAM_CRASHED ": " PROGRAM_ABORT, refused},
-        {"node.ended", refused},
-        {"node.cannot_restart", refused},
-        {"node.invalid_state", refused},
-        {"snapshot_of_committed.snapshot_has_wrong_term", refused},
-    };
-    for (size_t i = 0; i < sizeof renamed / sizeof *renamed; i++) {
-        if (strcmp(failure->check, renamed[i].now) == 0) {
-            return renamed[i].old;
-        }
-    }
-    return "";
+    return old->may_be_any_crash && (now->is_crash || was_refused_input(now));
 }
 
 bool failure_equal(const struct failure *a, const struct failure *b)
 {
-    if (both_known(a->check, b->check) &&
-        (strcmp(old_check_of(a), b->check) == 0 ||
-         strcmp(old_check_of(b), a->check) == 0)) {
+    if (may_have_become(a, b) || may_have_become(b, a)) {
         return true;
     }
     if (strcmp(a->what, b->what) != 0 ||
         (both_known(a->rule, b->rule) && strcmp(a->rule, b->rule) != 0)) {
         return false;
     }
-    if (both_known(a->check, b->check)) {
-        return strcmp(a->check, b->check) == 0 || may_be_same_crash(a, b) ||
-               may_be_same_crash(b, a);
-    }
-    return !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
+    return both_known(a->check, b->check)
+               ? strcmp(a->check, b->check) == 0
+               : !both_known(a->kind, b->kind) || strcmp(a->kind, b->kind) == 0;
 }
 
 const char *failure_name(const struct failure *failure)
@@ -151,12 +145,10 @@ bool failure_is_allowed(const struct failure *failure,
         return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
-    const char *old = old_check_of(failure);
-    if (old[0] != '\0' &&
-        (arguments_have(names, old) || arguments_have(names, "contract"))) {
-        return true;
-    }
     return arguments_have(names, failure->check) ||
+           (was_refused_input(failure) &&
+            (arguments_have(names, REFUSED_INPUT) ||
+             arguments_have(names, "contract"))) ||
            (failure->is_crash && arguments_have(names, PROGRAM_CRASHED)) ||
            arguments_have(names, failure->what);
 }

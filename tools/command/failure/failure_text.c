@@ -44,11 +44,8 @@ static bool begins_with(const char *text, const char *beginning)
 static void set(struct failure *failure, enum failure_type type,
                 const char *what, const char *check, const char *kind)
 {
-    *failure =
-        (struct failure){.type = type,
-                         .is_crash = begins_with(check, PROGRAM_CRASHED),
-                         .may_be_any_crash = sim_check_named(check) ==
-                                             SIM_CHECK_STEP_REFUSED_INPUT};
+    *failure = (struct failure){
+        .type = type, .is_crash = begins_with(check, PROGRAM_CRASHED)};
     snprintf(failure->what, sizeof failure->what, "%s", what);
     snprintf(failure->check, sizeof failure->check, "%s", check);
     snprintf(failure->kind, sizeof failure->kind, "%s", kind);
@@ -222,9 +219,9 @@ void failure_read_words(struct failure *failure, const char *words)
 {
     const char *end = strstr(words, "the program ");
     const char *line = end != NULL ? strstr(end, ": ") : NULL;
-    if (failure->is_crash && line != NULL &&
-        !begins_with(end, "the program crashed") &&
-        !error_line_matches(line + 2)) {
-        failure->may_be_any_crash = true;
-    }
+    failure->may_be_any_crash =
+        sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT ||
+        (failure->is_crash && line != NULL &&
+         !begins_with(end, "the program crashed") &&
+         !error_line_matches(line + 2));
 }

@@ -7,10 +7,7 @@
 bool test_is_same_harm(const struct test_finding *a,
                        const struct test_finding *b)
 {
-    /* failure_equal() alone takes a refused input for any crash, for the sake
-     * of failures that earlier releases saved. */
     return failure_equal(&a->id, &b->id) &&
-           strcmp(a->id.check, b->id.check) == 0 &&
            a->example.run.stall == b->example.run.stall;
 }
 
