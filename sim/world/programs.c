@@ -208,7 +208,7 @@ const char *sim_cluster_review_replies(const struct sim_cluster *cluster,
     const char *patterns = "";
     for (uint32_t node = 1; program != NULL && node <= cluster->n; node++) {
         struct sim_node *running = cluster->machines[node].node;
-        if (running != NULL && program->review_replies != NULL) {
+        if (running != NULL) {
             patterns = program->review_replies(running, of_reads);
         }
     }

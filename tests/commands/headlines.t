@@ -44,6 +44,13 @@ A crash after the node has answered another one is no failure of its start.
   $ told run power.json --node threaded.py; pick 'cannot start|Node N crashed' <out
   Node N crashed: AssertionError in threaded_raft.py:N
 
+Nor is a crash on the first message that it gets.
+
+  $ cp ../tests/python/threaded_raft.py .
+  $ sed -i 's/^        self.file.truncate(size)/&; self.is_new = self.term == 0/; s/^        before, entries = .*/&; assert self.storage.is_new/' threaded_raft.py
+  $ told run power.json --node threaded.py; pick 'cannot start|Node N crashed' <out
+  Node N crashed: AssertionError in threaded_raft.py:N
+
 ## A reply before the fsync is shown with the write that it did not wait for (all)
 
   $ power lost '[2, 3]'; DEFECT=no_fsync told explain power.json --node threaded.py
@@ -69,8 +76,17 @@ A restart that drops what was synced is not told so.
   at self.log = Log(before, term + N)
   The last message before that was sent in step N by node N, which is its
   at self.file.flush()
-  $ unwrap <out | pick -o 'installed a snapshot from leader N|contract'
+  $ unwrap <out | pick -o 'installed a snapshot from leader N|contract|your file or glue shows'
   installed a snapshot from leader N
+  your file or glue shows
+
+## A file that shows the current term as that of the snapshot is asked about (all)
+
+  $ sed -i 's/self.raft.log.base_term$/self.raft.term if self.raft.log.base else 0/' compacting.py
+  $ scenario '"nodes": 3, "workload": {"clients": 1, "rate": "20/s", "sessions": false}, "snapshots": {"every": 3, "keep": 0},
+  >   "faults": [{"at": "0s", "expire_timer": 1}, {"at": "400ms", "expire_timer": 2}]' >two.json
+  $ refused raftsim run two.json --node compacting.py | pick -o 'the snapshot.*stayed'
+  the snapshot's term became the current one, while its index stayed
 
 ## A leader of an old term is not called a follower (all)
 
@@ -82,3 +98,11 @@ A restart that drops what was synced is not told so.
   "headline":"Node 1 still leads an old term"
   "stall":"old_leader"
   [1]
+
+## A saved failure is not taken for another that had the same check in earlier releases
+
+  $ raftsim run alone.json --node 'sh failing.sh snapshot_term' --failures saved >/dev/null 2>&1
+  [1]
+  $ raftsim replay saved/*.json --node 'sh failing.sh nonsense' 2>/dev/null | unnamed | pick '^(STILL|FAILS)'
+  FAILS DIFFERENTLY
+  [3]

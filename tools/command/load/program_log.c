@@ -224,6 +224,15 @@ static void refuse_snapshot(struct program_node *node, struct sim_position last)
         program__doubt(node, PROGRAM_SNAPSHOTS,
                        "the snapshot's index and term seem to be swapped.");
     }
+    /* A trial cannot decide this, because the term stays without faults. */
+    if (node->program->shows_variables && last.term == node->hard_state.term &&
+        last.index == node->log.snapshot.index) {
+        program__print_problem(
+            node->program, "the snapshot's term became the current one, while "
+                           "its index stayed. Let your file show the term of "
+                           "its last entry, or else mend the Raft.");
+        program_child_abandon(&node->child);
+    }
     program_child_fail(&node->child,
                        "reached an invalid state: its snapshot ends with %s, "
                        "which does not fit the logs",
