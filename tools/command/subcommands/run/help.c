@@ -111,7 +111,8 @@ static const struct help_line json[] = {
     {"breaches", "the first breach of up to eight safety rules: rule, time_us "
                  "and node"},
     {"violation", "headline is its first line, text the paragraph, and stall "
-                  "the kind of a stall, such as no_leader"},
+                  "no_leader, no_commit, follower_behind, never_caught_up, "
+                  "no_write_served, old_leader or keeps_exiting"},
     {"headline", "beside contract, if that describes a defect of the Raft"},
     {"remarks", "each with a permanent id, a pointer into the scenario and a "
                 "text; if --strict fails a single run for them, verdict is "
