@@ -59,6 +59,19 @@ The template declares one guess, and makes another with a value of the run as it
   $ guessing; sed -i 's/"guesses": \["<b>/"guesses": [7, "/' mine.py; refused raftsim run calm.json --node 'python3 mine.py'
   raftsim: --node 'python3 mine.py': /declare/guesses/0: 7 is not a guess; write it as a string
 
+## Variants of one guess leave room for another
+
+  $ cat >many.sh <<'END'
+  > while read -r input; do
+  >   n=$((n + 1)) now=${input#*'"now_us":'}; [ $n -lt 150 ] && guess="first: $n" || guess=second
+  >   echo '{"role":"follower","term":0,"vote":0,"deadline_us":'$((${now%%[,\}]*} + 5000))',"guesses":["'$guess'"]}'
+  > done
+  > END
+  $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >idle.json
+  $ raftsim run idle.json --node 'sh many.sh' | pick '^Remark'
+  Remark: first: 1
+  Remark: second
+
 ## A role that was read from a name gets a remark (all)
 
   $ roles() { glue "s/return raft.role,/return ($1 or raft.role),/"; }
@@ -68,6 +81,8 @@ The template declares one guess, and makes another with a value of the run as it
   Remark: the role "FollowerState" was taken to mean follower
   Remark: the role "LeaderState" was taken to mean leader
   $ roles 'raft.role.upper()'; run
+  exit code 0
+  $ roles 'raft.role.title() + " { term: %d }" % raft.term'; run
   exit code 0
 
 ## A follower whose name seems to mean the leader is not accused (all)
@@ -89,6 +104,14 @@ The name may appear only in an election, or only after a leader was deposed.
   $ roles 'raft.role == "follower" and raft.term > 1 and "leader_unknown"'; run twice.json
   exit code 2
   the role "leader_unknown" was taken to mean leader, but a node has it without an election, in term 2. Let your file call each role "follower", "candidate" or "leader".
+
+It may also appear before any node has led.
+
+  $ scenario '"nodes": 3, "workload": {"clients": 0}, "faults": [{"at": "0s", "isolate": 1, "for": "20ms"},
+  >   {"at": "1ms", "expire_timer": 1}, {"at": "30ms", "expire_timer": 1}]' >split.json
+  $ run split.json | cut -d, -f1
+  exit code 2
+  the role "leader_unknown" was taken to mean leader
 
 A follower that has the name of the elected leaders is still a finding.
 
@@ -112,14 +135,28 @@ A follower that has the name of the elected leaders is still a finding.
   exit code 0
   Remark: InvalidStateError in mine.py:7 in <lambda> was taken to be harmless, because asyncio only logs it: invalid state
 
-One that ends a task is a finding.
+One that ends a task is a finding, and so is a failed assert.
 
+  $ echo 'def check(): assert False' >>tasks.py
+  $ raises 'import tasks; loop.call_soon(tasks.check)'
+  exit code 3
+  FAILED: the program crashed
   $ raises 'loop.create_task(fail())'
   exit code 3
   FAILED: the program crashed
   $ raises 'asyncio.gather(fail())'
   exit code 3
   FAILED: the program crashed
+
+A saved crash is not fixed while it still happens and only gives a remark.
+
+  $ printf 'def lose(): raise KeyError(1)\nasync def task(): lose()\n' >>tasks.py
+  $ raises 'import tasks; loop.create_task(tasks.task())' >/dev/null
+  $ raftsim run calm.json --node ./mine.py --failures saved >/dev/null 2>&1; raises 'import tasks; loop.call_soon(tasks.lose)' >/dev/null
+  $ raftsim replay saved/*.json --node ./mine.py --search 0 2>/dev/null | unwrap | pick -o 'FIXED|UNDECIDED|The error still happens'
+  UNDECIDED
+  The error still happens
+  [1]
 
 ## A library may draw random numbers while it is imported, and the Raft may not (all)
 

@@ -24,15 +24,15 @@ static const char *skip_numbers(const char *text)
     return text;
 }
 
-/* Returns whether two crashes have the same message and function. Their checks
- * may differ, because those name the line, which most edits move. */
-static bool is_same_crash(const char *a, const char *b)
+/* Returns whether two crashes have the same message and function, `a` up to an
+ * `end`. Their checks may differ: those name the line, which edits move. */
+static bool is_same_crash(const char *a, const char *b, char end)
 {
     for (;; a++, b++) {
         a = skip_numbers(a);
         b = skip_numbers(b);
         if (*a != *b || *a == '\0') {
-            return *a == *b;
+            return *a == end && *b == '\0';
         }
     }
 }
@@ -49,7 +49,7 @@ static enum replay_end end_of(const struct artifact *artifact,
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
     if (failure->is_crash && artifact->failure.is_crash &&
-        is_same_crash(failure_words(&outcome->result), artifact->text)) {
+        is_same_crash(failure_words(&outcome->result), artifact->text, '\0')) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
@@ -108,6 +108,15 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     replay->binary_changed =
         artifact_has_other_binary(artifact, simulation->node_type);
     replay->end = end_of(artifact, outcome, replay);
+    /* The saved crash may still happen, and only give a remark now. */
+    const struct arguments *guesses = program_guesses(simulation->node_type);
+    const char *crash = strstr(artifact->text, "crashed: ");
+    for (size_t i = 0; crash != NULL && i < guesses->count; i++) {
+        if (replay->end == REPLAY_PASSED &&
+            is_same_crash(guesses->argv[i], strchr(crash, ' ') + 1, ' ')) {
+            replay->end = REPLAY_OUTDATED;
+        }
+    }
     if (followed != NULL) {
         replay->parting = followed->parting;
     }
@@ -469,6 +478,8 @@ static void print_grounds(const struct artifact *artifact,
                      " The saved run no longer repeats, because raftsim has "
                      "changed: the file is from a version that simulated "
                      "streams, files and clocks in another way.");
+    } else if (replay->end == REPLAY_OUTDATED) {
+        sim_text_put(&text, " The error still happens, but is only a remark.");
     }
     add_guilt(&text, replay);
     add_search(&text, artifact, search);

@@ -66,6 +66,9 @@ const struct arguments *program_substituted(const struct sim_node_type *type);
 const struct arguments *program_guesses(const struct sim_node_type *type);
 void program_forget_guesses(const struct sim_node_type *type);
 
+/* Ignores what follows ": ", because that part may have values of a run. */
+bool program_is_same_guess(const char *a, const char *b);
+
 /* Returns the name that a program declares for its build, which is safe to
  * print, or NULL. `type` may be NULL. */
 const char *program_binary(const struct sim_node_type *type);

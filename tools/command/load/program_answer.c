@@ -508,41 +508,32 @@ bool program__take_answer(struct program_node *node,
 {
     struct sim_json json;
     bool is_json = sim_json_open_foreign(&json, line, strlen(line));
+    const struct sim_json_value *top = is_json ? sim_json_top(&json) : NULL;
     const char *crash = is_json ? program__text(&json, "crashed") : NULL;
     const char *invalid = is_json ? program__text(&json, "invalid") : NULL;
     if (is_json && program__print_error(node->program, &json)) {
         program_child_abandon(&node->child);
     }
-    bool doubts =
-        is_json && program__member(&json, sim_json_top(&json), "doubt") != NULL;
-    bool has_lines =
-        is_json && program__member(&json, sim_json_top(&json), "lines") != NULL;
-    if (has_lines) {
-        lines_take(&node->program->lines, &json, sim_json_top(&json));
-    }
-    bool has_guesses = is_json && program__member(&json, sim_json_top(&json),
-                                                  "guesses") != NULL;
-    if (has_guesses) {
-        program__take_guesses(node->program, &json, sim_json_top(&json));
-    }
-    if (doubts) {
+    if (is_json) {
+        lines_take(&node->program->lines, &json, top);
+        program__take_guesses(node->program, &json, top);
         program__take_doubt(node, &json);
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);
-        node->survives =
-            program__is_true(&json, sim_json_top(&json), "stays_alive");
+        node->survives = program__is_true(&json, top, "stays_alive");
     } else if (invalid != NULL &&
-               (sim_json_top(&json)->n_values == 1 || node->is_watched ||
-                doubts || has_lines || has_guesses)) {
+               (top->n_values == 1 || node->is_watched ||
+                program__member(&json, top, "doubt") != NULL ||
+                program__member(&json, top, "lines") != NULL ||
+                program__member(&json, top, "guesses") != NULL)) {
         program_child_fail(&node->child, "reached an invalid state: %s",
                            invalid);
         node->child.end.is_invalid = true;
-    } else if (is_json && sim_json_top(&json)->kind == SIM_JSON_OBJECT) {
-        take_object(
-            &(struct program_answer){node, input, &json, sim_json_top(&json)});
+    } else if (is_json && top->kind == SIM_JSON_OBJECT) {
+        take_object(&(struct program_answer){node, input, &json, top});
     } else if (is_json) {
-        sim_json_refuse(&json, sim_json_top(&json), "not an object");
+        sim_json_refuse(&json, top, "not an object");
     }
     if (json.n_problems > 0 && !node->child.end.is_invalid) {
         report_invalid(&node->child, line, &json,

@@ -450,12 +450,22 @@ static void take_substituted(struct program *program, struct sim_json *json,
     }
 }
 
+bool program_is_same_guess(const char *a, const char *b)
+{
+    const char *detail = strstr(a, ": ");
+    return strncmp(a, b,
+                   detail != NULL ? (size_t)(detail - a) + 2 : SIZE_MAX) == 0;
+}
+
 void program__add_guess(struct program *program, const char *text)
 {
     char *line = sim_format("%.*s", MAX_GUESS_BYTES, text);
     terminal_make_plain(line, TERMINAL_ONE_LINE);
-    if (program->guesses.count < MAX_GUESSES &&
-        !arguments_have(&program->guesses, line)) {
+    bool is_new = program->guesses.count < MAX_GUESSES;
+    for (size_t i = 0; is_new && i < program->guesses.count; i++) {
+        is_new = !program_is_same_guess(line, program->guesses.argv[i]);
+    }
+    if (is_new) {
         arguments_add(&program->guesses, "%s", line);
     }
     free(line);

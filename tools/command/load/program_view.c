@@ -98,6 +98,8 @@ static void note_role_name(struct program_node *node, const char *text,
 {
     char name[PROGRAM_ROLE_NAME_SIZE];
     int size = (int)strcspn(text, "({[@0123456789");
+    for (; size > 0 && strchr(" :=-_#", text[size - 1]) != NULL; size--) {
+    }
     snprintf(name, sizeof name, "%.*s", size > 0 ? size : (int)sizeof name,
              text);
     if (strcasecmp(name, sim_role_name(role)) != 0) {
@@ -282,7 +284,7 @@ static void check_leader_name(struct program_node *node,
             name, now.term,
             now.term == 0 ? " If a leader can have term 0, add 1 to all terms."
                           : "");
-        if (is_guess && program->leader_name[0] != '\0') {
+        if (is_guess) {
             program__print_problem(program, problem);
             program_child_abandon(&node->child);
         }

@@ -8,6 +8,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
+#include "tools/command/load/program.h"
 
 static size_t count_of(const struct arguments *list)
 {
@@ -48,13 +49,6 @@ static int compare_texts(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static bool is_same_guess(const char *a, const char *b)
-{
-    const char *detail = strstr(a, ": ");
-    return strncmp(a, b,
-                   detail != NULL ? (size_t)(detail - a) + 2 : SIZE_MAX) == 0;
-}
-
 void implementation_join_guesses(struct arguments *guesses,
                                  const struct arguments *more)
 {
@@ -66,7 +60,7 @@ void implementation_join_guesses(struct arguments *guesses,
     arguments_add_all(&all, more);
     qsort(all.argv, all.count, sizeof *all.argv, compare_texts);
     for (size_t i = 0; i < all.count; i++) {
-        if (i == 0 || !is_same_guess(all.argv[i - 1], all.argv[i])) {
+        if (i == 0 || !program_is_same_guess(all.argv[i - 1], all.argv[i])) {
             arguments_add(guesses, "%s", all.argv[i]);
         }
     }

@@ -27,8 +27,7 @@ void implementation_end_line(const char *node,
                              const struct arguments *substituted, FILE *out);
 
 /* Adds guesses (program_guesses()) to a list that only this function fills. Its
- * result does not depend on the order of the calls. Guesses that differ only
- * after ": " count as one, because that part may have values of a run. */
+ * result does not depend on the order of the calls. */
 void implementation_join_guesses(struct arguments *guesses,
                                  const struct arguments *more);
 

@@ -74,7 +74,7 @@ def adjust_asyncio(asyncio: Any) -> None:
 
     def handle_exception(loop: Any, context: dict[str, Any]) -> None:
         """The loop logs an exception and goes on. That is a finding only if it has ended
-        a task, and not if it comes from a callback or an unread future."""
+        a task or is a failed assert, which is the Raft's own verdict."""
         error, source = context.get("exception"), context.get("future")
         if error is None:
             return
@@ -83,7 +83,8 @@ def adjust_asyncio(asyncio: Any) -> None:
             isinstance(source, (task, asyncio.tasks._GatheringFuture))
             or source is None and trace is not None
             and trace.tb_frame.f_code.co_flags & inspect.CO_COROUTINE)
-        if has_ended_task or threads.tolerates(error):
+        if (has_ended_task or isinstance(error, AssertionError)
+                or threads.tolerates(error)):
             threads.uncaught(error)
         else:
             problems.show(error)
