@@ -1,6 +1,5 @@
 #include "tools/command/report/explain_json.h"
 
-#include "tools/command/cli/json_tree.h"
 #include "tools/command/report/result_json.h"
 
 static void put_text_or_null(struct sim_json_writer *json, const char *name,
@@ -100,7 +99,9 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
     result_json_put_unmet(json, "unmet", outcome);
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         sim_json_put_text(json, "contract", result->contract);
-        json_put_if_any(json, "headline", result->headline);
+        if (result->headline[0] != '\0') {
+            sim_json_put_text(json, "headline", result->headline);
+        }
     }
     if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
         sim_json_put_text(json, "in_the_way",
