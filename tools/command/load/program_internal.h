@@ -63,6 +63,7 @@ enum program_part {
 struct program_failures {
     char reasons[PROGRAM_QUOTES][320]; /* One for each node, or "". */
     char patterns[480];                /* The last one's "mismatch", or "". */
+    bool is_silent; /* A call without faults has got no reply at all. */
 };
 
 struct program {

@@ -118,7 +118,11 @@ void program__take_failure(const struct program_answer *answer,
             ? last->patterns[0] != '\0'
             : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
     if (!may_work && !program__is_true(json, result, "misfit")) {
+        last->is_silent = program__is_trial_of(PROGRAM_WRITES);
         return;
+    }
+    if (!may_work && last->is_silent) {
+        return; /* The port is right, and its server is stuck. */
     }
     node->n_suspect_calls[is_read]++;
     enum program_part part = unproved_part(node, is_read);
