@@ -84,6 +84,7 @@ bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 /* A disk is in the simulator's memory, with a live and a durable copy of each
  * byte. So it holds far less than the size that programs are told. */
 #define SIM_KERNEL_DISK_MIB 512u
+#define SIM_KERNEL_MEMORY_MIB 4096u /* Resident: runtimes reserve far more. */
 
 /* Returns whether the files have more data than that, without the holes at
  * their ends. No call fails for it, because the program is not at fault. */

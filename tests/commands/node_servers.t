@@ -148,6 +148,6 @@ What packaged servers need of the native kit.
   > END
   $ cc -fno-builtin -o greedy greedy.c; starts './greedy 4096'; run idle.json | pick -o '^AS EXPECTED'
   AS EXPECTED
-  $ starts './greedy 16777216'; run idle.json | unwrap | pick -o 'out of memory: the machine has 4 GiB' | uniq
-  out of memory: the machine has 4 GiB
+  $ starts './greedy 16777216'; run idle.json 2>&1 | pick -o 'limit of 4096 MiB of memory'
+  limit of 4096 MiB of memory
   [2]

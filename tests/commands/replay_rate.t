@@ -19,8 +19,8 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   $ scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "never"}' >one.json
   $ FAILS=1 raftsim run one.json --node ./picky --failures f >/dev/null
   [3]
-  $ rate() { # RUNS FAILED [STEPS [TIMEOUTS]]
-  >     sed -i "/\"rate\"/d; 1a \"rate\": {\"runs\": $1, \"failed\": $2, \"steps\": \"${3:-0}\", \"timeouts_us\": ${4:-0}}," f/one-1.json
+  $ rate() { # RUNS FAILED [STEPS [TIMEOUTS [NEMESES]]]
+  >     sed -i "/\"rate\"/d; 1a \"rate\": {\"runs\": $1, \"failed\": $2, \"steps\": \"${3:-0}\", \"timeouts_us\": ${4:-0}, \"nemeses\": \"${5:-0}\"}," f/one-1.json
   > }
   $ export FAILS=1000003 WAIT=2000
   $ replay() { raftsim replay f/one-1.json --node ./picky "$@"; }
@@ -33,7 +33,7 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   in 20 runs
   $ rate 5 5; replay --search 20 --strict | sed -n '/^FIXED/,$p' | unwrap | pick -o '^FIXED[^(]*fails|When it.*passed\.'
   FIXED: its scenario no longer fails
-  When it was saved, the defect showed with 5 of 5 other seeds, so it takes 20 good runs to rule out chance. 20 made the same steps of the script and passed.
+  When it was saved, the defect showed with 5 of 5 other seeds, so 20 passing runs rule out chance, and 20 passed.
   $ replay --search 20 --json | members state evidence
   "state":"fixed"
   "evidence":"rate"
@@ -59,6 +59,9 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   $ rate 5 5 1; answer --search 30
   UNDECIDED: the run took another way
   in 30 runs
+  $ rate 5 5 0 0 1; answer --search 30
+  UNDECIDED: the run took another way
+  in 30 runs
   $ rate 5 5 0 900000; answer --search 30
   UNDECIDED: the run took another way
   in 30 runs
@@ -73,6 +76,9 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   $ ERROR=KeyError FAILS=7 answer
   UNDECIDED: the run took another way
   in 100 runs
+  $ rate 5 5; ERROR=KeyError FAILS=7 answer --search 30
+  UNDECIDED: the run took another way
+  in 30 runs
 
 ## A crash is known by its message and function, and not by its line
 
@@ -87,16 +93,28 @@ It crashes then with ERROR if FAILS divides its seed. `rate` gives a saved failu
   FAILS DIFFERENTLY
   [3]
 
-## The test measures the rate, with --no-shrink in no more runs than it made (all)
+## The test measures the rate, with --runs in no more runs than it made (all)
 
   $ FAILS=1 raftsim test --node ./picky --runs 8 --no-shrink -j 2 -f all >/dev/null 2>&1
   [3]
   $ cat all/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+' | uniq
   "runs": 5, "failed": 5
-  $ FAILS=1 raftsim test --node ./picky --runs 4 --no-shrink -j 1 -f few >/dev/null 2>&1
+  $ FAILS=1 raftsim test --node ./picky --runs 4 -j 1 -f few >/dev/null 2>&1
   [3]
   $ cat few/*.json | pick -o '"runs": [0-9]+, "failed": [0-9]+'
   "runs": 4, "failed": 4
+
+## Only a program that prints its stack is refused for a hang, and not in a replay (all)
+
+  $ declares() { sed "s/\"stays_alive/\"$1\": true, &/; s/^    \*'\"timer\"'\*)/& trap 'echo at main; exit' WINCH; read -r line;/" picky >$1; chmod +x $1; }
+  $ declares watches; declares prints_stack; export RAFTSIM_STEP_SECONDS=1
+  $ raftsim run one.json --node ./watches --failures hung >/dev/null 2>&1
+  [3]
+  $ raftsim run one.json --node ./prints_stack >/dev/null 2>&1
+  [2]
+  $ raftsim replay hung --node ./prints_stack --json 2>/dev/null | members state
+  "state":"still_failing"
+  [3]
 
 ## One more save in a lab changes no step before the failure (all)
 

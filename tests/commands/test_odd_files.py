@@ -157,6 +157,10 @@ class OddFiles(unittest.TestCase):
                 self.assertEqual(code, 2)
                 self.assertEqual(text.count(f"f.json: {SCENARIO_TOO_LARGE}"), 1, text)
 
+    def test_commas_in_a_string_are_not_values(self):
+        text = json.dumps({**GOOD, "description": '"' + "," * 200_001}).encode()
+        self.assertEqual(self.answer("check {}", text)[0], 0)
+
 
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])

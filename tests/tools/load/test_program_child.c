@@ -23,7 +23,8 @@ Test(program_child, is_not_waited_for_without_end)
 }
 
 /* The shell that fills the memory is a child of the program, and never ends. */
-Test(program_child, crashes_if_one_of_its_processes_fills_the_memory)
+Test(program_child, is_refused_if_one_of_its_processes_fills_the_memory,
+     .exit_code = 2)
 {
     char *const argv[] = {
         "sh", "-c", "(x=$(yes | head -c 30000000); sleep 1000; echo $x); exit",
@@ -32,7 +33,21 @@ Test(program_child, crashes_if_one_of_its_processes_fills_the_memory)
         .patience_s = 600, .memory_mib = 20, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
-    cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
-    cr_expect_str_eq(child.end.crash, "out of memory");
+    program_child_ask(&child, "{}\n", 3, &line);
+}
+
+Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed,
+     .exit_code = 2)
+{
+    char *const argv[] = {
+        "sh", "-c",
+        "x=$(yes | head -c 30000000); unset x; echo; read x; read x", NULL};
+    struct program_child child = {.patience_s = 600, .quiet = true};
+    char *line;
+    cr_assert(program_child_start(&child, argv));
+    cr_assert(program_child_ask(&child, "{}\n", 3, &line));
+    child.memory_mib = 20;
+    child.began_us = 1;
+    child.memory_check_us = UINT64_MAX;
     program_child_end(&child);
 }

@@ -93,15 +93,18 @@ cJSON *input_tree(const char *path, const char *text, size_t size)
 bool input_check_size(const char *path, const char *text, uint64_t size)
 {
     size_t n_values = 0; /* One of these bytes precedes each. */
+    bool in_string = false;
     for (size_t i = 0; text != NULL && i < size; i++) {
-        n_values += text[i] == ',' || text[i] == '[' || text[i] == '{';
+        in_string = in_string != (text[i] == '"');
+        n_values += !in_string && strchr(",[{", text[i]) != NULL;
+        i += text[i] == '\\';
     }
     if (size <= INPUT_SCENARIO_MIB << 20 && n_values <= INPUT_SCENARIO_VALUES) {
         return true;
     }
     fprintf(stderr,
             "raftsim: %s: the file is too large: a scenario may have %u MiB "
-            "and %u values\n",
+            "and %u values; for a saved failure, use 'raftsim replay'\n",
             input_name(path), INPUT_SCENARIO_MIB, INPUT_SCENARIO_VALUES);
     errno = EFBIG;
     return false;
@@ -118,9 +121,6 @@ char *input_read(const char *path, size_t *size)
     if (text == NULL && errno == ENOENT) {
         shipped_suggest(path);
         errno = ENOENT;
-    } else if (text != NULL && !input_check_size(path, text, *size)) {
-        free(text);
-        return NULL;
     }
     return text;
 }

@@ -12,7 +12,6 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/one_stream.h"
 #include "tools/command/load/program.h"
 
 static bool is_one(struct sim_json *json, const struct input_text *text)
@@ -169,11 +168,13 @@ static void read_rate(struct sim_json *json, struct rate *rate)
     const struct sim_json_value *object =
         sim_json_member(json, sim_json_top(json), "rate");
     const char *steps = newer_text_of(json, object, "steps");
-    if (object != NULL && steps != NULL) {
+    const char *nemeses = newer_text_of(json, object, "nemeses");
+    if (object != NULL && steps != NULL && nemeses != NULL) {
         read_number(json, object, "runs", &rate->runs);
         read_number(json, object, "failed", &rate->failed);
         read_number(json, object, "timeouts_us", &rate->timeouts_us);
         rate->steps = strtoull(steps, NULL, 16);
+        rate->nemeses = strtoull(nemeses, NULL, 16);
     }
 }
 
@@ -257,8 +258,7 @@ static void read_scenario(struct sim_json *json, const char *path,
     artifact->scenario = input_parse(path, text, size, &artifact->seed);
     if (artifact->scenario == NULL) {
         sim_json_refuse(json, value, "this scenario is not valid");
-    } else if (artifact->scenario->machine_version == 0 &&
-               program_has_one_stream(artifact->machine_version)) {
+    } else if (PROGRAM_HAS_ONE_STREAM(artifact->machine_version)) {
         artifact->scenario->machine_version =
             (uint32_t)artifact->machine_version;
     }

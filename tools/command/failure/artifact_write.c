@@ -387,9 +387,10 @@ void artifact_add_rate(const char *path, const struct rate *rate)
     if (at != NULL && rate->runs > 0) {
         char *text = sim_format(
             "%.*s\n  \"rate\": { \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
-            ", \"steps\": \"%" PRIx64 "\", \"timeouts_us\": %" PRIu64 " },%s",
+            ", \"steps\": \"%" PRIx64 "\", \"nemeses\": \"%" PRIx64
+            "\", \"timeouts_us\": %" PRIu64 " },%s",
             (int)(at - bytes), bytes, rate->runs, rate->failed, rate->steps,
-            rate->timeouts_us, at);
+            rate->nemeses, rate->timeouts_us, at);
         atomic_file_write(path, text, strlen(text));
         free(text);
     }

@@ -10,7 +10,6 @@
 #include "sim/node/traits.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/one_stream.h"
 #include "tools/command/load/program.h"
 
 /* Raise it for a release in which runs behind a kit get other hashes. Files of
@@ -19,17 +18,16 @@
 
 /* Returns whether a run of this type may differ from the one in a file because
  * raftsim has changed. The file names `node` (NULL: none), and has `version`
- * (0: none) and `scenario` (NULL: not at hand). */
+ * (0: none) and `scenario`. */
 static inline bool machine_has_changed(const struct sim_node_type *type,
                                        const char *node, uint64_t version,
                                        const struct sim_scenario *scenario)
 {
     /* Version 4 differs from 3 only in the service that raftsim plays for a
-     * lab. Version 5 differs from 4 as one_stream.h says, and in where the
+     * lab. Version 5 differs from 4 in the Go kit's draws, and in where the
      * Python kit holds threads. No other kit declares both keys. */
-    bool holds_python = scenario != NULL && scenario->preempts &&
-                        type != NULL && program_watches(type) &&
-                        program_debugs(type);
+    bool holds_python = scenario->preempts && type != NULL &&
+                        program_watches(type) && program_debugs(type);
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     bool is_same =

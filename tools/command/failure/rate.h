@@ -21,9 +21,8 @@
 struct rate {
     uint64_t runs;
     uint64_t failed; /* Runs with the same failure, or its broken rule. */
-    uint64_t steps;  /* The steps of the script that all of those made. */
-    uint64_t
-        timeouts_us; /* The node's trait, to which the scenario is scaled. */
+    uint64_t steps, nemeses; /* The faults that struck in all of those. */
+    uint64_t timeouts_us;    /* The node's trait, which scales the scenario. */
 };
 
 /* Returns how many runs have to pass, or 0 if the rate shows nothing. */

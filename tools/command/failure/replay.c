@@ -83,6 +83,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     options->rule =
         artifact->guilt.rule[0] != '\0' ? artifact->guilt.rule : NULL;
     artifact_follow(artifact, simulation);
+    program_report_hangs();
     simulation->recording = followed;
     if (twice) {
         replay->differs = runner_run_twice(artifact->scenario, options, NULL,
@@ -127,15 +128,6 @@ static uint64_t diverged_at(const struct sim_parting *parting)
     return parting->parted && parting->has_recorded ? parting->step : 0;
 }
 
-/* Returns whether so many runs failed differently that the defect may only have
- * another symptom: more than a quarter of those that the rate predicts. */
-static bool has_many_others(const struct replay *replay)
-{
-    const struct replay_search *search = &replay->search;
-    return 4 * search->others * replay->rate.runs >
-           search->runs * replay->rate.failed;
-}
-
 static enum replay_state state_of(const struct replay *replay, bool uses_rate)
 {
     uint64_t needed = uses_rate ? rate_runs_needed(&replay->rate) : 0;
@@ -149,7 +141,7 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .breaks_rule = replay->breach_step > 0 || search->breaches > 0,
         .is_search_clean = search->runs > 0 && search->others == 0,
         .is_rate_gone =
-            needed > 0 && search->passed >= needed && !has_many_others(replay),
+            needed > 0 && search->passed >= needed && search->others == 0,
     });
 }
 
@@ -187,16 +179,17 @@ struct attempt {
 
 /* Returns an enum replay_end, which a child process hands back as its code. A
  * run that breaks the rule counts as the same, so that the parent makes it. One
- * that passes without a step that the failure needs shows nothing. */
+ * that passes without a fault that the failure needs shows nothing. */
 static enum exit_code make_attempt(struct died_work *self)
 {
     struct attempt *attempt = (struct attempt *)self;
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
                &attempt->replay);
     const struct replay *replay = &attempt->replay;
-    bool misses_step =
-        replay->end == REPLAY_PASSED &&
-        (replay->rate.steps & ~attempt->outcome.result.struck.steps) != 0;
+    struct sim_struck struck = attempt->outcome.result.struck;
+    uint64_t missed = (replay->rate.steps & ~struck.steps) |
+                      (replay->rate.nemeses & ~struck.nemeses);
+    bool misses_step = replay->end == REPLAY_PASSED && missed != 0;
     return (enum exit_code)(replay->breach_step > 0 ? REPLAY_SAME
                             : misses_step           ? REPLAY_INTERRUPTED
                                                     : replay->end);
@@ -273,7 +266,7 @@ static uint64_t usual_runs(const struct replay *replay)
     bool goes_on =
         (state == REPLAY_STATE_DIVERGED || state == REPLAY_STATE_UNRECORDED) &&
         needed + lost > USUAL_SEARCH_RUNS && lost <= needed &&
-        !has_many_others(replay);
+        search->others == 0;
     return goes_on ? needed + lost : USUAL_SEARCH_RUNS;
 }
 
@@ -454,17 +447,16 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
         text, " When it was saved, the defect showed with %" PRIu64 " of %s, ",
         rate->failed, sim_count(rate->runs, "other seed").text);
     if (needed > 0) {
-        sim_text_add(text,
-                     "so it takes %" PRIu64 " good runs to rule out chance. "
-                     "%" PRIu64
-                     " made the same steps of the script and passed.",
-                     needed, replay->search.passed);
+        sim_text_add(text, "so %s rule out chance, and %" PRIu64 " passed.",
+                     sim_count(needed, "passing run").text,
+                     replay->search.passed);
+    } else if (replay->rate.runs > 0) {
+        sim_text_put(text, "which is too few to rule out chance.");
     } else {
-        sim_text_put(text, replay->rate.runs > 0
-                               ? "which is too few to rule out chance."
-                               : "but with other timeouts or rules.");
+        sim_text_put(text,
+                     "but with other timeouts or rules, so that is ignored.");
     }
-    return needed > replay->search.passed && !has_many_others(replay);
+    return needed > replay->search.passed && replay->search.others == 0;
 }
 
 /* Prints what the answer rests on, and what to do if there is none. */

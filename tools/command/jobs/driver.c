@@ -43,11 +43,16 @@ bool driver_can_afford(uint32_t n_workers)
     return most >= n_workers;
 }
 
+/* If only the time is up, a run with a slow step goes on: it may be endless. */
 static void end_all(struct driver *driver, enum driver_end end)
 {
+    bool waits = end == DRIVER_GIVEN_UP && !driver->has_printed_problem;
     driver->end = end;
     for (uint32_t i = 0; i < driver->n_submitted; i++) {
-        pool_stop(driver->pool, i);
+        if (!waits || strstr(pool_complaint(driver->pool, i),
+                             PROGRAM_SLOW_STEP) == NULL) {
+            pool_stop(driver->pool, i);
+        }
     }
 }
 
@@ -323,7 +328,7 @@ static void take_result(struct driver *driver, uint32_t number,
     if (job->remarks != NULL) {
         remark_counts_add_run(job->remarks, remarks, outcome->seed);
     }
-    if (!yield(driver, number, outcome)) {
+    if (!yield(driver, number, outcome) || driver->end != DRIVER_DONE) {
         pool_stop(driver->pool, number);
     } else if (job->is_over && driver->workers[number].words.count > 0) {
         go_on(driver, number);
@@ -389,8 +394,6 @@ static void take_refusal(struct driver *driver, const struct job *job,
     size_t size = strlen(end->complaint);
     if (end->kind == CHILD_NOT_STARTED) {
         sim_text_add(&problem, "could not be started: %s", strerror(end->code));
-    } else if (end->kind == CHILD_STOPPED) {
-        sim_text_put(&problem, "was stopped in the middle of a run");
     } else if (said_last(end, OUT_OF_MEMORY)) {
         sim_text_put(&problem,
                      "reached the limit on its own memory, which holds the "
@@ -403,7 +406,8 @@ static void take_refusal(struct driver *driver, const struct job *job,
                      (int)size - (end->complaint[size - 1] == '\n'),
                      end->complaint);
     }
-    if (end->kind != CHILD_NOT_STARTED && runs_program(job)) {
+    if (end->kind != CHILD_NOT_STARTED && runs_program(job) &&
+        !job->is_scratch) {
         struct run_request run =
             run_request_single(&job->request, seeds_left(job).first, false);
         memcpy(run.draws, job->draws, DRAWS_SIZE);
@@ -462,11 +466,8 @@ static void take_end(struct pool_client *self, uint32_t number,
     if (worker.job != NULL && end->wall_us > 0) {
         worker.job->has_begun = true;
     }
-    if (worker.job != NULL && end->kind == CHILD_STOPPED &&
-        driver->end == DRIVER_GIVEN_UP && said_last(end, PROGRAM_SLOW_STEP)) {
-        take_refusal(driver, worker.job, end); /* It has used up the time. */
-    } else if (worker.job == NULL || end->kind == CHILD_STOPPED ||
-               end->kind == CHILD_INTERRUPTED) {
+    if (worker.job == NULL || end->kind == CHILD_STOPPED ||
+        end->kind == CHILD_INTERRUPTED) {
         /* That says nothing of a run. */
     } else if (worker.death != NULL) {
         outcome_add_last_steps(worker.death, end, worker.was_good);

@@ -36,6 +36,7 @@ struct job {
                                  than one only with `until_failure` */
     uint32_t n_files;
     bool replays;              /* the file is a saved failure of that seed */
+    bool is_scratch;           /* the file is gone when the command ends */
     struct pool_limits limits; /* for each of its workers */
     /* Its worker may have done other jobs, and go on to more. Only for a node
      * that keeps nothing from one run to the next. */

@@ -128,6 +128,7 @@ static struct job *begin_batch(struct planner *planner,
         .shares_worker = !plan->is_foreign && !item->replays &&
                          (node_is_builtin(run_request_node(&item->request)) ||
                           program_stays_alive(item->type)),
+        .is_scratch = item->is_scratch,
         .refusal = plan->refusal,
         .wants_last_steps = plan->wants_last_steps && !item->replays,
         .remarks = &pending->batch.remarks,
@@ -222,6 +223,7 @@ enum driver_end plan_run(struct plan *plan)
                      .time_us = plan->time_us,
                      .has_lines = plan->progress == PLAN_LINES}};
     enum driver_end end = driver_run(&planner.driver);
+    plan->was_refused = planner.driver.has_printed_problem;
     if (plan->progress == PLAN_LINES) {
         planner.progress.n_done = planner.driver.n_runs;
         progress_print_total(&planner.progress, &planner.driver.bar,

@@ -26,6 +26,7 @@ struct plan_item {
     const struct sim_node_type *type; /* the type of the request's node */
     const char *path;                 /* a scenario, */
     bool replays;                     /* or a saved failure of its one seed */
+    bool is_scratch;                  /* see struct job */
     uint32_t batch_size;              /* in seeds; 0: guide_batch_size() */
     struct plan_turns turns;
 };
@@ -72,7 +73,8 @@ struct plan {
         PLAN_BAR,   /* on a terminal */
         PLAN_LINES, /* also now and then a line elsewhere, and one at the end */
         PLAN_QUIET,
-    } progress; /* on stderr */
+    } progress;       /* on stderr */
+    bool was_refused; /* plan_run() sets it if it has printed a problem. */
 };
 
 /* Runs the plan, and returns how it ended. If it is given up or interrupted,

@@ -15,7 +15,7 @@
 
 /* create() has no parameter that could lead to its type. */
 static struct program *latest;
-static bool shows_errors;
+static bool shows_errors, reports_hangs;
 static unsigned patience_s = PROGRAM_PATIENCE_S;
 static uint64_t step_limit_s = PROGRAM_PATIENCE_S;
 
@@ -58,8 +58,9 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->program = latest;
     node->options = *options;
     node->child.node = options->id;
-    node->child.memory_mib = PROGRAM_MEMORY_MIB;
-    node->child.is_kit = latest->watches || latest->watches_ends;
+    node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
+    node->child.prints_stack = latest->prints_stack;
+    node->child.refuses_hangs = latest->prints_stack && !reports_hangs;
     node->child.patience_s = patience_s;
     node->speed = PROGRAM_SPEED;
     return &node->base;
@@ -264,6 +265,11 @@ static struct sim_program_end end(const struct sim_node *base)
 void program_show_errors(bool shows)
 {
     shows_errors = shows;
+}
+
+void program_report_hangs(void)
+{
+    reports_hangs = true;
 }
 
 void program_limit_patience(uint64_t seconds)

@@ -85,6 +85,12 @@ uint32_t program_declarable(const struct sim_node_type *type);
  * by default, or when a run is only repeated to learn more about it. */
 void program_show_errors(bool shows);
 
+/* Lets an endless step of any later node fail its run, as saved ones may. */
+void program_report_hangs(void);
+
+/* Returns whether the Go kit drew from one stream in this machine version. */
+#define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
+
 /* Gives each answer of later nodes at most this long. It never raises the usual
  * limit. */
 void program_limit_patience(uint64_t seconds);

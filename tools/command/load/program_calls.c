@@ -251,7 +251,7 @@ bool program__converse(struct program_node *node, char **answer)
         if (node->kernel == NULL || strncmp(*answer, "[\"", 2) != 0) {
             return true;
         }
-        if (n_calls >= MAX_CALLS && node->child.is_kit) {
+        if (n_calls >= MAX_CALLS && node->child.refuses_hangs) {
             program_child_refuse(&node->child,
                                  sim_format("has a thread that has made %u "
                                             "system calls" PROGRAM_NEVER_BLOCKS,

@@ -33,7 +33,7 @@
 /* A program that sleeps so long without an answer may get a hint. */
 #define HINT_US UINT64_C(2000000)
 
-#define SLOW_STEP_US UINT64_C(3000000)
+#define SLOW_STEP_US UINT64_C(1000000)
 
 /* A kit has this long to print a stack, of which so many lines are shown. */
 #define STACK_US UINT64_C(3000000)
@@ -248,7 +248,10 @@ void program_child_crashed(struct program_child *child, const char *crash)
 
 void program_child_abandon(struct program_child *child)
 {
-    program_child_end(child);
+    if (child->started) {
+        pass_on_errors(child);
+        child_finish(&child->process, CHILD_STOPPED);
+    }
     program_end_resting();
     fflush(NULL);
     _exit(EXIT_BAD_INPUT);
@@ -261,15 +264,15 @@ static void print_stack(struct program_child *child)
     struct child *process = &child->process;
     struct stopwatch watch = stopwatch_at(wall_clock_us());
     child->size = 0;
-    while (child->is_kit && process->out >= 0 &&
+    while (child->prints_stack && process->out >= 0 &&
            !stopwatch_has_reached(&watch, process->pid, STACK_US)) {
         kill(-process->pid, SIGWINCH);
         poll(&(struct pollfd){process->out, POLLIN, 0}, 1, 50);
         pass_on_errors(child);
         read_answer(child);
+        child->text[child->size] = '\0';
     }
-    child->text[child->size] = '\0';
-    char *rest = child->text;
+    char *rest = child->size > 0 ? child->text : NULL;
     for (unsigned count = 0; rest != NULL && count < STACK_LINES;) {
         char *line = strsep(&rest, "\n");
         if (strchr("[{", line[0]) == NULL) { /* Calls and answers begin so. */
@@ -290,60 +293,38 @@ void program_child_refuse(struct program_child *child, const char *text)
     program_child_abandon(child);
 }
 
-/* Returns whether the node is within its memory, and lets it crash if not. The
- * step at which a sample sees that varies, so the run is not made again. */
-static bool check_memory(struct program_child *child, uint64_t now_us)
+/* Refuses a node whose peak of memory is beyond the limit. That is no finding,
+ * because a runtime may collect its garbage by the real machine's size. */
+static void check_memory(struct program_child *child, bool is_last)
 {
-    if (child->memory_mib == 0 || now_us < child->memory_check_us) {
-        return true;
+    uint64_t now_us = wall_clock_us();
+    child->began_us = child->began_us > 0 ? child->began_us : now_us;
+    /* A sample of many threads is slow, and a short life cannot fill much. */
+    if (child->memory_mib == 0 || !child->started ||
+        now_us < child->began_us + STOPWATCH_SAMPLE_US ||
+        (now_us < child->memory_check_us && !is_last)) {
+        return;
     }
-    /* Most lives end before a sample is due, and one of many threads is slow.
-     */
-    uint64_t mib =
-        child->memory_check_us == 0
-            ? 0
-            : stopwatch_sample_of(child->process.pid, now_us).resident_bytes >>
-                  20;
+    uint64_t kib = stopwatch_sample_of(child->process.pid, now_us).peak_kib;
+    if (kib >> 10 >= child->memory_mib) {
+        program_child_refuse(
+            child,
+            sim_format(
+                "has used more than raftsim's limit of %u MiB of memory.",
+                child->memory_mib));
+    }
     child->memory_check_us =
         now_us + STOPWATCH_SAMPLE_US + 20 * (wall_clock_us() - now_us);
-    if (mib < child->memory_mib) {
-        return true;
-    }
-    program_child_crashed(child,
-                          sim_words("out of memory: the machine has %u GiB",
-                                    child->memory_mib >> 10)
-                              .text);
-    child->end.is_silent = true;
-    return false;
 }
 
-static void hint(struct program_child *child)
+/* Returns whether a program that has not answered is within its limits. */
+static bool may_wait(struct program_child *child, struct stopwatch *watch)
 {
-    fputs("raftsim: the program has not answered yet; " FLUSH ". A node for "
-          "Maelstrom speaks another protocol: see the manual's page on "
-          "Python.\n",
-          stderr);
-    child->hints = false;
-}
-
-/* Returns whether a program that has not answered is within its limits. A
- * worker reports a step that lasts until `*slow_us`, which then becomes
- * UINT64_MAX. */
-static bool may_wait(struct program_child *child, struct stopwatch *watch,
-                     uint64_t *slow_us)
-{
-    if (!check_memory(child, wall_clock_us())) {
-        if (watch->has_sample &&
-            !child->quiet) { /* A long step is the likely place. */
-            fputs("raftsim: a node runs out of memory\n", stderr);
-            print_stack(child);
-        }
-        return false;
-    }
+    bool was_slow = watch->taken_us >= SLOW_STEP_US;
     bool is_late = stopwatch_has_reached(watch, child->process.pid,
                                          child->patience_s * UINT64_C(1000000));
     bool sleeps = watch->asleep_us > watch->taken_us / 2;
-    if (is_late && child->is_kit) {
+    if (is_late && child->refuses_hangs) {
         program_child_refuse(
             child,
             sim_format("has a thread that has %s for %u s%s "
@@ -351,15 +332,20 @@ static bool may_wait(struct program_child *child, struct stopwatch *watch,
                        sleeps ? "waited" : "run", child->patience_s,
                        sleeps ? " in a call that raftsim does not simulate."
                               : PROGRAM_NEVER_BLOCKS));
+    } else if (is_late && !child->quiet) {
+        print_stack(child);
     }
-    if (watch->wall_us >= *slow_us && watch->taken_us >= STOPWATCH_SAMPLE_US &&
+    if (!was_slow && watch->taken_us >= SLOW_STEP_US &&
         child->node != SIM_NONE && getenv(POOL_WORKER_VARIABLE) != NULL) {
         fprintf(stderr, "raftsim: node %" PRIu32 PROGRAM_SLOW_STEP,
                 child->node);
-        *slow_us = UINT64_MAX;
     }
     if (child->hints && watch->asleep_us >= HINT_US) {
-        hint(child);
+        fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
+              "for Maelstrom speaks another protocol: see the manual's page on "
+              "Python.\n",
+              stderr);
+        child->hints = false;
     }
     return !is_late || program_child_give_up(child);
 }
@@ -374,7 +360,6 @@ static char *exchange(struct program_child *child, const char *text,
     uint64_t now_us = wall_clock_us();
     struct stopwatch watch = stopwatch_at(now_us);
     char *end = NULL;
-    uint64_t slow_us = now_us + SLOW_STEP_US;
     if (!child->hints) {
         child_join(process, now_us);
     }
@@ -402,13 +387,10 @@ static char *exchange(struct program_child *child, const char *text,
                                LINE_MAX_SIZE >> 20);
             return NULL;
         }
-        if (end == NULL ? !may_wait(child, &watch, &slow_us)
-                        : !check_memory(child, now_us)) {
+        check_memory(child, false);
+        if (end == NULL && !may_wait(child, &watch)) {
             return NULL;
         }
-    }
-    if (slow_us == UINT64_MAX) {
-        fputc('\n', stderr); /* The slow step is over. */
     }
     return end;
 }
@@ -446,6 +428,7 @@ bool program_child_ask(struct program_child *child, const char *text,
 
 void program_child_end(struct program_child *child)
 {
+    check_memory(child, true);
     if (child->started) {
         pass_on_errors(child);
         child_finish(&child->process, CHILD_STOPPED);
@@ -453,7 +436,8 @@ void program_child_end(struct program_child *child)
     free(child->text);
     *child = (struct program_child){.node = child->node,
                                     .memory_mib = child->memory_mib,
-                                    .is_kit = child->is_kit,
+                                    .prints_stack = child->prints_stack,
+                                    .refuses_hangs = child->refuses_hangs,
                                     .patience_s = child->patience_s,
                                     .quiet = child->quiet,
                                     .kept = child->kept};
@@ -475,6 +459,7 @@ static void own_resting(void)
 void program_child_rest(struct program_child *child)
 {
     static const char stop[] = "{\"input\":\"stop\"}\n";
+    check_memory(child, true);
     own_resting();
     if (child->started && child->size == child->answered &&
         resting.count < MAX_RESTING) {

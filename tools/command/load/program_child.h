@@ -11,11 +11,8 @@
 
 #define PROGRAM_PROBLEM_SIZE 224u
 
-/* The resident memory of a node's machine. Runtimes reserve far more. */
-#define PROGRAM_MEMORY_MIB 4096u
-
-/* A worker's standard error ends with this for as long as a slow step lasts. */
-#define PROGRAM_SLOW_STEP " has been in one step for seconds\n"
+/* A worker prints this on its standard error during a slow step. */
+#define PROGRAM_SLOW_STEP " has been in one step for a second\n"
 
 /* On Linux, another thread might end such a loop, so it is not a finding. */
 #define PROGRAM_NEVER_BLOCKS                                                   \
@@ -26,7 +23,8 @@
 struct program_child {
     uint32_t node;
     unsigned memory_mib; /* The limit of each of its processes; 0 for none. */
-    bool is_kit;         /* Whether it prints its stack at SIGWINCH. */
+    bool prints_stack;   /* It does so at SIGWINCH. */
+    bool refuses_hangs;  /* An endless step is a refusal, not a failure. */
     /* An answer may take this long, as process/stopwatch.h measures it. The
      * first answer includes the start. */
     unsigned patience_s;
@@ -37,8 +35,8 @@ struct program_child {
     bool hints;
     bool started;
     struct child process;
-    uint64_t memory_check_us; /* The wall clock of the next check, or 0. */
-    char *text;               /* It has printed this since the last input. */
+    uint64_t began_us, memory_check_us; /* By the wall clock, or 0. */
+    char *text; /* It has printed this since the last input. */
     size_t size, capacity;
     size_t answered; /* So many bytes of that were the answer. */
     /* This sentence says what it did wrong. */
@@ -71,8 +69,7 @@ bool program_child_fail(struct program_child *child, const char *format, ...)
 bool program_child_give_up(struct program_child *child);
 void program_child_crashed(struct program_child *child, const char *crash);
 
-/* Abandons the run at a limit of raftsim. Prints "node 1 ", the text, and the
- * stack of its running thread. */
+/* Abandons the run at a limit. Prints "node 1 ", the text, and its stack. */
 void program_child_refuse(struct program_child *child, const char *text);
 
 /* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */

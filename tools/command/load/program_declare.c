@@ -118,6 +118,7 @@ const struct help_line program_declaration_keys[] = {
     {"watches_ends",
      "Boolean: the same, but `watched` has only `raise`, `wait`, `holds`, "
      "`panic` and `print`, and only the last steps of a run are watched."},
+    {"prints_stack", "Boolean: at `SIGWINCH`, it prints its stack and exits."},
     {"debugs",
      "Boolean: with `replay --debug`, one input has `debug`, an object that "
      "may name the `function` and `line` of a `watched` statement to stop at. "
@@ -526,6 +527,7 @@ static void take_object(struct program *program, struct sim_json *json,
     program->stays_alive = program__is_true(json, object, "stays_alive");
     program->watches = program__is_true(json, object, "watches");
     program->watches_ends = program__is_true(json, object, "watches_ends");
+    program->prints_stack = program__is_true(json, object, "prints_stack");
     program->debugs = program__is_true(json, object, "debugs");
     program->limits = (struct program_limits){
         .min_nodes = program__number_or(json, object, "min_nodes", 0),

@@ -1,7 +1,6 @@
 /* This file writes the lines that a program gets. */
 #include "sim/base/memory.h"
 #include "sim/node/set_json.h"
-#include "tools/command/load/one_stream.h"
 #include "tools/command/load/program_internal.h"
 
 /* Writes a time as the program's clock shows it, and returns that. */
@@ -151,7 +150,7 @@ static void put_declared(struct program_node *node,
     if (start->preempts_until_us > 0) {
         put_time(node, "preempts_until_us", start->preempts_until_us);
     }
-    if (program_has_one_stream(start->machine_version)) {
+    if (PROGRAM_HAS_ONE_STREAM(start->machine_version)) {
         sim_json_put_bool(line, "one_stream", true);
     }
     if (node->program->traits.storage != SIM_STORAGE_LENT) {

@@ -77,7 +77,7 @@ struct program {
     bool stays_alive;
     bool shows_variables;
     bool foresees;
-    bool watches, watches_ends;
+    bool watches, watches_ends, prints_stack;
     struct program_watcher *watcher; /* It is NULL if no input is watched. */
     bool debugs;
     struct program_stop *stop; /* It is NULL without a debugger. */

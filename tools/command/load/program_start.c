@@ -115,8 +115,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
     }
     bool answers = !node->has_failed;
     memcpy(problem, node->child.problem, PROGRAM_PROBLEM_SIZE);
-    program->is_silent =
-        node->child.end.is_silent && !node->child.end.has_ended;
+    program->is_silent = node->child.end.is_silent;
     program_child_end(&node->child); /* No run may depend on this life. */
     program->type.destroy(base);
     sim_kernels_free(kernels);

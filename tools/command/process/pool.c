@@ -173,6 +173,11 @@ uint64_t pool_cpu_us(const struct pool *pool, uint32_t job)
                : child_cpu_us(&pool->jobs[job]->worker.child);
 }
 
+const char *pool_complaint(const struct pool *pool, uint32_t job)
+{
+    return pool->jobs[job] == NULL ? "" : pool->jobs[job]->worker.complaint;
+}
+
 /* --- telling the client --------------------------------------------------- */
 
 static void tell_lines(struct pool *pool, uint32_t number)

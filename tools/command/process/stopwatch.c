@@ -22,38 +22,42 @@
 /* These number the fields of proc_pid_stat(5). The times are those of a
  * process, and of the children that it has reaped. */
 enum { FIELD_STATE = 3, FIELD_FIRST_TIME = 14, FIELD_LAST_TIME = 17 };
-enum { FIELD_RESIDENT_PAGES = 24 };
 
 struct census {
     struct tree_visitor base;
-    uint64_t cpu_ticks, n_pages;
+    uint64_t cpu_ticks, peak_kib;
     uint32_t n_busy;
 };
+
+/* Returns a static copy of a file of /proc, which is empty if that is gone. */
+static const char *read_proc(pid_t thread, const char *name)
+{
+    static char text[4096];
+    FILE *file =
+        fopen(sim_words("/proc/%ld/%s", (long)thread, name).text, "re");
+    text[file != NULL ? fread(text, 1, sizeof text - 1, file) : 0] = '\0';
+    if (file != NULL) {
+        fclose(file);
+    }
+    return text;
+}
 
 static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
 {
     struct census *census = (struct census *)base;
-    char line[512];
-    FILE *file = fopen(sim_words("/proc/%ld/stat", (long)thread).text, "re");
-    if (file == NULL) {
-        return;
-    }
-    line[fread(line, 1, sizeof line - 1, file)] = '\0';
-    fclose(file);
-    const char *at = strrchr(line, ')'); /* The name may have spaces. */
-    for (int field = FIELD_STATE; field <= FIELD_RESIDENT_PAGES && at != NULL &&
+    const char *at = strrchr(read_proc(thread, "stat"), ')'); /* Past a name. */
+    for (int field = FIELD_STATE; field <= FIELD_LAST_TIME && at != NULL &&
                                   (at = strchr(at + 1, ' ')) != NULL;
          field++) {
         if (field == FIELD_STATE) {
             census->n_busy += at[1] == 'R' || at[1] == 'D';
-        } else if (field == FIELD_RESIDENT_PAGES) {
-            census->n_pages =
-                sim_greater(census->n_pages, strtoull(at + 1, NULL, 10));
-        } else if (field >= FIELD_FIRST_TIME && field <= FIELD_LAST_TIME &&
-                   thread == process) {
+        } else if (field >= FIELD_FIRST_TIME && thread == process) {
             census->cpu_ticks += strtoull(at + 1, NULL, 10);
         }
     }
+    at = strstr(thread == process ? read_proc(thread, "status") : "", "VmHWM:");
+    uint64_t kib = at != NULL ? strtoull(at + 6, NULL, 10) : 0;
+    census->peak_kib = sim_greater(census->peak_kib, kib);
 }
 
 struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
@@ -63,7 +67,7 @@ struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
     return (struct stopwatch_sample){
         .wall_us = now_us,
         .cpu_us = census.cpu_ticks * 1000000u / (uint64_t)sysconf(_SC_CLK_TCK),
-        .resident_bytes = census.n_pages * (uint64_t)sysconf(_SC_PAGESIZE),
+        .peak_kib = census.peak_kib,
         .n_busy = (uint32_t)sim_lesser(
             census.n_busy, (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
 }

@@ -29,7 +29,7 @@ struct stopwatch_sample {
     uint64_t wall_us;
     uint64_t cpu_us; /* They have used this much since they began. */
     uint32_t n_busy; /* They would use so many processors on an idle machine. */
-    uint64_t resident_bytes; /* Of the largest process: forks share pages. */
+    uint64_t peak_kib; /* Resident in the largest process: forks share pages. */
 };
 
 /* Returns a stopwatch that starts now, without a system call. */

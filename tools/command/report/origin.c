@@ -12,48 +12,47 @@
 #include "tools/command/load/program.h"
 #include "tools/command/report/implementation.h"
 
+/* Returns the note, and frees `fact` and `command`. */
+static char *join(char *fact, const char *purpose, char *command)
+{
+    terminal_make_plain(fact, TERMINAL_ONE_LINE);
+    terminal_make_plain(command, TERMINAL_ONE_LINE);
+    char *note = sim_format("Note: %s\nTo %s: %s\n", fact, purpose, command);
+    free(fact);
+    free(command);
+    return note;
+}
+
 /* Returns the note, and frees `command`. `made` is "shrunk" or "saved". */
 static char *note_of(const char *path, const char *made, const char *origin,
                      const char *node, char *command)
 {
     char *origin_words = implementation_words(origin, NULL);
     char *node_words = implementation_words(node, NULL);
-    char *fact = sim_format("Note: %s was %s with %s, but this is a run of %s.",
+    char *fact = sim_format("%s was %s with %s, but this is a run of %s.",
                             input_name(path), made, origin_words, node_words);
-    terminal_make_plain(fact, TERMINAL_ONE_LINE);
-    terminal_make_plain(command, TERMINAL_ONE_LINE);
-    char *note = sim_format("%s\nTo use the implementation that failed: %s\n",
-                            fact, command);
-    free(fact);
     free(node_words);
     free(origin_words);
-    free(command);
-    return note;
+    return join(fact, "use the implementation that failed", command);
 }
 
 /* The same for a file of another version of raftsim. */
 static char *note_of_change(const char *path, const char *made, char *command)
 {
-    char *fact =
-        sim_format("Note: raftsim has changed since %s was %s, so this "
-                   "is another run, and a pass does not show a fix.",
-                   input_name(path), made);
-    terminal_make_plain(fact, TERMINAL_ONE_LINE);
-    terminal_make_plain(command, TERMINAL_ONE_LINE);
-    char *note =
-        sim_format("%s\nTo search for the failure: %s\n", fact, command);
-    free(fact);
-    free(command);
-    return note;
+    return join(sim_format("raftsim has changed since %s was %s, so this is "
+                           "another run, and a pass does not show a fix.",
+                           input_name(path), made),
+                "search for the failure", command);
 }
 
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
-                         const char *shrunk_with, uint32_t machine_version)
+                         const struct sim_scenario *scenario)
 {
+    const char *shrunk_with = scenario->shrunk_with;
     const char *node = run_request_node(request);
-    if (machine_has_changed(request->type, shrunk_with, machine_version,
-                            NULL)) {
+    if (machine_has_changed(request->type, shrunk_with,
+                            scenario->machine_version, scenario)) {
         return note_of_change(path, "shrunk",
                               quoting_with_node(program, "test", NULL, node));
     }
@@ -119,8 +118,7 @@ char *origin_of_subject(const struct subject *subject, const char *command)
             subject->program, command, subject->path, &subject->artifact);
     }
     return origin_of_scenario(&subject->request, subject->program, command,
-                              subject->path, subject->scenario->shrunk_with,
-                              subject->scenario->machine_version);
+                              subject->path, subject->scenario);
 }
 
 void origin_print(char *note, FILE *out)

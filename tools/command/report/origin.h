@@ -20,7 +20,7 @@
  * request has its type and `machine_version` is not that of this raftsim. */
 char *origin_of_scenario(const struct run_request *request, const char *program,
                          const char *command, const char *path,
-                         const char *shrunk_with, uint32_t machine_version);
+                         const struct sim_scenario *scenario);
 
 /* Returns the note for the failure at `path`, if `node` runs it although it was
  * saved with another. If only the node's binary is another, the note names both

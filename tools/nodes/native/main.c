@@ -161,6 +161,7 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "stays_alive", true);
     sim_json_put_bool(line, "calls", true);
     sim_json_put_bool(line, "watches_ends", true);
+    sim_json_put_bool(line, "prints_stack", true);
     sim_json_put_bool(line, "debugs", true);
     sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
     sim_json_put_bool(

@@ -105,8 +105,9 @@ static enum exit_code check(const struct command *command, const char *path)
     if (text != NULL && is_server_file(text, size)) {
         is_valid = sim_server_file_check(text, size, &problems);
     } else if (text != NULL) {
+        errno = 0;
         text = run_request_edit(&command->request, path, text, &size);
-        error = text == NULL ? EINVAL : 0;
+        error = text != NULL ? 0 : errno == EFBIG ? EFBIG : EINVAL;
         scenario = text != NULL ? input_try(text, size, NULL, &problems) : NULL;
         is_valid = scenario != NULL;
     }

@@ -34,10 +34,9 @@ static const struct help_line results[] = {
      "'test' counts how many other seeds show the defect when it saves a "
      "failure. If at least 3 did, the failure is fixed once so many runs pass "
      "that 20 would have shown it. A defect that keeps its rate escapes that "
-     "less than once in 1000 times. A run counts only if it makes the steps of "
-     "the script that all those failures made. The rate is not used if the "
-     "node declares other election timeouts, or if other failures are more "
-     "than a quarter as frequent as this one was."},
+     "less than once in 1000 times. A run counts only if it has the faults "
+     "that all those failures had. The rate is not used if the node declares "
+     "other election timeouts, or if any run fails differently."},
     {"UNDECIDED",
      "The run did not fail, but it took another way before that step, "
      "the file names no such step, the rule is still broken, or the search "

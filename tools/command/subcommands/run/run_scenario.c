@@ -59,7 +59,7 @@ char *run_origin(const struct run *run, const char *path,
                  const struct sim_scenario *scenario)
 {
     return origin_of_scenario(&run->request, run->program, "run", path,
-                              scenario->shrunk_with, scenario->machine_version);
+                              scenario);
 }
 
 void run_keep_origin(struct run *run, const char *path,

@@ -199,9 +199,9 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         return EXIT_BAD_INPUT;
     }
     shrinking->seed = seed->given ? seed->value : scenario->seed;
-    shrinking->origin = origin_of_scenario(
-        &shrinking->request, shrinking->line->program, "shrink", path,
-        scenario->shrunk_with, scenario->machine_version);
+    shrinking->origin =
+        origin_of_scenario(&shrinking->request, shrinking->line->program,
+                           "shrink", path, scenario);
     struct failure failure;
     bool ended = trials_first(&shrinking->shrink.trials, scenario,
                               shrinking->seed, &failure);

@@ -284,7 +284,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
     if (sim_traits_of(shrink->trials.node_type).makes_calls) {
         cJSON_AddNumberToObject(
             result->scenario, "machine_version",
-            program_has_one_stream(version) ? 4 : MACHINE_VERSION);
+            PROGRAM_HAS_ONE_STREAM(version) ? 4 : MACHINE_VERSION);
     }
     drop(result->scenario, "seed");
     if (result->form != SHRINK_CERTAIN) {

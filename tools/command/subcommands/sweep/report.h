@@ -38,6 +38,7 @@ struct sweep_scenario {
     uint64_t hash;            /* It covers the file's bytes. */
     char *shrunk_with;        /* It is that key of the file, or NULL. */
     uint32_t machine_version; /* It is a key too, but reports omit it. */
+    bool preempts;            /* So is this. */
     struct ranges done;
     uint32_t lacks; /* Its runs wanted these SIM_FEATURE_... in vain. */
     struct failed_run *failures; /* They are ordered by seed. */

@@ -24,6 +24,7 @@ static bool read_scenario(struct sweep *sweep, uint32_t i)
     if (parsed != NULL && parsed->shrunk_with != NULL) {
         scenario->shrunk_with = sim_strdup(parsed->shrunk_with);
         scenario->machine_version = parsed->machine_version;
+        scenario->preempts = parsed->preempts;
     }
     sim_scenario_free(parsed);
     scenario->hash = sim_hash_of(text->bytes, text->size);

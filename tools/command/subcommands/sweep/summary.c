@@ -123,11 +123,14 @@ static void print_origins(const struct sweep_report *report,
     const struct run_request request = {.node = report->node,
                                         .type = summary->type};
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        const struct sweep_scenario *scenario = &report->scenarios[i];
-        origin_print(origin_of_scenario(&request, summary->program, "run",
-                                        scenario->path, scenario->shrunk_with,
-                                        scenario->machine_version),
-                     out);
+        const struct sweep_scenario *of = &report->scenarios[i];
+        const struct sim_scenario keys = {.shrunk_with = of->shrunk_with,
+                                          .machine_version =
+                                              of->machine_version,
+                                          .preempts = of->preempts};
+        char *note = origin_of_scenario(&request, summary->program, "run",
+                                        of->path, &keys);
+        origin_print(note, out);
     }
 }
 

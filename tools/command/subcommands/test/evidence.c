@@ -150,6 +150,7 @@ static void take_rate(struct plan *self, const struct plan_batch *batch,
     rate->runs++;
     if (outcome->failure != NULL && shows_defect(outcome->failure, artifact)) {
         rate->steps &= outcome->struck.steps;
+        rate->nemeses &= outcome->struck.nemeses;
         if (++rate->failed == RATE_ENOUGH_FAILED) {
             driver_stop(driver);
         }
@@ -191,6 +192,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
         plan.plan.progress = PLAN_QUIET;
         artifact->rate =
             (struct rate){.steps = UINT64_MAX,
+                          .nemeses = UINT64_MAX,
                           .timeouts_us = sim_traits_of(test->type).timeouts_us};
         plan_run(&plan.plan);
         artifact_add_rate(saved, &artifact->rate);
@@ -199,19 +201,29 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
     artifact_clear(artifact);
 }
 
-/* With --time, the rates get half of what is left. With --no-shrink, which asks
- * for haste, each gets no more runs than the test has made. */
+static bool is_saved_cause(const struct test *test,
+                           const struct test_finding *finding)
+{
+    return finding->example.run.saved != NULL &&
+           test_cause_of(&test->verdict, finding) == finding;
+}
+
+/* With --time, the rates get half of what is left. A timeout that only the
+ * probe has found rules them out, because a replay would miss its change. */
 static void measure_rates(struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
     uint64_t runs = test_verdict_runs(verdict);
     uint64_t began_us = wall_clock_us();
     uint64_t all_us = test_left_us(test) / 2;
-    runs = test->no_shrink && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
+    bool is_capped = test->no_shrink || test->runs > 0;
+    runs = is_capped && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
     for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
          i++) {
         const struct test_finding *finding = &verdict->findings[i];
         if (finding->example.run.saved != NULL && !runner_is_interrupted() &&
+            (test->runs == 0 || is_saved_cause(test, finding)) &&
+            verdict->election_timeout_us == 0 &&
             !failure_is_hang(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
             measure_rate(test, finding->example.run.saved, runs,
@@ -401,13 +413,6 @@ static void draw(struct test *test, struct test_example *example)
 }
 
 /* --- all findings --------------------------------------------------------- */
-
-static bool is_saved_cause(const struct test *test,
-                           const struct test_finding *finding)
-{
-    return finding->example.run.saved != NULL &&
-           test_cause_of(&test->verdict, finding) == finding;
-}
 
 static bool is_to_shrink(const struct test *test,
                          const struct test_finding *finding)

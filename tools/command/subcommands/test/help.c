@@ -76,8 +76,9 @@ static const struct help_line description[] = {
      "Before shrinking, each saved failure gets its rate, by which 'replay' "
      "can confirm a fix: up to 150 other seeds of its scenario run, until "
      "5 have failed. That takes up to 15 seconds for each, or with --time "
-     "half of what is left. With --no-shrink, it takes no more runs than the "
-     "test made."},
+     "half of what is left. With --runs, only the failure shown for each cause "
+     "gets one. With that or --no-shrink, it takes no more runs than the test "
+     "made. A node with an undeclared timeout of its own gets none."},
     {NULL, NULL},
 };
 

@@ -40,6 +40,7 @@ struct plan_item test_item(const struct test *test,
     /* An attack made this file from a scenario that was adapted already. */
     if (source->file != NULL) {
         item.path = sim_strdup(source->file);
+        item.is_scratch = true;
         item.request.set = (struct arguments){0};
         return item;
     }
@@ -388,7 +389,8 @@ bool test_stage_run(struct test_stage *stage)
         run_until_pause(stage);
     }
     if (test->end == DRIVER_STOPPED ||
-        (stage->is_late && test->end == DRIVER_GIVEN_UP)) {
+        (stage->is_late && test->end == DRIVER_GIVEN_UP &&
+         !stage->plan.was_refused)) {
         test->end = has_enough(test) ? DRIVER_STOPPED : DRIVER_DONE;
     }
     for (size_t i = 0; i < stage->plan.n_items; i++) {

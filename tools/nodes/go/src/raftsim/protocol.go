@@ -145,6 +145,7 @@ func (o *Options) declaration() map[string]interface{} {
 		"shows":             shows,
 		"stays_alive":       true,
 		"watches":           true,
+		"prints_stack":      true,
 		"storage":           "files",
 		"calls":             o.Storage != "raftsim",
 		"scratch_files":     o.ScratchFiles,
