@@ -116,7 +116,7 @@ int main(int argc, char **argv)
     if (node[0] == '2') {
         end();
     }
-    if (node[0] == '1' && is("deadlock") && listen(listener, 64) == 0) {
+    if (node[0] == '1' && is("deadlock")) {
         deadlock();
     }
     while (node[0] != '1' || listen(listener, 64) != 0) {

@@ -63,7 +63,6 @@ enum program_part {
 struct program_failures {
     char reasons[PROGRAM_QUOTES][320]; /* One for each node, or "". */
     char patterns[480];                /* The last one's "mismatch", or "". */
-    bool is_silent; /* A call without faults has got no reply at all. */
 };
 
 struct program {
@@ -247,6 +246,7 @@ struct program_node {
     struct program_doubt empty_reads;
     /* The calls that may have failed because of the file, by `is_read`. */
     uint64_t n_suspect_calls[2];
+    bool has_odd_reply[2]; /* One of those was not a closed port. */
     /* These count its calls of each enum sim_write_way. */
     struct program_doubt failed_ways[SIM_WRITE_DELETE + 1];
     uint64_t n_done[SIM_WRITE_DELETE + 1];

@@ -118,13 +118,10 @@ void program__take_failure(const struct program_answer *answer,
             ? last->patterns[0] != '\0'
             : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
     if (!may_work && !program__is_true(json, result, "misfit")) {
-        last->is_silent = program__is_trial_of(PROGRAM_WRITES);
         return;
     }
-    if (!may_work && last->is_silent) {
-        return; /* The port is right, and its server is stuck. */
-    }
     node->n_suspect_calls[is_read]++;
+    node->has_odd_reply[is_read] |= may_work;
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
         answer->input->now_us / node->options.election_timeout_min_us;
@@ -141,7 +138,8 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
 {
     struct program_node *node = (struct program_node *)base;
     enum program_part part = unproved_part(node, of_reads);
-    if (node->n_suspect_calls[of_reads] > 0 && part < PROGRAM_PARTS) {
+    /* A closed port may also be due to a deadlock, or to a thread's panic. */
+    if (node->has_odd_reply[of_reads] && part < PROGRAM_PARTS) {
         program__review(node, part);
         if (of_reads && node->served->empty_reads == 0) {
             program__review(node, PROGRAM_MISSING);
