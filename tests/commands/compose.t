@@ -87,17 +87,17 @@ A file with "compose" is another scenario for each seed.
 ## A pass says how many pairs of faults it has reached, and its advice tries them all (all)
 
   $ tick='--node ../build/tests/tick.so'
-  $ raftsim test $tick --runs 45 --json few.json | pick '^The search'
+  $ raftsim test $tick --runs 45 --json few.json 2>/dev/null | pick '^The search'
   The search reached 18 of 121 pairs of fault kinds; --runs 279 tries them all.
   $ all=$(members runs_for_all <few.json | cut -d: -f2)
-  $ raftsim test $tick --runs $all --json all.json | pick '^The search'
+  $ raftsim test $tick --runs $all --json all.json 2>/dev/null | pick '^The search'
   The search reached 115 of 121 pairs of fault kinds; more runs retry the rest.
   $ raftsim test $tick --runs 800 2>/dev/null | pick '^The search'
   The search reached all 121 pairs of fault kinds.
 
 Shards add up to the same pairs, and another start has other seeds.
 
-  $ for i in 1 2; do raftsim test $tick --runs $all --shard $i/2 --json $i.json | grep -c '^The search'; done | xargs
+  $ for i in 1 2; do raftsim test $tick --runs $all --shard $i/2 --json $i.json 2>/dev/null | grep -c '^The search'; done | xargs
   0 0
   [1]
   $ raftsim merge 1.json 2.json --json merged.json >/dev/null; cmp all.json merged.json
@@ -115,7 +115,7 @@ A composed run counts even if no fault could stay at its end.
   $ $mutant test --runs 30 --stop-after 1 --no-shrink -j 1 --node builtin --json v.json >out
   [1]
   $ pick '^(Faults|Repeat):' <out | sed "s#$mutant#raftsim#"
-  Faults: growing delay to the leader, then cut from the leader, then failing disk of a follower, then growing delay to the leader, then slow clock of a follower, then all heals; meanwhile crash of that node at truncations
+  Faults: growing delay to the leader, then cut from the leader, then hanging disk of the leader, then delay to the leader, then early timeout of a follower, then all heals; meanwhile crash of that node at truncations
   Repeat: raftsim run test/composed --seed 6 --portable
   $ $mutant replay raftsim-failures | pick -o 'STILL FAILING' | uniq
   STILL FAILING

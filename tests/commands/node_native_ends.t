@@ -100,10 +100,10 @@ Glue is not asked after the exit.
   $ needs_places
   $ settings './ends abort'
   $ raftsim test --node mine.json --runs 1 -j 1 --json report.json 2>&1 |
-  >   pick -o 'program_crashed: abort|[0-9] abort\(.*|printed last:' | sed 's/^[0-9] //' | sort -u
+  >   pick -o 'crashed: abort$|[0-9] abort\(.*|printed last:' | sed 's/^[0-9] //' | sort -u
   abort();
+  crashed: abort
   printed last:
-  program_crashed: abort
   [3]
   $ raftsim merge report.json | pick -o 'Node 2 printed last'
   Node 2 printed last
