@@ -1,5 +1,6 @@
 #undef NDEBUG
 #include "sim/record/recorder.h"
+#include "sim/base/rare.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -351,8 +352,9 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
     }
 }
 
-void sim_recorder_step(struct sim_recorder *rec,
-                       const struct sim_observation *seen, uint32_t received)
+SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
+                                const struct sim_observation *seen,
+                                uint32_t received)
 {
     sim_recorder_set_time(rec, seen->step, seen->time_us);
     struct rec_record *record = add(rec, REC_STEP, seen->node);

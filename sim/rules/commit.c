@@ -1,6 +1,7 @@
 /* These rules are about commits, applied entries and snapshots. */
 #include <inttypes.h>
 
+#include "sim/base/rare.h"
 #include "sim/rules/internal.h"
 
 static bool commits(const struct rule_step *s)
@@ -284,7 +285,8 @@ static bool installs_by_index(const struct rule_step *s)
 
 /* Returns whether the entries after `from` up to `to` have no commands. A
  * snapshot that ends at `to` then holds the state at `from`. */
-static bool are_skipped(const struct rule_step *s, uint64_t from, uint64_t to)
+SIM_RARE static bool are_skipped(const struct rule_step *s, uint64_t from,
+                                 uint64_t to)
 {
     const struct sim_log_tree *tree = s->rec->tree;
     for (; s->machine->traits.skips_empty_entries && to > from; to--) {

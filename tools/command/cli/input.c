@@ -94,7 +94,8 @@ bool input_check_size(const char *path, const char *text, uint64_t size)
 {
     size_t n_values = 0; /* One of these bytes precedes each. */
     bool in_string = false;
-    for (size_t i = 0; text != NULL && i < size; i++) {
+    bool may_have_more = text != NULL && size > INPUT_SCENARIO_VALUES;
+    for (size_t i = 0; may_have_more && i < size; i++) {
         in_string = in_string != (text[i] == '"');
         n_values += !in_string && strchr(",[{", text[i]) != NULL;
         i += text[i] == '\\';
