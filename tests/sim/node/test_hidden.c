@@ -111,6 +111,13 @@ static struct sim_program_end end(const struct sim_node *node)
     return (struct sim_program_end){.has_ended = false};
 }
 
+static const char *review_replies(struct sim_node *node, bool of_reads)
+{
+    (void)node;
+    (void)of_reads;
+    return "";
+}
+
 static struct sim_program program = {.storage = SIM_STORAGE_IMMEDIATE,
                                      .hides_vote = true,
                                      .hides_log = true,
@@ -120,7 +127,8 @@ static struct sim_program program = {.storage = SIM_STORAGE_IMMEDIATE,
                                      .serves_reads = true,
                                      .begin = begin,
                                      .changes = changes,
-                                     .end = end};
+                                     .end = end,
+                                     .review_replies = review_replies};
 
 static struct sim_node_type type = {.abi = SIM_NODE_ABI,
                                     .size = sizeof type,
