@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/base/columns.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/base/remarks.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/base/text.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/check/checks.h"
 
 #include <assert.h>

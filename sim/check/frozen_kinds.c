@@ -1,7 +1,6 @@
 /* Do not edit this table. The first release (7f2cc16) had no identifiers, and
  * recognised a failure by its message, with "_" for each value. Failures that
  * it saved hold these words. A newer check needs no row. */
-#undef NDEBUG
 #include "sim/check/checks.h"
 
 #include <assert.h>

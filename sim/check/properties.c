@@ -1,6 +1,5 @@
 /* The properties, one row each. Summaries, JSON, scenarios, help and the manual
  * all take them from here. */
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/check/internal.h"

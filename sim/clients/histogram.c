@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/clients/histogram.h"
 
 #include <assert.h>

@@ -1,5 +1,4 @@
 /* What the probe asks for after the run. */
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/clients/internal.h"

@@ -7,7 +7,6 @@
  *
  * A call stays open in the history until the server answers it, whatever its
  * client has done since, because the server has to stand by each answer. */
-#undef NDEBUG
 #include "sim/clients/service.h"
 
 #include <assert.h>

@@ -1,5 +1,4 @@
 /* Puts the waits of clients into words. */
-#undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
 

@@ -1,5 +1,4 @@
 /* Fills the fields of a cause into its sentence. */
-#undef NDEBUG
 #include "sim/explain/obstacles.h"
 
 #include <assert.h>

@@ -1,7 +1,6 @@
 /* Finds the values that the last operation of a window could have seen. Each
  * value that the others write or need is tried in place of the one that it
  * saw. */
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/history/internal.h"

@@ -4,7 +4,6 @@
  * when the value is always available, it does not matter when it was written,
  * and it stays available. Otherwise its sources are named, and the values that
  * they need are tried as well. */
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 

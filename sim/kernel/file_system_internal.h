@@ -8,7 +8,6 @@
 #ifndef SIM_FILE_SYSTEM_INTERNAL_H
 #define SIM_FILE_SYSTEM_INTERNAL_H
 
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/kernel/file_system.h"

@@ -13,7 +13,6 @@
 #ifndef SIM_KERNEL_INTERNAL_H
 #define SIM_KERNEL_INTERNAL_H
 
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/kernel/file_system.h"

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/record/recorder.h"
 #include "sim/base/rare.h"
 

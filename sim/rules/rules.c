@@ -1,5 +1,4 @@
 /* This file checks records and messages against the rules of all topics. */
-#undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
 

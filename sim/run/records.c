@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "sim/run/records.h"
 
 #include <assert.h>

@@ -1,5 +1,4 @@
 /* Walks the tree of keys. */
-#undef NDEBUG
 #include "sim/scenario/keys.h"
 
 #include <assert.h>

@@ -1,5 +1,4 @@
 /* Disks that lose what they had reported as durable. */
-#undef NDEBUG
 #include <assert.h>
 
 #include "sim/base/memory.h"

@@ -1,6 +1,5 @@
 /* Takes any bytes as a file for `raftsim check-history`, in whatever format
  * they seem to be. They are read, judged, and reported in text and in JSON. */
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -4,7 +4,6 @@
  * Whatever the leader lets into its log, it can apply and put into a snapshot.
  * The messages of raft/ within frames have a checksum, which keeps this fuzzer
  * out; fuzz_raft_message.c and fuzz_raft_step.c go behind it. */
-#undef NDEBUG
 #include <assert.h>
 #include <sys/socket.h>
 #include <unistd.h>

@@ -4,7 +4,6 @@
  * watch). */
 #include "raft/message.h"
 
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

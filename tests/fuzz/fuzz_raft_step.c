@@ -18,7 +18,6 @@
 #include "tests/raft/message_forge.h"
 #include "tests/raft/raft_harness.h"
 
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

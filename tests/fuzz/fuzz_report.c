@@ -4,7 +4,6 @@
 #define _GNU_SOURCE
 #endif
 
-#undef NDEBUG
 #include <assert.h>
 #include <getopt.h>
 #include <stdlib.h>

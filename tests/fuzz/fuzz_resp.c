@@ -3,7 +3,6 @@
  * The parser finds the same requests however the bytes are cut into pieces. A
  * whole server gives one well-formed answer to each request, and then ends the
  * connection. */
-#undef NDEBUG
 #include <assert.h>
 #include <string.h>
 #include <sys/socket.h>

@@ -1,6 +1,5 @@
 /* Takes any bytes as a scenario: they are refused with a reason, or they expand
  * to a scenario that is valid as well, and whose run begins in the same way. */
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

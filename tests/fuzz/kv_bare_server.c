@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tests/fuzz/kv_bare_server.h"
 
 #include <assert.h>

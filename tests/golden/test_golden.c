@@ -5,7 +5,6 @@
  * `raftsim run SCENARIO --seed 7 --trace FILE` writes. Where behaviour was
  * meant to change, make them again with tests/golden/update, read the
  * difference, and say so in the commit. */
-#undef NDEBUG
 #include <assert.h>
 #include <criterion/criterion.h>
 #include <dirent.h>

@@ -1,6 +1,5 @@
 #include "tests/raft/raft_harness_internal.h"
 
-#undef NDEBUG
 #include <assert.h>
 #include <stdbool.h>
 #include <stdlib.h>

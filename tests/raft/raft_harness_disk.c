@@ -1,6 +1,5 @@
 #include "tests/raft/raft_harness_internal.h"
 
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,4 @@
 /* Defects of logs, of what is committed, and of what is applied. */
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -9,7 +9,6 @@
  * their way at any time. A write is durable as soon as it is asked for. Prints
  * a line of JSON, as measure.c does.
  */
-#undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>

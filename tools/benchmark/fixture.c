@@ -8,7 +8,6 @@
  * applied one. No server ever fails and the leader stays, so that all commands
  * asked for are applied.
  */
-#undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>

@@ -12,7 +12,6 @@
  * take 0.2 ms. The settings are those that raft/raft.h suggests for a
  * datacentre. Prints a line of JSON.
  */
-#undef NDEBUG
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/batch.h"
 
 #include <assert.h>

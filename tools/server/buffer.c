@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/buffer.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/keys.h"
 
 #include <assert.h>

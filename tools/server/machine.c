@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/machine.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/node.h"
 
 #include <assert.h>

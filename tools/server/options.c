@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/options.h"
 
 #include <assert.h>

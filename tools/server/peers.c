@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/peers.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/requests.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/server.h"
 
 #include <assert.h>

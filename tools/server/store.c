@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/store.h"
 
 #include <assert.h>

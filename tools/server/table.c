@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/server/table_internal.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/cli/grid.h"
 
 #include <assert.h>

@@ -1,5 +1,4 @@
 /* This file prints the help pages as text, for a terminal of 80 columns. */
-#undef NDEBUG
 #include "tools/command/cli/help.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/cli/options.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/compose/compose.h"
 
 #include <assert.h>

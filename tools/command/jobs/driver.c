@@ -1,4 +1,3 @@
-#undef NDEBUG
 #define _POSIX_C_SOURCE 200809L
 
 #include "tools/command/jobs/driver.h"

@@ -2,7 +2,6 @@
  * each longer command: a mark, the command's number in the run, and as much of
  * the command's end as fits. raftsim takes the stand-in for the command
  * wherever the program shows it. A damaged stand-in stands for nothing. */
-#undef NDEBUG
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

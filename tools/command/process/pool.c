@@ -1,4 +1,3 @@
-#undef NDEBUG
 #define _XOPEN_SOURCE 700
 
 #include "tools/command/process/pool.h"

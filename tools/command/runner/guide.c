@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/runner/guide.h"
 
 #include <assert.h>

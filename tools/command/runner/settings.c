@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/runner/settings.h"
 
 #include <assert.h>

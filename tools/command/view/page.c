@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/view/page.h"
 
 #include <assert.h>

@@ -1,6 +1,5 @@
 /* Writes the JSON Schema of the scenario format, which editors read. It is made
  * from the rows of sim/scenario/keys.h. */
-#undef NDEBUG
 #include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>

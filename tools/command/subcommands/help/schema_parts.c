@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/subcommands/help/schema_parts.h"
 
 #include <assert.h>

@@ -1,4 +1,3 @@
-#undef NDEBUG
 #include "tools/command/subcommands/history/notes.h"
 
 #include <assert.h>
