@@ -73,9 +73,6 @@ struct raft_output *raft__emit(struct raft *raft, enum raft_output_kind kind);
 
 /* --- memory.c ------------------------------------------------------------- */
 
-/* A block of zeros, or NULL. */
-void *raft__allocate(struct raft *raft, size_t size);
-
 /* Frees a block of this size; NULL is allowed. */
 void raft__release(struct raft *raft, void *block, size_t size);
 
