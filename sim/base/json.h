@@ -1,8 +1,9 @@
 /* A strict reader of JSON that knows where everything stands.
  *
- * The text is scanned by the letter of RFC 8259, which lists every value with its
- * place in the text. Readers in common use let pass what is no JSON (01, 1., raw
- * control characters, bad UTF-8), cut strings at \u0000 and keep no positions.
+ * The text is scanned by the letter of RFC 8259, which lists every value with
+ * its place in the text. Readers in common use let pass what is no JSON
+ * (01, 1., raw control characters, bad UTF-8), cut strings at \u0000 and keep
+ * no positions.
  *
  * Problems are collected, not returned one by one: a file's faults are all
  * reported at once, in the order in which they stand in it. Duplicate keys are
@@ -51,8 +52,8 @@ struct sim_json_value {
     const char *string; /* its content; NULL if it is no string */
     bool is_integer;    /* a number as sim_json_integer() gives it */
     int64_t integer;    /* that number; 1: true */
-    size_t key;        /* where its key begins; `begin` if it has none */
-    size_t begin, end; /* in the text; `end` is one past it */
+    size_t key;         /* where its key begins; `begin` if it has none */
+    size_t begin, end;  /* in the text; `end` is one past it */
     uint32_t parent;   /* number of the value that contains it; 0 for the top */
     uint32_t place;    /* among the values of its parent, from 0 */
     uint32_t n_values; /* that it contains directly */
@@ -133,8 +134,8 @@ bool sim_json_true(const struct sim_json_value *value);
 bool sim_json_integer(const struct sim_json_value *value, int64_t *integer);
 
 /* What stands there, for a message: as written, cut if long, or "a list". */
-struct sim_words sim_json_found(const struct sim_json *json,
-                                const struct sim_json_value *value);
+struct sim_phrase sim_json_found(const struct sim_json *json,
+                                 const struct sim_json_value *value);
 
 /* The value's JSON pointer (RFC 6901, with its escapes). The caller frees it.
  */

@@ -78,9 +78,9 @@ char *sim_format(const char *format, ...)
     return text.bytes;
 }
 
-struct sim_words sim_words(const char *format, ...)
+struct sim_phrase sim_phrase(const char *format, ...)
 {
-    struct sim_words words;
+    struct sim_phrase words;
     struct sim_text text = sim_text_in(words.text, sizeof words.text);
     va_list list;
     va_start(list, format);
@@ -89,9 +89,9 @@ struct sim_words sim_words(const char *format, ...)
     return words;
 }
 
-struct sim_words sim_count(uint64_t count, const char *noun)
+struct sim_phrase sim_count(uint64_t count, const char *noun)
 {
-    return sim_words("%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
+    return sim_phrase("%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
 }
 
 struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)

@@ -33,21 +33,21 @@ char *sim_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* A short text is returned by value, so that `sim_count(...).text` can be
  * an argument. It lives until the end of the statement. */
-struct sim_words {
+struct sim_phrase {
     char text[96];
 };
 
 /* Returns what printf() would print, cut as by sim_text_in(). */
-struct sim_words sim_words(const char *format, ...)
+struct sim_phrase sim_phrase(const char *format, ...)
     __attribute__((format(printf, 1, 2)));
 
 /* Returns "1 step" or "2 steps". */
-struct sim_words sim_count(uint64_t count, const char *noun);
+struct sim_phrase sim_count(uint64_t count, const char *noun);
 
 /* Returns what comes before the item at `place` in "a, b or c". */
 const char *sim_or_separator(size_t place, size_t count);
 
-/* A number with its unit is returned by value, like struct sim_words. */
+/* A number with its unit is returned by value, like struct sim_phrase. */
 struct sim_figure {
     char text[32];
 };

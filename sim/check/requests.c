@@ -114,7 +114,7 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
         checker, SIM_CHECK_LOGGED_DIFFERENT_REQUEST, id, SIM_NONE,
         "node %" PRIu32 " accepted a client's request as %s, but what is in "
         "the log there is not what the client sent: its %s differs.",
-        id, sim_words_place(position).text, what);
+        id, sim_phrase_position(position).text, what);
 }
 
 static bool was_taken(const struct sim_checker *checker,

@@ -46,12 +46,12 @@ bool sim_clients_leave_lasting_state(const struct sim_clients *clients)
     return clients->has_lasting;
 }
 
-struct sim_words clients__new_key(const struct sim_clients *clients,
-                                  struct client *client)
+struct sim_phrase clients__new_key(const struct sim_clients *clients,
+                                   struct client *client)
 {
     client->writes_once = true;
-    return sim_words("c%" PRIu32 "n%" PRIu32,
-                     clients__number_of(clients, client), ++client->n_named);
+    return sim_phrase("c%" PRIu32 "n%" PRIu32,
+                      clients__number_of(clients, client), ++client->n_named);
 }
 
 void clients__keep_key(struct client *client, uint64_t key)
@@ -61,13 +61,13 @@ void clients__keep_key(struct client *client, uint64_t key)
     client->own_keys[client->n_own_keys++] = key;
 }
 
-static struct sim_words own_key(const struct sim_clients *clients,
-                                const struct client *client, size_t place)
+static struct sim_phrase own_key(const struct sim_clients *clients,
+                                 const struct client *client, size_t place)
 {
     uint32_t size;
     const uint8_t *key =
         sim_clients_key(clients, client->own_keys[place], &size);
-    return sim_words("%.*s", (int)size, (const char *)key);
+    return sim_phrase("%.*s", (int)size, (const char *)key);
 }
 
 static bool draw(struct client *client, uint32_t ppm)
@@ -76,7 +76,7 @@ static bool draw(struct client *client, uint32_t ppm)
 }
 
 bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
-                           bool writes, struct sim_words *key)
+                           bool writes, struct sim_phrase *key)
 {
     const struct sim_lasting *lasting = &clients->lasting;
     client->write_way = SIM_WRITE_SET;
@@ -85,7 +85,7 @@ bool clients__draw_lasting(struct sim_clients *clients, struct client *client,
         clients->n_appends += writes;
         uint64_t before = clients->n_appends > 0 ? clients->n_appends - 1 : 0;
         client->write_way = SIM_WRITE_APPEND;
-        *key = sim_words("a%" PRIu64, before / LIST_LENGTH);
+        *key = sim_phrase("a%" PRIu64, before / LIST_LENGTH);
         return true;
     }
     bool deletes = draw(client, lasting->deletes_ppm);

@@ -66,22 +66,22 @@ uint64_t clients__take_part(const struct sim_clients *clients,
 
 /* Returns "v3+v7+v9" for a list of several written values, or else "". A long
  * list loses its beginning. */
-static struct sim_words list_words(const struct sim_clients *clients,
-                                   uint64_t value)
+static struct sim_phrase list_words(const struct sim_clients *clients,
+                                    uint64_t value)
 {
-    struct sim_words words = {""};
+    struct sim_phrase words = {""};
     uint32_t size;
     const uint8_t *bytes = sim_clients_value(clients, value, &size);
     while (size > 0 && !is_written(clients, value)) {
         uint64_t part = clients__take_part(clients, bytes, &size);
         if (part == 0) {
-            return (struct sim_words){""};
+            return (struct sim_phrase){""};
         }
         if (strlen(words.text) + sizeof "...+v4294967295+" > sizeof words) {
-            return sim_words("...+%s", words.text);
+            return sim_phrase("...+%s", words.text);
         }
-        words = sim_words("v%" PRIu64 "%s%s", part,
-                          words.text[0] != '\0' ? "+" : "", words.text);
+        words = sim_phrase("v%" PRIu64 "%s%s", part,
+                           words.text[0] != '\0' ? "+" : "", words.text);
     }
     return words;
 }
@@ -93,7 +93,7 @@ static const char *value_words(const struct sim_history_words *base,
     uint32_t value_size;
     const uint8_t *bytes =
         sim_intern_bytes(clients_of(base)->values, value, &value_size);
-    struct sim_words list = list_words(clients_of(base), value);
+    struct sim_phrase list = list_words(clients_of(base), value);
     if (list.text[0] != '\0') {
         snprintf(text, size, "%s", list.text);
     } else if (sim_command_show(bytes, value_size, shown)) {

@@ -37,17 +37,17 @@ void expect__note(struct sim_expect_tracker *tracker,
 }
 
 /* Returns "leader 3" or "no leader". */
-static struct sim_words leader_words(uint32_t leader)
+static struct sim_phrase leader_words(uint32_t leader)
 {
-    return leader == SIM_NONE ? sim_words("no leader")
-                              : sim_words("leader %" PRIu32, leader);
+    return leader == SIM_NONE ? sim_phrase("no leader")
+                              : sim_phrase("leader %" PRIu32, leader);
 }
 
 /* --- checks --------------------------------------------------------------- */
 
-struct sim_words expect__in_words(const char *name)
+struct sim_phrase expect__in_words(const char *name)
 {
-    struct sim_words words = sim_words("%s", name);
+    struct sim_phrase words = sim_phrase("%s", name);
     for (size_t i = 0; words.text[i] != '\0'; i++) {
         if (words.text[i] == '_') {
             words.text[i] = ' ';
@@ -81,7 +81,7 @@ static void check_count(struct sim_expect_tracker *tracker,
         struct sim_question question = {.topic = count->too_few,
                                         .count = count->at_least};
         expect__note(
-            tracker, state, sim_words("/%ss_at_least", count->what).text,
+            tracker, state, sim_phrase("/%ss_at_least", count->what).text,
             question, &late, "expected at least %s, saw %" PRIu64,
             sim_count(count->at_least, expect__in_words(count->what).text).text,
             seen);
@@ -90,7 +90,7 @@ static void check_count(struct sim_expect_tracker *tracker,
         struct sim_question question = {.topic = count->too_many,
                                         .count = count->at_most};
         expect__note(
-            tracker, state, sim_words("/%ss_at_most", count->what).text,
+            tracker, state, sim_phrase("/%ss_at_most", count->what).text,
             question, NULL, "expected at most %s, saw %" PRIu64,
             sim_count(count->at_most, expect__in_words(count->what).text).text,
             seen);

@@ -327,7 +327,7 @@ static void remark_first_election(const struct sim_scenario *scenario,
     bool is_timed = fault->trigger.kind == SIM_TRIGGER_AT;
     sim_remarks_add(
         remarks, SIM_REMARK_TRUE_BEFORE,
-        sim_words("%s/new_leader_within", state->pointer).text,
+        sim_phrase("%s/new_leader_within", state->pointer).text,
         "the first election met this, before /faults/%u; to require one after "
         "it, write \"during\": [{\"from\": \"%s\", \"new_leader_within\": "
         "\"%s\"}]",
@@ -376,7 +376,7 @@ void sim_expect_remark(const struct sim_expect_tracker *tracker,
         if (state->phase != AHEAD && state->window->has_leader_within &&
             state->start.leader != SIM_NONE) {
             sim_remarks_add(remarks, SIM_REMARK_TRUE_BEFORE,
-                            sim_words("%s/leader_within", state->pointer).text,
+                            sim_phrase("%s/leader_within", state->pointer).text,
                             "node %" PRIu32
                             " already led when this time window began; to "
                             "require an election, use \"new_leader_within\"",

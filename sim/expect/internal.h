@@ -108,7 +108,7 @@ void expect__check(struct sim_expect_tracker *tracker,
                    const struct sim_expect_sample *sample);
 
 /* Returns a key's name as words: "write error". */
-struct sim_words expect__in_words(const char *name);
+struct sim_phrase expect__in_words(const char *name);
 
 /* --- answers.c ----------------------------------------------------- */
 
@@ -134,7 +134,7 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
                      const struct sim_expect_sample *sample);
 
 /* Returns the time without trailing zeros: "2.31 s". */
-struct sim_words expect__seconds(uint64_t time_us);
+struct sim_phrase expect__seconds(uint64_t time_us);
 
 /* Appends to `text` when the miss came true, if it did: "; node 3 became leader
  * at 2.31 s, 0.31 s too late". */

@@ -60,38 +60,38 @@ bool expect__is_true(const struct late *late, const struct sim_log_tree *tree,
 
 /* --- words ---------------------------------------------------------------- */
 
-struct sim_words expect__seconds(uint64_t time_us)
+struct sim_phrase expect__seconds(uint64_t time_us)
 {
     unsigned decimals = 6;
     for (uint64_t rest = time_us; decimals > 0 && rest % 10 == 0; rest /= 10) {
         decimals--;
     }
     return decimals > 0
-               ? sim_words("%s", sim_seconds_cut(time_us, decimals).text)
-               : sim_words("%" PRIu64 " s", time_us / 1000000);
+               ? sim_phrase("%s", sim_seconds_cut(time_us, decimals).text)
+               : sim_phrase("%" PRIu64 " s", time_us / 1000000);
 }
 
-static struct sim_words what_came(const struct late *late)
+static struct sim_phrase what_came(const struct late *late)
 {
     switch (late->kind) {
     case LATE_COUNT:
-        return late->number == 1
-                   ? sim_words("it came")
-                   : sim_words("%s %" PRIu64 " came",
-                               expect__in_words(late->what).text, late->number);
+        return late->number == 1 ? sim_phrase("it came")
+                                 : sim_phrase("%s %" PRIu64 " came",
+                                              expect__in_words(late->what).text,
+                                              late->number);
     case LATE_LEADER:
     case LATE_ANY_LEADER:
         return late->leader == SIM_NONE
-                   ? sim_words("there was none")
-                   : sim_words("node %" PRIu32 " became leader", late->leader);
+                   ? sim_phrase("there was none")
+                   : sim_phrase("node %" PRIu32 " became leader", late->leader);
     case LATE_VOTERS:
-        return sim_words("the expected ones came");
+        return sim_phrase("the expected ones came");
     case LATE_LOG:
-        return sim_words("it did");
+        return sim_phrase("it did");
     case LATE_NOT:
         break;
     }
-    return (struct sim_words){""};
+    return (struct sim_phrase){""};
 }
 
 void expect__add_lateness(const struct late *late, char *text, size_t size)

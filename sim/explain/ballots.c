@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "sim/explain/obstacles.h"
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 
 const struct why_ballot_words why__ballots[SIM_BALLOT_COUNT] = {
     [SIM_BALLOT_DOWN] = {"down", "voters were down", NULL},

@@ -324,7 +324,7 @@ static void add_early_reply(const struct sim_recorder *rec, uint32_t record,
             sim_text_in(blame->headline, sizeof blame->headline);
         sim_text_add(&text, "Node %" PRIu32 " replied before %s was durable",
                      blame->node,
-                     index > 0 ? sim_words("entry %" PRIu64, index).text
+                     index > 0 ? sim_phrase("entry %" PRIu64, index).text
                                : "its vote");
         set_reply(rec, reply, blame);
     }

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 
 #include "sim/explain/obstacles.h"
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 
 /* So many directions of links are named; "and others" stands for the rest. */
 #define NAMED_DIRECTIONS 3u

@@ -14,7 +14,7 @@ static void put_value(const struct why_case *failure, const char *name,
                       uint64_t value, struct sim_json_writer *json)
 {
     struct sim_clients_words words = sim_clients_words(failure->clients);
-    char text[sizeof(struct sim_words)];
+    char text[sizeof(struct sim_phrase)];
     if (value == 0) {
         sim_json_put_null(json, name);
     } else {
@@ -34,7 +34,7 @@ static void put_operation(const struct why_case *failure,
                                        [SIM_WAY_FOLLOWER] = "follower"};
     const struct sim_history_request *request = &operation->request;
     struct sim_clients_words words = sim_clients_words(failure->clients);
-    char key[sizeof(struct sim_words)];
+    char key[sizeof(struct sim_phrase)];
     sim_json_open_object(json, "operation");
     sim_json_put_number(json, "client", operation->client);
     sim_json_put_text(json, "kind", sim_history_kind_name(request));

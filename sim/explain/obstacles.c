@@ -133,9 +133,9 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
     } else if (is(field, "nodes")) {
         sim_rec_add_set(text, &cause->nodes);
     } else if (is(field, "log")) {
-        sim_text_put(text, sim_words_end(cause->entry).text);
+        sim_text_put(text, sim_phrase_end(cause->entry).text);
     } else if (is(field, "entry")) {
-        sim_text_put(text, sim_words_entry(cause->entry).text);
+        sim_text_put(text, sim_phrase_entry(cause->entry).text);
     } else if (is(field, "way")) {
         add_way(text, cause);
     } else if (is(field, "message")) {

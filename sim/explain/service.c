@@ -151,9 +151,10 @@ static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
         fate = committed == REC_NONE ? "is never committed"
                                      : "is not committed yet";
     }
-    sim_text_add(text, "; v%" PRIu64 " is %s, which %s", value_of(operation),
-                 sim_words_place(sim_log_tree_position(rec->tree, entry)).text,
-                 fate);
+    sim_text_add(
+        text, "; v%" PRIu64 " is %s, which %s", value_of(operation),
+        sim_phrase_position(sim_log_tree_position(rec->tree, entry)).text,
+        fate);
     if (reads_refused(walk, operation)) {
         sim_text_put(text, ", although its write was refused");
     }
@@ -172,7 +173,7 @@ void why__words_of_result(const struct why_walk *walk,
                        : value_of(operation) == 0   ? "delete"
                                                     : "write";
     struct sim_clients_words words = sim_clients_words(walk->clients);
-    struct sim_words list;
+    struct sim_phrase list;
     sim_text_add(text, "answers the %s of client %" PRIu32 " with ", call,
                  operation->client);
     if (!is_read(operation) || value_of(operation) == 0) {

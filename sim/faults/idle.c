@@ -46,7 +46,7 @@ static void remark_step(struct sim_faults *faults, uint32_t i, bool whole,
 {
     const struct sim_fault *fault = faults__step(faults, i);
     const char *name = sim_action_name(fault->action.kind);
-    struct sim_words pointer = sim_words("/faults/%u", (unsigned)i);
+    struct sim_phrase pointer = sim_phrase("/faults/%u", (unsigned)i);
     if (faults->steps[i].state == STEP_HAPPENED) {
         const char *idle = why_step_was_idle(faults, i);
         if (idle != NULL) {
@@ -76,7 +76,7 @@ static void remark_nemesis(const struct sim_faults *faults, uint32_t i,
         return;
     }
     char event[2 * SIM_TRIGGER_TEXT_SIZE];
-    struct sim_words pointer = sim_words("/nemeses/%u", (unsigned)i);
+    struct sim_phrase pointer = sim_phrase("/nemeses/%u", (unsigned)i);
     if (!nemesis->enabled) {
         sim_remarks_add(remarks, SIM_REMARK_LEFT_OUT, pointer.text,
                         "this nemesis was left out of the run");

@@ -186,7 +186,7 @@ bool rules__lacks_own_commit(const struct rule_step *s)
         return false;
     }
     return rules__say(s->how, ", though its last committed entry is %s",
-                      sim_words_entry(committed).text) &&
+                      sim_phrase_entry(committed).text) &&
            sim_show_entry(s->evidence, "its last committed entry", committed) &&
            sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
 }
@@ -253,7 +253,7 @@ static bool snapshot_falls(const struct rule_step *s)
     struct sim_position had = s->before->snapshot;
     return place.index > 0 && place.index < had.index &&
            rules__say(s->how, ", though it had one up to %s",
-                      sim_words_entry(had).text) &&
+                      sim_phrase_entry(had).text) &&
            sim_show_entry(s->evidence, "the new snapshot ends with", place) &&
            sim_show_entry(s->evidence, "the one that it had", had);
 }
@@ -272,12 +272,12 @@ static bool installs_by_index(const struct rule_step *s)
         sim_rec_has_entry(s->rec, s->r->tip, place)) {
         return false;
     }
-    return rules__say(
-               s->how,
-               ", though the snapshot from %" PRIu32
-               " ends with %s, and its own log has %s",
-               s->input->from, sim_words_entry(place).text,
-               sim_words_entry_at(s->rec->tree, s->r->tip, place.index).text) &&
+    return rules__say(s->how,
+                      ", though the snapshot from %" PRIu32
+                      " ends with %s, and its own log has %s",
+                      s->input->from, sim_phrase_entry(place).text,
+                      sim_phrase_entry_at(s->rec->tree, s->r->tip, place.index)
+                          .text) &&
            sim_show_entry_at(s->evidence, "it keeps", s->rec->tree, s->r->tip,
                              place.index) &&
            sim_show_entry(s->evidence, "the snapshot ends with", place);

@@ -2,7 +2,7 @@
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 #include "sim/rules/rules.h"
 
 /* A follower received this append_request of its own term. */

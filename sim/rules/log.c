@@ -132,7 +132,7 @@ static void say_match(const struct rule_step *s, uint64_t index)
     sim_text_add(
         s->how,
         ", and reports a matching log, though it has %s where the leader has ",
-        sim_words_entry_at(s->rec->tree, s->r->tip, index).text);
+        sim_phrase_entry_at(s->rec->tree, s->r->tip, index).text);
 }
 
 static bool skips_consistency_check(const struct rule_step *s)
@@ -148,11 +148,11 @@ static bool skips_consistency_check(const struct rule_step *s)
     if (changes_log(s)) {
         sim_text_add(
             s->how, ", though the request follows %s, where its own log had %s",
-            sim_words_entry(prev).text,
-            sim_words_entry_at(s->rec->tree, s->tip_before, prev.index).text);
+            sim_phrase_entry(prev).text,
+            sim_phrase_entry_at(s->rec->tree, s->tip_before, prev.index).text);
     } else {
         say_match(s, prev.index);
-        sim_text_add(s->how, "%s", sim_words_entry(prev).text);
+        sim_text_add(s->how, "%s", sim_phrase_entry(prev).text);
     }
     return true;
 }
@@ -177,14 +177,14 @@ static bool keeps_conflict(const struct rule_step *s)
         sim_text_put(s->how, ", though ");
         if (index < s->request.end) {
             sim_text_add(s->how, "it keeps %s where ",
-                         sim_words_entry_at(rec->tree, s->r->tip, index).text);
+                         sim_phrase_entry_at(rec->tree, s->r->tip, index).text);
         }
         sim_text_add(s->how, "the leader has %s", alike ? "another " : "");
     } else {
         say_match(s, index);
     }
     return rules__say(s->how, "%s",
-                      sim_words_entry_at(rec->tree, expected, index).text);
+                      sim_phrase_entry_at(rec->tree, expected, index).text);
 }
 
 static bool appends_more(const struct rule_step *s)
@@ -252,9 +252,10 @@ static bool deletes_committed(const struct rule_step *s)
     if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
         return false;
     }
-    return rules__say(s->how, ", though %s was already committed",
-                      sim_words_entry(sim_log_tree_position(s->rec->tree, held))
-                          .text) &&
+    return rules__say(
+               s->how, ", though %s was already committed",
+               sim_phrase_entry(sim_log_tree_position(s->rec->tree, held))
+                   .text) &&
            sim_show_tip(s->evidence, "it deletes", s->rec->tree, held) &&
            sim_show_index(s->evidence, "its commit index",
                           s->before->commit_index);
@@ -326,7 +327,7 @@ static bool overlaps_change(const struct rule_step *s)
     return rules__say(s->how,
                       ", though the previous change, %s, is not committed "
                       "(commit index %" PRIu64 ")",
-                      sim_words_entry(place).text, s->after->commit_index) &&
+                      sim_phrase_entry(place).text, s->after->commit_index) &&
            sim_show_tip(s->evidence, "new change", s->rec->tree,
                         sim_log_tree_configuration(s->rec->tree, s->r->tip)) &&
            sim_show_entry(s->evidence, "change before it", place) &&
@@ -350,8 +351,8 @@ static bool uses_other_members(const struct rule_step *s)
     return rules__say(s->how,
                       ", and uses the configuration of %s, though the latest "
                       "one in its log is that of %s",
-                      sim_words_place(shown).text,
-                      sim_words_place(latest).text) &&
+                      sim_phrase_position(shown).text,
+                      sim_phrase_position(latest).text) &&
            sim_show_entry(s->evidence, "it uses the members of", shown) &&
            sim_show_entry(s->evidence, "the latest in its log", latest);
 }

@@ -91,7 +91,7 @@ static bool leaves_too_early(const struct rule_message *m)
                       m->made->tip, message->match_index);
     return rules__say(
         m->how, ", though its disk has %s",
-        sim_words_entry_at(m->rec->tree, m->disk->tip, message->match_index)
+        sim_phrase_entry_at(m->rec->tree, m->disk->tip, message->match_index)
             .text);
 }
 
@@ -123,11 +123,11 @@ static bool acknowledges_other_entry(const struct rule_message *m)
         return false;
     }
     return rules__say(m->how, ", though it has %s where the leader has %s",
-                      sim_words_entry_at(m->rec->tree, m->made->tip,
-                                         sent->message.match_index)
+                      sim_phrase_entry_at(m->rec->tree, m->made->tip,
+                                          sent->message.match_index)
                           .text,
-                      sim_words_entry_at(m->rec->tree, leader->tip,
-                                         sent->message.match_index)
+                      sim_phrase_entry_at(m->rec->tree, leader->tip,
+                                          sent->message.match_index)
                           .text) &&
            sim_show_entry_at(m->evidence, "it acknowledges", m->rec->tree,
                              m->made->tip, sent->message.match_index) &&
@@ -178,7 +178,7 @@ static bool transfers_too_early(const struct rule_message *m)
     return rules__say(
                m->how,
                ", which has not acknowledged %s, the last entry in this log",
-               sim_words_entry(last).text) &&
+               sim_phrase_entry(last).text) &&
            sim_show_entry(m->evidence, "the target has not acknowledged",
                           last) &&
            sim_show_nodes(m->evidence, "acknowledged by", &has);
@@ -234,7 +234,7 @@ static bool sends_witness_first(const struct rule_message *m)
                m->how,
                ", a witness, though no voter with the whole log has %s on its "
                "disk",
-               sim_words_entry(sim_log_tree_position(rec->tree, last)).text) &&
+               sim_phrase_entry(sim_log_tree_position(rec->tree, last)).text) &&
            sim_show_tip(m->evidence, "it sends a witness", m->rec->tree,
                         last) &&
            sim_show_words(m->evidence, "on the disk of a full voter", "no") &&
@@ -311,7 +311,7 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
                           ", and has sent %" PRIu32
                           " only %s after %s for %s, though that %s",
                           last->to, granted > 0 ? "heartbeats" : "requests",
-                          sim_words_entry(last->message.place).text,
+                          sim_phrase_entry(last->message.place).text,
                           sim_seconds(since_us).text,
                           granted > 0 ? "lacks what follows"
                                       : "rejects them") &&

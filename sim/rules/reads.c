@@ -369,7 +369,7 @@ static bool confirms_before_own_entry(const struct rule_message *m)
     return rules__say(m->how,
                       ", though it had committed %s%s when it was asked",
                       committed.index > 0 ? "only up to " : "",
-                      sim_words_entry(committed).text) &&
+                      sim_phrase_entry(committed).text) &&
            sim_show_entry(m->evidence, "its last committed entry", committed) &&
            sim_show_term(m->evidence, "it leads", term);
 }

@@ -213,7 +213,7 @@ bool rules__elects_older_log(const struct rule_step *s)
            rules__say(s->how,
                       ", though its own log is more up-to-date: it %s, and "
                       "the candidate's %s",
-                      sim_words_end(own).text, sim_words_end(other).text) &&
+                      sim_phrase_end(own).text, sim_phrase_end(other).text) &&
            sim_show_entry(s->evidence, "the candidate ends with", other) &&
            sim_show_entry(s->evidence, "the voter ends with", own);
 }
@@ -278,11 +278,12 @@ bool rules__keeps_other_entry(const struct rule_step *s)
     return kept > 0 && kept < term &&
            kept == term_at(rec, s->tip_before, index) &&
            kept != term_at(rec, leader->tip, index) &&
-           rules__say(s->how,
-                      ", though it keeps %s where the leader of term %" PRIu64
-                      " has %s",
-                      sim_words_entry_at(rec->tree, tip, index).text, term,
-                      sim_words_entry_at(rec->tree, leader->tip, index).text) &&
+           rules__say(
+               s->how,
+               ", though it keeps %s where the leader of term %" PRIu64
+               " has %s",
+               sim_phrase_entry_at(rec->tree, tip, index).text, term,
+               sim_phrase_entry_at(rec->tree, leader->tip, index).text) &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " stores entries, but keeps one "
                              "that conflicts with the leader's log",
@@ -373,14 +374,15 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
     struct sim_position place = sim_log_tree_position(tree, entry);
     if (length_of(s->rec, s->r->tip) < place.index) {
         return rules__say(s->how, ", though the leader has %s too",
-                          sim_words_entry(place).text) &&
+                          sim_phrase_entry(place).text) &&
                sim_show_tip(s->evidence, "it deletes from", tree, entry) &&
                sim_show_words(s->evidence, "the leader has", "the same entry");
     }
     /* There is a conflict, but not with the leader that it has to follow. */
     return rules__say(s->how,
                       ", though it is in term %" PRIu64 ", whose leader has %s",
-                      s->after->hard_state.term, sim_words_entry(place).text) &&
+                      s->after->hard_state.term,
+                      sim_phrase_entry(place).text) &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " takes entries that are not from "
                              "the leader of its term",
@@ -406,8 +408,8 @@ bool rules__keeps_log_after_snapshot(const struct rule_step *s)
            rules__say(s->how,
                       ", though the snapshot ends with %s, where its own log "
                       "had %s",
-                      sim_words_entry(place).text,
-                      sim_words_entry_at(rec->tree, s->tip_before, place.index)
+                      sim_phrase_entry(place).text,
+                      sim_phrase_entry_at(rec->tree, s->tip_before, place.index)
                           .text) &&
            sim_show_entry_at(s->evidence, "its log had", rec->tree,
                              s->tip_before, place.index) &&

@@ -74,14 +74,14 @@ static void show_headline(const struct sim_lost_write *lost,
         sim_show_headline(evidence, "An acknowledged write was lost%s",
                           lost->is_clear ? "" : ", or a read was stale");
     } else if (newer != 0) {
-        sim_show_headline(evidence,
-                          "Stale read: client %" PRIu32
-                          " got %s instead of v%" PRIu64,
-                          read->client,
-                          read->result.value == 0
-                              ? "no value"
-                              : sim_words("v%" PRIu64, read->result.value).text,
-                          newer);
+        sim_show_headline(
+            evidence,
+            "Stale read: client %" PRIu32 " got %s instead of v%" PRIu64,
+            read->client,
+            read->result.value == 0
+                ? "no value"
+                : sim_phrase("v%" PRIu64, read->result.value).text,
+            newer);
     }
 }
 
@@ -119,7 +119,7 @@ static void report(const struct sim_cluster *cluster,
     bool is_plain = misread.kind == SIM_MISREAD_NONE &&
                     !sim_clients_is_list(clients, found->key);
     uint64_t newer = is_plain ? newer_value(history, &proof, last) : 0;
-    struct sim_words headline = {""};
+    struct sim_phrase headline = {""};
     struct sim_lost_write lost = {.write = NULL};
     const char *label = newer != 0 ? "stale" : "fits no order";
     char room[SIM_VIOLATION_TEXT_SIZE];
@@ -135,8 +135,8 @@ static void report(const struct sim_cluster *cluster,
         struct sim_text text = sim_text_in(room, sizeof room);
         label = misreads[misread.kind].label;
         headline =
-            sim_words("%s v%" PRIu64 " %s", misreads[misread.kind].before,
-                      misread.value, misreads[misread.kind].after);
+            sim_phrase("%s v%" PRIu64 " %s", misreads[misread.kind].before,
+                       misread.value, misreads[misread.kind].after);
         sim_text_add(&text, "t%s; %s", headline.text + 1,
                      sim_clients_describe(clients, misread.write, operation));
         sim_text_add(&text, "; %s",

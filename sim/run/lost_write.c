@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 
 /* A longer key or value is cut. */
 #define WORDS_SIZE 96u

@@ -23,7 +23,7 @@ static void remark_script(const struct sim_simulation *simulation,
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
         if (!sim_clients_was_heard(simulation->clients, i + 1,
                                    scenario->duration_us)) {
-            struct sim_words pointer = sim_words("/faults/%u", (unsigned)i);
+            struct sim_phrase pointer = sim_phrase("/faults/%u", (unsigned)i);
             sim_remarks_add(remarks,
                             scenario->faults[i].optional ? SIM_REMARK_OPTIONAL
                                                          : SIM_REMARK_NOT_HEARD,
@@ -56,8 +56,8 @@ static void remark_chances(const struct sim_simulation *simulation,
     }
     for (uint32_t i = 0; i < scenario->n_rules; i++) {
         if (!sim_network_has_used(simulation->cluster->network, i)) {
-            struct sim_words pointer =
-                sim_words("/network/messages/%u", (unsigned)i);
+            struct sim_phrase pointer =
+                sim_phrase("/network/messages/%u", (unsigned)i);
             sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                             "no message matched this rule");
         }

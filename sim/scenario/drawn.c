@@ -77,8 +77,8 @@ void scenario__note_drawn(struct scenario_reader *reader)
         if (scenario__draws(reader, value, &number)) {
             note_choice(reader, value, number);
         } else if (scenario__draws_time(reader, value, &number)) {
-            struct sim_words time =
-                sim_words("\"%s\"", sim_duration(number).text);
+            struct sim_phrase time =
+                sim_phrase("\"%s\"", sim_duration(number).text);
             note(reader, value, time.text, strlen(time.text));
         } else {
             i = (size_t)(value - json->values) + 1;

@@ -124,15 +124,15 @@ static const struct sim_key *variant_of(const struct sim_key *outer,
     return NULL;
 }
 
-static struct sim_words where_words(const struct place *place)
+static struct sim_phrase where_words(const struct place *place)
 {
     if (place->count == 1) {
-        return sim_words("at the top level");
+        return sim_phrase("at the top level");
     }
     const struct sim_key *outer = place->rows[place->count - 2];
     const struct sim_key *variant = variant_of(outer, last_of(place));
-    return variant != NULL ? sim_words("beside \"%s\"", variant->name)
-                           : sim_words("in \"%s\"", outer->name);
+    return variant != NULL ? sim_phrase("beside \"%s\"", variant->name)
+                           : sim_phrase("in \"%s\"", outer->name);
 }
 
 /* Adds the keys that `inner` needs beside it in the value of `key`. */
@@ -179,12 +179,13 @@ char *scenario__where(const struct scenario_reader *reader,
     const struct place places[2] = {first, find(reader, member, &first).best};
     size_t count = places[1].count > 0 ? 2 : 1;
     struct sim_text text = {0};
-    struct sim_words value = member->kind == SIM_JSON_LIST ? sim_words("[...]")
-                             : member->kind == SIM_JSON_OBJECT
-                                 ? sim_words("{...}")
-                                 : sim_json_found(&reader->json, member);
-    struct sim_words where = where_words(&places[0]);
-    struct sim_words other = where_words(&places[count - 1]);
+    struct sim_phrase value = member->kind == SIM_JSON_LIST
+                                  ? sim_phrase("[...]")
+                              : member->kind == SIM_JSON_OBJECT
+                                  ? sim_phrase("{...}")
+                                  : sim_json_found(&reader->json, member);
+    struct sim_phrase where = where_words(&places[0]);
+    struct sim_phrase other = where_words(&places[count - 1]);
     sim_text_add(&text, "it belongs %s", where.text);
     if (strcmp(where.text, other.text) != 0) {
         sim_text_add(&text, " or %s", other.text);

@@ -28,8 +28,8 @@ static void remark_partition(const struct sim_scenario *scenario,
                              struct sim_remarks *remarks)
 {
     if (is_each_alone(scenario, action)) {
-        struct sim_words pointer =
-            sim_words("%s/%u", action->list, (unsigned)action->place);
+        struct sim_phrase pointer =
+            sim_phrase("%s/%u", action->list, (unsigned)action->place);
         sim_remarks_add(remarks, SIM_REMARK_EACH_ALONE, pointer.text,
                         "this partition puts each of these %u nodes into a "
                         "group of its own; to keep them together, write "
@@ -123,7 +123,7 @@ static void remark_nemesis(const struct sim_scenario *scenario, uint32_t i,
         why = "there are no snapshots without \"snapshots\" or \"compact\"";
     }
     if (why != NULL) {
-        struct sim_words pointer = sim_words("/nemeses/%u", (unsigned)i);
+        struct sim_phrase pointer = sim_phrase("/nemeses/%u", (unsigned)i);
         sim_remarks_add(remarks, SIM_REMARK_NEVER_STRUCK, pointer.text,
                         "this nemesis never strikes: %s", why);
     }
@@ -153,7 +153,7 @@ static void remark_clock(const struct sim_scenario *scenario, uint32_t i,
     if (changes) {
         return;
     }
-    struct sim_words pointer = sim_words("/clocks/%u", (unsigned)i);
+    struct sim_phrase pointer = sim_phrase("/clocks/%u", (unsigned)i);
     sim_remarks_add(
         remarks, SIM_REMARK_NO_EFFECT, pointer.text,
         "this changes no clock: a \"rate\" of 0%% is the usual one, "

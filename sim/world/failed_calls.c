@@ -86,7 +86,7 @@ void sim_cluster_add_failed_calls(struct sim_text *text,
             sim_text_add(text, "%s at node %" PRIu32 " with \"%s\"",
                          count++ > 0
                              ? ","
-                             : sim_words(". The last %s failed", call).text,
+                             : sim_phrase(". The last %s failed", call).text,
                          node, reason_of(cluster, node, of_reads));
         }
     }

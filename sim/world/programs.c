@@ -141,12 +141,12 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
                        reason != NULL ? reason : "step() refused its input");
     if (cannot_restart) {
         cluster->headline =
-            sim_words("Node %u cannot start after %s", node,
-                      !machine->has_crashed              ? "it was stopped"
-                      : cluster__loses_unsynced(cluster) ? "a power failure"
-                                                         : "a crash");
+            sim_phrase("Node %u cannot start after %s", node,
+                       !machine->has_crashed              ? "it was stopped"
+                       : cluster__loses_unsynced(cluster) ? "a power failure"
+                                                          : "a crash");
     } else if (end.crash[0] != '\0') {
-        cluster->headline = sim_words("Node %u crashed: %s", node, end.crash);
+        cluster->headline = sim_phrase("Node %u crashed: %s", node, end.crash);
     }
 }
 

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 #include "tests/support/broken_node.h"
 #include "tests/support/broken_run.h"
 #include "tests/support/sim_harness.h"

@@ -36,7 +36,7 @@ Test(failure, only_upper_bounds_are_shrunk_without_a_control)
     sim_keys_below(sim_key_find("expect.during"), &keys);
     for (size_t i = 0; i < keys.count; i++) {
         struct failure failure =
-            missing(sim_words("/expect/during/0/%s", keys.names[i]).text);
+            missing(sim_phrase("/expect/during/0/%s", keys.names[i]).text);
         cr_expect_eq(failure_unshrinkable(&failure, false) == NULL,
                      strstr(keys.names[i], "_at_most") != NULL, "%s",
                      keys.names[i]);
@@ -50,8 +50,9 @@ static struct failure crash(const char *name, const char *how)
 {
     struct failure failure;
     failure_read(&failure, "contract",
-                 sim_words("contract.program_crashed: %s", name).text, "", "");
-    failure_read_words(&failure, sim_words("node 1: the program %s", how).text);
+                 sim_phrase("contract.program_crashed: %s", name).text, "", "");
+    failure_read_words(&failure,
+                       sim_phrase("node 1: the program %s", how).text);
     return failure;
 }
 

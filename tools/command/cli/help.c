@@ -36,9 +36,9 @@ const char help_failing_scenario_end[] =
     "    \"crash\": \"a follower\", \"lost_writes\": \"all\", \"for\": "
     "\"1s\"}]}' > lost.json";
 
-struct sim_words help_option_term(const struct option_row *option)
+struct sim_phrase help_option_term(const struct option_row *option)
 {
-    struct sim_words term;
+    struct sim_phrase term;
     struct sim_text text = sim_text_in(term.text, sizeof term.text);
     if (option->letter != 0) {
         sim_text_add(&text, "-%c, ", option->letter);
@@ -70,7 +70,7 @@ struct arguments help_usage(const struct help_page *page)
     options_list(&table, page->options, page->name);
     for (const struct option_row *row = table.rows; row->type != NULL; row++) {
         bool takes = row->value != NULL;
-        if (!arguments_have(&parts, sim_words("--%s", row->name).text)) {
+        if (!arguments_have(&parts, sim_phrase("--%s", row->name).text)) {
             arguments_add(&parts, "[--%s%s%s]", row->name, takes ? " " : "",
                           takes ? row->value : "");
         }

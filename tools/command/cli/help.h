@@ -97,7 +97,7 @@ void help_print(const struct help_page *page, const struct help_format *format,
 void help_print_brief(const struct help_page *page, FILE *out);
 
 /* Returns the option's term, such as "-s, --seed N". */
-struct sim_words help_option_term(const struct option_row *option);
+struct sim_phrase help_option_term(const struct option_row *option);
 
 /* Puts the option's default, if it has one, before the full stop of `text`. */
 void help_add_preset(struct sim_text *text, const struct option_row *option);

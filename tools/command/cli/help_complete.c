@@ -49,8 +49,8 @@ static void offer_keys(const struct completion *at)
     for (size_t i = 0; i < keys.count; i++) {
         bool goes_on = keys.rows[i]->type->form >= SIM_FORM_LIST;
         offer(at,
-              sim_words("%s%s%s%c", above, dot != NULL ? "." : "",
-                        keys.names[i], goes_on ? '.' : '=')
+              sim_phrase("%s%s%s%c", above, dot != NULL ? "." : "",
+                         keys.names[i], goes_on ? '.' : '=')
                   .text,
               "key of a scenario");
     }
@@ -86,7 +86,7 @@ static void offer_options(const struct completion *at,
                           const struct option_table *table)
 {
     for (size_t i = 0; i < table->count; i++) {
-        offer(at, sim_words("--%s", table->rows[i].name).text,
+        offer(at, sim_phrase("--%s", table->rows[i].name).text,
               table->rows[i].help);
     }
 }

@@ -72,7 +72,7 @@ bool json_hash(const cJSON *item, uint64_t *hash)
 {
     const char *text = cJSON_GetStringValue(item);
     return text != NULL && strlen(text) == 16 &&
-           options_number(sim_words("0x%s", text).text, hash);
+           options_number(sim_phrase("0x%s", text).text, hash);
 }
 
 /* Returns the fewest digits that read back as the same number, without an

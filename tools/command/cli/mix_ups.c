@@ -55,10 +55,10 @@ struct search {
 };
 
 /* Returns "seed N" or "rules". */
-static struct sim_words form_of(const struct option_row *row)
+static struct sim_phrase form_of(const struct option_row *row)
 {
-    return row->value != NULL ? sim_words("%s %s", row->name, row->value)
-                              : sim_words("%s", row->name);
+    return row->value != NULL ? sim_phrase("%s %s", row->name, row->value)
+                              : sim_phrase("%s", row->name);
 }
 
 /* Returns the row that "--seed" or "-s" names, or NULL. */
@@ -340,7 +340,7 @@ static bool lacks_value(const struct search *search,
     if (value[0] == '-') {
         int size = (int)strcspn(value, "=");
         return (value[1] == '-' || size == 2) &&
-               find(&search->table, sim_words("%.*s", size, value).text);
+               find(&search->table, sim_phrase("%.*s", size, value).text);
     }
     return (is_path(use->row)
                 ? search->n_operands == 0 && search->command->needs != NULL
@@ -388,7 +388,7 @@ static char *wrong_value(struct search *search, const struct option_use *use)
 static char *slip(struct search *search, const struct option_use *use)
 {
     int size = (int)strcspn(use->word, "=");
-    struct sim_words name = sim_words("%.*s", size - 1, use->word + 1);
+    struct sim_phrase name = sim_phrase("%.*s", size - 1, use->word + 1);
     if (strcmp(name.text, "help") != 0 &&
         options_find(&search->table, name.text) != NULL) {
         return sim_format("write -%s, with two dashes", use->word);
@@ -406,7 +406,7 @@ static char *setting_as_operand(struct search *search, const char *word)
 {
     size_t size = strcspn(word, "=");
     return word[size] == '=' && !is_input(word) &&
-                   note_key(search, sim_words("%.*s", (int)size, word).text,
+                   note_key(search, sim_phrase("%.*s", (int)size, word).text,
                             word + size + 1)
                ? sim_format("'%s' is not a file", word)
                : NULL;

@@ -197,12 +197,12 @@ static struct option_use use_of(const struct option_table *table, int key,
     size_t size = strcspn(word, "=");
     const char *joined = word[size] == '=' ? word + size + 1 : NULL;
     if (word[1] != '-') {
-        use.spelling = sim_words("-%c", is_wrong ? optopt : key);
+        use.spelling = sim_phrase("-%c", is_wrong ? optopt : key);
         joined = isdigit((unsigned char)word[2]) ? word + 2 : NULL;
     } else if (use.row != NULL) {
-        use.spelling = sim_words("--%s", use.row->name);
+        use.spelling = sim_phrase("--%s", use.row->name);
     } else {
-        use.spelling = sim_words("%.*s", (int)size, word);
+        use.spelling = sim_phrase("%.*s", (int)size, word);
     }
     bool has_value = !is_wrong && use.row->value != NULL;
     use.value = has_value ? optarg : joined;

@@ -91,7 +91,7 @@ struct option_use {
     const char *word; /* the word in which it begins */
     bool is_operand;
     const struct option_row *row; /* the option; NULL if it is unknown */
-    struct sim_words spelling; /* "-s", or "--seed" even if it is shortened */
+    struct sim_phrase spelling; /* "-s", or "--seed" even if it is shortened */
     /* the value or operand, or NULL; also what is joined to a flag, as in -j4
      */
     const char *value;

@@ -156,7 +156,8 @@ void failure_from(struct failure *failure, const char *what,
 void failure_read_words(struct failure *failure, const char *words);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
-struct sim_words failure_pointer(const struct failure_expectation *expectation);
+struct sim_phrase
+failure_pointer(const struct failure_expectation *expectation);
 
 /* Notes that the window at `from` in /expect/during is now at `to`. */
 void failure_move_window(struct failure *failure, uint32_t from, uint32_t to);

@@ -55,7 +55,7 @@ static void set(struct failure *failure, enum failure_type type,
 
 static enum failure_demand demand_of(const char *key)
 {
-    const struct sim_key *row = sim_key_find(sim_words("expect.%s", key).text);
+    const struct sim_key *row = sim_key_find(sim_phrase("expect.%s", key).text);
     return strcmp(key, "keeps_rules") == 0      ? DEMAND_RULES
            : row != NULL && row->is_upper_bound ? DEMAND_UPPER_BOUND
                                                 : DEMAND_OTHER;
@@ -81,16 +81,16 @@ static struct failure_expectation read_place(const char *place)
     return read;
 }
 
-struct sim_words failure_pointer(const struct failure_expectation *expectation)
+struct sim_phrase failure_pointer(const struct failure_expectation *expectation)
 {
     if (expectation->demand == DEMAND_STEP) {
-        return sim_words("%s", expectation->within);
+        return sim_phrase("%s", expectation->within);
     }
     if (expectation->window == FAILURE_WHOLE_RUN) {
-        return sim_words(EXPECT "%s%s", expectation->key, expectation->within);
+        return sim_phrase(EXPECT "%s%s", expectation->key, expectation->within);
     }
-    return sim_words(DURING "%" PRIu32 "/%s%s", expectation->window,
-                     expectation->key, expectation->within);
+    return sim_phrase(DURING "%" PRIu32 "/%s%s", expectation->window,
+                      expectation->key, expectation->within);
 }
 
 static void read_places(struct failure *failure)
@@ -99,7 +99,7 @@ static void read_places(struct failure *failure)
     while (*at != '\0' && failure->n_unmet < SIM_MAX_UNMET) {
         size_t size = strcspn(at, ",");
         failure->unmet[failure->n_unmet++] =
-            read_place(sim_words("%.*s", (int)size, at).text);
+            read_place(sim_phrase("%.*s", (int)size, at).text);
         at += size + strspn(at + size, ", ");
     }
 }
@@ -135,7 +135,7 @@ void failure__name(struct failure *failure, enum failure_type type,
         set(failure, type, whats[type],
             result->crash[0] == '\0'
                 ? result->check
-                : sim_words(PROGRAM_CRASHED ": %s", result->crash).text,
+                : sim_phrase(PROGRAM_CRASHED ": %s", result->crash).text,
             result->contract_kind);
     } else {
         set(failure, type, whats[type], "", "");

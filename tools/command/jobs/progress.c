@@ -19,10 +19,10 @@ static uint64_t gone_us(const struct progress_bar *bar)
 static void print_line(const struct progress *progress,
                        const struct progress_bar *bar)
 {
-    struct sim_words runs = sim_count(progress->n_done, "run");
+    struct sim_phrase runs = sim_count(progress->n_done, "run");
     if (progress->n_runs > 0) {
-        runs = sim_words("%" PRIu64 " of %s", progress->n_done,
-                         sim_count(progress->n_runs, "run").text);
+        runs = sim_phrase("%" PRIu64 " of %s", progress->n_done,
+                          sim_count(progress->n_runs, "run").text);
     }
     fprintf(stderr, "raftsim: %s, %s, %" PRIu64 " failed\n", runs.text,
             progress_bar_pace(bar, progress->n_done).text, progress->n_failed);

@@ -184,7 +184,7 @@ static int run_trial(const struct program *program, enum program_part part,
         arguments_add(&words, "--set=workload.operations.read=%d",
                       part == PROGRAM_READS);
         arguments_add(&words, "--set=expect.progress_within=never");
-        setenv(BYTES_VARIABLE, sim_words("%u", (unsigned)bytes).text, 1);
+        setenv(BYTES_VARIABLE, sim_phrase("%u", (unsigned)bytes).text, 1);
     }
     setenv(TRIAL_VARIABLE, part_names[part], 1);
     bool starts = child_start(

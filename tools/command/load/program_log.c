@@ -10,7 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/base/text.h"
-#include "sim/model/words.h"
+#include "sim/model/phrases.h"
 #include "tools/command/load/program_internal.h"
 
 /* --- the copy ------------------------------------------------------------- */
@@ -236,7 +236,7 @@ static void refuse_snapshot(struct program_node *node, struct sim_position last)
     program_child_fail(&node->child,
                        "reached an invalid state: its snapshot ends with %s, "
                        "which does not fit the logs",
-                       sim_words_entry(last).text);
+                       sim_phrase_entry(last).text);
     node->child.end.is_invalid = true;
     if (!node->program->traits.hides_log) {
         node->child.end.snapshot = last;

@@ -180,9 +180,9 @@ static void doubt_way(struct program_node *node,
         node->n_written >= doubt->applied + DOUBT_CALLS) {
         program__doubt_replies(
             node, (enum program_part)(PROGRAM_WRITES + request->way),
-            sim_words("writes work, but no %s has been answered with OK. Let "
-                      "it answer as a write does.",
-                      way_names[request->way])
+            sim_phrase("writes work, but no %s has been answered with OK. Let "
+                       "it answer as a write does.",
+                       way_names[request->way])
                 .text);
     }
 }

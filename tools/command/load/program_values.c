@@ -79,7 +79,7 @@ uint32_t program__node(struct sim_json *json,
                           number > UINT32_MAX)) {
         sim_json_unfit(
             json, value, "a node",
-            sim_words("nodes are 1 to %" PRIu32 ", and 0 is none", n_nodes)
+            sim_phrase("nodes are 1 to %" PRIu32 ", and 0 is none", n_nodes)
                 .text);
         return SIM_NONE;
     }

@@ -104,8 +104,8 @@ static void note_role_name(struct program_node *node, const char *text,
              text);
     if (strcasecmp(name, sim_role_name(role)) != 0) {
         program__add_guess(node->program,
-                           sim_words("the role \"%s\" was taken to mean %s",
-                                     name, sim_role_name(role))
+                           sim_phrase("the role \"%s\" was taken to mean %s",
+                                      name, sim_role_name(role))
                                .text);
     }
     node->program->has_candidates |= role == SIM_CANDIDATE;

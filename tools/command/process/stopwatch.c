@@ -34,7 +34,7 @@ static const char *read_proc(pid_t thread, const char *name)
 {
     static char text[4096];
     FILE *file =
-        fopen(sim_words("/proc/%ld/%s", (long)thread, name).text, "re");
+        fopen(sim_phrase("/proc/%ld/%s", (long)thread, name).text, "re");
     text[file != NULL ? fread(text, 1, sizeof text - 1, file) : 0] = '\0';
     if (file != NULL) {
         fclose(file);

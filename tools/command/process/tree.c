@@ -15,7 +15,7 @@ static void visit_thread(pid_t process, pid_t thread,
     char word[24];
     visitor->visit(visitor, process, thread);
     FILE *children = fopen(
-        sim_words("/proc/%ld/task/%ld/children", (long)process, (long)thread)
+        sim_phrase("/proc/%ld/task/%ld/children", (long)process, (long)thread)
             .text,
         "re");
     if (children != NULL) {
@@ -29,7 +29,7 @@ static void visit_thread(pid_t process, pid_t thread,
 /* NOLINTNEXTLINE(misc-no-recursion): see above. */
 void tree_visit(pid_t process, struct tree_visitor *visitor)
 {
-    DIR *threads = opendir(sim_words("/proc/%ld/task", (long)process).text);
+    DIR *threads = opendir(sim_phrase("/proc/%ld/task", (long)process).text);
     if (threads == NULL) {
         return;
     }

@@ -363,8 +363,8 @@ static void print_verdict(FILE *out, const struct report *report)
             out, TERMINAL_BAD,
             result->crash[0] != '\0' ? "FAILED: the program crashed"
             : result->headline[0] != '\0'
-                ? sim_words("FAILED: %c%s", tolower(result->headline[0]),
-                            result->headline + 1)
+                ? sim_phrase("FAILED: %c%s", tolower(result->headline[0]),
+                             result->headline + 1)
                       .text
                 : "FAILED: the contract between node and simulator was "
                   "broken");

@@ -64,8 +64,9 @@ static void print_settings(FILE *out, const struct sim_scenario *scenario,
     const struct sim_node_options *all = &scenario->raft;
     const struct sim_node_options *own =
         node > 0 ? sim_scenario_raft(scenario, node) : all;
-    struct sim_words where = node > 0 ? sim_words("on node %" PRIu32 " ", node)
-                                      : sim_words("%s", "");
+    struct sim_phrase where = node > 0
+                                  ? sim_phrase("on node %" PRIu32 " ", node)
+                                  : sim_phrase("%s", "");
     if ((features & SIM_FEATURE_PRE_VOTE) != 0 &&
         (node == 0 || own->pre_vote != all->pre_vote)) {
         fprintf(out, ", %spre-vote %s", where.text,

@@ -147,7 +147,8 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
                sim_read_duration(text + (*text == '-'), UINT64_MAX, &value)) {
         figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
         cJSON_SetValuestring(
-            item, sim_words("%s%s", *text == '-' ? "-" : "", figure.text).text);
+            item,
+            sim_phrase("%s%s", *text == '-' ? "-" : "", figure.text).text);
         return;
     } else {
         return;
@@ -346,7 +347,7 @@ static void limit_values(cJSON *workload, uint64_t most)
         } else if (cJSON_IsString(each) &&
                    sim_read_size(each->valuestring, UINT64_MAX, &bytes) &&
                    bytes > most) {
-            cJSON_SetValuestring(each, sim_words("%" PRIu64 "B", most).text);
+            cJSON_SetValuestring(each, sim_phrase("%" PRIu64 "B", most).text);
         }
     }
 }

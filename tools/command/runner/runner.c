@@ -165,10 +165,10 @@ static void show_progress(struct progress_bar *bar,
                           const struct sim_scenario *scenario,
                           const struct sim_result *result)
 {
-    struct sim_words text =
-        sim_words("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
-                  result->time_us / 1000000u, scenario->duration_us / 1000000u,
-                  result->steps);
+    struct sim_phrase text =
+        sim_phrase("%" PRIu64 " of %" PRIu64 " s, %" PRIu64 " steps",
+                   result->time_us / 1000000u, scenario->duration_us / 1000000u,
+                   result->steps);
     progress_bar_draw(bar, result->time_us, scenario->duration_us, text.text);
 }
 

@@ -175,8 +175,8 @@ static void put_signed(struct sim_json_writer *line, long number)
         sim_json_put_number(line, NULL, lesser((uint64_t)number, MAX_NUMBER));
         return;
     }
-    struct sim_words digits =
-        sim_words("%ld", number < -MAX_NUMBER ? -MAX_NUMBER : number);
+    struct sim_phrase digits =
+        sim_phrase("%ld", number < -MAX_NUMBER ? -MAX_NUMBER : number);
     sim_json_put_raw(line, NULL, digits.text, strlen(digits.text));
 }
 

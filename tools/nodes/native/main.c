@@ -138,7 +138,7 @@ static void put_words(struct sim_json_writer *line, const char *name,
     sim_json_open_list(line, name);
     for (int size; (size = (int)strcspn(words, " ")) > 0;
          words += size + (words[size] == ' ')) {
-        sim_json_put_text(line, NULL, sim_words("%.*s", size, words).text);
+        sim_json_put_text(line, NULL, sim_phrase("%.*s", size, words).text);
     }
     sim_json_close_list(line);
 }
@@ -171,15 +171,16 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
     put_words(line, "assumes",
-              sim_words("%sticks late_messages%s", feature("members_at_commit"),
-                        settings.has_leases ? " steady_clocks" : "")
+              sim_phrase("%sticks late_messages%s",
+                         feature("members_at_commit"),
+                         settings.has_leases ? " steady_clocks" : "")
                   .text);
     put_words(line, "offers", "snapshots reads members joint transfer");
     put_words(line, "features",
               settings.shows_state
-                  ? sim_words("%s%s%s%s", feature("members"), feature("joint"),
-                              feature("transfer"),
-                              settings.has_snapshots ? "snapshots" : "")
+                  ? sim_phrase("%s%s%s%s", feature("members"), feature("joint"),
+                               feature("transfer"),
+                               settings.has_snapshots ? "snapshots" : "")
                         .text
                   : admin_features());
     sim_json_put_bool(line, "learners", settings_has_feature("learners"));

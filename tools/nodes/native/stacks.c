@@ -357,8 +357,8 @@ static void read_places(FILE *lines, const struct object *object)
 /* Looks up all of the stack's new addresses in one file. */
 static void look_up(const struct call_stack *stack, const struct object *object)
 {
-    struct sim_words numbers[STACK_MAX_CALLS + 2] = {sim_words("addr2line"),
-                                                     sim_words("-aCfie")};
+    struct sim_phrase numbers[STACK_MAX_CALLS + 2] = {sim_phrase("addr2line"),
+                                                      sim_phrase("-aCfie")};
     char *words[STACK_MAX_CALLS + 4] = {numbers[0].text, numbers[1].text,
                                         object->path};
     size_t count = 2;
@@ -367,7 +367,7 @@ static void look_up(const struct call_stack *stack, const struct object *object)
         struct site *site = site_at(stack->addresses[i]);
         if (!site->has_places && object_at(site->address) == object) {
             site->has_places = true;
-            numbers[count] = sim_words("%lx", site->address - object->bias);
+            numbers[count] = sim_phrase("%lx", site->address - object->bias);
             words[count + 1] = numbers[count].text;
             count++;
         }

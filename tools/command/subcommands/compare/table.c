@@ -14,18 +14,18 @@
 #include "tools/command/subcommands/compare/compare.h"
 
 /* Returns a / b in the form "0.12", "4.56" or "1234". */
-static struct sim_words ratio(uint64_t a, uint64_t b)
+static struct sim_phrase ratio(uint64_t a, uint64_t b)
 {
     if (b == 0) {
-        return sim_words("-");
+        return sim_phrase("-");
     }
     double value = (double)a / (double)b;
-    return sim_words("%.*f", value < 10 ? 2 : 0, value);
+    return sim_phrase("%.*f", value < 10 ? 2 : 0, value);
 }
 
-static struct sim_words seconds(bool known, uint64_t time_us)
+static struct sim_phrase seconds(bool known, uint64_t time_us)
 {
-    return sim_words("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
+    return sim_phrase("%s", known ? sim_seconds_cut(time_us, 3).text : "-");
 }
 
 /* Returns a grid with the column `first`, and one more for each node. */
@@ -228,16 +228,16 @@ static uint64_t sum(const struct compare *compare, uint32_t node,
 struct figures {
     struct {
         const char *name;
-        struct sim_words value;
+        struct sim_phrase value;
     } rows[N_FIGURES];
 };
 
-static struct sim_words longest_recovery(const struct outcome_figures *all)
+static struct sim_phrase longest_recovery(const struct outcome_figures *all)
 {
     if (all->unrecovered > 0 &&
         all->unrecovered_us >= all->longest_recovery_us) {
-        return sim_words("not recovered after %s",
-                         sim_seconds_cut(all->unrecovered_us, 3).text);
+        return sim_phrase("not recovered after %s",
+                          sim_seconds_cut(all->unrecovered_us, 3).text);
     }
     return seconds(all->recoveries > 0, all->longest_recovery_us);
 }
@@ -253,8 +253,8 @@ static struct figures figures_of(const struct outcome_figures *all,
         {"bytes per commit", ratio(all->bytes, all->commits)},
         {"percent of the time without a leader",
          ratio(all->leaderless_us * 100, all->observed_us)},
-        {"recoveries from faults", sim_words("%" PRIu64, count)},
-        {"faults without a recovery", sim_words("%" PRIu64, all->unrecovered)},
+        {"recoveries from faults", sim_phrase("%" PRIu64, count)},
+        {"faults without a recovery", sim_phrase("%" PRIu64, all->unrecovered)},
         {"mean time to recover, if it did",
          seconds(count > 0, count > 0 ? all->recovery_us / count : 0)},
         {"longest time to recover", longest_recovery(all)},
@@ -284,9 +284,9 @@ static void print_figures(const struct compare *compare, bool markdown,
             }
         }
     }
-    struct sim_words heading =
-        sim_words("The %" PRIu64 " runs that %s completed", runs,
-                  n_nodes > 1 ? "every implementation" : "the implementation");
+    struct sim_phrase heading =
+        sim_phrase("The %" PRIu64 " runs that %s completed", runs,
+                   n_nodes > 1 ? "every implementation" : "the implementation");
     print_heading(heading.text, markdown, out);
     grid_finish(grid, markdown, out);
 }
@@ -313,7 +313,7 @@ static void print_reasons(const struct compare *compare, uint32_t node,
         grid_free(grid);
         return;
     }
-    struct sim_words heading = sim_words("Why runs of %s failed", name);
+    struct sim_phrase heading = sim_phrase("Why runs of %s failed", name);
     print_heading(heading.text, markdown, out);
     grid_finish(grid, markdown, out);
 }
@@ -324,7 +324,7 @@ static void print_differences(const struct compare_node *node, bool markdown,
     if (node->type->differences == NULL || node->type->differences[0] == NULL) {
         return;
     }
-    struct sim_words heading = sim_words(
+    struct sim_phrase heading = sim_phrase(
         "Deliberate differences of %s from the paper", node->type->name);
     print_heading(heading.text, markdown, out);
     for (const char *const *text = node->type->differences; *text != NULL;

@@ -103,9 +103,9 @@ static const struct option_row options[] = {
 
 static void print_line(const struct sim_why_line *line, FILE *out)
 {
-    struct sim_words place = line->node != SIM_NONE
-                                 ? sim_words("%" PRIu32, line->node)
-                                 : sim_words("--");
+    struct sim_phrase place = line->node != SIM_NONE
+                                  ? sim_phrase("%" PRIu32, line->node)
+                                  : sim_phrase("--");
     fprintf(out, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  %-3s ",
             line->time_us / 1000000, line->time_us % 1000000, line->step,
             place.text);
@@ -209,8 +209,8 @@ static void print_violation(const struct runner_outcome *outcome,
                             const struct sim_why_story *story, FILE *out)
 {
     const struct sim_violation *violation = &outcome->result.violation;
-    struct sim_words title =
-        sim_words("What was violated, in step %" PRIu64, violation->step);
+    struct sim_phrase title =
+        sim_phrase("What was violated, in step %" PRIu64, violation->step);
     print_paragraph(title.text, violation->text, out);
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
     if (story->rule == NULL || (story->has_breach && !story->breach_on_path)) {

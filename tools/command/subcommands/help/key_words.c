@@ -34,7 +34,7 @@ const char *key_form_name(enum sim_form form)
 
 static cJSON *with_unit(uint64_t number, const char *unit)
 {
-    return cJSON_CreateString(sim_words("%" PRIu64 "%s", number, unit).text);
+    return cJSON_CreateString(sim_phrase("%" PRIu64 "%s", number, unit).text);
 }
 
 cJSON *key_size(uint64_t bytes)

@@ -117,7 +117,7 @@ static bool has_word(const char *name, const char *word)
 /* Returns the format's field that the name may stand for, or FIELD_COUNT. */
 static enum field guess(enum format format, const struct data_value *name)
 {
-    const struct sim_words given = sim_words("%.*s", DATA_SHOWN(*name));
+    const struct sim_phrase given = sim_phrase("%.*s", DATA_SHOWN(*name));
     enum field part = FIELD_COUNT;
     for (enum field field = 0; field < FIELD_COUNT; field++) {
         if (!is_used(format, field)) {

@@ -97,12 +97,12 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
     free(numbers);
 }
 
-struct sim_words hunt__words(uint64_t number, enum hunt_figure figure)
+struct sim_phrase hunt__words(uint64_t number, enum hunt_figure figure)
 {
     if (number == NEVER) {
-        return sim_words("-");
+        return sim_phrase("-");
     }
     return figure == FIGURE_TIME
-               ? sim_words("%s", sim_seconds_cut(number, 3).text)
-               : sim_words("%" PRIu64, number);
+               ? sim_phrase("%s", sim_seconds_cut(number, 3).text)
+               : sim_phrase("%" PRIu64, number);
 }

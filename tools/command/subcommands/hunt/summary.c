@@ -63,7 +63,7 @@ static void print_found(const struct hunt *hunt, uint32_t enough, FILE *out)
         }
     }
     terminal_print(out, good == count ? TERMINAL_GOOD : TERMINAL_BAD,
-                   sim_words("%zu of %zu mutants found", good, count).text);
+                   sim_phrase("%zu of %zu mutants found", good, count).text);
     fprintf(out, " in at least %" PRIu32 " of %" PRIu32 " trials", enough,
             hunt->options.starts);
     for (size_t m = 0, n = 0; m < corpus->count; m++) {

@@ -90,7 +90,7 @@ static void add_quantity(struct sim_text *csv,
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",", summary->n_samples,
                  summary->n_censored);
     add_text(csv, summary->n_samples > 0
-                      ? sim_words("%" PRIu64, summary->worst_seed).text
+                      ? sim_phrase("%" PRIu64, summary->worst_seed).text
                       : "");
 }
 

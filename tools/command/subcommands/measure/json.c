@@ -20,9 +20,9 @@ static void put_figures(struct sim_json_writer *json,
                         const struct figure *figures)
 {
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
-        struct sim_words number = figures[i].kind == FIGURE_NONE
-                                      ? sim_words("null")
-                                      : measure_exact(figures[i].value);
+        struct sim_phrase number = figures[i].kind == FIGURE_NONE
+                                       ? sim_phrase("null")
+                                       : measure_exact(figures[i].value);
         sim_json_put_raw(json, statistic_names[i], number.text,
                          strlen(number.text));
     }

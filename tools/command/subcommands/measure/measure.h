@@ -86,13 +86,13 @@ void measure_clear(struct measurement *measurement);
 /* --- words that the outputs share (words.c) ------------------------------- */
 
 /* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
-struct sim_words measure_rounded(struct figure figure);
+struct sim_phrase measure_rounded(struct figure figure);
 
 /* Returns the interval of a median: "281..295". */
-struct sim_words measure_interval(const struct figure *figures);
+struct sim_phrase measure_interval(const struct figure *figures);
 
 /* Returns all digits of a value: "287.125". */
-struct sim_words measure_exact(uint64_t value);
+struct sim_phrase measure_exact(uint64_t value);
 
 /* Returns the command that shows a run of the row, to be freed. */
 char *measure_view_command(const struct measurement *measurement,

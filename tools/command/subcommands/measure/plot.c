@@ -135,14 +135,14 @@ struct plot_axis plot_axis_of(const struct measurement *measurement,
 }
 
 /* Returns a label, which has room for about seven characters. */
-static struct sim_words label_of(const struct plot_axis *axis, uint64_t value)
+static struct sim_phrase label_of(const struct plot_axis *axis, uint64_t value)
 {
     bool is_time = axis->quantity < SIM_SAMPLED_COUNT;
     if (value >= 1000000 && value % 10000 == 0) {
-        return sim_words("%s%s", measure_exact(value / 1000).text,
-                         is_time ? " s" : "k");
+        return sim_phrase("%s%s", measure_exact(value / 1000).text,
+                          is_time ? " s" : "k");
     }
-    return sim_words("%s%s", measure_exact(value).text, is_time ? " ms" : "");
+    return sim_phrase("%s%s", measure_exact(value).text, is_time ? " ms" : "");
 }
 
 void plot_add_labels(struct sim_text *html, const struct plot_axis *axis)

@@ -54,10 +54,10 @@ const char *const statistic_names[STATISTIC_COUNT] = {
 
 /* --- numbers -------------------------------------------------------------- */
 
-struct sim_words measure_exact(uint64_t value)
+struct sim_phrase measure_exact(uint64_t value)
 {
-    struct sim_words words =
-        sim_words("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
+    struct sim_phrase words =
+        sim_phrase("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
     char *end = words.text + strlen(words.text);
     while (end[-1] == '0') {
         end--;
@@ -67,12 +67,12 @@ struct sim_words measure_exact(uint64_t value)
 }
 
 /* Rounds a lower bound down, so that it remains a lower bound. */
-struct sim_words measure_rounded(struct figure figure)
+struct sim_phrase measure_rounded(struct figure figure)
 {
     const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
     uint64_t step = 1;
     if (figure.kind == FIGURE_NONE) {
-        return sim_words("-");
+        return sim_phrase("-");
     }
     while (step < 1000 && figure.value >= 1000 * step) {
         step *= 10;
@@ -80,23 +80,23 @@ struct sim_words measure_rounded(struct figure figure)
     uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
     uint64_t value = (figure.value + up) / step * step;
     if (value >= 100000) {
-        return sim_words("%s%s", sign, report_grouped(value / 1000).text);
+        return sim_phrase("%s%s", sign, report_grouped(value / 1000).text);
     }
     if (value == figure.value) { /* An exact value needs no zeros at its end. */
-        return sim_words("%s%s", sign, measure_exact(value).text);
+        return sim_phrase("%s%s", sign, measure_exact(value).text);
     }
-    return sim_words("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
-                     step == 10 ? 2 : 1, value % 1000 / step);
+    return sim_phrase("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
+                      step == 10 ? 2 : 1, value % 1000 / step);
 }
 
-struct sim_words measure_interval(const struct figure *figures)
+struct sim_phrase measure_interval(const struct figure *figures)
 {
     struct figure low = figures[STATISTIC_MEDIAN_LOW];
     if (low.kind != FIGURE_EXACT) {
         return measure_rounded(low);
     }
-    return sim_words("%s..%s", measure_rounded(low).text,
-                     measure_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
+    return sim_phrase("%s..%s", measure_rounded(low).text,
+                      measure_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
 }
 
 /* --- rows ----------------------------------------------------------------- */

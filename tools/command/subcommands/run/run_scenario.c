@@ -135,7 +135,7 @@ static void note_failure(struct run *run, const struct report *report)
     }
     report_problem(report, problem);
     ending_add(run->ending, report->path,
-               sim_words("seed %" PRIu64, report->outcome->result.seed).text,
+               sim_phrase("seed %" PRIu64, report->outcome->result.seed).text,
                problem, report->repeat);
 }
 

@@ -180,10 +180,10 @@ static cJSON *step_of_act(const cJSON *from, const cJSON *act,
 /* --- what clients and nodes did by themselves ----------------------------- */
 
 /* "a", "b", … "z", "v27", … */
-static struct sim_words value_name(uint64_t value)
+static struct sim_phrase value_name(uint64_t value)
 {
-    return value >= 1 && value <= 26 ? sim_words("%c", (char)('a' + value - 1))
-                                     : sim_words("v%" PRIu64, value);
+    return value >= 1 && value <= 26 ? sim_phrase("%c", (char)('a' + value - 1))
+                                     : sim_phrase("v%" PRIu64, value);
 }
 
 static bool is_session(const cJSON *act)

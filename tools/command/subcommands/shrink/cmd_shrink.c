@@ -336,7 +336,7 @@ static void print_result(const struct shrinking *shrinking)
         fputs("; any seed reproduces it\n", stderr);
     } else {
         const char *limit = limit_of(&shrink->trials);
-        struct sim_words why = sim_words(
+        struct sim_phrase why = sim_phrase(
             ", because the %s ran out (allow more with --%s)", limit, limit);
         fprintf(stderr,
                 "; some randomness is left%s; reproduce it with seed "

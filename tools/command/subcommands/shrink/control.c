@@ -93,7 +93,7 @@ enum control_answer control_run(const struct control *control,
                                 const cJSON *scenario, uint64_t first,
                                 uint64_t last, const struct trials *trials)
 {
-    struct sim_words seeds = sim_words("%" PRIu64 "..%" PRIu64, first, last);
+    struct sim_phrase seeds = sim_phrase("%" PRIu64 "..%" PRIu64, first, last);
     const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
     if (control->node != NULL) {
         argv[5] = "--node";

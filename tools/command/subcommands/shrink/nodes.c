@@ -117,7 +117,7 @@ bool nodes_stop(struct shrink *shrink)
     for (unsigned node = 1; node <= n && !shrink_is_over(shrink); node++) {
         cJSON *changed = shrink_copy(shrink);
         cJSON *step = cJSON_Parse(
-            sim_words("{\"at\": \"0us\", \"crash\": %u}", node).text);
+            sim_phrase("{\"at\": \"0us\", \"crash\": %u}", node).text);
         if (get(changed, "faults") == NULL) {
             cJSON_AddArrayToObject(changed, "faults");
         }

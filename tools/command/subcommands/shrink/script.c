@@ -98,7 +98,7 @@ static void set_disks(cJSON *script, const struct script_manner *manner)
     drop(disk, "by_node");
     put(disk, "fsync", cJSON_CreateString("1ms"));
     if (manner->slow_disk > 0) {
-        struct sim_words step = sim_words(
+        struct sim_phrase step = sim_phrase(
             "{\"at\": \"0us\", \"disk\": {\"nodes\": %u, \"fsync\": \"20ms\"}}",
             manner->slow_disk);
         cJSON_InsertItemInArray(get(script, "faults"), 0,

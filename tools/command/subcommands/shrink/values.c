@@ -164,10 +164,10 @@ static bool read_length(const cJSON *value, uint64_t *us)
 }
 
 /* Returns a duration of this length, with the sign of `value`. */
-static struct sim_words with_length(const cJSON *value, uint64_t us)
+static struct sim_phrase with_length(const cJSON *value, uint64_t us)
 {
-    return sim_words("%s%s", *value->valuestring == '-' ? "-" : "",
-                     sim_duration(us).text);
+    return sim_phrase("%s%s", *value->valuestring == '-' ? "-" : "",
+                      sim_duration(us).text);
 }
 
 /* NOLINTBEGIN(misc-no-recursion): distributions are nested. */

@@ -289,7 +289,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
     drop(result->scenario, "seed");
     if (result->form != SHRINK_CERTAIN) {
         cJSON_AddStringToObject(result->scenario, "seed",
-                                sim_words("%" PRIu64, result->run.seed).text);
+                                sim_phrase("%" PRIu64, result->run.seed).text);
     }
     if (cJSON_GetArraySize(get(result->scenario, "faults")) == 0) {
         drop(result->scenario, "faults");

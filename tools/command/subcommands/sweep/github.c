@@ -17,7 +17,8 @@
 static void annotate(const struct sweep_scenario *scenario,
                      const struct failed_run *failure, FILE *out)
 {
-    struct sim_words title = sim_words("raftsim: seed %" PRIu64, failure->seed);
+    struct sim_phrase title =
+        sim_phrase("raftsim: seed %" PRIu64, failure->seed);
     github_annotate("error", scenario->path, 0, title.text, failure->problem,
                     failure->repeat, out);
 }

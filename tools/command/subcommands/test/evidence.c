@@ -365,7 +365,7 @@ static void shrink(struct test *test, struct test_example *example,
     char jobs[32];
     uint64_t longest_us = test->time_us > 0 ? MAX_SHRINK_US : HUNG_US;
     time_us = time_us < longest_us ? time_us : longest_us;
-    const struct sim_words runs = sim_words(
+    const struct sim_phrase runs = sim_phrase(
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
                                                  : SHRINK_RUNS_OF_LIBRARY);
     const char *by_runs = test->time_us == 0 ? runs.text : NULL;

@@ -68,7 +68,7 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
 static void add_warning(struct junit_suite *suite,
                         const struct test_finding *finding)
 {
-    struct sim_words name = sim_words("safety rule %s", finding->id.rule);
+    struct sim_phrase name = sim_phrase("safety rule %s", finding->id.rule);
     struct junit_case one = {.name = name.text};
     char *warning = test_warning(finding);
     set_place(&one, finding);
@@ -85,7 +85,7 @@ static void add_properties(struct junit_suite *suite,
         if (result != TEST_NOT_EVALUATED) {
             junit_add_property(
                 suite, sim_property_title((enum sim_property)i),
-                sim_words(
+                sim_phrase(
                     "%s; evaluated %s", test_property_looks[result].word,
                     sim_count(verdict->properties.evaluated[i], "time").text)
                     .text);

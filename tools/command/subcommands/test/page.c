@@ -79,7 +79,7 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
     sim_text_add(html,
                  "<div%s><i>%" PRIu64
                  "</i><code style=\"padding-left:min(%zuch,30%%)\">",
-                 style != NULL ? sim_words(" class=\"%s\"", style).text : "",
+                 style != NULL ? sim_phrase(" class=\"%s\"", style).text : "",
                  line, indent);
     html_add_text(html, "", text + indent, "</code></div>\n");
 }

@@ -26,7 +26,7 @@ static void add_counted(struct test_end *end, size_t count, const char *noun,
 {
     if (count > 0) {
         add_remark(end,
-                   sim_words("%s %s", sim_count(count, noun).text, rest).text);
+                   sim_phrase("%s %s", sim_count(count, noun).text, rest).text);
     }
 }
 

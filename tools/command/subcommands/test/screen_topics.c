@@ -20,7 +20,7 @@ static bool lists(const struct arguments *list, uint32_t topic,
          i++) {
         const char *name = test_scenario_at(test_first_place(topic) + i).name;
         if (name != NULL &&
-            arguments_have(list, sim_words("%s%s", name, suffix).text)) {
+            arguments_have(list, sim_phrase("%s%s", name, suffix).text)) {
             return true;
         }
     }

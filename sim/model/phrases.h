@@ -1,22 +1,22 @@
 /* Pieces of sentences about logs. They are returned by value, so that
- * `sim_words_entry(position).text` can be an argument. */
-#ifndef SIM_MODEL_WORDS_H
-#define SIM_MODEL_WORDS_H
+ * `sim_phrase_entry(position).text` can be an argument. */
+#ifndef SIM_MODEL_PHRASES_H
+#define SIM_MODEL_PHRASES_H
 
 #include "sim/base/text.h"
 #include "sim/model/log_tree.h"
 
 /* Return "entry 8 of term 3"; for {0, 0}, "no entry" and "the start". The
  * term 0 is that of a log which is not shown, and is left out. */
-struct sim_words sim_words_entry(struct sim_position place);
-struct sim_words sim_words_place(struct sim_position place);
+struct sim_phrase sim_phrase_entry(struct sim_position place);
+struct sim_phrase sim_phrase_position(struct sim_position place);
 
 /* Returns what the log `tip` has at `index`: "entry 8 of term 3", "no entry 8
  * (its log ends at 7)", or, if it was freed, "entry 8 of an unknown term". */
-struct sim_words sim_words_entry_at(const struct sim_log_tree *tree,
-                                    sim_tip tip, uint64_t index);
+struct sim_phrase sim_phrase_entry_at(const struct sim_log_tree *tree,
+                                      sim_tip tip, uint64_t index);
 
 /* Returns how a log ends: "ends with entry 8 of term 3", or "is empty". */
-struct sim_words sim_words_end(struct sim_position last);
+struct sim_phrase sim_phrase_end(struct sim_position last);
 
 #endif

@@ -1,4 +1,4 @@
-#include "sim/record/words.h"
+#include "sim/record/phrases.h"
 
 #include <inttypes.h>
 

@@ -1,9 +1,9 @@
 /* Pieces of sentences about the records. Each is appended to `text`. */
-#ifndef SIM_RECORD_WORDS_H
-#define SIM_RECORD_WORDS_H
+#ifndef SIM_RECORD_PHRASES_H
+#define SIM_RECORD_PHRASES_H
 
 #include "sim/base/text.h"
-#include "sim/model/words.h"
+#include "sim/model/phrases.h"
 #include "sim/record/recorder.h"
 
 /* Appends "1, 2, 4" or "no node". */
