@@ -94,7 +94,7 @@ struct sim_phrase sim_count(uint64_t count, const char *noun)
     return sim_phrase("%" PRIu64 " %s%s", count, noun, count == 1 ? "" : "s");
 }
 
-struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)
+struct sim_quantity sim_seconds_cut(uint64_t us, unsigned decimals)
 {
     assert(decimals >= 1);
     assert(decimals <= 6);
@@ -102,14 +102,14 @@ struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals)
     for (unsigned i = decimals; i < 6; i++) {
         fraction /= 10;
     }
-    struct sim_figure figure;
+    struct sim_quantity figure;
     struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
     sim_text_add(&text, "%" PRIu64 ".%0*" PRIu64 " s", us / US_PER_S,
                  (int)decimals, fraction);
     return figure;
 }
 
-struct sim_figure sim_seconds(uint64_t us)
+struct sim_quantity sim_seconds(uint64_t us)
 {
     return sim_seconds_cut(us, 6);
 }
@@ -120,11 +120,11 @@ const char *sim_or_separator(size_t place, size_t count)
     return place == 0 ? "" : between;
 }
 
-struct sim_figure sim_duration(uint64_t us)
+struct sim_quantity sim_duration(uint64_t us)
 {
     const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";
     uint64_t one = us >= US_PER_S ? US_PER_S : us >= 1000 ? 1000 : 1;
-    struct sim_figure figure;
+    struct sim_quantity figure;
     struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
     sim_text_add(&text, "%" PRIu64 "%s", us / one, us % one == 0 ? "" : ".");
     for (uint64_t rest = us % one; rest > 0; rest = rest * 10 % one) {

@@ -48,17 +48,17 @@ struct sim_phrase sim_count(uint64_t count, const char *noun);
 const char *sim_or_separator(size_t place, size_t count);
 
 /* A number with its unit is returned by value, like struct sim_phrase. */
-struct sim_figure {
+struct sim_quantity {
     char text[32];
 };
 
 /* Returns "1.204311 s". */
-struct sim_figure sim_seconds(uint64_t us);
+struct sim_quantity sim_seconds(uint64_t us);
 
 /* Returns "1.2 s", cut after 1 to 6 decimals. */
-struct sim_figure sim_seconds_cut(uint64_t us, unsigned decimals);
+struct sim_quantity sim_seconds_cut(uint64_t us, unsigned decimals);
 
 /* Returns "1.5s", "250ms" or "12us": exact, and as a scenario writes it. */
-struct sim_figure sim_duration(uint64_t us);
+struct sim_quantity sim_duration(uint64_t us);
 
 #endif

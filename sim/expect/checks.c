@@ -126,7 +126,7 @@ static void check_leader_within(struct sim_expect_tracker *tracker,
                         .due_us = due_us < end_us ? due_us : end_us};
     struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
                                     .time.until_us = late.due_us};
-    struct sim_figure wanted = sim_duration(window->leader_within_us);
+    struct sim_quantity wanted = sim_duration(window->leader_within_us);
     if (!state->had_leader) {
         expect__note(tracker, state, "/leader_within", question, &late,
                      "expected a leader within %s, saw none", wanted.text);
@@ -155,7 +155,7 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
     struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
                                     .time.until_us = late.due_us};
-    struct sim_figure wanted = sim_duration(within_us);
+    struct sim_quantity wanted = sim_duration(within_us);
     if (state->awaits_election) {
         expect__note(tracker, state, "/new_leader_within", question, &late,
                      "expected a new leader within %s, but none was elected",

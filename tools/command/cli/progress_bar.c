@@ -86,10 +86,10 @@ uint64_t progress_bar_rate(const struct progress_bar *bar, uint64_t count)
     return gone_us == 0 ? 0 : count * 1000000u / gone_us;
 }
 
-struct sim_figure progress_bar_pace(const struct progress_bar *bar,
-                                    uint64_t count)
+struct sim_quantity progress_bar_pace(const struct progress_bar *bar,
+                                      uint64_t count)
 {
-    struct sim_figure figure;
+    struct sim_quantity figure;
     uint64_t hundredths = progress_bar_rate(bar, count * 100);
     if (hundredths >= 1000) {
         snprintf(figure.text, sizeof figure.text, "%" PRIu64 "/s",

@@ -36,7 +36,7 @@ void progress_bar_clear(struct progress_bar *bar);
 uint64_t progress_bar_rate(const struct progress_bar *bar, uint64_t count);
 
 /* The same for people: "310/s", and "0.42/s" below ten. */
-struct sim_figure progress_bar_pace(const struct progress_bar *bar,
-                                    uint64_t count);
+struct sim_quantity progress_bar_pace(const struct progress_bar *bar,
+                                      uint64_t count);
 
 #endif

@@ -138,7 +138,7 @@ void report_print_waits(const struct sim_result *result, FILE *out);
 bool report_was_asked_for(const struct sim_result *result, uint32_t kind);
 
 /* Returns 1234567 as "1,234,567". */
-struct sim_figure report_grouped(uint64_t number);
+struct sim_quantity report_grouped(uint64_t number);
 
 /* Prints how the two runs of a double check differ, for people. */
 void report_print_difference(const struct sim_difference *difference,

@@ -10,9 +10,9 @@
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
 
-struct sim_figure report_grouped(uint64_t number)
+struct sim_quantity report_grouped(uint64_t number)
 {
-    struct sim_figure grouped = {""};
+    struct sim_quantity grouped = {""};
     char digits[sizeof grouped.text];
     int size = snprintf(digits, sizeof digits, "%" PRIu64, number);
     size_t end = 0;

@@ -25,9 +25,9 @@ static void set_true(cJSON *object, const char *name)
     cJSON_AddTrueToObject(object, name);
 }
 
-static struct sim_figure frequency_text(uint64_t in_1000_s)
+static struct sim_quantity frequency_text(uint64_t in_1000_s)
 {
-    struct sim_figure figure;
+    struct sim_quantity figure;
     snprintf(figure.text, sizeof figure.text, "%" PRIu64 ".%03u/s",
              in_1000_s / 1000, (unsigned)(in_1000_s % 1000));
     return figure;
@@ -130,7 +130,7 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
 {
     const struct ratio inverse = {ratio.over, ratio.times};
     const char *text = item->valuestring;
-    struct sim_figure figure;
+    struct sim_quantity figure;
     uint64_t value;
     if (form == SIM_FORM_FREQUENCY &&
         sim_read_frequency(text, UINT64_MAX, &value)) {

@@ -369,7 +369,7 @@ static void shrink(struct test *test, struct test_example *example,
         "--runs=%u", program_is_type(test->type) ? SHRINK_RUNS_OF_PROGRAM
                                                  : SHRINK_RUNS_OF_LIBRARY);
     const char *by_runs = test->time_us == 0 ? runs.text : NULL;
-    const struct sim_figure time = sim_duration(time_us);
+    const struct sim_quantity time = sim_duration(time_us);
     snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
     example->shrinking.is_out_of_time = time_us < MIN_SHRINK_US;
     if (time_us >= MIN_SHRINK_US &&
