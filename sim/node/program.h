@@ -1,5 +1,5 @@
 /* What the simulator knows of nodes that are programs, beyond sim/node.h. Their
- * adapter is part of tools/command/load/, so this is not installed and
+ * adapter is part of tools/command/program/, so this is not installed and
  * may change.
  *
  * Such a node may

@@ -33,14 +33,14 @@ PUBLIC = {
 }
 
 # Only these may read the field `program` of a node's type; the last one sets it.
-KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/load/program.c")
+KNOW_PROGRAMS = ("sim/node/", "sim/world/programs.c", "tools/command/program/program.c")
 
 # Only these may know the term "black box": they own its released words. Other code
 # asks for the trait that it needs. The list must not grow beyond eight files.
 KNOW_BLACK_BOXES = (
     "sim/node/traits.h",
-    "tools/command/load/program_answer.c",
-    "tools/command/load/program_declare.c",
+    "tools/command/program/answer.c",
+    "tools/command/program/declare.c",
     "tools/command/report/scope.c",
     "tools/command/subcommands/run/help.c",
     "tools/command/subcommands/test/help.c",

@@ -1,7 +1,7 @@
 /* Takes any lines as the declaration and the answers of three nodes that are
  * programs, in the order in which they are asked. They are refused or judged,
  * and the run can be traced and explained; raftsim itself does not fail. No
- * process is started: this file defines the functions of program_child.h. */
+ * process is started: this file defines the functions of program/child.h. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,8 +10,8 @@
 #include "sim/base/memory.h"
 #include "sim/explain/why.h"
 #include "sim/simulation.h"
-#include "tools/command/load/program.h"
-#include "tools/command/load/program_child.h"
+#include "tools/command/program/child.h"
+#include "tools/command/program/program.h"
 
 #define EVENTS 2000u
 

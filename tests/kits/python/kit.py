@@ -30,7 +30,7 @@ def doubt(_: str, text: str) -> NoReturn:
 
 
 def ask(_: str, name: str) -> list[str]:
-    """Knows only the plainest names. tests/tools/load has the others."""
+    """Knows only the plainest names. tests/tools/program has the others."""
     return [role for role in ("follower", "candidate", "leader") if role in name.lower()]
 
 

@@ -11,7 +11,7 @@
 #include "sim/node/traits.h"
 #include "sim/random/prng.h"
 #include "tools/command/compose/tables.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* The first fault begins when a leader has served some commands. Nodes that
  * hide their state cannot be made to campaign at once. */

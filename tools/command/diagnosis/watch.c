@@ -4,7 +4,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/diagnosis/internal.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* The replay looks for an interruption after so many steps. */
 #define SLICE_STEPS 256u

@@ -12,7 +12,7 @@
 #include "tools/command/cli/options.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 static bool is_one(struct sim_json *json, const struct input_text *text)
 {

@@ -20,7 +20,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* Longer decisions are left out. Those of a million steps take about 70 MiB. */
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)

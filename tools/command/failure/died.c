@@ -10,8 +10,8 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
 
 /* Returns a number from /proc/self/status, or 0 if it is not there. */

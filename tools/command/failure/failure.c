@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "tools/command/failure/failure_text.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 enum failure_type failure_type_of(const struct sim_result *result)
 {

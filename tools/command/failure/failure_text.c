@@ -8,8 +8,8 @@
 #include "sim/check/checks.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/error_line.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/error_line.h"
+#include "tools/command/program/program.h"
 
 /* Saved failures and reports hold these texts: never change them. */
 static const char *const whats[FAILURE_VIOLATION] = {

@@ -10,7 +10,7 @@
 #include "sim/node/traits.h"
 #include "sim/scenario/scenario.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* Raise it for a release in which runs behind a kit get other hashes. Files of
  * the first version do not have the number. */

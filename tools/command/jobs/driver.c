@@ -10,8 +10,8 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/load/program.h"
-#include "tools/command/load/program_child.h"
+#include "tools/command/program/child.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
 #include "tools/command/runner/runner.h"
 

@@ -7,7 +7,7 @@
 #include "sim/run/samples.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/failure/replay.h"
-#include "tools/command/load/lines.h"
+#include "tools/command/program/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"

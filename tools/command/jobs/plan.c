@@ -6,7 +6,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/jobs/progress.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
 
 /* A plan while it runs. */

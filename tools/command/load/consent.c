@@ -17,7 +17,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/launch.h"
+#include "tools/command/program/launch.h"
 
 #define SPACES " \t\n"
 

@@ -18,9 +18,9 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/load/consent.h"
-#include "tools/command/load/launch.h"
-#include "tools/command/load/program.h"
 #include "tools/command/process/pool.h"
+#include "tools/command/program/launch.h"
+#include "tools/command/program/program.h"
 
 #define SYMBOL "raftsim_node_type"
 

@@ -9,7 +9,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 
 /* Returns the note, and frees `fact` and `command`. */

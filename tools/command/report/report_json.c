@@ -11,7 +11,7 @@
 #include "tools/command/failure/failure.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/failure/replay.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/property_counts.h"

@@ -7,7 +7,7 @@
 #include "sim/rules/rules.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 
 static const struct {

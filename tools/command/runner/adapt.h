@@ -8,7 +8,7 @@
 
 #include "sim/node.h"
 
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* Returns the shortest election timeout of a scenario that names none. */
 uint64_t adapt_usual_timeout_us(void);

@@ -13,7 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/run/records.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
 
 /* The runner looks at the clock and for interrupts after so many steps. They

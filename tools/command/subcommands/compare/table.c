@@ -9,7 +9,7 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/compare/compare.h"
 

@@ -17,7 +17,7 @@
 #include "tools/command/failure/decided.h"
 #include "tools/command/failure/died.h"
 #include "tools/command/failure/subject.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/explain_json.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"

@@ -1,6 +1,6 @@
 /* The page about the lines that programs read and print. Its tables are also
  * those of tools/manual/protocol.md. */
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/subcommands/help/key_tables.h"
 
 static const struct help_line description[] = {

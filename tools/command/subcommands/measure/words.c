@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/report.h"

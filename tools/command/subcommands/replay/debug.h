@@ -1,11 +1,11 @@
 /* 'replay --debug': finds the guilty step, and has the node's debugger stop
- * there. That is gdb (gdb.h) or the program's own (load/program.h). */
+ * there. That is gdb (gdb.h) or the program's own (program/program.h). */
 #ifndef TOOLS_REPLAY_DEBUG_H
 #define TOOLS_REPLAY_DEBUG_H
 
 #include "tools/command/cli/command.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 
 /* Prepares the next run with `options` to stop. All of `stop` is zero, except
  * the step if the user has named one. For gdb, it first replaces this process

@@ -9,7 +9,7 @@
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"
 

@@ -12,7 +12,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/subcommands/run/run.h"
 

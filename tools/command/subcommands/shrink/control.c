@@ -15,9 +15,9 @@
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/self.h"
-#include "tools/command/load/launch.h"
 #include "tools/command/load/node.h"
 #include "tools/command/process/child.h"
+#include "tools/command/program/launch.h"
 
 /* This limits a control's processor time. */
 #define CPU_LIMIT_US UINT64_C(18000000)

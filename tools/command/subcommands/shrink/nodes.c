@@ -1,6 +1,6 @@
 #include "tools/command/subcommands/shrink/nodes.h"
 
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/subcommands/shrink/edits.h"
 
 struct range {

@@ -6,7 +6,7 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
 static bool read_scenario(struct sweep *sweep, uint32_t i)

@@ -18,7 +18,7 @@
 #include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/subcommands/test/causes.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"

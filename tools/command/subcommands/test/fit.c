@@ -7,7 +7,7 @@
 #include "sim/node/traits.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/shipped.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/settings.h"
 #include "tools/command/subcommands/test/stage.h"
 

@@ -9,7 +9,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/subcommands/test/attacks.h"
 #include "tools/command/subcommands/test/stage.h"
 

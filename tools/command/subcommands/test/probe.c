@@ -1,6 +1,6 @@
 /* The probe: does the node keep an election timeout of its own? */
 #include "sim/node/traits.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/subcommands/test/stage.h"
 

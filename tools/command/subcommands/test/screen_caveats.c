@@ -4,7 +4,7 @@
 
 #include "sim/faults/asks.h"
 #include "tools/command/cli/quoting.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 

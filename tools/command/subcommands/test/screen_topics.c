@@ -5,7 +5,7 @@
 
 #include "sim/faults/asks.h"
 #include "sim/node/traits.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 

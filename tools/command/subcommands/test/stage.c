@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/load/program.h"
+#include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
 
 /* A run of a topic takes milliseconds, unless the nodes are programs. */

@@ -17,7 +17,7 @@
 #include "tools/command/diagnosis/diagnosis.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
-#include "tools/command/load/lines.h"
+#include "tools/command/program/lines.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/files.h"
 #include "tools/command/report/property_counts.h"

@@ -1,0 +1,297 @@
+/* A correct Raft may assign its variables in any order, and a step may end
+ * after each assignment, while other threads send what they have prepared. This
+ * test draws such orders. What counts must never be held against the node, and
+ * must have all that the node has promised. */
+#include <criterion/criterion.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/random/prng.h"
+#include "tests/support/effort.h"
+#include "tests/tools/program/view_harness.h"
+
+#define CHANGES_PER_LIFE 10u
+#define MAX_TERMS 26u
+
+enum variable {
+    ROLE,
+    TERM,
+    VOTE,
+    COMMIT,
+    SNAPSHOT_INDEX,
+    SNAPSHOT_TERM,
+    LIST,
+    VARIABLES
+};
+
+struct life {
+    struct view_harness view;
+    struct sim_prng prng;
+    uint64_t seed;
+    struct variables now;
+    /* This is what the Raft has really done in each term. */
+    uint32_t votes[MAX_TERMS];
+    bool has_won[MAX_TERMS];
+    /* This is what has counted. */
+    uint32_t shown_votes[MAX_TERMS];
+    uint64_t shown_commit;
+    char shown_log[VIEW_LOG_SIZE];
+};
+
+static uint64_t below(struct life *life, uint64_t end)
+{
+    return sim_prng_below(&life->prng, end);
+}
+
+static bool begins_with(const char *log, const char *start, size_t size)
+{
+    return strncmp(log, start, size) == 0;
+}
+
+#define REQUIRE(life, condition)                                               \
+    do {                                                                       \
+        if (!(condition)) {                                                    \
+            cr_assert_fail("seed %" PRIu64 ": %s", (life)->seed, #condition);  \
+        }                                                                      \
+    } while (0)
+
+/* --- what counts ---------------------------------------------------------- */
+
+static void check_vote_and_role(struct life *life)
+{
+    const struct program_node *node = &life->view.node;
+    const uint64_t term = node->hard_state.term;
+    const uint32_t vote = node->hard_state.vote;
+    REQUIRE(life, life->shown_votes[term] == SIM_NONE ||
+                      life->shown_votes[term] == vote);
+    REQUIRE(life, vote == SIM_NONE || life->votes[term] == SIM_NONE ||
+                      life->votes[term] == vote);
+    REQUIRE(life, node->role != SIM_LEADER ||
+                      (life->has_won[term] && vote == VIEW_SELF));
+    life->shown_votes[term] = vote;
+}
+
+static void check_log(struct life *life)
+{
+    const struct program_node *node = &life->view.node;
+    char log[VIEW_LOG_SIZE];
+    view_log(&life->view, log);
+    const size_t size = strlen(log);
+    bool is_known = size == 0;
+    for (size_t i = 0; i < life->view.n_logs; i++) {
+        is_known = is_known || begins_with(life->view.logs[i], log, size);
+    }
+    REQUIRE(life, is_known);
+    REQUIRE(life, size == 0 ||
+                      (uint64_t)(log[size - 1] - 'a') < node->hard_state.term);
+    REQUIRE(life, node->commit >= life->shown_commit);
+    REQUIRE(life, begins_with(life->view.committed, log, node->commit));
+    REQUIRE(life,
+            node->role != SIM_LEADER ||
+                begins_with(log, life->shown_log, strlen(life->shown_log)));
+    life->shown_commit = node->commit;
+    memcpy(life->shown_log, log, sizeof log);
+}
+
+static void look(struct life *life, bool is_unfinished, uint32_t sent_to)
+{
+    view_look(&life->view, &life->now, is_unfinished, sent_to);
+    check_vote_and_role(life);
+    check_log(life);
+}
+
+/* --- changes -------------------------------------------------------------- */
+
+/* Ends steps in the middle of a change. A vote that is ahead of its term lasts
+ * for more than one only while the thread waits for the disk under its lock,
+ * because other threads must not act on it. */
+static void hold_up(struct life *life)
+{
+    struct program_node *node = &life->view.node;
+    uint32_t given = life->votes[life->now.term];
+    for (uint64_t n = below(life, 3); n > 0; n--) {
+        const uint32_t peers[] = {SIM_NONE, 1, 3};
+        bool was_ahead = given != SIM_NONE && life->now.vote != given &&
+                         life->view.reported.vote == life->now.vote;
+        node->n_tickets += was_ahead || below(life, 2) == 0;
+        look(life, true, peers[below(life, 3)]);
+        node->n_tickets_done = node->n_tickets;
+    }
+}
+
+static void assign(struct life *life, enum variable variable,
+                   const struct variables *to)
+{
+    struct variables *now = &life->now;
+    now->role = variable == ROLE ? to->role : now->role;
+    now->term = variable == TERM ? to->term : now->term;
+    now->vote = variable == VOTE ? to->vote : now->vote;
+    now->commit = variable == COMMIT ? to->commit : now->commit;
+    if (variable == SNAPSHOT_INDEX) {
+        now->snapshot.index = to->snapshot.index;
+    } else if (variable == SNAPSHOT_TERM) {
+        now->snapshot.term = to->snapshot.term;
+    }
+    if (variable != LIST ||
+        (now->n_dropped == to->n_dropped && strcmp(now->log, to->log) == 0)) {
+        return;
+    }
+    /* The list may be cut anywhere. Once the snapshot says where it begins, it
+     * may be filled entry by entry. */
+    size_t size = to->n_dropped;
+    while (now->n_dropped == to->n_dropped && now->log[size] != '\0' &&
+           now->log[size] == to->log[size] && below(life, 8) > 0) {
+        size++;
+    }
+    now->n_dropped = to->n_dropped;
+    for (; now->snapshot.index == to->n_dropped && size < strlen(to->log) &&
+           below(life, 2) == 0;
+         size++) {
+        memset(now->log, 0, sizeof now->log);
+        memcpy(now->log, to->log, size);
+        hold_up(life);
+    }
+    memcpy(now->log, to->log, sizeof now->log);
+}
+
+/* A node raises its commit index only by a message of a term that it has. */
+static void change(struct life *life, const struct variables *to)
+{
+    enum variable order[VARIABLES];
+    for (size_t i = 0; i < VARIABLES; i++) {
+        size_t other = below(life, i + 1);
+        order[i] = other < i ? order[other] : (enum variable)i;
+        order[other] = (enum variable)i;
+    }
+    bool owes_commit = false;
+    for (size_t i = 0; i < VARIABLES; i++) {
+        if (order[i] == COMMIT && life->now.term != to->term) {
+            owes_commit = true;
+        } else {
+            assign(life, order[i], to);
+            hold_up(life);
+        }
+    }
+    assign(life, owes_commit ? COMMIT : ROLE, to);
+}
+
+static void add_entries(struct life *life, char *log, uint64_t term)
+{
+    size_t size = strlen(log);
+    size_t count = 1 + below(life, 3);
+    memset(log + size, (int)('a' + term - 1), count);
+    log[size + count] = '\0';
+    view_add_log(&life->view, log);
+}
+
+static void commit_some(struct life *life, struct variables *to)
+{
+    size_t known = strlen(life->view.committed);
+    size_t index = known + below(life, strlen(to->log) - known + 1);
+    memcpy(life->view.committed, to->log, index);
+    to->commit = index;
+}
+
+static void compact(struct variables *to, uint64_t index)
+{
+    if (index > to->n_dropped) {
+        to->n_dropped = index;
+        to->snapshot = (struct sim_position){
+            (uint64_t)(to->log[index - 1] - 'a') + 1, index};
+    }
+}
+
+static void give_vote(struct life *life, struct variables to)
+{
+    to.role = below(life, 2) == 0 ? SIM_CANDIDATE : SIM_FOLLOWER;
+    to.vote =
+        to.role == SIM_CANDIDATE ? VIEW_SELF : 1 + 2 * (uint32_t)below(life, 2);
+    if (to.role == SIM_CANDIDATE || life->votes[to.term] != SIM_NONE ||
+        to.term == 0) {
+        to.term += to.role == SIM_CANDIDATE ? 1 : 1 + below(life, 2);
+    }
+    life->votes[to.term] = to.vote;
+    change(life, &to);
+    /* The step ends while the vote is saved. The thread that sends it may be so
+     * late that the next change comes first. */
+    look(life, true, SIM_NONE);
+    if (to.role == SIM_CANDIDATE) {
+        look(life, true, 1);
+    } else if (below(life, 3) > 0) {
+        look(life, true, to.vote);
+        REQUIRE(life, view_has_vote(&life->view, to.term, to.vote));
+    }
+}
+
+/* Takes entries or a snapshot from the leader of a later term. */
+static void follow(struct life *life, struct variables to)
+{
+    to.role = SIM_FOLLOWER;
+    to.term++;
+    to.vote = SIM_NONE;
+    size_t least = strlen(life->view.committed);
+    to.log[least + below(life, strlen(to.log) - least + 1)] = '\0';
+    add_entries(life, to.log, to.term);
+    commit_some(life, &to);
+    if (below(life, 3) == 0) {
+        compact(&to, to.commit);
+    }
+    change(life, &to);
+    look(life, true, 1);
+    REQUIRE(life, strcmp(life->shown_log, to.log) == 0);
+}
+
+static void lead(struct life *life, struct variables to)
+{
+    to.role = SIM_LEADER;
+    life->has_won[to.term] = true;
+    change(life, &to);
+    add_entries(life, to.log, to.term);
+    change(life, &to);
+    commit_some(life, &to);
+    change(life, &to);
+    look(life, true, 1);
+    REQUIRE(life, life->view.node.role == SIM_LEADER);
+    REQUIRE(life, strcmp(life->shown_log, to.log) == 0);
+}
+
+static void make_change(struct life *life)
+{
+    struct variables to = life->now;
+    uint64_t kind = below(life, 5);
+    if (kind < 2 && to.role != SIM_FOLLOWER) {
+        lead(life, to);
+    } else if (kind == 2) {
+        compact(&to, below(life, to.commit + 1));
+        change(life, &to);
+        look(life, true, SIM_NONE); /* the snapshot is saved */
+    } else if (kind == 3) {
+        follow(life, to);
+    } else {
+        give_vote(life, to);
+    }
+}
+
+Test(program_orders, no_order_of_a_correct_raft_is_held_against_it)
+{
+    static struct life life;
+    for (uint64_t seed = 1; seed <= effort(4000); seed++) {
+        life = (struct life){
+            .seed = seed, .prng = sim_prng_stream(seed, SIM_STREAM_NODE, 1, 1)};
+        view_begin(&life.view);
+        life.view.n_commands = seed % 2 == 0 ? 0 : 1 + below(&life, 3);
+        for (uint32_t i = 0; i < CHANGES_PER_LIFE; i++) {
+            make_change(&life);
+            if (below(&life, 2) == 0) {
+                const struct program_node *node = &life.view.node;
+                look(&life, false, SIM_NONE);
+                REQUIRE(&life, node->role == life.now.role);
+                REQUIRE(&life, node->commit == life.now.commit);
+                REQUIRE(&life, strcmp(life.shown_log, life.now.log) == 0);
+                REQUIRE(&life, life.now.vote == SIM_NONE ||
+                                   node->hard_state.vote == life.now.vote);
+            }
+        }
+        view_end(&life.view);
+    }
+}

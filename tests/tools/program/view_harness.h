@@ -1,0 +1,55 @@
+/* Shows the variables of a made-up Raft to the adapter for programs, as a kit
+ * does. The Raft is node 2 of 3, and no process runs. */
+#ifndef TESTS_VIEW_HARNESS_H
+#define TESTS_VIEW_HARNESS_H
+
+#include "tools/command/program/internal.h"
+
+#define VIEW_SELF 2u
+#define VIEW_MAX_LOGS 64u
+#define VIEW_LOG_SIZE 128u
+
+/* A log is a text with one letter for the term of each entry, 'a' being term 1.
+ * The command of an entry is its index in that text. */
+struct variables {
+    enum sim_role role;
+    uint64_t term;
+    uint32_t vote;
+    uint64_t commit;
+    struct sim_position snapshot;
+    char log[VIEW_LOG_SIZE];
+    uint64_t n_dropped; /* the Raft's list lacks so many entries of `log` */
+};
+
+struct view_harness {
+    struct program program;
+    struct program_node node;
+    struct sim_apply_counts applies;
+    struct variables reported;
+    /* The logs of the other nodes, and the entries that they have committed. */
+    char logs[VIEW_MAX_LOGS][VIEW_LOG_SIZE];
+    size_t n_logs;
+    char committed[VIEW_LOG_SIZE];
+    /* Unless this is 0, the commands repeat after so many entries. */
+    size_t n_commands;
+};
+
+void view_begin(struct view_harness *view);
+
+/* Gives another node this log. */
+void view_add_log(struct view_harness *view, const char *log);
+
+/* Ends a step in which the node has written to `sent_to`, or to no node. */
+void view_look(struct view_harness *view, const struct variables *now,
+               bool is_unfinished, uint32_t sent_to);
+
+/* Gives the log that counts. An entry at a wrong index is a '?'. */
+void view_log(const struct view_harness *view, char log[VIEW_LOG_SIZE]);
+
+/* Returns whether the last step counts the vote for its candidate. */
+bool view_has_vote(const struct view_harness *view, uint64_t term,
+                   uint32_t vote);
+
+void view_end(struct view_harness *view);
+
+#endif

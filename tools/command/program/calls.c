@@ -1,0 +1,278 @@
+/* This file serves the system calls of a program (sim/kernel/kernel.h). A step
+ * may have many calls, and their form is fixed, so they are read without the
+ * parser of JSON. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/hex.h"
+#include "sim/base/memory.h"
+#include "sim/kernel/foresight.h"
+#include "tools/command/program/internal.h"
+
+/* Time stands still within a step, so a program that makes more calls than this
+ * in one step is in a loop. */
+#define MAX_CALLS 200000u
+
+/* An input foresees the calls on at most so many streams. */
+#define MAX_STREAMS 16u
+
+/* Sums of numbers with so many digits do not overflow. */
+#define MAX_DIGITS 18u
+
+static const char *skip_spaces(const char *at)
+{
+    while (*at == ' ' || *at == '\r') {
+        at++;
+    }
+    return at;
+}
+
+/* Each of these returns the position after what it has read, or NULL. */
+
+static const char *read_number(const char *at, int64_t *number)
+{
+    bool is_negative = *at == '-';
+    at += is_negative;
+    size_t n_digits = strspn(at, "0123456789");
+    if (n_digits == 0 || n_digits > MAX_DIGITS) {
+        return NULL;
+    }
+    for (*number = 0; n_digits > 0; n_digits--) {
+        *number = *number * 10 + (*at++ - '0');
+    }
+    *number = is_negative ? -*number : *number;
+    return at;
+}
+
+static const char *read_bytes(const char *at, uint8_t *bytes, size_t *size)
+{
+    if (*at++ != '"') {
+        return NULL;
+    }
+    *size = sim_hex_read(at, bytes);
+    at += 2 * *size;
+    return *at == '"' ? at + 1 : NULL;
+}
+
+/* `bytes` has room for half the call. */
+static const char *read_arguments(const char *at,
+                                  const struct sim_call_type *type,
+                                  uint8_t *bytes,
+                                  struct sim_call_value *arguments)
+{
+    for (const char *letter = type->arguments; *letter != '\0'; letter++) {
+        struct sim_call_value *value = arguments++;
+        at = skip_spaces(at);
+        if (*at != ',') {
+            return NULL;
+        }
+        at = skip_spaces(at + 1);
+        *value =
+            (struct sim_call_value){.bytes = *letter == 's' ? bytes : NULL};
+        at = *letter == 's' ? read_bytes(at, bytes, &value->size)
+                            : read_number(at, &value->number);
+        if (at == NULL) {
+            return NULL;
+        }
+        bytes += value->size;
+    }
+    at = skip_spaces(at);
+    return *at == ']' ? skip_spaces(at + 1) : NULL;
+}
+
+static void put_signed(struct sim_json_writer *line, int64_t number)
+{
+    char text[24];
+    if (number >= 0) {
+        sim_json_put_number(line, NULL, (uint64_t)number);
+    } else {
+        sim_json_put_raw(
+            line, NULL, text,
+            (size_t)snprintf(text, sizeof text, "%" PRId64, number));
+    }
+}
+
+/* Notes the first descriptors of the list, and returns how many it noted. */
+static size_t put_ready(struct program_node *node, const char *name,
+                        int64_t first[MAX_STREAMS])
+{
+    int64_t descriptor;
+    int64_t events;
+    size_t count = 0;
+    sim_json_open_list(&node->line, name);
+    while (sim_kernel_next_ready(node->kernel, &descriptor, &events)) {
+        put_signed(&node->line, descriptor);
+        put_signed(&node->line, events);
+        if (count < MAX_STREAMS) {
+            first[count++] = descriptor;
+        }
+    }
+    sim_json_close_list(&node->line);
+    return count;
+}
+
+static void put_streams(struct program_node *node, const int64_t *descriptors,
+                        size_t count)
+{
+    struct sim_stream_foresight stream;
+    sim_json_open_list(&node->line, "streams");
+    for (size_t i = 0; i < count; i++) {
+        if (sim_kernel_foresee_stream(node->kernel, descriptors[i], &stream)) {
+            put_signed(&node->line, descriptors[i]);
+            sim_json_put_number(&node->line, NULL, stream.room);
+            sim_json_put_bytes(&node->line, NULL, stream.bytes, stream.size);
+        }
+    }
+    sim_json_close_list(&node->line);
+}
+
+void program__put_file(struct program_node *node)
+{
+    struct sim_file_foresight file;
+    if (node->program->foresees &&
+        sim_kernel_foresee_file(node->kernel, &file)) {
+        sim_json_open_list(&node->line, "file");
+        put_signed(&node->line, file.descriptor);
+        sim_json_put_number(&node->line, NULL, file.room);
+        sim_json_put_number(&node->line, NULL, file.offset);
+        put_signed(&node->line, file.ticket);
+        sim_json_close_list(&node->line);
+    }
+}
+
+void program__put_news(struct program_node *node)
+{
+    int64_t ticket;
+    int64_t result;
+    int64_t descriptors[MAX_STREAMS];
+    size_t count = put_ready(node, "ready", descriptors);
+    sim_json_open_list(&node->line, "done");
+    while (sim_kernel_next_done(node->kernel, &ticket, &result)) {
+        put_signed(&node->line, ticket);
+        put_signed(&node->line, result);
+        node->n_tickets_done++;
+    }
+    sim_json_close_list(&node->line);
+    if (node->program->foresees && count > 0) {
+        put_streams(node, descriptors, count);
+    }
+}
+
+static void put_reply(struct program_node *node,
+                      const struct sim_call_result *reply)
+{
+    struct sim_json_writer *line = &node->line;
+    int64_t descriptors[MAX_STREAMS];
+    sim_json_rewind(line);
+    sim_json_open_list(line, NULL);
+    put_signed(line, reply->result);
+    put_ready(node, NULL, descriptors);
+    for (size_t i = 0; i < reply->n_values; i++) {
+        const struct sim_call_value *value = &reply->values[i];
+        if (value->bytes != NULL) {
+            sim_json_put_bytes(line, NULL, value->bytes, value->size);
+        } else {
+            put_signed(line, value->number);
+        }
+    }
+    sim_json_close_list(line);
+    sim_json_end_line(line);
+}
+
+/* Takes the news of a call that gets no reply. Returns false if the program has
+ * missed an error, a short write, or news of another descriptor. */
+static bool was_foreseen(struct program_node *node,
+                         const struct sim_call_type *type,
+                         const struct sim_call_value *arguments,
+                         const struct sim_call_result *reply)
+{
+    int64_t descriptor;
+    int64_t events;
+    while (sim_kernel_next_ready(node->kernel, &descriptor, &events)) {
+        if (descriptor != arguments[0].number) {
+            return false;
+        }
+    }
+    return strcmp(type->name, "write") == 0
+               ? reply->result == (int64_t)arguments[1].size
+               : reply->result >= 0 || reply->n_values > 0;
+}
+
+/* Makes the call at `*line`, and moves that to the rest of the line. If there
+ * is none, it writes the reply to `node->line`. */
+static bool serve(struct program_node *node, char **line)
+{
+    struct sim_call_value arguments[SIM_CALL_MAX_ARGUMENTS] = {{0}};
+    const char *call = *line;
+    const char *name = call + 2;
+    size_t length = strcspn(name, "\"");
+    const struct sim_call_type *type = sim_call_type_named(name, length);
+    node->call_bytes = sim_grow(node->call_bytes, &node->call_bytes_capacity,
+                                strcspn(call, "]") / 2, 1);
+    const char *rest = type == NULL || name[length] != '"'
+                           ? NULL
+                           : read_arguments(name + length + 1, type,
+                                            node->call_bytes, arguments);
+    if (rest == NULL || (*rest != '\0' && !node->program->foresees)) {
+        return program_child_fail(
+            &node->child, "made %s: %.80s; see 'raftsim help protocol'",
+            type == NULL ? "an unknown call" : "a call with wrong arguments",
+            call);
+    }
+    const struct sim_call_result reply =
+        sim_kernel_call(node->kernel, type, arguments, node->now_us);
+    node->n_tickets += reply.result < 0 && reply.n_values > 0;
+    *line += rest - call;
+    if (*rest == '\0') {
+        put_reply(node, &reply);
+        return true;
+    }
+    return was_foreseen(node, type, arguments, &reply) ||
+           program_child_fail(&node->child,
+                              "did not wait for a reply that no input had "
+                              "foreseen: %.80s; see 'raftsim help protocol'",
+                              call);
+}
+
+bool program__converse(struct program_node *node, char **answer)
+{
+    bool asks = true;
+    for (uint32_t n_calls = 0;; n_calls++) {
+        if (asks && !program_child_ask(&node->child, node->line.text,
+                                       node->line.size, answer)) {
+            return false;
+        }
+        asks = true;
+        if ((node->is_debugged && program__serve_debugger(node, *answer)) ||
+            program__serve_role(node, *answer)) {
+            continue;
+        }
+        if (node->kernel == NULL || strncmp(*answer, "[\"", 2) != 0) {
+            return true;
+        }
+        if (n_calls >= MAX_CALLS && node->child.refuses_hangs) {
+            program_child_refuse(&node->child,
+                                 sim_format("has a thread that has made %u "
+                                            "system calls" PROGRAM_NEVER_BLOCKS,
+                                            MAX_CALLS));
+        } else if (sim_kernel_exceeds_disk(node->kernel)) {
+            program_child_refuse(
+                &node->child,
+                sim_format("has more than %u MiB of data in its files, which "
+                           "is all that raftsim's simulated disk holds.",
+                           SIM_KERNEL_DISK_MIB));
+        }
+        if (n_calls >= MAX_CALLS) {
+            return program_child_fail(
+                &node->child,
+                "made %u system calls without waiting for anything, the last "
+                "of them %.*s",
+                MAX_CALLS, (int)strcspn(*answer + 2, "\""), *answer + 2);
+        }
+        if (!serve(node, answer)) {
+            return false;
+        }
+        asks = **answer == '\0';
+    }
+}

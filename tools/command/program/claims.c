@@ -1,0 +1,177 @@
+/* Reads what a node that hides its state says of itself, and doubts the user's
+ * file if that cannot be right. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/base/text.h"
+#include "tools/command/program/internal.h"
+
+/* If writes work for so many election timeouts, a node has to claim the lead.
+ */
+#define UNLED_TIMEOUTS 4u
+
+/* In a trial, an order has to work within so many election timeouts. */
+#define FAILING_TIMEOUTS 20u
+
+/* --- the leader ----------------------------------------------------------- */
+
+static void doubt_leader(struct program_node *node, char *problem)
+{
+    program__doubt(node, PROGRAM_LEADER, problem);
+    free(problem);
+}
+
+static void doubt_silence(struct program_node *node, uint64_t now_us)
+{
+    if (node->served->writes == 0 || node->claim.leads ||
+        !sim_set_is_empty(&node->served->leaders)) {
+        return;
+    }
+    node->unled_us = node->unled_us > 0 ? node->unled_us : now_us;
+    if (now_us - node->unled_us >=
+        UNLED_TIMEOUTS * node->options.election_timeout_max_us) {
+        doubt_leader(
+            node,
+            sim_format("writes work, but no node has said that it leads. %s%s",
+                       node->status[0] != '\0'
+                           ? "Check the status request and its pattern. The "
+                             "last reply was: "
+                           : "Check that the pattern matches a whole line "
+                             "that RAFTSIM_PRINTS=1 shows, and that the server "
+                             "flushes its output.",
+                       node->status));
+    }
+}
+
+/* Two leaders are a reason for a trial. A defect rarely elects a majority of
+ * the nodes there, but a pattern that fits what followers say always does. */
+static void doubt_rivals(struct program_node *node)
+{
+    struct sim_set leaders = node->served->leaders;
+    if (node->claim.term > 0 && node->claim.term == node->served->term) {
+        sim_set_add(&leaders, node->options.id);
+    }
+    uint32_t count = sim_set_count(&leaders);
+    if (count > 1 &&
+        (!node->program->is_on_trial || count > node->options.n_nodes / 2)) {
+        doubt_leader(node,
+                     sim_format("without any fault, %u of %u nodes say that "
+                                "they lead at once. Let the pattern match only "
+                                "what the leader of one Raft group says of "
+                                "itself. If it does, the server elects several "
+                                "leaders.",
+                                count, node->options.n_nodes));
+    }
+}
+
+static void take_lead(const struct program_answer *answer,
+                      const struct sim_json_value *value)
+{
+    static const struct help_line keys[] = {
+        {"leads", ""}, {"term", ""}, {"text", ""}, {NULL, NULL}};
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    if (!node->program->traits.claims_lead || value->kind != SIM_JSON_OBJECT) {
+        sim_json_unfit(json, value, "a claim",
+                       "declare \"claims\", and write an object in { }");
+        return;
+    }
+    program__refuse_unknown(json, value, keys);
+    node->claim.leads = program__boolean(json, value, "leads");
+    node->claim.follows = !node->claim.leads;
+    if (node->claim.leads && node->program->traits.claims_term) {
+        node->claim.term = program__number(json, value, "term");
+    }
+    snprintf(node->status, sizeof node->status, "%s",
+             program__remark(answer, program__member(json, value, "text")));
+}
+
+/* --- orders --------------------------------------------------------------- */
+
+/* An order may fail for good reasons, also without faults. */
+static void doubt_order(const struct program_answer *answer,
+                        enum program_part part, const char *reason)
+{
+    struct program_node *node = answer->node;
+    uint64_t *first_us = &node->program->first_failure_us;
+    if (program__is_trial_of(part) && *first_us == 0) {
+        *first_us = answer->input->now_us;
+    }
+    if (node->program->is_on_trial &&
+        (*first_us == 0 || !program__is_trial_of(part) ||
+         answer->input->now_us <
+             *first_us +
+                 FAILING_TIMEOUTS * node->options.election_timeout_max_us)) {
+        return;
+    }
+    char *problem = sim_format("without any fault, this request never works, "
+                               "so check it and its \"ok\": %s",
+                               reason);
+    program__doubt(node, part, problem);
+    free(problem);
+}
+
+static void take_order(const struct program_answer *answer,
+                       const struct sim_json_value *item)
+{
+    static const struct help_line keys[] = {{"about", ""},
+                                            {"outcome", ""},
+                                            {"node", ""},
+                                            {"reason", ""},
+                                            {NULL, NULL}};
+    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
+                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
+                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
+    const char *names[SIM_ORDER_COUNT];
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *about = program__member(json, item, "about");
+    const struct sim_json_value *word = program__member(json, item, "outcome");
+    if (about == NULL || word == NULL) {
+        sim_json_unfit(json, item, "the result of an order",
+                       "give the strings \"about\" and \"outcome\"");
+        return;
+    }
+    for (unsigned i = 0; i < SIM_ORDER_COUNT; i++) {
+        names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
+    }
+    program__refuse_unknown(json, item, keys);
+    size_t order = program__word(json, about, names, SIM_ORDER_COUNT);
+    enum sim_outcome outcome =
+        (enum sim_outcome)program__word(json, word, outcomes, 3);
+    if (order == SIM_ORDER_ADD || order == SIM_ORDER_REMOVE) {
+        node->claim.changed = program__node(
+            json, program__member(json, item, "node"), node->options.n_nodes);
+        node->claim.outcome = outcome;
+    }
+    if (outcome == SIM_OUTCOME_OK) {
+        node->claim.done |= 1u << order;
+        node->program->done |= 1u << order;
+        return;
+    }
+    const char *reason =
+        program__remark(answer, program__member(json, item, "reason"));
+    sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
+    if ((node->program->done >> order & 1u) == 0 && json->n_problems == 0) {
+        doubt_order(answer, (enum program_part)(PROGRAM_SNAPSHOTS + order),
+                    reason);
+    }
+}
+
+void program__take_claims(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    const struct sim_json_value *claim =
+        program__member(answer->json, answer->top, "claim");
+    if (claim != NULL) {
+        take_lead(answer, claim);
+    }
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "orders")
+    {
+        take_order(answer, item);
+    }
+    if (node->program->traits.claims_lead && node->served != NULL) {
+        doubt_silence(node, answer->input->now_us);
+        doubt_rivals(node);
+    }
+}

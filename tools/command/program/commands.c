@@ -1,0 +1,109 @@
+/* A program that declares "max_command_bytes" gets a stand-in of that size for
+ * each longer command: a mark, the command's number in the run, and as much of
+ * the command's end as fits. raftsim takes the stand-in for the command
+ * wherever the program shows it. A damaged stand-in stands for nothing. */
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/bytes.h"
+#include "sim/base/hex.h"
+#include "sim/base/intern.h"
+#include "sim/base/memory.h"
+#include "sim/base/numbers.h"
+#include "tools/command/program/internal.h"
+
+/* Neither a client's command nor a text in UTF-8 begins with this byte. */
+#define MARK 0xffu
+
+#define NUMBER_BYTES (PROGRAM_MIN_COMMAND_BYTES - 1)
+
+void program__put_command(struct program_node *node, const char *name,
+                          const uint8_t *bytes, uint32_t size)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    if (most == 0 || size <= most) {
+        sim_json_put_bytes(&node->line, name, bytes, size);
+        return;
+    }
+    assert(most >= PROGRAM_MIN_COMMAND_BYTES);
+    uint64_t number = sim_intern_add(node->long_commands, bytes, size);
+    assert(number <= UINT32_MAX);
+    uint8_t *stand_in = sim_calloc((size_t)most, 1);
+    memcpy(stand_in, bytes + (size - most), (size_t)most);
+    stand_in[0] = MARK;
+    sim_put_le(stand_in + 1, number, NUMBER_BYTES);
+    sim_json_put_bytes(&node->line, name, stand_in, (size_t)most);
+    free(stand_in);
+}
+
+/* Returns the command that the bytes stand in for, with its size, or NULL. */
+static const uint8_t *command_behind(const struct program_node *node,
+                                     const uint8_t *bytes, uint32_t *size)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    if (most == 0 || *size != most || bytes[0] != MARK ||
+        node->long_commands == NULL) {
+        return NULL;
+    }
+    uint64_t number = sim_get_le(bytes + 1, NUMBER_BYTES);
+    if (number == 0 || number > sim_intern_count(node->long_commands)) {
+        return NULL;
+    }
+    size_t n_last = *size - PROGRAM_MIN_COMMAND_BYTES;
+    const uint8_t *command =
+        sim_intern_bytes(node->long_commands, number, size);
+    return memcmp(bytes + PROGRAM_MIN_COMMAND_BYTES, command + (*size - n_last),
+                  n_last) == 0
+               ? command
+               : NULL;
+}
+
+uint32_t program__first_command(const struct program_node *node,
+                                const uint8_t *bytes, uint32_t size,
+                                struct sim_command *command)
+{
+    uint64_t most = node->program->limits.max_command_bytes;
+    uint32_t long_size = (uint32_t)most;
+    const uint8_t *behind =
+        most <= size ? command_behind(node, bytes, &long_size) : NULL;
+    if (behind != NULL) {
+        return sim_command_decode(behind, long_size, command) ? (uint32_t)most
+                                                              : 0;
+    }
+    uint64_t own_size = sim_command_size_at(bytes, size);
+    return own_size <= size && sim_command_decode(bytes, own_size, command)
+               ? (uint32_t)own_size
+               : 0;
+}
+
+const uint8_t *program__bytes(const struct program_answer *answer,
+                              const struct sim_json_value *value,
+                              uint32_t *size)
+{
+    return program__bytes_of(answer->node, sim_json_string(value), size);
+}
+
+const uint8_t *program__bytes_of(struct program_node *node, const char *text,
+                                 uint32_t *size)
+{
+    size_t n_digits = text == NULL ? 1 : strlen(text);
+    uint8_t *bytes =
+        sim_answers_own(&node->answers, sim_calloc(n_digits / 2 + 1, 1));
+    bool good = n_digits % 2 == 0;
+    size_t n_lower = good ? 2 * sim_hex_read(text, bytes) : 0;
+    for (size_t i = n_lower; good && i < n_digits; i++) {
+        int digit = sim_hex_digit(text[i]);
+        good = digit >= 0;
+        bytes[i / 2] = (uint8_t)(bytes[i / 2] << 4 | (good ? digit : 0));
+    }
+    *size = good ? (uint32_t)(n_digits / 2) : 0;
+    uint32_t long_size = *size;
+    const uint8_t *command = command_behind(node, bytes, &long_size);
+    if (command == NULL) {
+        return good ? bytes : NULL;
+    }
+    *size = long_size;
+    return sim_answers_own(
+        &node->answers, memcpy(sim_calloc(long_size, 1), command, long_size));
+}

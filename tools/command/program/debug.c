@@ -1,0 +1,173 @@
+/* The process of a program is not in the terminal's foreground, so raftsim
+ * prints and reads for its debugger, or starts gdb for it. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/json_tree.h"
+#include "tools/command/program/internal.h"
+
+/* A command that the user types may run for any time. This much still fits the
+ * milliseconds of poll(). */
+#define PATIENCE_S (14u * 24 * 3600)
+
+#define PROMPT "[\"debugger\""
+#define GDB "[\"gdb\""
+
+/* This is the process group of the life that has stopped, or 0. It is global,
+ * because a signal handler has no parameter for it. */
+static volatile sig_atomic_t stopped_group;
+
+/* Ends the program too, because what the user has typed may never return. */
+static void quit(int number)
+{
+    (void)number;
+    if (stopped_group > 0) {
+        kill(-stopped_group, SIGKILL);
+    }
+    _exit(EXIT_INTERRUPTED);
+}
+
+static void quit_at_signals(const struct program_node *node)
+{
+    stopped_group = node->child.process.pid;
+    signal(SIGINT, quit);
+    signal(SIGTERM, quit);
+    signal(SIGHUP, quit);
+}
+
+/* gdb shows its prompt again only once the process has ended. */
+void program__end_debug(struct program_node *node)
+{
+    struct program_stop *stop = node->program->stop;
+    if (node->is_debugged) {
+        stopped_group = 0;
+    }
+    if (node->is_debugged && stop != NULL && stop->gdb.pid != 0) {
+        program_child_end(&node->child);
+        while (!child_wait(&stop->gdb, CHILD_TURN_US)) {
+        }
+        child_finish(&stop->gdb, CHILD_STOPPED);
+        fclose(stop->script);
+        signal(SIGINT, quit);
+    }
+}
+
+bool program_debugs(const struct sim_node_type *type)
+{
+    return program_is_type(type) && ((const struct program *)type)->debugs;
+}
+
+void program__put_debug(struct program_node *node)
+{
+    struct program_stop *stop = node->program->stop;
+    if (stop == NULL || stop->is_sent || stop->steps_made + 1 < stop->step) {
+        return;
+    }
+    stop->is_sent = true;
+    node->is_debugged = true;
+    node->child.patience_s = PATIENCE_S;
+    sim_json_open_object(&node->line, "debug");
+    if (stop->function != NULL) {
+        sim_json_put_text(&node->line, "function", stop->function);
+        sim_json_put_number(&node->line, "line", stop->line);
+    }
+    sim_json_close_object(&node->line);
+}
+
+static void announce_stop(const struct program_node *node)
+{
+    struct program_stop *stop = node->program->stop;
+    if (stop->stopped_in != stop->steps_made + 1) {
+        stop->stopped_in = stop->steps_made + 1;
+        printf("Node %" PRIu32 " is stopped in step %" PRIu64 ".\n",
+               node->options.id, stop->stopped_in);
+    }
+}
+
+/* Gives the terminal to gdb, and replies with the id of its process. */
+static void start_gdb(struct program_node *node, const char *line)
+{
+    struct child *gdb = &node->program->stop->gdb;
+    cJSON *list = cJSON_Parse(line);
+    const char *script = cJSON_GetStringValue(cJSON_GetArrayItem(list, 1));
+    FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
+    bool is_written = file != NULL && script != NULL &&
+                      fputs(script, file) >= 0 && fflush(file) == 0;
+    struct arguments words = {0};
+    arguments_add(&words, "gdb");
+    arguments_add(&words, "--quiet");
+    arguments_add(&words, "--command=/proc/%d/fd/%d", getpid(),
+                  is_written ? fileno(file) : -1);
+    announce_stop(node);
+    fflush(NULL);
+    if (!is_written ||
+        !child_start(
+            gdb, &(struct child_options){.argv = (char *const *)words.argv,
+                                         .on_path = true,
+                                         .memory_bytes = CHILD_ALL_MEMORY})) {
+        fputs("raftsim: --debug needs gdb for this node, but it cannot be "
+              "started; install it\n",
+              stderr);
+        program_child_abandon(&node->child);
+    }
+    quit_at_signals(node);
+    signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */
+    node->program->stop->script = file;
+    arguments_free(&words);
+    cJSON_Delete(list);
+    sim_json_rewind(&node->line);
+    sim_json_open_list(&node->line, NULL);
+    sim_json_put_number(&node->line, NULL, (uint64_t)gdb->pid);
+    sim_json_close_list(&node->line);
+    sim_json_end_line(&node->line);
+}
+
+/* Prints the text, and returns the line that is typed, to be freed, or NULL. */
+static char *prompt(const struct program_node *node, const char *text)
+{
+    char *typed = NULL;
+    size_t capacity = 0;
+    announce_stop(node);
+    fputs(text, stdout);
+    fflush(stdout);
+    if (getline(&typed, &capacity, stdin) < 0) {
+        putchar('\n');
+        free(typed);
+        return NULL;
+    }
+    return typed;
+}
+
+bool program__serve_debugger(struct program_node *node, const char *line)
+{
+    if (strncmp(line, GDB, strlen(GDB)) == 0) {
+        start_gdb(node, line);
+        return true;
+    }
+    if (strncmp(line, PROMPT, strlen(PROMPT)) != 0) {
+        return false;
+    }
+    quit_at_signals(node);
+    cJSON *list = cJSON_Parse(line);
+    const char *text = cJSON_GetStringValue(cJSON_GetArrayItem(list, 1));
+    char *typed = text != NULL ? prompt(node, text) : NULL;
+    cJSON_Delete(list);
+    if (typed == NULL) {
+        fflush(NULL);
+        quit(0);
+    }
+    sim_json_rewind(&node->line);
+    sim_json_open_list(&node->line, NULL);
+    sim_json_put_text(&node->line, NULL, typed);
+    sim_json_close_list(&node->line);
+    sim_json_end_line(&node->line);
+    free(typed);
+    return true;
+}

@@ -1,0 +1,67 @@
+#include "tools/command/program/error_line.h"
+
+#include <ctype.h>
+#include <string.h>
+
+/* The start says what may stand before a form. */
+enum start {
+    STARTS_LINE,
+    STARTS_WORD,
+    ENDS_NAME, /* Anything may, because the form ends the name of a class. */
+};
+
+/* Each form contains "rror", "xception", "panic" or "ssert". Releases took any
+ * line with one of these for the error, so a form without them would give the
+ * crashes in their saved failures other names. */
+static const struct form {
+    const char *text;
+    enum start start;
+} forms[] = {
+    {"Error", ENDS_NAME},                 /* Python, JavaScript, Ruby, Java */
+    {"Exception", ENDS_NAME},             /* Python, Java, C# */
+    {"error", STARTS_LINE},               /* Rust, Zig */
+    {"error:", STARTS_WORD},              /* "struct.error:", "fatal error:" */
+    {"fatal error", STARTS_WORD},         /* C */
+    {"runtime error", STARTS_WORD},       /* Go, sanitizers */
+    {"syntax error", STARTS_WORD},        /* shells, Perl */
+    {"_error'", ENDS_NAME},               /* C++: 'std::runtime_error' */
+    {"exception:", STARTS_WORD},          /* C++ */
+    {"uncaught exception", STARTS_WORD},  /* C++ */
+    {"Unhandled exception", STARTS_WORD}, /* C# */
+    {"panic:", STARTS_WORD},              /* Go, Zig */
+    {"panicked", STARTS_WORD},            /* Rust */
+    {"Assertion", STARTS_WORD},           /* C */
+    {"assertion", STARTS_WORD},           /* Rust, Lua */
+};
+
+static bool is_in_word(char c)
+{
+    return isalnum((unsigned char)c) || c == '_';
+}
+
+static bool has_form(const char *line, const struct form *form)
+{
+    size_t size = strlen(form->text);
+    for (const char *at = line; (at = strstr(at, form->text)) != NULL; at++) {
+        bool starts = at == line || form->start == ENDS_NAME ||
+                      (form->start == STARTS_WORD && !is_in_word(at[-1]));
+        if (starts && !(is_in_word(at[size - 1]) && is_in_word(at[size]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool error_line_matches(const char *line)
+{
+    size_t indent = strspn(line, " \t");
+    if (indent > 0 && strncmp(line + indent, "at ", 3) == 0) {
+        return false; /* It is a frame of the stack, below the error. */
+    }
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        if (has_form(line + indent, &forms[i])) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,330 @@
+/* wordexp() needs XOPEN. */
+#define _XOPEN_SOURCE 700
+
+#include "tools/command/program/launch.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <wordexp.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/scenario/server_file.h"
+#include "tools/command/cli/adapters.h"
+#include "tools/command/cli/command.h"
+#include "tools/command/cli/file_kind.h"
+#include "tools/command/cli/folder.h"
+#include "tools/command/cli/input.h"
+#include "tools/command/cli/self.h"
+#include "tools/command/process/child.h"
+
+static bool ends_with(const char *word, const char *end)
+{
+    size_t size = strlen(word);
+    return size >= strlen(end) && strcmp(word + size - strlen(end), end) == 0;
+}
+
+static bool is_shipped(const char *name, const char *suffix)
+{
+    char *path = adapters_file(name, suffix);
+    free(path);
+    return path != NULL;
+}
+
+/* Returns the path of the shipped file for a server of this name, or NULL. */
+static char *server_file(const char *word)
+{
+    char *name = sim_format("servers/%s", word);
+    char *path =
+        strchr(word, '/') == NULL ? adapters_file(name, ".json") : NULL;
+    free(name);
+    return path;
+}
+
+/* Some file systems let every file be run, and a program may have any name. */
+static bool begins_as_program(const char *path)
+{
+    FILE *file = fopen(path, "rb");
+    int first = file != NULL ? fgetc(file) : EOF;
+    if (file != NULL) {
+        fclose(file);
+    }
+    return first == '#' || first == 0x7f;
+}
+
+enum launch_kind launch_kind_of(const char *word)
+{
+    struct stat file;
+    bool is_path = strchr(word, '/') != NULL;
+    if (!is_path &&
+        (strcmp(word, NODE_BUILTIN) == 0 || is_shipped(word, ".so"))) {
+        return LAUNCH_NONE;
+    }
+    if (!is_path && is_shipped(word, ".kit")) {
+        return LAUNCH_KIT;
+    }
+    if (stat(word, &file) != 0) {
+        char *server = server_file(word);
+        free(server);
+        if (server != NULL) {
+            return LAUNCH_NATIVE;
+        }
+        return strpbrk(word, " \t\n") != NULL ? LAUNCH_COMMAND : LAUNCH_NONE;
+    }
+    if (S_ISDIR(file.st_mode)) {
+        return LAUNCH_FOLDER;
+    }
+    bool can_run = is_path && S_ISREG(file.st_mode) && access(word, X_OK) == 0;
+    if (folder_is_json_name(word) && !(can_run && begins_as_program(word))) {
+        return LAUNCH_NATIVE;
+    }
+    if (can_run && !ends_with(word, ".so")) {
+        return LAUNCH_FILE;
+    }
+    return ends_with(word, ".py") ? LAUNCH_PYTHON : LAUNCH_NONE;
+}
+
+/* --- the environment ------------------------------------------------------ */
+
+/* Adds the folder only once: workers inherit the path, and call this again. */
+static void add_python_path(const char *folder)
+{
+    const char *before = getenv("PYTHONPATH");
+    before = before != NULL ? before : "";
+    if (strncmp(before, folder, strlen(folder)) != 0) {
+        char *path =
+            sim_format("%s%s%s", folder, before[0] != '\0' ? ":" : "", before);
+        setenv("PYTHONPATH", path, 1);
+        free(path);
+    }
+}
+
+static void set_variables(void)
+{
+    char *package = adapters_file("python", "");
+    char *folder = package != NULL ? realpath(package, NULL) : NULL;
+    char *command = realpath("/proc/self/exe", NULL);
+    setenv("PYTHONUNBUFFERED", "1", 0);
+    /* A fixed seed fixes the order of sets of strings. */
+    setenv("PYTHONHASHSEED", "0", 0);
+    if (folder != NULL) {
+        add_python_path(folder);
+    }
+    if (command != NULL) {
+        setenv("RAFTSIM", command, 1);
+    }
+    free(package);
+    free(folder);
+    free(command);
+}
+
+/* --- words ---------------------------------------------------------------- */
+
+static bool is_assignment(const char *word)
+{
+    size_t size = strspn(word, "abcdefghijklmnopqrstuvwxyz"
+                               "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+    return size > 0 && word[size] == '=';
+}
+
+/* Splits a command. env(1) sets its leading variables for that command only. */
+static struct arguments split(const char *line, size_t *program)
+{
+    struct arguments words = {0};
+    wordexp_t found;
+    if (wordexp(line, &found, WRDE_NOCMD) != 0) {
+        found = (wordexp_t){.we_wordc = 0};
+    }
+    while (*program < found.we_wordc &&
+           is_assignment(found.we_wordv[*program])) {
+        ++*program;
+    }
+    if (*program == found.we_wordc) {
+        fprintf(stderr,
+                "raftsim: --node '%s': not a single command; put anything "
+                "more into a script\n",
+                line);
+    } else {
+        if (*program > 0) {
+            arguments_add(&words, "env");
+            ++*program;
+        }
+        for (size_t i = 0; i < found.we_wordc; i++) {
+            arguments_add(&words, "%s", found.we_wordv[i]);
+        }
+    }
+    if (found.we_wordv != NULL) {
+        wordfree(&found);
+    }
+    return words;
+}
+
+/* Returns what the kit prints, or "" if it fails, after a message on stderr. */
+static struct sim_text run_kit(char *const *argv)
+{
+    struct sim_text text = {0};
+    struct child child;
+    char bytes[4096];
+    bool started = child_start(
+        &child, &(struct child_options){.argv = argv,
+                                        .in = CHILD_NOWHERE,
+                                        .out = CHILD_PIPE,
+                                        .own_group = true,
+                                        .memory_bytes = CHILD_ALL_MEMORY});
+    sim_text_put(&text, "");
+    while (started && child.out >= 0) {
+        poll(&(struct pollfd){child.out, POLLIN, 0}, 1, -1);
+        size_t got = child_read(&child.out, bytes, sizeof bytes);
+        sim_text_add(&text, "%.*s", (int)got, bytes);
+    }
+    while (started && !child_wait(&child, CHILD_TURN_US)) {
+    }
+    child_finish(&child, CHILD_STOPPED);
+    if (!started) {
+        fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
+                strerror(child.end.code));
+    } else if (child.end.kind == CHILD_EXITED && child.end.code == 0 &&
+               text.size == 0) {
+        fprintf(stderr, "raftsim: %s printed no command\n", argv[0]);
+    }
+    if (child.end.kind != CHILD_EXITED || child.end.code != 0) {
+        text.bytes[0] = '\0';
+    }
+    return text;
+}
+
+static struct arguments ask_kit(const char *name, const char *folder)
+{
+    struct arguments words = {0};
+    char *argv[] = {adapters_file(name, ".kit"), (char *)folder, NULL};
+    if (argv[0] == NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: a folder is built as Go code, but this "
+                "raftsim was installed without its kit for Go\n",
+                folder);
+        return words;
+    }
+    struct sim_text text = run_kit(argv);
+    char *rest = NULL;
+    for (const char *line = strtok_r(text.bytes, "\n", &rest); line != NULL;
+         line = strtok_r(NULL, "\n", &rest)) {
+        arguments_add(&words, "%s", line);
+    }
+    free(text.bytes);
+    free(argv[0]);
+    return words;
+}
+
+/* Returns whether it is a valid server's file, and prints its problems. */
+static bool check_server_file(const char *path)
+{
+    struct sim_scenario_problems problems = {0};
+    size_t size = 0;
+    char *text = input_read_any(path, &size);
+    enum file_kind kind = text != NULL ? file_kind_of(text, size) : FILE_OTHER;
+    bool is_other = kind != FILE_OTHER && kind != FILE_NATIVE;
+    if (is_other) {
+        fprintf(stderr, "%s:1:1: this is %s, not %s%s\n", path,
+                file_kind_name(kind), file_kind_name(FILE_NATIVE),
+                file_kind_use(kind));
+    }
+    bool good = text != NULL && !is_other &&
+                sim_server_file_check(text, size, &problems);
+    input_print_problems(path, &problems, stderr);
+    sim_scenario_problems_free(&problems);
+    free(text);
+    return good;
+}
+
+static struct arguments native_words(const char *settings)
+{
+    struct arguments words = {0};
+    if (!check_server_file(settings)) {
+        return words;
+    }
+    char *kit = adapters_file("native/kit", "");
+    if (kit == NULL) {
+        fprintf(stderr,
+                "raftsim: --node %s: this raftsim was built without its native "
+                "kit, which needs Linux on x86-64 and no sanitizer\n",
+                settings);
+    } else {
+        arguments_add(&words, "%s", kit);
+        arguments_add(&words, "%s", settings);
+    }
+    free(kit);
+    return words;
+}
+
+/* --- whether it can be run ------------------------------------------------ */
+
+/* Returns whether there is such a program: a path, or a name along PATH. */
+static bool can_be_run(const char *program)
+{
+    char *path = self_path(program);
+    bool found = strchr(path, '/') != NULL && access(path, X_OK) == 0;
+    free(path);
+    return found;
+}
+
+/* The system would look for an interpreter whose name ends with a CR. */
+static bool has_windows_shebang(const char *program)
+{
+    char line[256] = "";
+    FILE *file = strchr(program, '/') != NULL ? fopen(program, "rb") : NULL;
+    bool has = file != NULL && fgets(line, sizeof line, file) != NULL &&
+               strncmp(line, "#!", 2) == 0 && ends_with(line, "\r\n");
+    if (file != NULL) {
+        fclose(file);
+    }
+    return has;
+}
+
+static bool check(const char *word, const char *program)
+{
+    if (!can_be_run(program)) {
+        fprintf(stderr, "raftsim: --node '%s': there is no program %s\n", word,
+                program);
+        return false;
+    }
+    if (has_windows_shebang(program)) {
+        fprintf(
+            stderr,
+            "raftsim: --node '%s': the first line of %s ends with CR LF, so "
+            "its interpreter is not found; convert the file, or name the "
+            "interpreter in --node\n",
+            word, program);
+        return false;
+    }
+    return true;
+}
+
+struct arguments launch_words(const char *word, enum launch_kind kind)
+{
+    struct arguments words = {0};
+    size_t program = 0;
+    set_variables();
+    if (kind == LAUNCH_COMMAND) {
+        words = split(word, &program);
+    } else if (kind == LAUNCH_KIT || kind == LAUNCH_FOLDER) {
+        words = kind == LAUNCH_KIT ? ask_kit(word, NULL) : ask_kit("go", word);
+    } else if (kind == LAUNCH_NATIVE) {
+        char *server = server_file(word);
+        words = native_words(server != NULL ? server : word);
+        free(server);
+    } else {
+        if (kind == LAUNCH_PYTHON) {
+            arguments_add(&words, "python3");
+        }
+        arguments_add(&words, "%s%s", word[0] == '-' ? "./" : "", word);
+    }
+    if (words.count == 0 || !check(word, words.argv[program])) {
+        arguments_free(&words);
+        return (struct arguments){0};
+    }
+    return words;
+}

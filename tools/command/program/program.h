@@ -1,0 +1,149 @@
+/* A node can be a program. Each of its lives then has a process, which gets a
+ * line of JSON for each input and prints a line for each answer. The page
+ * tools/manual/protocol.md has the protocol. */
+#ifndef TOOLS_PROGRAM_H
+#define TOOLS_PROGRAM_H
+
+#include <stdbool.h>
+
+#include "sim/node.h"
+#include "tools/command/cli/help.h"
+#include "tools/command/process/child.h"
+#include "tools/command/program/lines.h"
+
+/* Returns the type of nodes that run `argv`, which it takes over. The program
+ * is started once, to ask what it declares. The type lasts until the process
+ * ends; only nodes of the last one can be created. If the declaration is
+ * refused, prints why and returns NULL. `word` is that of --node. */
+const struct sim_node_type *program_type(const char *word,
+                                         struct arguments argv);
+
+/* Starts a node of the last type once. Returns false if the program never gives
+ * a valid first answer, after printing its own error on stderr. */
+bool program_check_start(void);
+
+/* Frees the last type. None of its nodes may be left. */
+void program_forget(void);
+
+/* The check of a program that crashed begins with this. */
+#define PROGRAM_CRASHED "contract.program_crashed"
+
+/* This follows it if the program has aborted without stating an error. */
+#define PROGRAM_ABORT "abort"
+
+bool program_is_type(const struct sim_node_type *type);
+
+/* Returns whether it is a program whose processes serve several runs. */
+bool program_stays_alive(const struct sim_node_type *type);
+
+/* A program declares these limits. 0 means no limit. */
+struct program_limits {
+    uint64_t min_nodes, max_nodes, max_commands, max_value_bytes;
+    uint64_t max_command_bytes;
+    /* These only save time, and stand in for a limit that is 0. */
+    uint64_t usual_commands, usual_value_bytes;
+    /* This is the sum of its shortest and longest election timeout. */
+    uint64_t timeouts_us;
+};
+
+struct program_limits program_limits(const struct sim_node_type *type);
+
+/* Tries whether a server behind the native kit cuts or refuses long commands,
+ * although its file states no limit. If so, prints the limit on stderr and
+ * returns true: a failure then says nothing about its Raft. */
+bool program_print_unstated_limit(const struct sim_node_type *type);
+
+/* Tries whether the native kit stops at a command of this size, because the
+ * glue cuts it. A server that refuses it, or fails, does not count. */
+bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
+
+/* Returns the libraries that its build took in place of others, as it declares.
+ * The list is empty for a type that is not a program. */
+const struct arguments *program_substituted(const struct sim_node_type *type);
+
+/* Returns a sentence for each guess that was made about the program: by its
+ * build, and in the runs since the last call of program_forget_guesses(). */
+const struct arguments *program_guesses(const struct sim_node_type *type);
+void program_forget_guesses(const struct sim_node_type *type);
+
+/* Ignores what follows ": ", because that part may have values of a run. */
+bool program_is_same_guess(const char *a, const char *b);
+
+/* Returns the name that a program declares for its build, which is safe to
+ * print, or NULL. `type` may be NULL. */
+const char *program_binary(const struct sim_node_type *type);
+
+/* Returns what a program has told of its lines since the last call, to be
+ * cleared. */
+struct lines program_take_lines(const struct sim_node_type *type);
+
+/* Returns the features that a program of this kind can have: those of the
+ * protocol, or fewer if its kit says so. */
+uint32_t program_declarable(const struct sim_node_type *type);
+
+/* Sets whether the standard error of nodes goes to this process's. It does not
+ * by default, or when a run is only repeated to learn more about it. */
+void program_show_errors(bool shows);
+
+/* Lets an endless step of any later node fail its run, as saved ones may. */
+void program_report_hangs(void);
+
+/* Returns whether the Go kit drew from one stream in this machine version. */
+#define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
+
+/* Gives each answer of later nodes at most this long. It never raises the usual
+ * limit. */
+void program_limit_patience(uint64_t seconds);
+
+/* Ends the processes that wait for another run. exit() does that, too. */
+void program_end_resting(void);
+
+/* Asks programs what their source does in some steps. Derive from it. */
+struct program_watcher {
+    /* Returns whether the input that the node is about to get is watched. */
+    bool (*wants)(struct program_watcher *self, uint32_t node);
+    /* Gets the line with which the node has answered such an input. */
+    void (*take)(struct program_watcher *self, uint32_t node,
+                 const char *answer);
+};
+
+/* These return whether it is a program that declares the key of that name. */
+bool program_watches(const struct sim_node_type *type);
+bool program_watches_ends(const struct sim_node_type *type);
+
+/* Sets the watcher of all such programs. NULL removes it. */
+void program_set_watcher(struct program_watcher *watcher);
+
+/* The debugger of a program is to stop here. */
+struct program_stop {
+    uint64_t step;
+    /* These name a statement in that step. NULL means its first one. */
+    char *function;
+    uint64_t line;
+
+    /* The run sets these. */
+    uint64_t steps_made;
+    bool is_sent;        /* A node has got the stop. */
+    uint64_t stopped_in; /* It last stopped in this step, or never if 0. */
+    struct child gdb;    /* It runs if the program has asked for it. */
+    FILE *script;        /* gdb reads this. */
+};
+
+/* Returns whether it is a program that declares `debugs`. */
+bool program_debugs(const struct sim_node_type *type);
+
+/* Sets the stop, or NULL, for the next run of such a program. The debugger uses
+ * standard input and output, and if the user quits, this process ends. */
+void program_set_stop(struct program_stop *stop);
+
+/* These explain all the keys that a declaration and an answer may have. */
+extern const struct help_line program_declaration_keys[];
+extern const struct help_line program_answer_keys[];
+
+/* A program that hides its state can have these features, if it says when it
+ * leads. */
+#define PROGRAM_ORDERS                                                         \
+    ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
+                SIM_FEATURE_MEMBERS))
+
+#endif

@@ -1,0 +1,78 @@
+/* Keeps the repetitions of clients from burying a slow leader.
+ *
+ * A client repeats a command that takes long, and a program has no sessions, so
+ * it logs each repetition. If it commits more slowly than they come, it never
+ * catches up: its runs take long, and it seems to stall. So a leader with a
+ * backlog gets only repetitions 1, 2, 4, 8 and so on of a command that it has
+ * accepted in its term. Those are still needed, because it may have dropped the
+ * command. The client of any other one is answered when the node applies the
+ * command. */
+#include "sim/base/hash.h"
+#include "tools/command/program/internal.h"
+
+static struct program_command *slot_of(struct program_repeats *repeats,
+                                       uint64_t hash)
+{
+    return &repeats->commands[hash % PROGRAM_COMMANDS];
+}
+
+/* Forgets an earlier term, and the commands that were applied. */
+static void catch_up(struct program_node *node)
+{
+    struct program_repeats *repeats = &node->repeats;
+    const struct program_log *log = &node->log;
+    if (repeats->term != node->hard_state.term) {
+        *repeats = (struct program_repeats){.term = node->hard_state.term,
+                                            .applied = log->applied};
+    }
+    while (repeats->applied < log->applied &&
+           repeats->applied < log->n_entries) {
+        const struct sim_entry *entry = &log->entries[repeats->applied++];
+        uint64_t hash = sim_hash_of(entry->data, entry->size);
+        if (entry->kind == SIM_ENTRY_COMMAND && repeats->n_waiting > 0) {
+            repeats->n_waiting--;
+        }
+        if (slot_of(repeats, hash)->hash == hash) {
+            *slot_of(repeats, hash) = (struct program_command){0};
+        }
+    }
+}
+
+/* Commands wait in the leader's log, or before that in threads at a lock. */
+static bool has_backlog(const struct program_node *node)
+{
+    return node->repeats.n_waiting >= PROGRAM_BACKLOG ||
+           node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG;
+}
+
+bool program__skips_repeat(struct program_node *node,
+                           const struct sim_input *input)
+{
+    if (input->kind != SIM_INPUT_PROPOSAL || node->role != SIM_LEADER) {
+        return false;
+    }
+    catch_up(node);
+    uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
+    struct program_command *command = slot_of(&node->repeats, hash);
+    if (command->hash != hash || !has_backlog(node)) {
+        return false;
+    }
+    command->n_repeats++;
+    return (command->n_repeats & (command->n_repeats - 1)) != 0;
+}
+
+void program__note_command(struct program_node *node,
+                           const struct sim_input *input)
+{
+    if (input->kind != SIM_INPUT_PROPOSAL || !node->program->declares ||
+        node->hard_state.term != node->repeats.term ||
+        !node->requests[node->n_requests - 1].is_open) {
+        return;
+    }
+    uint64_t hash = sim_hash_of(input->proposal.data, input->proposal.size);
+    struct program_command *command = slot_of(&node->repeats, hash);
+    node->repeats.n_waiting++;
+    if (command->hash != hash) {
+        *command = (struct program_command){.hash = hash};
+    }
+}

@@ -1,0 +1,317 @@
+/* Decides what the reply to a client's call means, for every kit.
+ *
+ * A kit passes on each word of a read's reply that looks like a value, and says
+ * when a reply fits none of the user's patterns. Neither an odd reply nor the
+ * stall that it causes counts against the server if the same happens in a run
+ * without faults, because the user's file is then the likely cause. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "tools/command/cli/terminal.h"
+#include "tools/command/program/internal.h"
+
+/* A kind of call gets a trial if it has never worked, and has failed so often
+ * by so many election timeouts. The trial lasts 80 of those, and a server may
+ * need most of them to form its cluster. */
+#define REVIEW_CALLS 3u
+#define REVIEW_TIMEOUTS 30u
+#define TRIAL_TIMEOUTS 70u
+
+/* A leader that has applied so many entries has committed some writes. */
+#define WORKING_ENTRIES 3u
+
+#define REMARK_SIZE 161u
+
+/* Copies a string as one line. A long one loses its middle, because a reply may
+ * begin with a status or a greeting, and its end has the result. */
+static void quote(char *line, size_t size, const struct sim_json_value *value)
+{
+    const char *text = value != NULL ? sim_json_string(value) : NULL;
+    text = text != NULL ? text : "";
+    size_t length = strlen(text);
+    size_t head = length < size ? length : size / 3;
+    size_t tail =
+        length < size ? length : length - (size - head - sizeof "...");
+    /* Neither part may have half of a character in UTF-8. */
+    for (; head > 0 && (text[head] & 0xc0) == 0x80; head--) {
+    }
+    for (; (text[tail] & 0xc0) == 0x80; tail++) {
+    }
+    snprintf(line, size, "%.*s%s%s", (int)head, text, head < tail ? "..." : "",
+             text + tail);
+    terminal_make_plain(line, TERMINAL_ONE_LINE);
+}
+
+const char *program__remark(const struct program_answer *answer,
+                            const struct sim_json_value *value)
+{
+    char *line = sim_calloc(REMARK_SIZE, 1);
+    quote(line, REMARK_SIZE, value);
+    return sim_answers_own(&answer->node->answers, line);
+}
+
+/* --- calls that fail ------------------------------------------------------ */
+
+void program__doubt_replies(struct program_node *node, enum program_part part,
+                            const char *problem)
+{
+    const struct program_failures *last =
+        &node->program->failures[part >= PROGRAM_READS];
+    struct sim_text text = {0};
+    sim_text_add(&text, "%s The last replies were:", problem);
+    for (unsigned i = 0; i < PROGRAM_QUOTES; i++) {
+        if (last->reasons[i][0] != '\0') {
+            sim_text_add(&text, "\n  node %u: %s", i + 1, last->reasons[i]);
+        }
+    }
+    sim_text_add(&text, "%s%s", last->patterns[0] != '\0' ? "\n  " : "",
+                 last->patterns);
+    program__doubt(node, part, text.bytes);
+    free(text.bytes);
+}
+
+/* Returns the first part that has never worked in the run, or PROGRAM_PARTS. */
+static enum program_part unproved_part(const struct program_node *node,
+                                       bool of_reads)
+{
+    if (!of_reads) {
+        return node->served->writes == 0 ? PROGRAM_WRITES : PROGRAM_PARTS;
+    }
+    if (node->served->values == 0 && !program__is_trial_of(PROGRAM_MISSING)) {
+        return PROGRAM_READS;
+    }
+    return node->served->empty_reads == 0 ? PROGRAM_MISSING : PROGRAM_PARTS;
+}
+
+void program__take_failure(const struct program_answer *answer,
+                           const struct sim_json_value *result, bool is_read)
+{
+    static const char *const problems[] = {
+        [PROGRAM_WRITES] = "no write has worked in a run without faults. If a "
+                           "reply means success, let your file take it for "
+                           "that. Otherwise the port or the request is wrong, "
+                           "or the server takes no writes.",
+        [PROGRAM_READS] =
+            "no read has returned a value in a run without faults. If a reply "
+            "has the value, let your file take "
+            "it. Otherwise the request is wrong, or the server answers no "
+            "reads.",
+        [PROGRAM_MISSING] =
+            "each read of a key without a value fails, also in a run without "
+            "faults. Let your file recognise that "
+            "reply, or raftsim cannot tell a lost write from a failed read."};
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    struct program_failures *last = &node->program->failures[is_read];
+    quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTES],
+          sizeof *last->reasons, program__member(json, result, "reason"));
+    quote(last->patterns, sizeof last->patterns,
+          program__member(json, result, "mismatch"));
+    /* The file is not suspected while the server is seen not to work. */
+    bool may_work =
+        is_read
+            ? node->served->writes > 0 || program__is_trial_of(PROGRAM_MISSING)
+        : node->program->traits.hides_commits
+            ? last->patterns[0] != '\0'
+            : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
+    if (!may_work && !program__is_true(json, result, "misfit")) {
+        return;
+    }
+    node->n_suspect_calls[is_read]++;
+    node->has_odd_reply[is_read] |= may_work;
+    enum program_part part = unproved_part(node, is_read);
+    uint64_t n_timeouts =
+        answer->input->now_us / node->options.election_timeout_min_us;
+    if (part < PROGRAM_PARTS && n_timeouts >= TRIAL_TIMEOUTS &&
+        program__is_trial_of(part)) {
+        program__doubt_replies(node, part, problems[part]);
+    } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS &&
+               node->n_suspect_calls[is_read] >= REVIEW_CALLS) {
+        program__review(node, part);
+    }
+}
+
+const char *program__review_replies(struct sim_node *base, bool of_reads)
+{
+    struct program_node *node = (struct program_node *)base;
+    enum program_part part = unproved_part(node, of_reads);
+    /* A closed port may also be due to a deadlock, or to a thread's panic. */
+    if (node->has_odd_reply[of_reads] && part < PROGRAM_PARTS) {
+        program__review(node, part);
+        if (of_reads && node->served->empty_reads == 0) {
+            program__review(node, PROGRAM_MISSING);
+        }
+    }
+    return node->program->failures[of_reads].patterns;
+}
+
+/* --- the value of a read -------------------------------------------------- */
+
+/* A server that has several values in most replies may be meant to, as with the
+ * previous value beside the current one. If it is rarer, it is a defect. */
+static void doubt_ambiguous(struct program_node *node, const char *reason)
+{
+    program__review(node, PROGRAM_READS);
+    if (node->program->is_on_trial &&
+        ++node->program->n_ambiguous >= PROGRAM_PROVING_READS) {
+        char *problem =
+            sim_format("most reads return several values, or a list twice, "
+                       "also in a run without faults. If the server is meant "
+                       "to, read in a way that returns only the current value, "
+                       "once. Otherwise it has a defect. For example, %s",
+                       reason);
+        program__doubt(node, PROGRAM_READS, problem);
+        free(problem);
+    }
+}
+
+/* Joins the values of the commands that the bytes are made of. Returns false
+ * unless each is a write of the key, and all but the first are appends. */
+static bool take_list(struct program_node *node, uint64_t key,
+                      const uint8_t *bytes, uint32_t size, bool *is_ambiguous,
+                      struct sim_output *output)
+{
+    struct sim_command command;
+    uint8_t *list = NULL;
+    size_t length = 0;
+    size_t capacity = 0;
+    uint32_t at = 0;
+    while (at < size) {
+        uint32_t n =
+            program__first_command(node, bytes + at, size - at, &command);
+        if (n == 0 || sim_hash_of(command.key, command.key_size) != key) {
+            break;
+        }
+        if (at > 0 && command.op != SIM_COMMAND_APPEND) {
+            *is_ambiguous = true;
+            break;
+        }
+        list = sim_grow(list, &capacity, length + command.value_size + 1, 1);
+        memcpy(list + length, command.value, command.value_size);
+        length += command.value_size;
+        at += n;
+    }
+    sim_answers_own(&node->answers, list);
+    output->result.value = list;
+    output->result.size = (uint32_t)length;
+    return at == size;
+}
+
+/* Bytes that are not a write of the key count as a value that no client wrote.
+ * In a pipeline, the server may have mixed up its replies. */
+static void take_value(struct program_node *node, uint64_t key,
+                       const uint8_t *bytes, uint32_t size, bool is_pipelined,
+                       struct sim_output *output)
+{
+    struct sim_command command;
+    bool is_write = sim_command_decode(bytes, size, &command);
+    bool is_of_key =
+        is_write && sim_hash_of(command.key, command.key_size) == key;
+    if (is_write && !is_of_key && !is_pipelined) {
+        char *problem =
+            sim_format("a read returned a value that was written to "
+                       "another key, %.*s. Let the write and the read "
+                       "use the key that they are given.",
+                       (int)command.key_size, (const char *)command.key);
+        program__doubt(node, PROGRAM_READS, problem);
+        free(problem);
+    }
+    if (!is_of_key) {
+        command = (struct sim_command){.value = bytes, .value_size = size};
+    }
+    output->result.value = command.value_size > 0 ? command.value : bytes;
+    output->result.size = command.value_size;
+}
+
+/* Joins the digits of a result's "values". Without appends, a repeated word
+ * adds nothing. Returns whether words differ, or with appends if a list is
+ * repeated. */
+static bool join_values(const struct program_answer *answer,
+                        const struct sim_json_value *result,
+                        struct sim_text *digits)
+{
+    bool has_lists = answer->node->program->traits.serves_appends;
+    bool differ = false;
+    const char *first = NULL;
+    size_t period = 0;
+    PROGRAM_FOR_EACH(item, answer->json, result, "values")
+    {
+        const char *word = sim_json_string(item);
+        if (word == NULL) {
+            sim_json_unfit(answer->json, item, "a value",
+                           "give a string of hexadecimal digits");
+        } else {
+            bool is_repeat = first != NULL && strcmp(word, first) == 0;
+            period = is_repeat && period == 0 ? digits->size : period;
+            differ = differ || (first != NULL && !is_repeat);
+            first = first != NULL ? first : word;
+            sim_text_put(digits, has_lists || !is_repeat ? word : "");
+        }
+    }
+    return !has_lists ? differ
+                      : period > 0 && digits->size % period == 0 &&
+                            memcmp(digits->bytes, digits->bytes + period,
+                                   digits->size - period) == 0;
+}
+
+void program__judge_read(const struct program_answer *answer,
+                         const struct sim_json_value *result, uint64_t key,
+                         struct sim_output *output)
+{
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *value = program__member(json, result, "value");
+    const struct sim_json_value *values =
+        program__member(json, result, "values");
+    const char *reason = output->result.reason;
+    struct sim_text digits = {0};
+    struct sim_command command;
+    uint32_t size;
+    bool is_ambiguous = join_values(answer, result, &digits);
+    bool is_empty =
+        value == NULL && digits.size == 0 &&
+        (values == NULL || program__is_true(json, result, "missing"));
+    uint64_t most = node->program->limits.max_command_bytes;
+    uint64_t least = most > 0 && most <= SIM_COMMAND_HEADER_SIZE
+                         ? most
+                         : SIM_COMMAND_HEADER_SIZE + 1;
+    bool is_valueless = value == NULL && digits.size < 2 * least && !is_empty;
+    const uint8_t *bytes = program__bytes_of(
+        node, value != NULL ? sim_json_string(value) : digits.bytes, &size);
+    free(digits.bytes);
+    if (is_valueless ||
+        (is_ambiguous && !node->program->traits.serves_appends)) {
+        /* To leave the read unknown would hide those that lose a write. */
+        const char *name = is_valueless ? "not-a-value" : "two-or-more-values";
+        output->result.value = (const uint8_t *)name;
+        output->result.size = (uint32_t)strlen(name);
+    } else if (is_empty) {
+        output->result.value = NULL;
+    } else if (bytes == NULL || size == 0) {
+        sim_json_unfit(json, value != NULL ? value : values,
+                       "the value of a write",
+                       "leave \"value\" out if the key has none");
+    } else if (!node->program->traits.serves_appends ||
+               sim_command_decode(bytes, size, &command) ||
+               !take_list(node, key, bytes, size, &is_ambiguous, output)) {
+        take_value(node, key, bytes, size,
+                   program__is_true(json, result, "pipelined"), output);
+    }
+    if (is_valueless) {
+        char advice[sizeof node->program->failures->patterns];
+        quote(advice, sizeof advice, program__member(json, result, "mismatch"));
+        program__doubt(node, PROGRAM_READS,
+                       sim_answers_own(&node->answers,
+                                       sim_format("%s. %s", reason, advice)));
+        if (node->served->empty_reads == 0) {
+            program__review(node, PROGRAM_MISSING);
+        }
+    } else if (is_ambiguous) {
+        doubt_ambiguous(node, reason);
+    } else if (values != NULL) {
+        output->result.reason = ""; /* The trace has the value itself. */
+    }
+}

@@ -1,0 +1,307 @@
+/* The writes and reads that a program's own service answers.
+ *
+ * The value of a write is its whole command. So each value is unique, a program
+ * that shows its log can name the value as the entry's command, and a value
+ * that is read tells to which key it was written. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "sim/clients/clients.h"
+#include "sim/model/kv.h"
+#include "tools/command/program/internal.h"
+
+/* An overloaded node gets one call of a client in so many election timeouts. */
+#define SHED_TIMEOUTS 16u
+
+/* A kind of call is written wrongly if it has never worked in the run, and has
+ * gone wrong so often at one node. Empty reads end a run with a violation, so
+ * they have to be noticed within the shortest scenario. */
+#define DOUBT_CALLS 3u
+#define EMPTY_TIMEOUTS 2u
+
+static uint64_t hash_of_key(const struct sim_command *command)
+{
+    return sim_hash_of(command->key, command->key_size);
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+bool program__is_call(const struct sim_input *input)
+{
+    return (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) ||
+           (input->kind == SIM_INPUT_READ && input->read.to_service);
+}
+
+static const char *const way_names[] = {[SIM_WRITE_SET] = "write",
+                                        [SIM_WRITE_APPEND] = "append",
+                                        [SIM_WRITE_DELETE] = "delete"};
+
+static enum sim_write_way way_of(const struct sim_command *command)
+{
+    return command->op == SIM_COMMAND_APPEND   ? SIM_WRITE_APPEND
+           : command->op == SIM_COMMAND_DELETE ? SIM_WRITE_DELETE
+                                               : SIM_WRITE_SET;
+}
+
+const char *program__name_of_write(const struct sim_input *input)
+{
+    struct sim_command command = {.op = SIM_COMMAND_SET};
+    sim_command_decode(input->proposal.data, input->proposal.size, &command);
+    return way_names[way_of(&command)];
+}
+
+/* Returns whether the node may still have work to do for a call. */
+static bool is_pending(const struct program_request *request)
+{
+    return request->is_unanswered ||
+           (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
+            request->outcome == SIM_OUTCOME_UNKNOWN);
+}
+
+/* Each retry is a new write. If they came faster than a slow leader commits, it
+ * would never catch up, and would seem to stall. */
+static bool is_buried(const struct program_node *node,
+                      const struct sim_input *input, uint64_t tag)
+{
+    uint64_t recent_us = SHED_TIMEOUTS * node->options.election_timeout_min_us;
+    /* This is the latest request of the same client and kind. */
+    const struct program_request *last = NULL;
+    size_t n_pending = 0;
+    for (size_t i = node->n_requests; i > 0; i--) {
+        const struct program_request *request = &node->requests[i - 1];
+        if (!request->is_call) {
+            continue;
+        }
+        if (request->asked_us + recent_us < input->now_us ||
+            request->term != node->hard_state.term ||
+            request->led != (node->role == SIM_LEADER) ||
+            (node->program->traits.hides_commits &&
+             request->outcome == SIM_OUTCOME_OK)) {
+            break;
+        }
+        n_pending += is_pending(request);
+        if (last == NULL && request->kind == input->kind &&
+            sim_clients_number(request->tag) == sim_clients_number(tag)) {
+            last = request;
+        }
+    }
+    return last != NULL && is_pending(last) &&
+           (n_pending >= PROGRAM_BACKLOG ||
+            node->log.n_entries >= node->log.applied + PROGRAM_BACKLOG);
+}
+
+static struct sim_output *add_result(struct program_node *node, uint64_t tag,
+                                     enum sim_outcome outcome, bool is_read)
+{
+    struct sim_output *output =
+        sim_answers_add(&node->answers, SIM_OUTPUT_RESULT);
+    output->result.tag = tag;
+    output->result.outcome = outcome;
+    output->result.is_read = is_read;
+    output->result.reason = "";
+    return output;
+}
+
+bool program__sheds_call(struct program_node *node,
+                         const struct sim_input *input)
+{
+    uint64_t tag = 0;
+    sim_input_asks(input, &tag);
+    if (!is_buried(node, input, tag)) {
+        return false;
+    }
+    bool is_read = input->kind == SIM_INPUT_READ;
+    if (!is_read) {
+        sim_answers_accept(&node->answers, tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    add_result(node, tag, SIM_OUTCOME_REFUSED, is_read)->result.reason =
+        SIM_REASON_OF_BACKLOG;
+    return true;
+}
+
+void program__put_call(struct program_node *node, const struct sim_input *input,
+                       struct program_request *request)
+{
+    bool is_read = input->kind == SIM_INPUT_READ;
+    const uint8_t *bytes = is_read ? input->read.data : input->proposal.data;
+    uint32_t size = is_read ? input->read.size : input->proposal.size;
+    struct sim_command command = {.key_size = 0};
+    sim_command_decode(bytes, size, &command);
+    char *key =
+        sim_format("%.*s", (int)command.key_size, (const char *)command.key);
+    sim_json_put_text(&node->line, "key", key);
+    if (!is_read && command.op != SIM_COMMAND_DELETE) {
+        program__put_command(node, "value", bytes, size);
+    }
+    free(key);
+    *request = (struct program_request){.tag = request->tag,
+                                        .kind = input->kind,
+                                        .is_call = true,
+                                        .is_unanswered = true,
+                                        .outcome = SIM_OUTCOME_UNKNOWN,
+                                        .asked_us = input->now_us,
+                                        .term = node->hard_state.term,
+                                        .led = node->role == SIM_LEADER,
+                                        .key = hash_of_key(&command),
+                                        .way = way_of(&command),
+                                        .was_serving = node->n_written > 0};
+}
+
+/* --- mistakes in the code that calls the service -------------------------- */
+
+static bool has_applied_write(const struct program_log *log, uint64_t key)
+{
+    struct sim_command command;
+    for (size_t i = 0; i < log->applied && i < log->n_entries; i++) {
+        if (sim_command_decode(log->entries[i].data, log->entries[i].size,
+                               &command) &&
+            hash_of_key(&command) == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An append or a delete that never works would leave a pass that claims it. */
+static void doubt_way(struct program_node *node,
+                      const struct program_request *request)
+{
+    struct program_doubt *doubt = &node->failed_ways[request->way];
+    if (request->way == SIM_WRITE_SET || !request->was_serving ||
+        node->n_done[request->way] > 0) {
+        return;
+    }
+    doubt->applied = doubt->count == 0 ? node->n_written : doubt->applied;
+    if (++doubt->count >= DOUBT_CALLS &&
+        node->n_written >= doubt->applied + DOUBT_CALLS) {
+        program__doubt_replies(
+            node, (enum program_part)(PROGRAM_WRITES + request->way),
+            sim_phrase("writes work, but no %s has been answered with OK. Let "
+                       "it answer as a write does.",
+                       way_names[request->way])
+                .text);
+    }
+}
+
+static bool has_acknowledged(const struct program_node *node, uint64_t key,
+                             uint64_t before_us)
+{
+    for (size_t i = 0; i < node->n_requests; i++) {
+        const struct program_request *write = &node->requests[i];
+        if (write->kind == SIM_INPUT_PROPOSAL && write->key == key &&
+            write->outcome == SIM_OUTCOME_OK &&
+            write->answered_us < before_us) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node that hides its commits is known to work only while it answers writes
+ * with OK. A single node is not doubted if there can be more: a mistake shows
+ * in every cluster, but a server that fails only when it is alone has a defect.
+ */
+static void doubt_empty_read(const struct program_answer *answer,
+                             const struct program_request *request)
+{
+    struct program_node *node = answer->node;
+    struct program_doubt *doubt = &node->empty_reads;
+    bool hides = node->program->traits.hides_commits;
+    uint64_t now_us = answer->input->now_us;
+    if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
+        !(hides ? has_acknowledged(node, request->key, request->asked_us)
+                : has_applied_write(&node->log, request->key))) {
+        return;
+    }
+    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
+        *doubt = (struct program_doubt){.term = node->hard_state.term,
+                                        .since_us = now_us,
+                                        .applied = node->n_written};
+    }
+    if (++doubt->count >= DOUBT_CALLS &&
+        now_us - doubt->since_us >=
+            EMPTY_TIMEOUTS * node->options.election_timeout_min_us &&
+        (!hides || node->n_written >= doubt->applied + DOUBT_CALLS)) {
+        program__doubt(node, PROGRAM_READS,
+                       "no read has returned a value, although writes of its "
+                       "key are committed. Let the "
+                       "write and the read use the key that they are given, "
+                       "and the same store. If they do, "
+                       "the server does not apply its writes.");
+    }
+}
+
+/* --- results -------------------------------------------------------------- */
+
+static void take_result(const struct program_answer *answer,
+                        const struct sim_json_value *item)
+{
+    static const struct help_line keys[] = {
+        {"id", ""},      {"outcome", ""},  {"value", ""},     {"leader", ""},
+        {"reason", ""},  {"misfit", ""},   {"pipelined", ""}, {"values", ""},
+        {"missing", ""}, {"mismatch", ""}, {NULL, NULL}};
+    const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
+                                    sim_outcome_name(SIM_OUTCOME_UNKNOWN),
+                                    sim_outcome_name(SIM_OUTCOME_REFUSED)};
+    struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *outcome =
+        program__member(json, item, "outcome");
+    uint64_t id = program__number(json, item, "id");
+    bool has_mismatch = program__member(json, item, "mismatch") != NULL;
+    if (id == 0 || id > node->n_requests ||
+        !node->requests[id - 1].is_unanswered ||
+        (outcome == NULL && !has_mismatch)) {
+        sim_json_unfit(json, item, "the result of a call that is waiting",
+                       "give its \"id\" and an \"outcome\", once");
+        return;
+    }
+    program__refuse_unknown(json, item, keys);
+    struct program_request *request = &node->requests[id - 1];
+    bool is_read = request->kind == SIM_INPUT_READ;
+    if (outcome == NULL) {
+        program__take_failure(answer, item, is_read);
+        return;
+    }
+    request->is_unanswered = false;
+    request->answered_us = answer->input->now_us;
+    request->outcome =
+        (enum sim_outcome)program__word(json, outcome, outcomes, 3);
+    struct sim_output *output =
+        add_result(node, request->tag, request->outcome, is_read);
+    output->result.leader = program__node(
+        json, program__member(json, item, "leader"), node->options.n_nodes);
+    output->result.reason =
+        program__remark(answer, program__member(json, item, "reason"));
+    if (request->outcome != SIM_OUTCOME_OK) {
+        node->served->uninterpreted_reads += is_read && has_mismatch;
+        program__take_failure(answer, item, is_read);
+        doubt_way(node, request);
+    } else if (!is_read) {
+        node->n_written++;
+        node->n_done[request->way]++;
+    } else {
+        program__judge_read(answer, item, request->key, output);
+        if (output->result.value == NULL && node->served->values == 0) {
+            doubt_empty_read(answer, request);
+        }
+    }
+}
+
+void program__take_results(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    const struct sim_input *input = answer->input;
+    if (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) {
+        sim_answers_accept(&node->answers, input->proposal.tag,
+                           (struct sim_position){node->hard_state.term, 0});
+    }
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "results")
+    {
+        take_result(answer, item);
+    }
+}

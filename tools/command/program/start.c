@@ -1,0 +1,151 @@
+/* Starts a program outside any run, to learn what it declares and whether it
+ * starts at all. */
+#define _POSIX_C_SOURCE 200809L
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/command/cli/terminal.h"
+#include "tools/command/program/internal.h"
+#include "tools/command/program/launch.h"
+
+static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
+{
+    return (struct sim_node_options){.id = id,
+                                     .n_nodes = n_nodes,
+                                     .election_timeout_min_us = 150000,
+                                     .election_timeout_max_us = 300000,
+                                     .heartbeat_interval_us = 50000,
+                                     .max_entries_per_message = 64};
+}
+
+/* Returns the started kernel of one of `*kernels`, for a start outside a run.
+ */
+static struct sim_kernel *lone_kernel(const struct sim_node_options *options,
+                                      struct sim_kernels **kernels)
+{
+    *kernels = sim_kernels_new(options->n_nodes, NULL);
+    struct sim_kernel *kernel = sim_kernel_of(*kernels, options->id);
+    sim_kernel_start(kernel, 0);
+    return kernel;
+}
+
+bool program__ask_declaration(struct program *program)
+{
+    struct program_node node = {.program = program,
+                                .options = usual_options(1, 3),
+                                .speed = PROGRAM_SPEED,
+                                .child = {.patience_s = PROGRAM_PATIENCE_S,
+                                          .quiet = true,
+                                          .kept = &program->errors,
+                                          .hints = true}};
+    char *answer;
+    struct sim_kernels *kernels;
+    node.kernel = lone_kernel(&node.options, &kernels);
+    program__put_start(&node, NULL);
+    bool answers =
+        program_child_start(&node.child, (char *const *)program->words.argv) &&
+        program__converse(&node, &answer);
+    bool good = !answers || program__take_declaration(program, answer);
+    program->is_silent = node.child.end.is_silent;
+    if (good && program->stays_alive) {
+        program_child_rest(&node.child);
+    }
+    program_child_end(&node.child);
+    sim_json_writer_clear(&node.line);
+    free(node.call_bytes);
+    sim_kernels_free(kernels);
+    return good;
+}
+
+/* --- whether it starts ---------------------------------------------------- */
+
+/* Holds the word of a program that has started. Workers inherit it. */
+#define HAS_STARTED "RAFTSIM_HAS_STARTED"
+
+static struct sim_entry *read_no_log(const struct sim_logs *logs,
+                                     struct sim_position last)
+{
+    (void)logs;
+    (void)last;
+    return NULL;
+}
+
+/* Returns the size nearest to `n_nodes` that the program supports. */
+static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
+{
+    const struct program_limits *limits = &program->limits;
+    if (limits->max_nodes > 0 && limits->max_nodes < n_nodes) {
+        return (uint32_t)limits->max_nodes;
+    }
+    return limits->min_nodes > n_nodes ? (uint32_t)limits->min_nodes : n_nodes;
+}
+
+/* Starts a node with an empty disk, and ends it. Returns whether it gave a
+ * valid answer. If not, `problem` has the reason. What it prints is added to
+ * `errors`, unless that is NULL. */
+static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
+                      struct sim_text *errors,
+                      char problem[PROGRAM_PROBLEM_SIZE])
+{
+    n_nodes = supported_size(program, n_nodes);
+    const struct sim_node_options options =
+        usual_options(id < n_nodes ? id : n_nodes, n_nodes);
+    const struct sim_configuration members = sim_configuration_of(n_nodes);
+    const struct sim_image empty = {.first_index = 1};
+    struct sim_apply_counts applies = {0};
+    struct sim_kernels *kernels = NULL;
+    const struct sim_program_start start = {
+        .life = 1,
+        .kernel = program->traits.makes_calls ? lone_kernel(&options, &kernels)
+                                              : NULL,
+        .first_members = &members,
+        .usual = &options,
+        .image = &empty,
+        .applies = &applies,
+        .logs = {.read = read_no_log}};
+    struct sim_node *base = program->type.create(&options, &empty);
+    struct program_node *node = (struct program_node *)base;
+    struct sim_image found;
+    node->child.kept = errors;
+    program->traits.begin(base, &start, &found);
+    if (!node->has_started) {
+        program__take_input(node, &(struct sim_input){.kind = SIM_INPUT_START});
+    }
+    bool answers = !node->has_failed;
+    memcpy(problem, node->child.problem, PROGRAM_PROBLEM_SIZE);
+    program->is_silent = node->child.end.is_silent;
+    program_child_end(&node->child); /* No run may depend on this life. */
+    program->type.destroy(base);
+    sim_kernels_free(kernels);
+    return answers;
+}
+
+bool program__check_start(struct program *program)
+{
+    const char *started = getenv(HAS_STARTED);
+    if (started != NULL && strcmp(started, program->word) == 0) {
+        return true;
+    }
+    char problem[PROGRAM_PROBLEM_SIZE];
+    char other[PROGRAM_PROBLEM_SIZE];
+    /* A program that fails only as one node, or at one size, has a defect that
+     * a run has to report. */
+    bool starts = try_start(program, 1, 3, &program->errors, problem) ||
+                  try_start(program, 2, 5, NULL, other);
+    if (starts) {
+        setenv(HAS_STARTED, program->word, 1);
+    } else {
+        terminal_make_plain(problem, TERMINAL_ONE_LINE);
+        program__print_problem(program, problem);
+        fputs(launch_kind_of(program->word) == LAUNCH_NATIVE
+                  ? "The server did not start, so nothing was tested. See "
+                    "'raftsim help native'.\n"
+                  : "It gave no valid answer to its first input, so nothing "
+                    "was tested. See 'raftsim help protocol'.\n",
+              stderr);
+    }
+    program->errors.size = 0;
+    return starts;
+}

@@ -1,0 +1,607 @@
+/* Decides what the state in a program's answer means.
+ *
+ * A Raft changes its term, vote, role, log and snapshot one after the other,
+ * and a step can end between any two of them, because the thread waits for the
+ * disk or is held up. The state in between may be one that no Raft could rest
+ * in, such as that of a leader in a term that it has not won.
+ *
+ * The principle is that a half-made change counts when the node has let the
+ * world depend on it, or when a restart recovers it. So the state at a start,
+ * and that of a node at rest, count as they are. While a thread is unfinished,
+ * a part of the state counts at once if it could be the result of a whole
+ * change. Any other part waits, and raftsim keeps what it had, until the node
+ * is at rest or has acted on that part. */
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/command/program/internal.h"
+
+/* An answer says this about its step, beside the log. */
+struct sight {
+    struct node_state state; /* The Raft's variables have this state. */
+    uint64_t commit;         /* It is UINT64_MAX unless they show it. */
+    bool is_unfinished;      /* The node says that a thread is in a change. */
+    bool is_syncing;         /* The node waits for its disk. */
+    bool may_wait_in_change; /* It does so, and cannot say "unfinished". */
+    struct sim_set sent_to;  /* These nodes were sent unreadable messages. */
+
+    /* The rest is from messages that can be read. */
+    uint32_t sent_vote;  /* They give this vote in its term, or SIM_NONE. */
+    uint64_t sent_index; /* They depend on the log up to this index. */
+    bool sent_as_leader; /* It sent them as leader of its term. */
+};
+
+/* --- the names of roles --------------------------------------------------- */
+
+static bool follows_word(const char *name, const char *at, const char *word)
+{
+    size_t size = strlen(word);
+    return (size_t)(at - name) >= size && strncmp(at - size, word, size) == 0;
+}
+
+/* Returns whether the name, of small letters only, says that a node leads. */
+static bool names_leader(const char *name, const char *at)
+{
+    return strstr(at, "less") == NULL && !follows_word(name, at, "no") &&
+           !follows_word(name, at, "non") && !follows_word(name, at, "not") &&
+           !follows_word(name, at, "for") && !follows_word(name, at, "former");
+}
+
+bool program__role_named(const char *text, enum sim_role *role)
+{
+    /* The first sign that a name contains decides. A name that mentions the
+     * leader beside another role is that of the other role. */
+    static const struct {
+        const char *sign;
+        enum sim_role role;
+    } signs[] = {
+        {"precand", SIM_PRE_CANDIDATE}, {"prevot", SIM_PRE_CANDIDATE},
+        {"cand", SIM_CANDIDATE},        {"follow", SIM_FOLLOWER},
+        {"slave", SIM_FOLLOWER},        {"lead", SIM_LEADER},
+        {"master", SIM_LEADER},         {"pre", SIM_PRE_CANDIDATE},
+    };
+    char *name = sim_calloc(strlen(text) + 1, 1);
+    for (char *end = name; *text != '\0'; text++) {
+        const size_t plural = strlen("followers");
+        if (end > name && strncasecmp(text, "followers", plural) == 0 &&
+            isalpha((unsigned char)text[plural]) == 0) {
+            text += plural - 1; /* These are the followers of a leader. */
+        } else if (isalpha((unsigned char)*text) != 0) {
+            *end++ = (char)tolower((unsigned char)*text);
+        }
+    }
+    const char *leader = strstr(name, "lead");
+    leader = leader != NULL ? leader : strstr(name, "master");
+    bool leads = leader != NULL && names_leader(name, leader);
+    bool is_known = strlen(name) == 1 && strchr("fcl", name[0]) != NULL;
+    *role = name[0] == 'c' ? SIM_CANDIDATE : SIM_FOLLOWER;
+    *role = name[0] == 'l' ? SIM_LEADER : *role;
+    for (size_t i = 0; !is_known && i < sizeof signs / sizeof *signs; i++) {
+        is_known = strstr(name, signs[i].sign) != NULL;
+        *role =
+            signs[i].role != SIM_LEADER || leads ? signs[i].role : SIM_FOLLOWER;
+    }
+    free(name);
+    return is_known;
+}
+
+/* Notes the role that a name was taken for. A name may end with values, as in
+ * "Leader { term: 3 }", which are left out. */
+static void note_role_name(struct program_node *node, const char *text,
+                           enum sim_role role)
+{
+    char name[PROGRAM_ROLE_NAME_SIZE];
+    int size = (int)strcspn(text, "({[@0123456789");
+    for (; size > 0 && strchr(" :=-_#", text[size - 1]) != NULL; size--) {
+    }
+    snprintf(name, sizeof name, "%.*s", size > 0 ? size : (int)sizeof name,
+             text);
+    if (strcasecmp(name, sim_role_name(role)) != 0) {
+        program__add_guess(node->program,
+                           sim_phrase("the role \"%s\" was taken to mean %s",
+                                      name, sim_role_name(role))
+                               .text);
+    }
+    node->program->has_candidates |= role == SIM_CANDIDATE;
+    if (role == SIM_LEADER) {
+        memcpy(node->view.new_leader_name, name, sizeof name);
+    }
+}
+
+bool program__serve_role(struct program_node *node, const char *line)
+{
+    struct sim_json json;
+    enum sim_role role = SIM_FOLLOWER;
+    if (!node->program->shows_variables ||
+        strncmp(line, "[\"role\",", strlen("[\"role\",")) != 0) {
+        return false;
+    }
+    const char *name = NULL;
+    if (sim_json_open_foreign(&json, line, strlen(line))) {
+        name = sim_json_string(
+            sim_json_next(&json, sim_json_first(&json, sim_json_top(&json))));
+    }
+    sim_json_rewind(&node->line);
+    sim_json_open_list(&node->line, NULL);
+    if (name != NULL && program__role_named(name, &role)) {
+        sim_json_put_text(&node->line, NULL, sim_role_name(role));
+        note_role_name(node, name, role);
+    }
+    sim_json_close_list(&node->line);
+    sim_json_end_line(&node->line);
+    sim_json_close(&json, NULL);
+    return true;
+}
+
+/* --- reading an answer ---------------------------------------------------- */
+
+static void read_messages(const struct program_answer *answer,
+                          struct sight *sight)
+{
+    struct sim_json *json = answer->json;
+    const struct sim_node_options *options = &answer->node->options;
+    PROGRAM_FOR_EACH(item, json, answer->top, "sent_to")
+    {
+        uint32_t to = program__node(json, item, options->n_nodes);
+        if (to != SIM_NONE && to <= options->n_nodes) {
+            sim_set_add(&sight->sent_to, to);
+        }
+    }
+    PROGRAM_FOR_EACH(item, json, answer->top, "send")
+    {
+        struct sim_message message;
+        program__message(json, item, &message);
+        bool is_of_term = message.term == sight->state.term;
+        if (message.kind == SIM_MESSAGE_VOTE_REQUEST && is_of_term) {
+            sight->sent_vote = options->id;
+            sight->sent_index = UINT64_MAX;
+        } else if (message.kind == SIM_MESSAGE_APPEND_REQUEST ||
+                   message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
+            sight->sent_as_leader = sight->sent_as_leader || is_of_term;
+        } else if (message.kind == SIM_MESSAGE_VOTE_RESPONSE) {
+            if (is_of_term && message.granted) {
+                sight->sent_vote = (uint32_t)program__number(json, item, "to");
+            }
+        } else if (message.granted && message.match_index > sight->sent_index) {
+            sight->sent_index = message.match_index;
+        }
+    }
+}
+
+/* Returns the role of a node that does not lead. It is a candidate from its own
+ * vote in a new term, until it hears the leader of that term. */
+static enum sim_role role_by_vote(const struct program_answer *answer,
+                                  struct node_state state)
+{
+    const struct program_node *node = answer->node;
+    const struct sim_input *input = answer->input;
+    struct sim_message got = {.kind = SIM_MESSAGE_OTHER};
+    if (state.vote != node->options.id || input->kind == SIM_INPUT_START) {
+        return SIM_FOLLOWER;
+    }
+    if (state.term != node->hard_state.term ||
+        state.vote != node->hard_state.vote) {
+        return SIM_CANDIDATE;
+    }
+    if (node->role == SIM_CANDIDATE && input->kind == SIM_INPUT_MESSAGE) {
+        program__classify(input->message.bytes, input->message.size, &got);
+    }
+    bool yields =
+        got.term == state.term && (got.kind == SIM_MESSAGE_APPEND_REQUEST ||
+                                   got.kind == SIM_MESSAGE_INSTALL_REQUEST);
+    return node->role == SIM_CANDIDATE && !yields ? SIM_CANDIDATE
+                                                  : SIM_FOLLOWER;
+}
+
+static enum sim_role read_role(const struct program_answer *answer,
+                               struct node_state state)
+{
+    const char *roles[] = {
+        sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
+        sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
+    struct sim_json *json = answer->json;
+    const struct sim_json_value *role =
+        program__member(json, answer->top, "role");
+    if (role != NULL) {
+        return (enum sim_role)program__word(json, role, roles, 4);
+    }
+    if (program__member(json, answer->top, "leads") != NULL) {
+        return program__boolean(json, answer->top, "leads")
+                   ? SIM_LEADER
+                   : role_by_vote(answer, state);
+    }
+    if ((answer->node->base.type->shows & SIM_SHOWS_ROLE) != 0) {
+        sim_json_refuse(json, answer->top, "\"role\" is missing");
+    }
+    return SIM_FOLLOWER;
+}
+
+static struct sight read_sight(const struct program_answer *answer)
+{
+    const struct program_node *node = answer->node;
+    struct sim_json *json = answer->json;
+    struct sight sight = {.state.term =
+                              program__number(json, answer->top, "term")};
+    if (sight.state.term == node->hard_state.term &&
+        node->program->traits.hides_vote) {
+        sight.sent_vote = node->hard_state.vote;
+    }
+    read_messages(answer, &sight);
+    if (node->program->traits.hides_vote) {
+        sight.state.vote = sight.sent_vote;
+    } else if (sim_json_member(json, answer->top, "vote") == NULL) {
+        sim_json_refuse(json, answer->top, "\"vote\" is missing");
+    } else {
+        sight.state.vote =
+            program__node(json, program__member(json, answer->top, "vote"),
+                          node->options.n_nodes);
+    }
+    sight.state.role = read_role(answer, sight.state);
+    sight.commit = node->program->shows_variables
+                       ? program__number(json, answer->top, "commit")
+                       : UINT64_MAX;
+    if (answer->input->kind != SIM_INPUT_START) {
+        sight.is_unfinished = program__is_true(json, answer->top, "unfinished");
+        sight.is_syncing = node->last_sync > node->last_synced ||
+                           node->n_tickets > node->n_tickets_done;
+        sight.may_wait_in_change =
+            sight.is_syncing && !node->program->shows_variables;
+    }
+    return sight;
+}
+
+/* --- role, term and vote -------------------------------------------------- */
+
+/* Tests a name that was taken to mean the leader, at its first use in a life.
+ * Followers may be called "awaiting_leader", and would then seem to lead
+ * without an election. The name that the Raft's elected leaders have is never
+ * blamed. */
+static void check_leader_name(struct program_node *node,
+                              const struct node_state now)
+{
+    struct program *program = node->program;
+    char *name = node->view.new_leader_name;
+    const struct node_state last = node->view.last;
+    bool has_campaigned = now.vote == node->options.id ||
+                          (last.role != SIM_FOLLOWER && last.term == now.term);
+    bool is_guess = strcasecmp(name, sim_role_name(SIM_LEADER)) != 0;
+    if (now.term > 0 && has_campaigned && program->leader_name[0] == '\0') {
+        memcpy(program->leader_name, name, sizeof program->leader_name);
+    }
+    if (node->options.n_nodes > 1 && strcmp(name, program->leader_name) != 0 &&
+        (now.term == 0 ||
+         (is_guess && !has_campaigned && program->has_candidates))) {
+        char *problem = sim_format(
+            "the role \"%s\" was taken to mean leader, but a node has it "
+            "without an election, in term %" PRIu64 ". Let your file call each "
+            "role \"follower\", \"candidate\" or \"leader\".%s",
+            name, now.term,
+            now.term == 0 ? " If a leader can have term 0, add 1 to all terms."
+                          : "");
+        if (is_guess) {
+            program__print_problem(program, problem);
+            program_child_abandon(&node->child);
+        }
+        program__doubt(node, PROGRAM_PROPOSALS, problem);
+        free(problem);
+    }
+    name[0] = '\0';
+}
+
+/* A higher term always counts. Notes whether the role and the vote that come
+ * with it may be left over from an older term. */
+static void note_leftovers(struct program_node *node, const struct sight *sight)
+{
+    struct program_view *view = &node->view;
+    const struct node_state last = view->last;
+    const struct node_state now = sight->state;
+    if (now.term > last.term) {
+        /* Between two answers, threads may also have won or voted. */
+        bool may_have_voted =
+            sight->is_unfinished && (now.term > last.term + 1 ||
+                                     (last.term > 0 && last.vote == SIM_NONE));
+        view->has_old_role = sight->is_unfinished || last.role == SIM_LEADER;
+        view->has_same_vote = now.vote == last.vote;
+        view->has_old_vote = view->has_same_vote || may_have_voted;
+        view->last_old_sync = node->last_sync;
+        view->last_old_ticket = node->n_tickets;
+        view->has_sent_vote = false;
+    } else {
+        view->has_old_role = view->has_old_role && now.role == last.role;
+        view->has_same_vote = view->has_same_vote && now.vote == last.vote;
+        /* If one vote replaces another, either may be that of this term. */
+        view->has_old_vote = view->has_old_vote && now.vote != SIM_NONE &&
+                             (now.vote == last.vote ||
+                              (sight->is_unfinished && last.vote != SIM_NONE));
+    }
+    bool waits_for_term = sight->may_wait_in_change &&
+                          (view->last_old_sync > node->last_synced ||
+                           view->last_old_ticket > node->n_tickets_done);
+    if (!sight->is_unfinished && !waits_for_term) {
+        view->has_old_role = view->has_old_vote = false;
+    }
+    view->has_old_role = view->has_old_role && !sight->sent_as_leader;
+}
+
+static enum sim_role role_that_counts(const struct program_node *node,
+                                      const struct sight *sight)
+{
+    const struct node_state now = sight->state;
+    /* Alone, a node campaigns and wins in one change. A candidate harms nobody,
+     * so it only has to name itself. */
+    bool counts = !node->view.has_old_role || node->options.n_nodes == 1 ||
+                  (now.role == SIM_CANDIDATE && now.vote == node->options.id) ||
+                  (now.role != SIM_LEADER && !sight->is_unfinished);
+    return counts ? now.role : SIM_FOLLOWER;
+}
+
+/* Returns the vote that counts while an unfinished node shows a vote other than
+ * the one that it has `given` in this term. */
+static uint32_t unfinished_vote(const struct program_view *view,
+                                const struct sight *sight, uint32_t given)
+{
+    const uint32_t vote = sight->state.vote;
+    /* A second vote may be that of the next term, which is set first. It counts
+     * if it outlasts a step in which the node wrote to that candidate, and any
+     * wait for the disk. */
+    if (given != SIM_NONE || view->has_sent_vote) {
+        bool has_lasted = given != SIM_NONE && !sight->is_syncing &&
+                          view->has_sent_last_vote && vote == view->last.vote;
+        return has_lasted ? vote : given;
+    }
+    return view->has_old_vote ? SIM_NONE : vote;
+}
+
+static uint32_t vote_that_counts(const struct program_node *node,
+                                 const struct sight *sight, enum sim_role role)
+{
+    const struct program_view *view = &node->view;
+    const uint32_t self = node->options.id;
+    const uint32_t vote = sight->state.vote;
+    const uint32_t given = sight->state.term == node->hard_state.term
+                               ? node->hard_state.vote
+                               : SIM_NONE;
+    /* A Raft need not note its own vote. Its variable then has none, or still
+     * names the node that it voted for in an older term. */
+    if (view->has_same_vote && vote != SIM_NONE && vote != self) {
+        if (role == SIM_LEADER || sight->sent_vote == self || given == self) {
+            return self;
+        }
+        if (role == SIM_CANDIDATE && vote != sight->sent_vote) {
+            return given;
+        }
+    }
+    /* A leader has acted on its own vote. */
+    if (role == SIM_LEADER && vote == self) {
+        return self;
+    }
+    /* It may also clear the variable once it knows the leader. */
+    if ((vote == SIM_NONE &&
+         (node->program->shows_variables || sight->is_unfinished)) ||
+        (role == SIM_LEADER && sight->is_unfinished)) {
+        return given == SIM_NONE && role == SIM_LEADER ? self : given;
+    }
+    if (vote == sight->sent_vote || vote == given) {
+        return vote;
+    }
+    if (!sight->is_unfinished) {
+        return view->has_old_vote && role == SIM_FOLLOWER ? given : vote;
+    }
+    return unfinished_vote(view, sight, given);
+}
+
+/* Notes a waiting vote, and returns true, if the node has written to its
+ * candidate. The message is unreadable, so an election may rest on the vote. */
+static bool note_if_sent(struct program_node *node, const struct sight *sight,
+                         struct node_state state, struct sim_hard_state shown)
+{
+    struct program_view *view = &node->view;
+    if (state.vote == SIM_NONE || state.vote > node->options.n_nodes ||
+        !sim_set_has(&sight->sent_to, state.vote) ||
+        (state.term == shown.term && state.vote == shown.vote)) {
+        return false;
+    }
+    view->has_sent_vote =
+        view->has_sent_vote || state.term == sight->state.term;
+    view->unshown.items[view->unshown.count++] =
+        (struct sim_hard_state){state.term, state.vote};
+    return true;
+}
+
+static void take_state(struct program_node *node, const struct sight *sight)
+{
+    struct program_view *view = &node->view;
+    const struct sim_hard_state before = node->hard_state;
+    view->unshown.count = 0;
+    note_leftovers(node, sight);
+    enum sim_role role = role_that_counts(node, sight);
+    struct sim_hard_state state = {sight->state.term,
+                                   vote_that_counts(node, sight, role)};
+    if (node->program->traits.hides_vote && role == SIM_LEADER) {
+        state.vote = node->options.id;
+    }
+    if (view->was_unfinished) {
+        note_if_sent(node, sight, view->last, before);
+    }
+    view->has_sent_last_vote =
+        sight->is_unfinished &&
+        (note_if_sent(node, sight, sight->state, state) ||
+         (view->has_sent_last_vote && view->last.term == sight->state.term &&
+          view->last.vote == sight->state.vote));
+    view->last = sight->state;
+    view->was_unfinished = sight->is_unfinished;
+    node->role = role;
+    if (state.term != before.term || state.vote != before.vote) {
+        sim_answers_hard_state(&node->answers, state.term, state.vote);
+        node->hard_state = state;
+    }
+}
+
+/* --- the log and the commit index ----------------------------------------- */
+
+/* Returns whether some node has the log that the change would give. */
+static bool is_known_log(const struct program_node *node,
+                         const struct program_change *change)
+{
+    const uint64_t from = change->from;
+    const size_t count = change->n_entries;
+    struct sim_entry *known = node->logs.read(
+        &node->logs, (struct sim_position){change->entries[count - 1].term,
+                                           from + count - 1});
+    bool is_same = known != NULL;
+    for (size_t i = 0; is_same && i < count; i++) {
+        is_same = program__are_same_entries(&known[from - 1 + i],
+                                            &change->entries[i]);
+    }
+    if (is_same && from > 1) {
+        is_same = known[from - 2].term == program__term_before(&node->log);
+    }
+    free(known);
+    return is_same;
+}
+
+static bool may_lead(const struct program_node *node)
+{
+    return node->role == SIM_LEADER ||
+           (node->base.type->shows & SIM_SHOWS_ROLE) == 0;
+}
+
+/* Returns whether a snapshot has moved before its entries were dropped. The log
+ * then seems to grow by as many entries, which repeat its last ones. */
+static bool shifts_old_entries(const struct program_log *log)
+{
+    const struct program_change *change = &log->change;
+    const uint64_t shift = change->snapshot.index - log->snapshot.index;
+    bool repeats = change->has_snapshot &&
+                   change->snapshot.index > log->snapshot.index &&
+                   change->n_entries >= shift;
+    for (uint64_t i = 0; repeats && i < shift; i++) {
+        repeats = program__are_same_entries(
+            &log->entries[log->n_entries - shift + i], &change->entries[i]);
+    }
+    return repeats;
+}
+
+/* Returns whether the change could be all that a thread has to do. */
+static bool is_whole_change(const struct program_node *node,
+                            const struct sight *sight)
+{
+    const struct program_log *log = &node->log;
+    const struct program_change *change = &log->change;
+    bool installs = program__installs(log);
+    bool removes = installs || change->from <= log->n_entries;
+    if (node->role == SIM_LEADER && removes) {
+        return false;
+    }
+    /* The index and the term of a snapshot may be two variables, and half of a
+     * new pair may name a stale entry. A leader has committed none. */
+    if (change->has_snapshot && sight->is_unfinished &&
+        (node->role != SIM_LEADER || change->snapshot.index > sight->commit) &&
+        !node->logs.is_committed(&node->logs, change->snapshot)) {
+        return false;
+    }
+    if (change->n_entries == 0) {
+        /* Nothing can depend on entries being gone. */
+        return installs ? change->snapshot.term <= node->hard_state.term
+                        : !removes;
+    }
+    if (change->entries[change->n_entries - 1].term > node->hard_state.term) {
+        return false;
+    }
+    if (!may_lead(node) || removes) {
+        /* A node that goes on adding to a wrong log has acted on it. */
+        return (change->has_grown && change->from > node->commit) ||
+               is_known_log(node, change);
+    }
+    return !shifts_old_entries(log);
+}
+
+/* Returns whether the node applies an entry that the change may have brought.
+ */
+static bool applies_new_entries(const struct program_answer *answer)
+{
+    uint64_t index = answer->node->log.applied;
+    PROGRAM_FOR_EACH(item, answer->json, answer->top, "apply")
+    {
+        if (program__member(answer->json, item, "restore") == NULL) {
+            index = program__number_or(answer->json, item, "index", index + 1);
+            if (index > answer->node->commit) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void take_log(const struct program_answer *answer,
+                     const struct sight *sight)
+{
+    struct program_node *node = answer->node;
+    struct program_change *change = &node->log.change;
+    bool has_threads =
+        (node->base.type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
+    bool may_be_half =
+        sight->is_unfinished || (sight->may_wait_in_change && has_threads);
+    if (!program__read_change(answer)) {
+        return;
+    }
+    if (may_be_half || node->program->shows_variables) {
+        program__trim_change(&node->log);
+    }
+    change->waits = may_be_half && sight->sent_index < change->from &&
+                    !applies_new_entries(answer) &&
+                    !is_whole_change(node, sight);
+    if (!change->waits) {
+        program__take_change(answer);
+    }
+}
+
+uint64_t program__commit_that_counts(const struct program_node *node,
+                                     uint64_t commit)
+{
+    const struct program_log *log = &node->log;
+    /* A follower may raise it before it replaces the entries. */
+    bool counts = !node->view.was_unfinished ||
+                  (commit > node->commit && commit <= log->n_entries &&
+                   !log->change.waits &&
+                   (may_lead(node) ||
+                    node->logs.is_committed(
+                        &node->logs, program__position_of(log, commit))));
+    return counts ? commit : node->commit;
+}
+
+/* Takes the commit index of a program that shows its variables, and applies the
+ * entries up to it. */
+static void take_commit(struct program_node *node, const struct sight *sight)
+{
+    struct program_log *log = &node->log;
+    uint64_t commit = program__commit_that_counts(node, sight->commit);
+    /* Some Rafts take the leader's commit index, however short their log is. */
+    commit = commit < log->n_entries ? commit : log->n_entries;
+    node->commit = commit > log->snapshot.index ? commit : log->snapshot.index;
+    program__apply_up_to(node, node->commit);
+}
+
+void program__take_view(const struct program_answer *answer)
+{
+    struct program_node *node = answer->node;
+    const struct sight sight = read_sight(answer);
+    if (answer->input->kind == SIM_INPUT_START) {
+        node->view.last = sight.state;
+    }
+    if (node->view.new_leader_name[0] != '\0' &&
+        sight.state.role == SIM_LEADER) {
+        check_leader_name(node, sight.state);
+    }
+    take_state(node, &sight);
+    take_log(answer, &sight);
+    if (node->program->shows_variables) {
+        take_commit(node, &sight);
+    }
+}
