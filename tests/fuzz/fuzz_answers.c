@@ -128,7 +128,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
 {
     static struct sim_scenario *scenario;
     struct sim_scenario_problems problems = {0};
-    struct arguments argv = {0};
+    struct strvec argv = {0};
     if (scenario == NULL) {
         scenario = sim_scenario_parse(scenario_text, sizeof scenario_text - 1,
                                       NULL, &problems);
@@ -136,7 +136,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     char *lines = sim_calloc(size + 1, 1);
     memcpy(lines, bytes, size);
     rest = lines;
-    arguments_add(&argv, "sh");
+    strvec_add(&argv, "sh");
     const struct sim_node_type *type = program_type("sh", argv);
     if (type != NULL) {
         run(scenario, type);

@@ -16,9 +16,9 @@
 static void refuse_word(const char *word)
 {
     char *path = shipped_find(word);
-    struct arguments manual = manual_names();
+    struct strvec manual = manual_names();
     bool is_page = help_find(help_pages, word) != NULL ||
-                   arguments_have(&manual, word) || manual_is_alias(word);
+                   strvec_has(&manual, word) || manual_is_alias(word);
     if (!is_page && access(path, F_OK) == 0) {
         fprintf(stderr,
                 "raftsim: unknown command '%s'; to run that scenario, use "
@@ -32,7 +32,7 @@ static void refuse_word(const char *word)
     } else {
         help_refuse(word, true);
     }
-    arguments_free(&manual);
+    strvec_free(&manual);
     free(path);
 }
 

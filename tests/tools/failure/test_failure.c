@@ -77,7 +77,7 @@ Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
     struct failure term;
     struct failure ended;
     struct failure other;
-    struct arguments names = {0};
+    struct strvec names = {0};
     failure_from(&old, "contract", "contract.step_refused_input", "");
     failure_from(&term, "snapshot_of_committed",
                  "snapshot_of_committed.snapshot_has_wrong_term", "");
@@ -92,8 +92,8 @@ Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
     cr_expect(failure_equal(&ended, &old));
     cr_expect_not(failure_equal(&old, &other));
     cr_expect_not(failure_equal(&ended, &term));
-    arguments_add(&names, "contract");
+    strvec_add(&names, "contract");
     cr_expect(failure_is_allowed(&term, &names));
     cr_expect_not(failure_is_allowed(&other, &names));
-    arguments_free(&names);
+    strvec_free(&names);
 }

@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/report/field_rows.h"
 
 struct sample {
@@ -10,7 +10,7 @@ struct sample {
     bool any, all;
     char *line;
     char name[4];
-    struct arguments words;
+    struct strvec words;
     uint32_t features;
 };
 
@@ -47,7 +47,7 @@ static bool parse(const char *text, struct sample *sample)
 static void clear(struct sample *sample)
 {
     free(sample->line);
-    arguments_free(&sample->words);
+    strvec_free(&sample->words);
 }
 
 static void expect_written(const struct sample *sample, const char *text)

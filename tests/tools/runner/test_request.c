@@ -67,10 +67,10 @@ Test(request, arrives_at_a_worker_as_it_was)
     struct run_request got = {.node = NULL};
     struct option_table table;
     int first = 0;
-    struct arguments words = run_request_argv(&sent, "x", "run", &file, 1);
+    struct strvec words = run_request_argv(&sent, "x", "run", &file, 1);
     options_list(&table, run_request_rows, "run");
     cr_assert_eq(options_parse(&table, (int)words.count - 1,
-                               (char **)words.argv + 1, &got, &first),
+                               (char **)words.items + 1, &got, &first),
                  OPTIONS_GOOD);
     cr_expect(got.seed.given && got.seed.value == 0);
     cr_expect_str_eq(got.node, sent.node);
@@ -80,6 +80,6 @@ Test(request, arrives_at_a_worker_as_it_was)
     cr_expect_str_eq(got.failures, sent.failures);
     cr_expect_eq(got.max_alike, 10);
     cr_expect(got.json && !got.strict);
-    cr_expect_str_eq(words.argv[1 + first], file);
-    arguments_free(&words);
+    cr_expect_str_eq(words.items[1 + first], file);
+    strvec_free(&words);
 }

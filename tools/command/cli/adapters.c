@@ -8,58 +8,58 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/command.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns the folders of adapters in the order of the search, to be freed. */
-static struct arguments list_folders(void)
+static struct strvec list_folders(void)
 {
-    struct arguments folders = {0};
+    struct strvec folders = {0};
     char *beside = self_beside("nodes");
     char *installed = self_installed(RAFTSIM_NODE_DIRECTORY);
     for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
         size_t size = strcspn(list, ":");
         if (size > 0) {
-            arguments_add(&folders, "%.*s", (int)size, list);
+            strvec_add(&folders, "%.*s", (int)size, list);
         }
         list = list[size] == ':' ? list + size + 1 : NULL;
     }
-    arguments_add(&folders, "%s", beside);
-    arguments_add(&folders, "%s", installed);
+    strvec_add(&folders, "%s", beside);
+    strvec_add(&folders, "%s", installed);
     free(beside);
     free(installed);
     return folders;
 }
 
-static void add_names(struct arguments *all, const char *folder,
+static void add_names(struct strvec *all, const char *folder,
                       const char *suffix)
 {
-    struct arguments names;
+    struct strvec names;
     folder_stems(folder, suffix, &names);
     for (size_t i = 0; i < names.count; i++) {
         /* The kit "go" builds folders. */
-        if (strcmp(names.argv[i], "go") != 0 &&
-            !arguments_have(all, names.argv[i])) {
-            arguments_add(all, "%s", names.argv[i]);
+        if (strcmp(names.items[i], "go") != 0 &&
+            !strvec_has(all, names.items[i])) {
+            strvec_add(all, "%s", names.items[i]);
         }
     }
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 char *adapters_file(const char *name, const char *suffix)
 {
-    struct arguments folders = list_folders();
+    struct strvec folders = list_folders();
     char *path = NULL;
     for (size_t i = 0; i < folders.count && path == NULL; i++) {
-        path = sim_format("%s/%s%s", folders.argv[i], name, suffix);
+        path = sim_format("%s/%s%s", folders.items[i], name, suffix);
         if (access(path, R_OK) != 0) {
             free(path);
             path = NULL;
         }
     }
-    arguments_free(&folders);
+    strvec_free(&folders);
     return path;
 }
 
@@ -69,18 +69,18 @@ char *adapters_find(const char *word)
                                      : adapters_file(word, ".so");
 }
 
-struct arguments adapters_names(void)
+struct strvec adapters_names(void)
 {
-    struct arguments folders = list_folders();
-    struct arguments all = {0};
-    arguments_add(&all, "%s", NODE_BUILTIN);
+    struct strvec folders = list_folders();
+    struct strvec all = {0};
+    strvec_add(&all, "%s", NODE_BUILTIN);
     for (size_t i = 0; i < folders.count; i++) {
-        add_names(&all, folders.argv[i], ".so");
-        add_names(&all, folders.argv[i], ".kit");
-        char *servers = sim_format("%s/servers", folders.argv[i]);
+        add_names(&all, folders.items[i], ".so");
+        add_names(&all, folders.items[i], ".kit");
+        char *servers = sim_format("%s/servers", folders.items[i]);
         add_names(&all, servers, ".json");
         free(servers);
     }
-    arguments_free(&folders);
+    strvec_free(&folders);
     return all;
 }

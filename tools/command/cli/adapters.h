@@ -4,7 +4,7 @@
 #ifndef TOOLS_ADAPTERS_H
 #define TOOLS_ADAPTERS_H
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns the path of NAME with this suffix in the first of these folders that
  * has it, to be freed, or NULL. */
@@ -16,6 +16,6 @@ char *adapters_find(const char *word);
 
 /* Returns "builtin" and the name of each adapter, kit or server, to be freed.
  */
-struct arguments adapters_names(void);
+struct strvec adapters_names(void);
 
 #endif

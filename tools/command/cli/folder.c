@@ -16,10 +16,10 @@ static int compare_names(const void *a, const void *b)
 
 /* Lists as folder_list() does, but cuts the last `cut` bytes off each name. */
 static bool list(const char *folder, const char *suffix, size_t cut,
-                 struct arguments *names)
+                 struct strvec *names)
 {
     size_t end = strlen(suffix);
-    *names = (struct arguments){0};
+    *names = (struct strvec){0};
     DIR *stream = opendir(folder);
     if (stream == NULL) {
         return false;
@@ -27,24 +27,22 @@ static bool list(const char *folder, const char *suffix, size_t cut,
     for (struct dirent *entry; (entry = readdir(stream)) != NULL;) {
         size_t size = strlen(entry->d_name);
         if (size > end && strcmp(entry->d_name + size - end, suffix) == 0) {
-            arguments_add(names, "%.*s", (int)(size - cut), entry->d_name);
+            strvec_add(names, "%.*s", (int)(size - cut), entry->d_name);
         }
     }
     closedir(stream);
     if (names->count > 0) {
-        qsort(names->argv, names->count, sizeof(char *), compare_names);
+        qsort(names->items, names->count, sizeof(char *), compare_names);
     }
     return true;
 }
 
-bool folder_list(const char *folder, const char *suffix,
-                 struct arguments *names)
+bool folder_list(const char *folder, const char *suffix, struct strvec *names)
 {
     return list(folder, suffix, 0, names);
 }
 
-bool folder_stems(const char *folder, const char *suffix,
-                  struct arguments *names)
+bool folder_stems(const char *folder, const char *suffix, struct strvec *names)
 {
     return list(folder, suffix, strlen(suffix), names);
 }
@@ -55,24 +53,24 @@ bool folder_is_json_name(const char *name)
     return ending != NULL && strcasecmp(ending, ".json") == 0;
 }
 
-bool folder_json_files(const char *folder, struct arguments *names)
+bool folder_json_files(const char *folder, struct strvec *names)
 {
-    struct arguments all;
-    *names = (struct arguments){0};
+    struct strvec all;
+    *names = (struct strvec){0};
     if (!folder_list(folder, "", &all)) {
         return false;
     }
     for (size_t i = 0; i < all.count; i++) {
-        char *path = sim_format("%s/%s", folder, all.argv[i]);
+        char *path = sim_format("%s/%s", folder, all.items[i]);
         struct stat file;
         /* A broken link stays in the list, so that its reader reports it. */
-        if (all.argv[i][0] != '.' && folder_is_json_name(all.argv[i]) &&
+        if (all.items[i][0] != '.' && folder_is_json_name(all.items[i]) &&
             (stat(path, &file) != 0 || S_ISREG(file.st_mode))) {
-            arguments_add(names, "%s", all.argv[i]);
+            strvec_add(names, "%s", all.items[i]);
         }
         free(path);
     }
-    arguments_free(&all);
+    strvec_free(&all);
     return true;
 }
 

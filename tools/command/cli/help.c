@@ -58,21 +58,21 @@ void help_add_preset(struct sim_text *text, const struct option_row *option)
     }
 }
 
-struct arguments help_usage(const struct help_page *page)
+struct strvec help_usage(const struct help_page *page)
 {
-    struct arguments parts = {0};
+    struct strvec parts = {0};
     struct option_table table;
     for (const char *at = page->usage; *at != '\0';) {
         size_t size = strcspn(at, " ");
-        arguments_add(&parts, "%.*s", (int)size, at);
+        strvec_add(&parts, "%.*s", (int)size, at);
         at += size + (at[size] == ' ');
     }
     options_list(&table, page->options, page->name);
     for (const struct option_row *row = table.rows; row->type != NULL; row++) {
         bool takes = row->value != NULL;
-        if (!arguments_have(&parts, sim_phrase("--%s", row->name).text)) {
-            arguments_add(&parts, "[--%s%s%s]", row->name, takes ? " " : "",
-                          takes ? row->value : "");
+        if (!strvec_has(&parts, sim_phrase("--%s", row->name).text)) {
+            strvec_add(&parts, "[--%s%s%s]", row->name, takes ? " " : "",
+                       takes ? row->value : "");
         }
     }
     return parts;

@@ -108,7 +108,7 @@ void help_print_option_table(const struct help_page *const *pages, FILE *out);
 /* Returns the parts of a SYNOPSIS that must not be broken, to be freed: the
  * usage's words, then "[--seed N]" for each option that the usage does not
  * mention. */
-struct arguments help_usage(const struct help_page *page);
+struct strvec help_usage(const struct help_page *page);
 
 /* Prints what may stand for the last of the words that follow the program's
  * name, one a line, with a tab and its meaning. A line in angle brackets stands

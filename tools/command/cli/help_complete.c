@@ -5,9 +5,9 @@
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
 #include "tools/command/cli/adapters.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 
 struct completion {
     FILE *out;
@@ -26,13 +26,13 @@ static void offer(const struct completion *at, const char *word,
 }
 
 /* Offers the names, and frees them. */
-static void offer_all(const struct completion *at, struct arguments names,
+static void offer_all(const struct completion *at, struct strvec names,
                       const char *meaning)
 {
     for (size_t i = 0; i < names.count; i++) {
-        offer(at, names.argv[i], meaning);
+        offer(at, names.items[i], meaning);
     }
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 /* Offers scenario keys, one level at a time: "raft.", "raft.pre_vote=". */

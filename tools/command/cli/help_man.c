@@ -103,12 +103,12 @@ static void begin(const struct help_page *page, FILE *out)
     if (page->usage != NULL) {
         fprintf(out, ".SH SYNOPSIS\n.B raftsim%s%s", is_part ? " " : "",
                 page->name);
-        struct arguments parts = help_usage(page);
+        struct strvec parts = help_usage(page);
         for (size_t i = 0; i < parts.count; i++) {
             fputc('\n', out);
-            print_line(parts.argv[i], "\\ ", out);
+            print_line(parts.items[i], "\\ ", out);
         }
-        arguments_free(&parts);
+        strvec_free(&parts);
         fputc('\n', out);
     }
 }

@@ -25,16 +25,16 @@ static void begin(const struct help_page *page, FILE *out)
             page->purpose);
     if (page->usage != NULL) {
         print_heading("SYNOPSIS", out);
-        struct arguments parts = help_usage(page);
+        struct strvec parts = help_usage(page);
         int indent = fprintf(out, "    raftsim%s%s", gap, page->name);
         int column = indent;
         for (size_t i = 0; i < parts.count; i++) {
-            if (column + 1 + (int)strlen(parts.argv[i]) > (int)WIDTH) {
+            if (column + 1 + (int)strlen(parts.items[i]) > (int)WIDTH) {
                 column = fprintf(out, "\n%*s", indent, "") - 1;
             }
-            column += fprintf(out, " %s", parts.argv[i]);
+            column += fprintf(out, " %s", parts.items[i]);
         }
-        arguments_free(&parts);
+        strvec_free(&parts);
         fputc('\n', out);
     }
 }

@@ -117,11 +117,11 @@ char *json_print(const cJSON *tree)
 }
 
 void json_put_words(struct sim_json_writer *json, const char *name,
-                    const struct arguments *words)
+                    const struct strvec *words)
 {
     sim_json_open_list(json, name);
     for (size_t i = 0; i < words->count; i++) {
-        sim_json_put_text(json, NULL, words->argv[i]);
+        sim_json_put_text(json, NULL, words->items[i]);
     }
     sim_json_close_list(json);
 }

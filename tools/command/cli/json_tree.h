@@ -41,12 +41,12 @@ bool json_hash(const cJSON *item, uint64_t *hash);
  * whereas cJSON's own printer rounds whole numbers of 16 digits. */
 char *json_print(const cJSON *tree);
 
-struct arguments;
+struct strvec;
 struct sim_json_writer;
 
 /* Writes a list of strings. */
 void json_put_words(struct sim_json_writer *json, const char *name,
-                    const struct arguments *words);
+                    const struct strvec *words);
 
 /* Writes a string, unless it is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,

@@ -1,6 +1,5 @@
 command_sources += files(
   'adapters.c',
-  'arguments.c',
   'atomic_file.c',
   'command.c',
   'file_kind.c',
@@ -24,6 +23,7 @@ command_sources += files(
   'seeds.c',
   'self.c',
   'shipped.c',
+  'strvec.c',
   'tally.c',
   'terminal.c',
   'text_file.c',

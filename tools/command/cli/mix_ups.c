@@ -121,7 +121,7 @@ typedef bool suits(const struct option_row *meaning, const char *given);
 static bool note_meaning(struct search *search, const char *spelling,
                          suits *is_suitable, const char *given)
 {
-    struct arguments commands = {0};
+    struct strvec commands = {0};
     struct option_row first = {0};
     struct option_row row;
     for (size_t i = 0; search->pages[i] != NULL; i++) {
@@ -129,7 +129,7 @@ static bool note_meaning(struct search *search, const char *spelling,
             (is_suitable == NULL || is_suitable(&row, given)) &&
             (first.name == NULL || strcmp(first.name, row.name) == 0)) {
             first = first.name == NULL ? row : first;
-            arguments_add(&commands, "%s", search->pages[i]->name);
+            strvec_add(&commands, "%s", search->pages[i]->name);
         }
     }
     if (first.name == NULL) {
@@ -147,10 +147,10 @@ static bool note_meaning(struct search *search, const char *spelling,
     for (size_t i = 0; i < commands.count; i++) {
         const char *gap = i + 1 < commands.count ? "," : " and";
         sim_text_add(&search->notes, "%s %s", i > 0 ? gap : "",
-                     commands.argv[i]);
+                     commands.items[i]);
     }
     sim_text_put(&search->notes, ".\n");
-    arguments_free(&commands);
+    strvec_free(&commands);
     note_advice(search, first.name);
     return true;
 }

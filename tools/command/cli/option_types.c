@@ -27,10 +27,10 @@ static bool read_flag(const struct option_row *row, const char *text,
     return true;
 }
 
-static void write_flag(const void *field, struct arguments *values)
+static void write_flag(const void *field, struct strvec *values)
 {
     if (*(const bool *)field) {
-        arguments_add(values, "true");
+        strvec_add(values, "true");
     }
 }
 
@@ -44,11 +44,11 @@ bool option_read_text(const struct option_row *row, const char *text,
     return true;
 }
 
-void option_write_text(const void *field, struct arguments *values)
+void option_write_text(const void *field, struct strvec *values)
 {
     const char *text = *(const char *const *)field;
     if (text != NULL) {
-        arguments_add(values, "%s", text);
+        strvec_add(values, "%s", text);
     }
 }
 
@@ -59,19 +59,19 @@ static bool read_list(const struct option_row *row, const char *text,
                       void *field)
 {
     (void)row;
-    arguments_add(field, "%s", text);
+    strvec_add(field, "%s", text);
     return true;
 }
 
-void option_write_list(const void *field, struct arguments *values)
+void option_write_list(const void *field, struct strvec *values)
 {
-    const struct arguments *list = field;
-    arguments_add_all(values, list);
+    const struct strvec *list = field;
+    strvec_add_all(values, list);
 }
 
 void option_release_list(void *field)
 {
-    arguments_free(field);
+    strvec_free(field);
 }
 
 const struct option_type option_list = {.read = read_list,
@@ -115,11 +115,10 @@ static bool read_from(uint64_t min, const struct option_row *row,
                           min, max);
 }
 
-static void write_with(const char *unit, uint64_t value,
-                       struct arguments *values)
+static void write_with(const char *unit, uint64_t value, struct strvec *values)
 {
     if (value > 0) {
-        arguments_add(values, "%" PRIu64 "%s", value, unit);
+        strvec_add(values, "%" PRIu64 "%s", value, unit);
     }
 }
 
@@ -129,7 +128,7 @@ static bool read_count(const struct option_row *row, const char *text,
     return read_from(1, row, text, field);
 }
 
-static void write_count(const void *field, struct arguments *values)
+static void write_count(const void *field, struct strvec *values)
 {
     write_with("", *(const uint64_t *)field, values);
 }
@@ -145,11 +144,11 @@ static bool read_number(const struct option_row *row, const char *text,
     return read_from(0, row, text, &number->value);
 }
 
-static void write_number(const void *field, struct arguments *values)
+static void write_number(const void *field, struct strvec *values)
 {
     const struct option_number *number = field;
     if (number->given) {
-        arguments_add(values, "%" PRIu64, number->value);
+        strvec_add(values, "%" PRIu64, number->value);
     }
 }
 
@@ -180,7 +179,7 @@ static bool read_duration(const struct option_row *row, const char *text,
 
 /* Writes whole milliseconds if it can, because a worker of an older release
  * takes neither decimals nor microseconds. */
-void option_write_duration(const void *field, struct arguments *values)
+void option_write_duration(const void *field, struct strvec *values)
 {
     uint64_t us = *(const uint64_t *)field;
     if (us % 1000 == 0) {

@@ -29,7 +29,7 @@ extern const struct option_type option_flag;
 /* It sets a `const char *` to any text. */
 extern const struct option_type option_text;
 
-/* It adds any text to a struct arguments, each time that it is given. */
+/* It adds any text to a struct strvec, each time that it is given. */
 extern const struct option_type option_list;
 
 /* It sets an enum to the position of the word among the row's `choices`. */
@@ -51,9 +51,9 @@ extern const struct option_type option_duration, option_size, option_share;
 /* These are parts of the types above, for types that share one of them. */
 bool option_read_text(const struct option_row *row, const char *text,
                       void *field);
-void option_write_text(const void *field, struct arguments *values);
-void option_write_list(const void *field, struct arguments *values);
+void option_write_text(const void *field, struct strvec *values);
+void option_write_list(const void *field, struct strvec *values);
 void option_release_list(void *field);
-void option_write_duration(const void *field, struct arguments *values);
+void option_write_duration(const void *field, struct strvec *values);
 
 #endif

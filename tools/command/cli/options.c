@@ -103,27 +103,27 @@ static const struct option_row *find_row(const struct option_table *table,
 /* Explains a word with "--" that is not an option, or is ambiguous. */
 static void explain_long(const struct option_table *table, const char *word)
 {
-    struct arguments known = {0};
+    struct strvec known = {0};
     char given[64];
     size_t length = strcspn(word, "=");
     unsigned begins = 0;
     snprintf(given, sizeof given, "%.*s", (int)length, word);
     for (size_t i = 0; i < table->count; i++) {
-        arguments_add(&known, "--%s", table->rows[i].name);
-        begins += strncmp(known.argv[i], word, length) == 0 ? 1 : 0;
+        strvec_add(&known, "--%s", table->rows[i].name);
+        begins += strncmp(known.items[i], word, length) == 0 ? 1 : 0;
     }
     if (begins > 1) {
         fprintf(stderr, "raftsim: option '%s' is ambiguous:", given);
         for (size_t i = 0; i < known.count; i++) {
-            if (strncmp(known.argv[i], word, length) == 0) {
-                fprintf(stderr, " %s", known.argv[i]);
+            if (strncmp(known.items[i], word, length) == 0) {
+                fprintf(stderr, " %s", known.items[i]);
             }
         }
         fputc('\n', stderr);
     } else {
-        options_unknown("option", given, known.argv, known.count);
+        options_unknown("option", given, known.items, known.count);
     }
-    arguments_free(&known);
+    strvec_free(&known);
 }
 
 /* Explains why getopt_long() has returned `key`, '?' or ':', at this word. */
@@ -275,34 +275,35 @@ void options_release(const struct option_table *table, void *values)
 /* --- writing -------------------------------------------------------------- */
 
 static void write_option(const struct option_row *row, const char *value,
-                         bool for_worker, struct arguments *arguments)
+                         bool for_worker, struct strvec *arguments)
 {
     if (row->preset != NULL && strcmp(value, row->preset) == 0) {
         return;
     }
     if (for_worker && row->type->is_joined) {
-        arguments_add(arguments, "--%s=%s", row->name, value);
+        strvec_add(arguments, "--%s=%s", row->name, value);
         return;
     }
-    arguments_add(arguments, "--%s", row->name);
+    strvec_add(arguments, "--%s", row->name);
     if (row->value != NULL) {
-        arguments_add(arguments, "%s", value);
+        strvec_add(arguments, "%s", value);
     }
 }
 
 void options_write(const struct option_table *table, const void *values,
-                   enum option_reach reach, struct arguments *arguments)
+                   enum option_reach reach, struct strvec *arguments)
 {
     for (const struct option_row *row = table->rows; row->type != NULL; row++) {
-        struct arguments texts = {0};
+        struct strvec texts = {0};
         if (row->reach >= reach) {
             assert(row->type->write != NULL);
             row->type->write((const char *)values + row->offset, &texts);
         }
         for (size_t i = 0; i < texts.count; i++) {
-            write_option(row, texts.argv[i], reach == REACH_WORKERS, arguments);
+            write_option(row, texts.items[i], reach == REACH_WORKERS,
+                         arguments);
         }
-        arguments_free(&texts);
+        strvec_free(&texts);
     }
 }
 

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 #define OPTIONS_MAX_ABBREVIATIONS 2u
 #define OPTIONS_MAX 48u
@@ -28,7 +28,7 @@ struct option_type {
     bool (*read)(const struct option_row *row, const char *text, void *field);
     /* Adds the text of each value in the field, and none if that is all zero.
      * It may be NULL if no such option leaves this process. */
-    void (*write)(const void *field, struct arguments *values);
+    void (*write)(const void *field, struct strvec *values);
     /* Sets a default that no text can state. It may be NULL. */
     void (*preset)(void *field);
     /* Releases what `read` has allocated. It may be NULL. */
@@ -120,7 +120,7 @@ enum options_result options_parse(const struct option_table *table, int argc,
 /* Does the reverse: adds the options of at least this reach whose fields are
  * neither zero nor preset, in the order of the rows. */
 void options_write(const struct option_table *table, const void *values,
-                   enum option_reach reach, struct arguments *arguments);
+                   enum option_reach reach, struct strvec *arguments);
 
 void options_release(const struct option_table *table, void *values);
 

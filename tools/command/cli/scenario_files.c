@@ -8,9 +8,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/cli/strvec.h"
 
 bool scenario_files_is_folder(const char *path)
 {
@@ -18,22 +18,22 @@ bool scenario_files_is_folder(const char *path)
     return stat(path, &file) == 0 && S_ISDIR(file.st_mode);
 }
 
-bool scenario_files_add_folder(struct arguments *files, const char *folder,
+bool scenario_files_add_folder(struct strvec *files, const char *folder,
                                const char *what)
 {
     size_t first = files->count;
     size_t size = strlen(folder);
     const char *between = size > 0 && folder[size - 1] == '/' ? "" : "/";
-    struct arguments names;
+    struct strvec names;
     if (!folder_json_files(folder, &names)) {
         fprintf(stderr, "raftsim: cannot read the folder %s: %s\n", folder,
                 strerror(errno));
         return false;
     }
     for (size_t i = 0; i < names.count; i++) {
-        arguments_add(files, "%s%s%s", folder, between, names.argv[i]);
+        strvec_add(files, "%s%s%s", folder, between, names.items[i]);
     }
-    arguments_free(&names);
+    strvec_free(&names);
     if (files->count == first) {
         fprintf(stderr, "raftsim: no %s (*.json) in the folder %s\n", what,
                 folder);
@@ -42,7 +42,7 @@ bool scenario_files_add_folder(struct arguments *files, const char *folder,
     return true;
 }
 
-bool scenario_files_add(struct arguments *files, char **operands, int count)
+bool scenario_files_add(struct strvec *files, char **operands, int count)
 {
     bool good = true;
     for (int i = 0; i < count; i++) {
@@ -51,7 +51,7 @@ bool scenario_files_add(struct arguments *files, char **operands, int count)
             good = scenario_files_add_folder(files, path, "scenario files") &&
                    good;
         } else {
-            arguments_add(files, "%s", path);
+            strvec_add(files, "%s", path);
         }
         free(path);
     }

@@ -7,17 +7,17 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Adds the files of each operand. Returns false, after printing why, if a
  * folder cannot be read or has none; the other operands are added all the same.
  * The caller frees the list in both cases. */
-bool scenario_files_add(struct arguments *files, char **operands, int count);
+bool scenario_files_add(struct strvec *files, char **operands, int count);
 
 bool scenario_files_is_folder(const char *path);
 
 /* Adds one folder's files. An error calls them `what`: "saved failures". */
-bool scenario_files_add_folder(struct arguments *files, const char *folder,
+bool scenario_files_add_folder(struct strvec *files, const char *folder,
                                const char *what);
 
 /* Returns whether the path is that of a stream, such as standard input, which

@@ -11,9 +11,9 @@
 #include "sim/base/json.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 
 static const char folder_name[] = "scenarios";
 static const char ending[] = ".json";
@@ -87,80 +87,78 @@ static size_t stem_size(const char *name)
                                                                 : size;
 }
 
-struct arguments shipped_names(void)
+struct strvec shipped_names(void)
 {
-    struct arguments names;
+    struct strvec names;
     char *folder = shipped_folder();
     folder_stems(folder, ending, &names);
     free(folder);
     return names;
 }
 
-struct arguments shipped_swarms(void)
+struct strvec shipped_swarms(void)
 {
     static const char prefix[] = "swarm";
-    struct arguments all = shipped_names();
-    struct arguments swarms = {0};
+    struct strvec all = shipped_names();
+    struct strvec swarms = {0};
     for (size_t i = 0; i < all.count; i++) {
-        if (strncmp(all.argv[i], prefix, sizeof prefix - 1) == 0) {
-            arguments_add(&swarms, "%s", all.argv[i]);
+        if (strncmp(all.items[i], prefix, sizeof prefix - 1) == 0) {
+            strvec_add(&swarms, "%s", all.items[i]);
         }
     }
-    arguments_free(&all);
+    strvec_free(&all);
     return swarms;
 }
 
-struct arguments shipped_all_names(void)
+struct strvec shipped_all_names(void)
 {
-    struct arguments all = {0};
-    struct arguments folders = {0};
+    struct strvec all = {0};
+    struct strvec folders = {0};
     char *top = shipped_folder();
-    arguments_add(&folders, "%s", "");
+    strvec_add(&folders, "%s", "");
     for (size_t i = 0; i < folders.count; i++) {
-        struct arguments entries;
-        char *path = sim_format("%s/%s", top, folders.argv[i]);
+        struct strvec entries;
+        char *path = sim_format("%s/%s", top, folders.items[i]);
         folder_list(path, "", &entries);
         for (size_t k = 0; k < entries.count; k++) {
-            const char *entry = entries.argv[k];
+            const char *entry = entries.items[k];
             size_t size = strcspn(entry, "."); /* The schema has two dots. */
             if (entry[size] == '\0') {
-                arguments_add(&folders, "%s%s/", folders.argv[i], entry);
+                strvec_add(&folders, "%s%s/", folders.items[i], entry);
             } else if (strcmp(entry + size, ending) == 0) {
-                arguments_add(&all, "%s%.*s", folders.argv[i], (int)size,
-                              entry);
+                strvec_add(&all, "%s%.*s", folders.items[i], (int)size, entry);
             }
         }
-        arguments_free(&entries);
+        strvec_free(&entries);
         free(path);
     }
-    arguments_free(&folders);
+    strvec_free(&folders);
     free(top);
     return all;
 }
 
 void shipped_suggest(const char *path)
 {
-    struct arguments names = shipped_names();
-    struct arguments all = shipped_all_names();
+    struct strvec names = shipped_names();
+    struct strvec all = shipped_all_names();
     char *stem = sim_format("%.*s", (int)stem_size(path), path);
     const char *nearest = NULL;
     /* The very name in a subfolder is nearer than one with a typo. */
-    for (size_t i = 0; i < all.count && !arguments_have(&names, stem); i++) {
-        const char *slash = strrchr(all.argv[i], '/');
+    for (size_t i = 0; i < all.count && !strvec_has(&names, stem); i++) {
+        const char *slash = strrchr(all.items[i], '/');
         if (slash != NULL && strcmp(slash + 1, stem) == 0) {
-            nearest = all.argv[i];
+            nearest = all.items[i];
         }
     }
     if (nearest == NULL) {
-        const struct arguments *known =
-            strchr(path, '/') != NULL ? &all : &names;
-        nearest = sim_json_nearest(stem, known->argv, known->count);
+        const struct strvec *known = strchr(path, '/') != NULL ? &all : &names;
+        nearest = sim_json_nearest(stem, known->items, known->count);
     }
     if (nearest != NULL) {
         fprintf(stderr, "raftsim: did you mean the shipped scenario '%s'?\n",
                 nearest);
     }
     free(stem);
-    arguments_free(&all);
-    arguments_free(&names);
+    strvec_free(&all);
+    strvec_free(&names);
 }

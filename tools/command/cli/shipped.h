@@ -3,7 +3,7 @@
 #ifndef TOOLS_SHIPPED_H
 #define TOOLS_SHIPPED_H
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns their folder, to be freed: that of the sources for a program in a
  * build folder, or else the installed one. It need not exist. */
@@ -22,13 +22,13 @@ char *shipped_folder(void);
 char *shipped_find(const char *operand);
 
 /* Returns the names at the top of their folder, in order, to be freed. */
-struct arguments shipped_names(void);
+struct strvec shipped_names(void);
 
 /* Returns those and then the names in subfolders, such as "test/churn". */
-struct arguments shipped_all_names(void);
+struct strvec shipped_all_names(void);
 
 /* Returns the names of the swarms at the top. */
-struct arguments shipped_swarms(void);
+struct strvec shipped_swarms(void);
 
 /* Suggests on stderr a shipped scenario with nearly the name of `path`. */
 void shipped_suggest(const char *path);

@@ -5,7 +5,7 @@
 #ifndef TOOLS_DIAGNOSIS_H
 #define TOOLS_DIAGNOSIS_H
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/runner.h"
 
 struct cJSON;
@@ -114,8 +114,8 @@ bool diagnosis_is_same_line(const struct diagnosis_place *a,
 
 /* Returns the lines of a file from `first` to `last`, as far as it has them,
  * without tabs and cut to a length that can be shown. */
-struct arguments diagnosis_source_of(const char *path, uint64_t first,
-                                     uint64_t last);
+struct strvec diagnosis_source_of(const char *path, uint64_t first,
+                                  uint64_t last);
 
 /* Prints in one sentence what the step did wrong, if it led there. */
 void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,

@@ -34,8 +34,8 @@ static char *tidy(const char *line)
     return text.bytes;
 }
 
-struct arguments diagnosis_source_of(const char *path, uint64_t first,
-                                     uint64_t last)
+struct strvec diagnosis_source_of(const char *path, uint64_t first,
+                                  uint64_t last)
 {
     struct stat status;
     FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode)
@@ -43,13 +43,13 @@ struct arguments diagnosis_source_of(const char *path, uint64_t first,
                      : NULL;
     char *line = NULL;
     size_t capacity = 0;
-    struct arguments lines = {0};
+    struct strvec lines = {0};
     for (uint64_t at = 1;
          file != NULL && at <= last && getline(&line, &capacity, file) >= 0;
          at++) {
         if (at >= first) {
             char *text = tidy(line);
-            arguments_add(&lines, "%s", text);
+            strvec_add(&lines, "%s", text);
             free(text);
         }
     }
@@ -111,13 +111,13 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
                             uint32_t after)
 {
     uint64_t first = frame->line > before ? frame->line - before : 1;
-    struct arguments lines =
+    struct strvec lines =
         diagnosis_source_of(frame->file, first, frame->line + after);
     if (lines.count > frame->line - first) {
-        keep_lines(memory, frame, lines.argv, lines.count,
+        keep_lines(memory, frame, lines.items, lines.count,
                    (size_t)(frame->line - first));
     }
-    arguments_free(&lines);
+    strvec_free(&lines);
 }
 
 struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,

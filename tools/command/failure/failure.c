@@ -97,9 +97,9 @@ static bool was_refused_input(const struct failure *failure)
         "node.invalid_state",
         (PROGRAM_CRASHED ": " PROGRAM_ABORT),
         "snapshot_of_committed.snapshot_has_wrong_term"};
-    const struct arguments all = {.argv = checks,
-                                  .count = sizeof checks / sizeof *checks};
-    return arguments_have(&all, failure->check);
+    const struct strvec all = {.items = checks,
+                               .count = sizeof checks / sizeof *checks};
+    return strvec_has(&all, failure->check);
 }
 
 /* Only a failure that an earlier release has saved `may_be_any_crash`. */
@@ -139,18 +139,17 @@ const char *failure_check_name(const struct failure *failure)
 }
 
 bool failure_is_allowed(const struct failure *failure,
-                        const struct arguments *names)
+                        const struct strvec *names)
 {
     if (failure->type == FAILURE_EXPECTATION) {
-        return arguments_have(names, failure->rule) && failure->n_unmet == 1 &&
+        return strvec_has(names, failure->rule) && failure->n_unmet == 1 &&
                failure->unmet[0].demand == DEMAND_RULES;
     }
-    return arguments_have(names, failure->check) ||
-           (was_refused_input(failure) &&
-            (arguments_have(names, REFUSED_INPUT) ||
-             arguments_have(names, "contract"))) ||
-           (failure->is_crash && arguments_have(names, PROGRAM_CRASHED)) ||
-           arguments_have(names, failure->what);
+    return strvec_has(names, failure->check) ||
+           (was_refused_input(failure) && (strvec_has(names, REFUSED_INPUT) ||
+                                           strvec_has(names, "contract"))) ||
+           (failure->is_crash && strvec_has(names, PROGRAM_CRASHED)) ||
+           strvec_has(names, failure->what);
 }
 
 void failure_remark_allowed(const struct failure *failure,

@@ -32,8 +32,8 @@
 
 #include "sim/base/text.h"
 #include "sim/simulation.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/process/child.h"
 
 #define FAILURE_WHAT_SIZE 48u
@@ -136,7 +136,7 @@ const char *failure_check_name(const struct failure *failure);
 /* Returns whether its check, its rule or its `what` is among these names. A
  * broken rule does not excuse other expectations that were missed. */
 bool failure_is_allowed(const struct failure *failure,
-                        const struct arguments *names);
+                        const struct strvec *names);
 
 /* Adds the remark of a run that ended with an allowed failure. */
 void failure_remark_allowed(const struct failure *failure,

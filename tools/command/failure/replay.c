@@ -110,11 +110,11 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         artifact_has_other_binary(artifact, simulation->node_type);
     replay->end = end_of(artifact, outcome, replay);
     /* The saved crash may still happen, and only give a remark now. */
-    const struct arguments *guesses = program_guesses(simulation->node_type);
+    const struct strvec *guesses = program_guesses(simulation->node_type);
     const char *crash = strstr(artifact->text, "crashed: ");
     for (size_t i = 0; crash != NULL && i < guesses->count; i++) {
         if (replay->end == REPLAY_PASSED &&
-            is_same_crash(guesses->argv[i], strchr(crash, ' ') + 1, ' ')) {
+            is_same_crash(guesses->items[i], strchr(crash, ' ') + 1, ' ')) {
             replay->end = REPLAY_OUTDATED;
         }
     }

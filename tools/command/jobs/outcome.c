@@ -44,7 +44,7 @@ void outcome_clear(struct outcome *outcome)
     free(outcome->samples);
     outcome->samples = NULL;
     lines_clear(&outcome->lines);
-    arguments_free(&outcome->guesses);
+    strvec_free(&outcome->guesses);
 }
 
 /* --- a line --------------------------------------------------------------- */

@@ -48,7 +48,7 @@ struct outcome {
     /* They are owned, or NULL if the line has none. */
     struct sim_samples *samples;
     struct lines lines;
-    struct arguments guesses; /* See program_guesses(). */
+    struct strvec guesses; /* See program_guesses(). */
 };
 
 /* A line of a worker is of one of these kinds. */

@@ -41,20 +41,20 @@ void subcommand_add(struct subcommand *self, const char *const *words,
     const struct pool_limits limits = {.silence_us = self->silence_us,
                                        .memory_bytes =
                                            plan_memory_bytes(self->plan)};
-    struct arguments argv = {0};
+    struct strvec argv = {0};
     if (self->pool == NULL) {
         self->client.line = take_line;
         self->client.end = take_end;
         self->pool = pool_new(&options, &self->client);
     }
-    arguments_add(&argv, "%s", self->plan->executable);
+    strvec_add(&argv, "%s", self->plan->executable);
     for (; *words != NULL; words++) {
-        arguments_add(&argv, "%s", *words);
+        strvec_add(&argv, "%s", *words);
     }
-    arguments_add(&argv, "--");
-    arguments_add(&argv, "%s", path);
-    pool_submit(self->pool, argv.argv, &limits);
-    arguments_free(&argv);
+    strvec_add(&argv, "--");
+    strvec_add(&argv, "%s", path);
+    pool_submit(self->pool, argv.items, &limits);
+    strvec_free(&argv);
 }
 
 void subcommand_run(struct subcommand *self)

@@ -41,7 +41,7 @@ static enum exit_code complain(const char *path, const char *problem)
 static enum exit_code run_program(const char *word, enum launch_kind kind,
                                   const struct sim_node_type **type)
 {
-    struct arguments argv = launch_words(word, kind);
+    struct strvec argv = launch_words(word, kind);
     *type = argv.count > 0 ? program_type(word, argv) : NULL;
     return *type == NULL ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
 }
@@ -180,7 +180,7 @@ static void explain_missing(const char *word, const char *reason)
 /* Explains a word that is neither a file nor a known name. */
 static enum exit_code refuse_name(const char *word)
 {
-    struct arguments names = adapters_names();
+    struct strvec names = adapters_names();
     const char *nearest;
     uint64_t number;
     const char *missing = why_missing(word);
@@ -191,7 +191,7 @@ static enum exit_code refuse_name(const char *word)
                 "raftsim: --node %s: this option chooses which Raft runs; for "
                 "the size of the cluster, use --set nodes=%s\n",
                 word, word);
-    } else if ((nearest = sim_json_nearest(word, names.argv, names.count)) !=
+    } else if ((nearest = sim_json_nearest(word, names.items, names.count)) !=
                NULL) {
         fprintf(stderr,
                 "raftsim: --node %s: unknown name, did you mean '%s'?\n", word,
@@ -204,7 +204,7 @@ static enum exit_code refuse_name(const char *word)
                 "'raftsim help nodes' lists the names.\n",
                 word, word);
     }
-    arguments_free(&names);
+    strvec_free(&names);
     return EXIT_BAD_INPUT;
 }
 

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/worker.h"
 
@@ -35,7 +35,7 @@ enum job_state {
 
 struct job {
     enum job_state state;
-    struct arguments words;  /* of a program */
+    struct strvec words;     /* of a program */
     struct child_work *work; /* in place of that */
     struct pool_limits limits;
     struct pool_worker worker;
@@ -120,7 +120,7 @@ uint32_t pool_submit(struct pool *pool, const char *const *argv,
     assert(argv[0] != NULL);
     uint32_t number = pool_submit_work(pool, NULL, limits);
     for (; *argv != NULL; argv++) {
-        arguments_add(&pool->jobs[number]->words, "%s", *argv);
+        strvec_add(&pool->jobs[number]->words, "%s", *argv);
     }
     return number;
 }
@@ -201,7 +201,7 @@ static void tell_lines(struct pool *pool, uint32_t number)
 
 static void free_job(struct job *job)
 {
-    arguments_free(&job->words);
+    strvec_free(&job->words);
     free(job->worker.text.bytes);
     free(job->worker.complaint);
     free(job->said);
@@ -248,7 +248,7 @@ static void start_job(struct pool *pool, struct job *job)
 {
     struct pool_worker *worker = &job->worker;
     const struct child_options options = {
-        .argv = (char *const *)job->words.argv,
+        .argv = (char *const *)job->words.items,
         .work = job->work,
         .variable = POOL_WORKER_VARIABLE,
         .in = job->reads ? CHILD_PIPE : CHILD_NOWHERE,

@@ -100,16 +100,16 @@ static void start_gdb(struct program_node *node, const char *line)
     FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
     bool is_written = file != NULL && script != NULL &&
                       fputs(script, file) >= 0 && fflush(file) == 0;
-    struct arguments words = {0};
-    arguments_add(&words, "gdb");
-    arguments_add(&words, "--quiet");
-    arguments_add(&words, "--command=/proc/%d/fd/%d", getpid(),
-                  is_written ? fileno(file) : -1);
+    struct strvec words = {0};
+    strvec_add(&words, "gdb");
+    strvec_add(&words, "--quiet");
+    strvec_add(&words, "--command=/proc/%d/fd/%d", getpid(),
+               is_written ? fileno(file) : -1);
     announce_stop(node);
     fflush(NULL);
     if (!is_written ||
         !child_start(
-            gdb, &(struct child_options){.argv = (char *const *)words.argv,
+            gdb, &(struct child_options){.argv = (char *const *)words.items,
                                          .on_path = true,
                                          .memory_bytes = CHILD_ALL_MEMORY})) {
         fputs("raftsim: --debug needs gdb for this node, but it cannot be "
@@ -120,7 +120,7 @@ static void start_gdb(struct program_node *node, const char *line)
     quit_at_signals(node);
     signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */
     node->program->stop->script = file;
-    arguments_free(&words);
+    strvec_free(&words);
     cJSON_Delete(list);
     sim_json_rewind(&node->line);
     sim_json_open_list(&node->line, NULL);

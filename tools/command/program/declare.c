@@ -443,7 +443,7 @@ static void take_substituted(struct program *program, struct sim_json *json,
     {
         const char *text = sim_json_string(item);
         if (text != NULL && text[0] != '\0') {
-            arguments_add(&program->substituted, "%s", text);
+            strvec_add(&program->substituted, "%s", text);
         } else {
             sim_json_unfit(json, item, "a library",
                            "write its name and versions as a string");
@@ -464,10 +464,10 @@ void program__add_guess(struct program *program, const char *text)
     terminal_make_plain(line, TERMINAL_ONE_LINE);
     bool is_new = program->guesses.count < MAX_GUESSES;
     for (size_t i = 0; is_new && i < program->guesses.count; i++) {
-        is_new = !program_is_same_guess(line, program->guesses.argv[i]);
+        is_new = !program_is_same_guess(line, program->guesses.items[i]);
     }
     if (is_new) {
-        arguments_add(&program->guesses, "%s", line);
+        strvec_add(&program->guesses, "%s", line);
     }
     free(line);
 }
@@ -486,9 +486,9 @@ void program__take_guesses(struct program *program, struct sim_json *json,
     }
 }
 
-const struct arguments *program_guesses(const struct sim_node_type *type)
+const struct strvec *program_guesses(const struct sim_node_type *type)
 {
-    static const struct arguments none = {0};
+    static const struct strvec none = {0};
     return program_is_type(type) ? &((const struct program *)type)->guesses
                                  : &none;
 }
@@ -498,7 +498,7 @@ void program_forget_guesses(const struct sim_node_type *type)
     struct program *program = (struct program *)type;
     while (program_guesses(type)->count > 0 &&
            program->guesses.count > program->n_declared_guesses) {
-        const char **last = &program->guesses.argv[--program->guesses.count];
+        const char **last = &program->guesses.items[--program->guesses.count];
         free((char *)*last);
         *last = NULL;
     }

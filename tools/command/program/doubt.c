@@ -139,7 +139,7 @@ static bool is_order(const struct program *program, enum program_part part)
 }
 
 /* Lets the trial give an order again and again. */
-static void add_orders(struct arguments *words, enum program_part part)
+static void add_orders(struct strvec *words, enum program_part part)
 {
     static const char *const actions[PROGRAM_PARTS] = {
         [PROGRAM_SNAPSHOTS] = "\"compact\": \"leader\"",
@@ -147,13 +147,12 @@ static void add_orders(struct arguments *words, enum program_part part)
         [PROGRAM_ADD] = "\"add\": \"a stranger\"",
         [PROGRAM_REMOVE] = "\"remove\": \"a follower\"",
     };
-    arguments_add(words, "--set=duration=20s");
-    arguments_add(words, "--set=faults=[%s]",
-                  part == PROGRAM_ADD
-                      ? "{\"at\": \"1s\", \"remove\": \"a follower\"}"
-                      : "");
-    arguments_add(words, "--set=nemeses=[{\"every\": \"1s\", %s}]",
-                  actions[part]);
+    strvec_add(words, "--set=duration=20s");
+    strvec_add(words, "--set=faults=[%s]",
+               part == PROGRAM_ADD
+                   ? "{\"at\": \"1s\", \"remove\": \"a follower\"}"
+                   : "");
+    strvec_add(words, "--set=nemeses=[{\"every\": \"1s\", %s}]", actions[part]);
 }
 
 /* Returns the exit code of the trial, which prints only the mistake that it
@@ -161,35 +160,35 @@ static void add_orders(struct arguments *words, enum program_part part)
 static int run_trial(const struct program *program, enum program_part part,
                      uint32_t n_nodes, uint32_t bytes, uint32_t seed)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     struct child trial;
-    arguments_add(&words, "/proc/self/exe");
-    arguments_add(&words, "run");
-    arguments_add(&words, "test/trial");
-    arguments_add(&words, "--portable");
-    arguments_add(&words, "--no-checks");
-    arguments_add(&words, "--quiet");
-    arguments_add(&words, "--set=nodes=%u", (unsigned)n_nodes);
-    arguments_add(&words, "--node=%s", program->word);
+    strvec_add(&words, "/proc/self/exe");
+    strvec_add(&words, "run");
+    strvec_add(&words, "test/trial");
+    strvec_add(&words, "--portable");
+    strvec_add(&words, "--no-checks");
+    strvec_add(&words, "--quiet");
+    strvec_add(&words, "--set=nodes=%u", (unsigned)n_nodes);
+    strvec_add(&words, "--node=%s", program->word);
     if (is_order(program, part)) {
         add_orders(&words, part);
     }
     if (part == PROGRAM_MISSING) {
-        arguments_add(&words, "--set=workload.keys=1000");
+        strvec_add(&words, "--set=workload.keys=1000");
     }
     if (bytes > 0) {
         /* Reads through the log and tests of progress have short commands. */
-        arguments_add(&words, "--seed=%u", (unsigned)seed);
-        arguments_add(&words, "--set=workload.value_bytes=%u", (unsigned)bytes);
-        arguments_add(&words, "--set=workload.operations.read=%d",
-                      part == PROGRAM_READS);
-        arguments_add(&words, "--set=expect.progress_within=never");
+        strvec_add(&words, "--seed=%u", (unsigned)seed);
+        strvec_add(&words, "--set=workload.value_bytes=%u", (unsigned)bytes);
+        strvec_add(&words, "--set=workload.operations.read=%d",
+                   part == PROGRAM_READS);
+        strvec_add(&words, "--set=expect.progress_within=never");
         setenv(BYTES_VARIABLE, sim_phrase("%u", (unsigned)bytes).text, 1);
     }
     setenv(TRIAL_VARIABLE, part_names[part], 1);
     bool starts = child_start(
         &trial,
-        &(struct child_options){.argv = (char *const *)words.argv,
+        &(struct child_options){.argv = (char *const *)words.items,
                                 .in = CHILD_NOWHERE,
                                 .out = CHILD_NOWHERE,
                                 .err = bytes > 0 ? CHILD_NOWHERE : CHILD_SHARED,
@@ -199,7 +198,7 @@ static int run_trial(const struct program *program, enum program_part part,
     while (starts && !child_wait(&trial, CHILD_TURN_US)) {
     }
     child_finish(&trial, CHILD_STOPPED);
-    arguments_free(&words);
+    strvec_free(&words);
     return trial.end.kind == CHILD_EXITED ? trial.end.code : EXIT_BROKEN;
 }
 

@@ -70,7 +70,7 @@ struct program {
     struct sim_program traits;
     char name[SIM_NODE_NAME_MAX + 1];
     char *word; /* The user gave this to --node. */
-    struct arguments words;
+    struct strvec words;
     /* If false, it gets only the first protocol's inputs. */
     bool declares;
     bool stays_alive;
@@ -84,8 +84,8 @@ struct program {
     bool is_silent; /* It did not answer when it was asked what it declares. */
     struct sim_text errors; /* It printed these while it was loaded. */
     struct program_limits limits;
-    struct arguments substituted;
-    struct arguments guesses; /* Those of its declaration, then of its runs. */
+    struct strvec substituted;
+    struct strvec guesses; /* Those of its declaration, then of its runs. */
     size_t n_declared_guesses;
     /* The first name of a role that a node had after its own campaign. */
     char leader_name[PROGRAM_ROLE_NAME_SIZE];

@@ -132,9 +132,9 @@ static bool is_assignment(const char *word)
 }
 
 /* Splits a command. env(1) sets its leading variables for that command only. */
-static struct arguments split(const char *line, size_t *program)
+static struct strvec split(const char *line, size_t *program)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     wordexp_t found;
     if (wordexp(line, &found, WRDE_NOCMD) != 0) {
         found = (wordexp_t){.we_wordc = 0};
@@ -150,11 +150,11 @@ static struct arguments split(const char *line, size_t *program)
                 line);
     } else {
         if (*program > 0) {
-            arguments_add(&words, "env");
+            strvec_add(&words, "env");
             ++*program;
         }
         for (size_t i = 0; i < found.we_wordc; i++) {
-            arguments_add(&words, "%s", found.we_wordv[i]);
+            strvec_add(&words, "%s", found.we_wordv[i]);
         }
     }
     if (found.we_wordv != NULL) {
@@ -197,9 +197,9 @@ static struct sim_text run_kit(char *const *argv)
     return text;
 }
 
-static struct arguments ask_kit(const char *name, const char *folder)
+static struct strvec ask_kit(const char *name, const char *folder)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     char *argv[] = {adapters_file(name, ".kit"), (char *)folder, NULL};
     if (argv[0] == NULL) {
         fprintf(stderr,
@@ -212,7 +212,7 @@ static struct arguments ask_kit(const char *name, const char *folder)
     char *rest = NULL;
     for (const char *line = strtok_r(text.bytes, "\n", &rest); line != NULL;
          line = strtok_r(NULL, "\n", &rest)) {
-        arguments_add(&words, "%s", line);
+        strvec_add(&words, "%s", line);
     }
     free(text.bytes);
     free(argv[0]);
@@ -240,9 +240,9 @@ static bool check_server_file(const char *path)
     return good;
 }
 
-static struct arguments native_words(const char *settings)
+static struct strvec native_words(const char *settings)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     if (!check_server_file(settings)) {
         return words;
     }
@@ -253,8 +253,8 @@ static struct arguments native_words(const char *settings)
                 "kit, which needs Linux on x86-64 and no sanitizer\n",
                 settings);
     } else {
-        arguments_add(&words, "%s", kit);
-        arguments_add(&words, "%s", settings);
+        strvec_add(&words, "%s", kit);
+        strvec_add(&words, "%s", settings);
     }
     free(kit);
     return words;
@@ -303,9 +303,9 @@ static bool check(const char *word, const char *program)
     return true;
 }
 
-struct arguments launch_words(const char *word, enum launch_kind kind)
+struct strvec launch_words(const char *word, enum launch_kind kind)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     size_t program = 0;
     set_variables();
     if (kind == LAUNCH_COMMAND) {
@@ -318,13 +318,13 @@ struct arguments launch_words(const char *word, enum launch_kind kind)
         free(server);
     } else {
         if (kind == LAUNCH_PYTHON) {
-            arguments_add(&words, "python3");
+            strvec_add(&words, "python3");
         }
-        arguments_add(&words, "%s%s", word[0] == '-' ? "./" : "", word);
+        strvec_add(&words, "%s%s", word[0] == '-' ? "./" : "", word);
     }
-    if (words.count == 0 || !check(word, words.argv[program])) {
-        arguments_free(&words);
-        return (struct arguments){0};
+    if (words.count == 0 || !check(word, words.items[program])) {
+        strvec_free(&words);
+        return (struct strvec){0};
     }
     return words;
 }

@@ -2,7 +2,7 @@
 #ifndef TOOLS_LAUNCH_H
 #define TOOLS_LAUNCH_H
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 enum launch_kind {
     LAUNCH_NONE,    /* It is a shared object, or nothing that is known. */
@@ -19,6 +19,6 @@ enum launch_kind launch_kind_of(const char *word);
 /* Returns the words of the command line, to be freed, and sets the variables
  * for programs in this process. If there is no such program, prints that on
  * stderr and returns no words. */
-struct arguments launch_words(const char *word, enum launch_kind kind);
+struct strvec launch_words(const char *word, enum launch_kind kind);
 
 #endif

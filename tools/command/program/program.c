@@ -29,7 +29,7 @@ static bool start_child(struct program_node *node)
     }
     return (program->stays_alive && program_child_wake(&node->child)) ||
            program_child_start(&node->child,
-                               (char *const *)program->words.argv);
+                               (char *const *)program->words.items);
 }
 
 /* Sends `node->line`, and takes the answer. */
@@ -341,9 +341,9 @@ struct program_limits program_limits(const struct sim_node_type *type)
                                  : (struct program_limits){0};
 }
 
-const struct arguments *program_substituted(const struct sim_node_type *type)
+const struct strvec *program_substituted(const struct sim_node_type *type)
 {
-    static const struct arguments none = {0};
+    static const struct strvec none = {0};
     return program_is_type(type) ? &((const struct program *)type)->substituted
                                  : &none;
 }
@@ -360,9 +360,9 @@ const char *program_binary(const struct sim_node_type *type)
 static void name_it(struct program *program)
 {
     struct sim_text name = {0};
-    for (const char **word = program->words.argv; *word != NULL; word++) {
+    for (const char **word = program->words.items; *word != NULL; word++) {
         const char *slash = strrchr(*word, '/');
-        sim_text_put(&name, word == program->words.argv ? "" : "-");
+        sim_text_put(&name, word == program->words.items ? "" : "-");
         sim_text_put(&name, slash == NULL ? *word : slash + 1);
     }
     assert(name.bytes != NULL);
@@ -394,8 +394,7 @@ static bool read_step_limit(void)
     return false;
 }
 
-const struct sim_node_type *program_type(const char *word,
-                                         struct arguments argv)
+const struct sim_node_type *program_type(const char *word, struct strvec argv)
 {
     struct program *program = sim_calloc(1, sizeof *program);
     *program = (struct program){.type = functions,
@@ -429,9 +428,9 @@ void program_forget(void)
 {
     struct program *program = latest;
     latest = program->before;
-    arguments_free(&program->words);
-    arguments_free(&program->substituted);
-    arguments_free(&program->guesses);
+    strvec_free(&program->words);
+    strvec_free(&program->substituted);
+    strvec_free(&program->guesses);
     lines_clear(&program->lines);
     free(program->binary);
     free(program->errors.bytes);

@@ -15,8 +15,7 @@
  * is started once, to ask what it declares. The type lasts until the process
  * ends; only nodes of the last one can be created. If the declaration is
  * refused, prints why and returns NULL. `word` is that of --node. */
-const struct sim_node_type *program_type(const char *word,
-                                         struct arguments argv);
+const struct sim_node_type *program_type(const char *word, struct strvec argv);
 
 /* Starts a node of the last type once. Returns false if the program never gives
  * a valid first answer, after printing its own error on stderr. */
@@ -59,11 +58,11 @@ bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
 
 /* Returns the libraries that its build took in place of others, as it declares.
  * The list is empty for a type that is not a program. */
-const struct arguments *program_substituted(const struct sim_node_type *type);
+const struct strvec *program_substituted(const struct sim_node_type *type);
 
 /* Returns a sentence for each guess that was made about the program: by its
  * build, and in the runs since the last call of program_forget_guesses(). */
-const struct arguments *program_guesses(const struct sim_node_type *type);
+const struct strvec *program_guesses(const struct sim_node_type *type);
 void program_forget_guesses(const struct sim_node_type *type);
 
 /* Ignores what follows ": ", because that part may have values of a run. */

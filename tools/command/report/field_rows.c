@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/simulation.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
@@ -33,7 +33,7 @@ static bool is_same(const struct field *row, const void *a, const void *b)
     if (is_text(row)) {
         return strcmp(text_of(row, a), text_of(row, b)) == 0;
     }
-    return row->type == FIELD_WORDS ? arguments_equal(a, b)
+    return row->type == FIELD_WORDS ? strvec_equal(a, b)
                                     : memcmp(a, b, row->size) == 0;
 }
 
@@ -45,7 +45,7 @@ static bool is_set(const struct field *row, const void *field)
         return text_of(row, field)[0] != '\0';
     }
     if (row->type == FIELD_WORDS) {
-        return ((const struct arguments *)field)->count > 0;
+        return ((const struct strvec *)field)->count > 0;
     }
     assert(row->size <= sizeof row->unset);
     return memcmp(field, &row->unset, row->size) != 0;
@@ -138,13 +138,13 @@ static bool read_text(const struct field *row, const char *text, void *field)
     return text != NULL;
 }
 
-static bool read_words(const cJSON *list, struct arguments *words)
+static bool read_words(const cJSON *list, struct strvec *words)
 {
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
     {
         if (cJSON_IsString(item)) {
-            arguments_add(words, "%s", item->valuestring);
+            strvec_add(words, "%s", item->valuestring);
         }
     }
     return cJSON_IsArray(list) &&

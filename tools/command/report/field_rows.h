@@ -23,7 +23,7 @@ enum field_type {
     FIELD_LINE,
     /* The field is an array of char. A longer string is cut off. */
     FIELD_CHARS,
-    /* The field is a struct arguments. */
+    /* The field is a struct strvec. */
     FIELD_WORDS,
     /* The field is a uint32_t with a bit for each name in a list. */
     FIELD_FEATURES,

@@ -10,13 +10,12 @@
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 
-static size_t count_of(const struct arguments *list)
+static size_t count_of(const struct strvec *list)
 {
     return list != NULL ? list->count : 0;
 }
 
-char *implementation_words(const char *node,
-                           const struct arguments *substituted)
+char *implementation_words(const char *node, const struct strvec *substituted)
 {
     struct sim_text words = {0};
     if (node_is_builtin(node)) {
@@ -30,14 +29,14 @@ char *implementation_words(const char *node,
                                 ? ", with a substituted library: "
                                 : ", with substituted libraries: ";
         sim_text_add(&words, "%s%s", i > 0 ? "; " : first,
-                     substituted->argv[i]);
+                     substituted->items[i]);
     }
     terminal_make_plain(words.bytes, TERMINAL_ONE_LINE);
     return words.bytes;
 }
 
-void implementation_end_line(const char *node,
-                             const struct arguments *substituted, FILE *out)
+void implementation_end_line(const char *node, const struct strvec *substituted,
+                             FILE *out)
 {
     char *words = implementation_words(node, substituted);
     fprintf(out, " (%s)\n", words);
@@ -49,38 +48,38 @@ static int compare_texts(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-void implementation_join_guesses(struct arguments *guesses,
-                                 const struct arguments *more)
+void implementation_join_guesses(struct strvec *guesses,
+                                 const struct strvec *more)
 {
     if (more->count == 0) {
         return;
     }
-    struct arguments all = *guesses;
-    *guesses = (struct arguments){0};
-    arguments_add_all(&all, more);
-    qsort(all.argv, all.count, sizeof *all.argv, compare_texts);
+    struct strvec all = *guesses;
+    *guesses = (struct strvec){0};
+    strvec_add_all(&all, more);
+    qsort(all.items, all.count, sizeof *all.items, compare_texts);
     for (size_t i = 0; i < all.count; i++) {
-        if (i == 0 || !program_is_same_guess(all.argv[i - 1], all.argv[i])) {
-            arguments_add(guesses, "%s", all.argv[i]);
+        if (i == 0 || !program_is_same_guess(all.items[i - 1], all.items[i])) {
+            strvec_add(guesses, "%s", all.items[i]);
         }
     }
-    arguments_free(&all);
+    strvec_free(&all);
 }
 
-void implementation_print_guesses(const struct arguments *guesses, FILE *out)
+void implementation_print_guesses(const struct strvec *guesses, FILE *out)
 {
-    struct arguments sorted = {0};
+    struct strvec sorted = {0};
     implementation_join_guesses(&sorted, guesses);
     for (size_t i = 0; i < sorted.count; i++) {
         fputs("Remark: ", out);
-        terminal_hang(out, TERMINAL_PLAIN, sorted.argv[i], strlen("Remark: "),
+        terminal_hang(out, TERMINAL_PLAIN, sorted.items[i], strlen("Remark: "),
                       terminal_width(out));
     }
-    arguments_free(&sorted);
+    strvec_free(&sorted);
 }
 
 void implementation_put_substituted(struct sim_json_writer *json,
-                                    const struct arguments *substituted)
+                                    const struct strvec *substituted)
 {
     if (count_of(substituted) > 0) {
         json_put_words(json, "substituted", substituted);

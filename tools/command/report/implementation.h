@@ -12,30 +12,29 @@
 
 #include "sim/base/json_write.h"
 #include "sim/node.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns one line that is safe to print, to be freed:
  *     raftsim's built-in library
  *     --node 'ruby my_raft.rb'
  *     --node ./mine, with substituted libraries: a.org/b 1.1 for v1.7.0; ... */
-char *implementation_words(const char *node,
-                           const struct arguments *substituted);
+char *implementation_words(const char *node, const struct strvec *substituted);
 
 /* Ends a title or a verdict: prints a space, these words in parentheses, and a
  * newline. */
-void implementation_end_line(const char *node,
-                             const struct arguments *substituted, FILE *out);
+void implementation_end_line(const char *node, const struct strvec *substituted,
+                             FILE *out);
 
 /* Adds guesses (program_guesses()) to a list that only this function fills. Its
  * result does not depend on the order of the calls. */
-void implementation_join_guesses(struct arguments *guesses,
-                                 const struct arguments *more);
+void implementation_join_guesses(struct strvec *guesses,
+                                 const struct strvec *more);
 
 /* Prints a remark for each guess. */
-void implementation_print_guesses(const struct arguments *guesses, FILE *out);
+void implementation_print_guesses(const struct strvec *guesses, FILE *out);
 
 /* Writes the member "substituted", unless the list is empty. */
 void implementation_put_substituted(struct sim_json_writer *json,
-                                    const struct arguments *substituted);
+                                    const struct strvec *substituted);
 
 #endif

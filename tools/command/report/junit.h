@@ -9,7 +9,7 @@
 #define TOOLS_JUNIT_H
 
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* A test case fails if it has a `failure`. Otherwise it is skipped if it has a
  * message, and passes if it has none. */
@@ -40,6 +40,6 @@ void junit_add_property(struct junit_suite *suite, const char *name,
 /* Returns the file, to be freed, and frees the suites. It is named after the
  * last one, and each names the implementation (implementation.h). */
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
-                 const struct arguments *substituted);
+                 const struct strvec *substituted);
 
 #endif

@@ -394,7 +394,7 @@ void report_put_implementation(struct sim_json_writer *json,
     sim_json_put_text(json, "node", options->node);
     implementation_put_substituted(
         json, program_substituted(options->simulation.node_type));
-    const struct arguments *guesses =
+    const struct strvec *guesses =
         program_guesses(options->simulation.node_type);
     if (guesses->count > 0) {
         json_put_words(json, "guesses", guesses);

@@ -80,20 +80,20 @@ static const char *containing(const struct sim_keys *keys, const char *name)
     return found;
 }
 
-static void add_names(struct sim_text *text, const struct arguments *names,
+static void add_names(struct sim_text *text, const struct strvec *names,
                       size_t from, size_t to, const char *before)
 {
     for (size_t i = from; i < to; i++) {
-        sim_text_add(text, "%s%s", i > from ? "." : before, names->argv[i]);
+        sim_text_add(text, "%s%s", i > from ? "." : before, names->items[i]);
     }
 }
 
 /* Finds the path that was probably meant if names[i] is not below `key`.
  * Returns false if there is none. */
-static bool find_meant(const struct sim_key *key, const struct arguments *names,
+static bool find_meant(const struct sim_key *key, const struct strvec *names,
                        size_t i, struct sim_text *meant)
 {
-    const char *name = names->argv[i];
+    const char *name = names->items[i];
     struct sim_keys keys;
     sim_keys_below(key, &keys);
     const char *nearest = sim_json_nearest(name, keys.names, keys.count);
@@ -111,7 +111,7 @@ static bool find_meant(const struct sim_key *key, const struct arguments *names,
     return found;
 }
 
-static bool refuse(const struct sim_key *key, const struct arguments *names,
+static bool refuse(const struct sim_key *key, const struct strvec *names,
                    size_t i, struct sim_text *problem)
 {
     struct sim_text meant = {0};
@@ -119,11 +119,12 @@ static bool refuse(const struct sim_key *key, const struct arguments *names,
     sim_keys_below(key, &keys);
     sim_text_put(problem, i > 0 ? "" : "a scenario");
     add_names(problem, names, 0, i, "");
-    sim_text_add(problem, " has no key '%s'; ", names->argv[i]);
+    sim_text_add(problem, " has no key '%s'; ", names->items[i]);
     if (keys.count == 0) {
         sim_text_put(problem, has_items(key) ? "write a position, from 0"
                                              : "set it as a whole");
-    } else if (names->argv[i][0] != '\0' && find_meant(key, names, i, &meant)) {
+    } else if (names->items[i][0] != '\0' &&
+               find_meant(key, names, i, &meant)) {
         sim_text_add(problem, "did you mean '%s'?", meant.bytes);
     } else if (keys.count <= SHORT_LIST) {
         for (size_t k = 0; k < keys.count; k++) {
@@ -139,15 +140,15 @@ static bool refuse(const struct sim_key *key, const struct arguments *names,
 
 /* --- reading -------------------------------------------------------------- */
 
-static struct arguments split(const char *text, size_t size)
+static struct strvec split(const char *text, size_t size)
 {
-    struct arguments names = {0};
+    struct strvec names = {0};
     bool is_pointer = size > 0 && text[0] == '/';
     char *copy = sim_format("%.*s", (int)size, text);
     for (char *at = copy + is_pointer;; at++) {
         size_t length = strcspn(at, is_pointer ? "/" : ".[");
         bool is_closed = length > 0 && at[length - 1] == ']';
-        arguments_add(&names, "%.*s", (int)length - is_closed, at);
+        strvec_add(&names, "%.*s", (int)length - is_closed, at);
         at += length;
         if (*at == '\0') {
             free(copy);
@@ -176,7 +177,7 @@ static bool goes_within(const struct sim_key *list, const struct sim_key *row,
 }
 
 /* Adds a percentile such as 99.9, which has a dot of its own. */
-static void add_percentile(struct key_path *path, const struct arguments *names,
+static void add_percentile(struct key_path *path, const struct strvec *names,
                            size_t i)
 {
     struct sim_text name = {0};
@@ -185,11 +186,11 @@ static void add_percentile(struct key_path *path, const struct arguments *names,
     free(name.bytes);
 }
 
-static bool read_names(struct key_path *path, const struct arguments *names,
+static bool read_names(struct key_path *path, const struct strvec *names,
                        struct sim_text *problem)
 {
     for (size_t i = 0; i < names->count; i++) {
-        const char *name = names->argv[i];
+        const char *name = names->items[i];
         const struct sim_key key = *key_path_end(path);
         const struct sim_key *row = sim_key_below(&key, name);
         if (path->count + 2 > KEY_PATH_MAX_PARTS) {
@@ -211,7 +212,7 @@ static bool read_names(struct key_path *path, const struct arguments *names,
         if (has_items(&key)) {
             add_part(path, name, sim_key_item(&key))->kind = PART_HAVING;
         }
-        if (!has_items(&key) || goes_within(&key, row, names->argv[i + 1])) {
+        if (!has_items(&key) || goes_within(&key, row, names->items[i + 1])) {
             add_part(path, name, *row);
         }
     }
@@ -221,9 +222,9 @@ static bool read_names(struct key_path *path, const struct arguments *names,
 bool key_path_read(struct key_path *path, const char *text, size_t size,
                    struct sim_text *problem)
 {
-    struct arguments names = split(text, size);
+    struct strvec names = split(text, size);
     path->count = 0;
     bool good = read_names(path, &names, problem);
-    arguments_free(&names);
+    strvec_free(&names);
     return good;
 }

@@ -11,7 +11,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 #define KEY_PATH_MAX_PARTS 12u
 

@@ -24,11 +24,11 @@
 
 /* --- the types of its options --------------------------------------------- */
 
-static void write_node(const void *field, struct arguments *values)
+static void write_node(const void *field, struct strvec *values)
 {
     const char *node = *(const char *const *)field;
     if (node != NULL && strcmp(node, NODE_BUILTIN) != 0) {
-        arguments_add(values, "%s", node);
+        strvec_add(values, "%s", node);
     }
 }
 
@@ -61,11 +61,11 @@ static bool read_draws(const struct option_row *row, const char *text,
     return true;
 }
 
-static void write_draws(const void *field, struct arguments *values)
+static void write_draws(const void *field, struct strvec *values)
 {
     const char *draws = field;
     if (draws[0] != '\0') {
-        arguments_add(values, "%s", draws);
+        strvec_add(values, "%s", draws);
     }
 }
 
@@ -83,14 +83,14 @@ static bool read_seeds(const struct option_row *row, const char *text,
     return true;
 }
 
-static void write_seeds(const void *field, struct arguments *values)
+static void write_seeds(const void *field, struct strvec *values)
 {
     const struct option_seeds *seeds = field;
     if (seeds->from_input) {
-        arguments_add(values, "-");
+        strvec_add(values, "-");
     } else if (seeds->given) {
-        arguments_add(values, "%" PRIu64 "..%" PRIu64, seeds->range.first,
-                      seeds->range.last);
+        strvec_add(values, "%" PRIu64 "..%" PRIu64, seeds->range.first,
+                   seeds->range.last);
     }
 }
 
@@ -101,23 +101,23 @@ const struct option_type request_seeds = {
 static const char *const other_failures[] = {"contract", "died",
                                              "not_repeatable"};
 
-static struct arguments list_checks(void)
+static struct strvec list_checks(void)
 {
-    struct arguments names = {0};
+    struct strvec names = {0};
     const struct sim_rule_topic *topic;
     for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
-        arguments_add(&names, "%s", other_failures[i]);
+        strvec_add(&names, "%s", other_failures[i]);
     }
-    arguments_add(&names, RULE_FOLDER_SYNCED);
+    strvec_add(&names, RULE_FOLDER_SYNCED);
     for (uint32_t i = 0; i < sim_property_count(); i++) {
-        arguments_add(&names, "%s", sim_property_name((enum sim_property)i));
+        strvec_add(&names, "%s", sim_property_name((enum sim_property)i));
     }
     for (int i = 0; i < SIM_CHECK_COUNT; i++) {
-        arguments_add(&names, "%s", sim_check_name((enum sim_check)i));
+        strvec_add(&names, "%s", sim_check_name((enum sim_check)i));
     }
     for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
         for (size_t k = 0; k < topic->count; k++) {
-            arguments_add(&names, "%s", topic->rules[k].name);
+            strvec_add(&names, "%s", topic->rules[k].name);
         }
     }
     return names;
@@ -126,10 +126,10 @@ static struct arguments list_checks(void)
 static bool read_allow(const struct option_row *row, const char *text,
                        void *field)
 {
-    struct arguments names = list_checks();
-    const char *nearest = sim_json_nearest(text, names.argv, names.count);
+    struct strvec names = list_checks();
+    const char *nearest = sim_json_nearest(text, names.items, names.count);
     bool is_known =
-        arguments_have(&names, text) ||
+        strvec_has(&names, text) ||
         strncmp(text, PROGRAM_CRASHED, strlen(PROGRAM_CRASHED)) == 0;
     if (is_known) {
         option_list.read(row, text, field);
@@ -142,7 +142,7 @@ static bool read_allow(const struct option_row *row, const char *text,
                        "or one of 'raftsim help properties' or 'raftsim help "
                        "rules'");
     }
-    arguments_free(&names);
+    strvec_free(&names);
     return is_known;
 }
 
@@ -369,9 +369,9 @@ static const char *conflict_of(const struct run_request *request,
 static bool can_set(const struct run_request *request)
 {
     for (size_t i = 0; i < request->set.count; i++) {
-        const char *conflict = conflict_of(request, request->set.argv[i]);
+        const char *conflict = conflict_of(request, request->set.items[i]);
         if (conflict != NULL) {
-            return options_refuse("set", request->set.argv[i], "%s", conflict);
+            return options_refuse("set", request->set.items[i], "%s", conflict);
         }
     }
     return true;
@@ -426,12 +426,12 @@ bool run_request_is_fixed(const char *command, const char *path)
 static bool keeps_seed(const struct run_request *request)
 {
     for (size_t i = 0; i < request->set.count; i++) {
-        cJSON *seed = settings_value(request->set.argv[i], "seed");
+        cJSON *seed = settings_value(request->set.items[i], "seed");
         bool is_set = seed != NULL;
         cJSON_Delete(seed);
         if (is_set) {
             return options_refuse(
-                "set", request->set.argv[i], "%s",
+                "set", request->set.items[i], "%s",
                 "the seed chooses a composed scenario, so give it with --seed");
         }
     }
@@ -515,7 +515,7 @@ bool run_request_check(const struct run_request *request, const char *path)
 /* --- command lines -------------------------------------------------------- */
 
 static void add_options(const struct run_request *request, const char *command,
-                        enum option_reach reach, struct arguments *arguments)
+                        enum option_reach reach, struct strvec *arguments)
 {
     struct option_table table;
     options_list(&table, run_request_rows, command);
@@ -526,7 +526,7 @@ bool run_request_fits_failure(const struct run_request *request,
                               const char *path)
 {
     struct run_request rest = *request;
-    struct arguments options = {0};
+    struct strvec options = {0};
     rest.node = NULL;
     add_options(&rest, "run", REACH_REPEATS, &options);
     bool fits = options.count == 0;
@@ -534,26 +534,26 @@ bool run_request_fits_failure(const struct run_request *request,
         fprintf(stderr,
                 "raftsim: %s is a saved failure, which already holds the seed, "
                 "what was left out and what was expected; leave %s out\n",
-                input_name(path), options.argv[0]);
+                input_name(path), options.items[0]);
     }
-    arguments_free(&options);
+    strvec_free(&options);
     return fits;
 }
 
-struct arguments run_request_argv(const struct run_request *request,
-                                  const char *executable, const char *command,
-                                  const char *const *files, size_t n_files)
+struct strvec run_request_argv(const struct run_request *request,
+                               const char *executable, const char *command,
+                               const char *const *files, size_t n_files)
 {
-    struct arguments arguments = {0};
-    arguments_add(&arguments, "%s", executable);
-    arguments_add(&arguments, "%s", command);
-    arguments_add(&arguments, "--json");
+    struct strvec arguments = {0};
+    strvec_add(&arguments, "%s", executable);
+    strvec_add(&arguments, "%s", command);
+    strvec_add(&arguments, "--json");
     add_options(request, command, REACH_WORKERS, &arguments);
     if (n_files > 0) {
-        arguments_add(&arguments, "--");
+        strvec_add(&arguments, "--");
     }
     for (size_t i = 0; i < n_files; i++) {
-        arguments_add(&arguments, "%s", files[i]);
+        strvec_add(&arguments, "%s", files[i]);
     }
     return arguments;
 }
@@ -562,15 +562,15 @@ char *run_request_command(const struct run_request *request,
                           const char *program, const char *command,
                           const char *path)
 {
-    struct arguments options = {0};
+    struct strvec options = {0};
     struct sim_text line = {0};
     char *start = quoting_command(program, command, path);
     sim_text_put(&line, start);
     free(start);
     add_options(request, command, REACH_REPEATS, &options);
     for (size_t i = 0; i < options.count; i++) {
-        quoting_add(&line, options.argv[i]);
+        quoting_add(&line, options.items[i]);
     }
-    arguments_free(&options);
+    strvec_free(&options);
     return line.bytes;
 }

@@ -24,11 +24,11 @@ struct run_request {
     const char *node; /* NULL means builtin, or the node of a saved failure. */
     const struct sim_node_type *type; /* run_request_load() sets it. */
     bool may_not_start; /* A failed start is the saved failure, not an error. */
-    struct arguments set; /* See settings.h. */
+    struct strvec set;  /* See settings.h. */
     bool rules;
     bool portable;                /* See adapt.h. */
     uint64_t election_timeout_us; /* Times are scaled to it, unless it is 0. */
-    struct arguments allow;       /* failure_is_allowed() reads these names. */
+    struct strvec allow;          /* failure_is_allowed() reads these names. */
     struct option_number max_steps;
     uint64_t max_time_us; /* It limits virtual time, unless it is 0. */
     const char *without;  /* It may be NULL. See without.h. */
@@ -364,9 +364,9 @@ bool run_request_check(const struct run_request *request, const char *path);
 /* Returns the command line of a worker, to be freed: EXECUTABLE COMMAND --json,
  * the options that `command` ("run", "replay") takes, and -- FILE... if there
  * are files. */
-struct arguments run_request_argv(const struct run_request *request,
-                                  const char *executable, const char *command,
-                                  const char *const *files, size_t n_files);
+struct strvec run_request_argv(const struct run_request *request,
+                               const char *executable, const char *command,
+                               const char *const *files, size_t n_files);
 
 /* Returns the command line for a person, quoted for a shell, to be freed:
  * "raftsim explain f.json --seed 7 --rules". It has the options that `command`

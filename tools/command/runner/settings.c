@@ -224,7 +224,7 @@ cJSON *settings_value(const char *word, const char *path)
 /* An attempt replaces the setting at `place` by `word`, or by nothing. */
 struct attempt {
     const cJSON *scenario;
-    const struct arguments *settings;
+    const struct strvec *settings;
     size_t place;
     const char *word;
 };
@@ -237,7 +237,7 @@ static char *make(const struct attempt *attempt, struct sim_text *problem)
     bool good = true;
     for (size_t i = 0; good && i < attempt->settings->count; i++) {
         const char *word =
-            i == attempt->place ? attempt->word : attempt->settings->argv[i];
+            i == attempt->place ? attempt->word : attempt->settings->items[i];
         struct edit edit = {.problem = problem};
         if (word != NULL) {
             edit.value = settings_read(word, &edit.path, problem);
@@ -286,20 +286,20 @@ static bool mends(struct attempt attempt)
 
 static void suggest(struct attempt attempt, struct sim_text *line)
 {
-    const char *word = attempt.settings->argv[attempt.place];
+    const char *word = attempt.settings->items[attempt.place];
     int size = (int)strcspn(word, "=") + 1;
-    struct arguments guesses = values_guess(word + size);
+    struct strvec guesses = values_guess(word + size);
     bool found = false;
     for (size_t i = 0; !found && i < guesses.count; i++) {
-        char *other = sim_format("%.*s%s", size, word, guesses.argv[i]);
+        char *other = sim_format("%.*s%s", size, word, guesses.items[i]);
         attempt.word = other;
         found = mends(attempt);
         if (found) {
-            sim_text_add(line, "; did you mean '%s'?", guesses.argv[i]);
+            sim_text_add(line, "; did you mean '%s'?", guesses.items[i]);
         }
         free(other);
     }
-    arguments_free(&guesses);
+    strvec_free(&guesses);
 }
 
 /* Prints the problem, and blames the last setting without which it is gone. */
@@ -312,7 +312,7 @@ static void refuse(struct attempt attempt, const char *file,
         attempt.place--;
     }
     sim_text_add(&line, "%s with %s: %s", input_name(file),
-                 attempt.settings->argv[attempt.place], problem);
+                 attempt.settings->items[attempt.place], problem);
     suggest(attempt, &line);
     terminal_make_plain(line.bytes, TERMINAL_ONE_LINE);
     fprintf(stderr, "raftsim: %s\n", line.bytes);
@@ -339,7 +339,7 @@ static bool is_valid(const char *bytes, size_t size)
     return good;
 }
 
-char *settings_apply(const struct arguments *settings, const char *file,
+char *settings_apply(const struct strvec *settings, const char *file,
                      char *bytes, size_t *size)
 {
     cJSON *scenario = settings->count > 0 ? settings_tree(bytes, *size) : NULL;
@@ -364,7 +364,7 @@ char *settings_apply(const struct arguments *settings, const char *file,
     return bytes;
 }
 
-char *settings_try(const struct arguments *settings, const char *bytes,
+char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size)
 {
     cJSON *scenario = settings_tree(bytes, size);
@@ -433,13 +433,13 @@ static void restore(const struct edit *edit, size_t i, const cJSON *from,
     }
 }
 
-void settings_restore(const struct arguments *settings, const cJSON *set,
+void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted)
 {
     for (size_t i = 0; i < settings->count; i++) {
         struct sim_text problem = {0};
         struct edit edit = {.problem = &problem};
-        edit.value = settings_read(settings->argv[i], &edit.path, &problem);
+        edit.value = settings_read(settings->items[i], &edit.path, &problem);
         assert(edit.value != NULL);
         restore(&edit, 0, set, adapted);
         cJSON_Delete(edit.value);

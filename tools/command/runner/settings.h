@@ -24,18 +24,18 @@ cJSON *settings_value(const char *word, const char *path);
  * settings made in their order; settings_read() takes each of them. Returns
  * NULL, after printing why, if they make the scenario invalid. A scenario that
  * is invalid with and without them stays as it is. */
-char *settings_apply(const struct arguments *settings, const char *file,
+char *settings_apply(const struct strvec *settings, const char *file,
                      char *bytes, size_t *size);
 
 /* Returns the text with the settings made, to be freed. Returns NULL, and
  * prints nothing, if it is not a valid scenario then. */
-char *settings_try(const struct arguments *settings, const char *bytes,
+char *settings_try(const struct strvec *settings, const char *bytes,
                    size_t size);
 
 /* Resets each key of `adapted` that the settings name to its value in `set`,
  * the scenario that they made. `adapted` is a changed copy of `set`, in which
  * no value has moved to another place. */
-void settings_restore(const struct arguments *settings, const cJSON *set,
+void settings_restore(const struct strvec *settings, const cJSON *set,
                       cJSON *adapted);
 
 /* Returns a scenario's text as a tree to edit, with its ranges spelled out, or

@@ -268,15 +268,15 @@ char *values_write(const struct sim_key *key, const cJSON *value)
 
 /* --- lists of values ------------------------------------------------------ */
 
-struct arguments values_split(const char *text)
+struct strvec values_split(const char *text)
 {
-    struct arguments values = {0};
+    struct strvec values = {0};
     size_t depth = 0;
     bool is_quoted = false;
     for (const char *at = text;; at++) {
         if (*at == '\0' || (*at == ',' && depth == 0 && !is_quoted)) {
             text += strspn(text, " ");
-            arguments_add(&values, "%.*s", (int)(at - text), text);
+            strvec_add(&values, "%.*s", (int)(at - text), text);
             text = at + 1;
         }
         if (*at == '\0') {
@@ -310,7 +310,7 @@ static bool is_like(const char *typed, const char *unit)
 }
 
 /* Adds guesses for a number whose unit is missing or unknown. */
-static void guess_units(struct arguments *guesses, const char *text)
+static void guess_units(struct strvec *guesses, const char *text)
 {
     const size_t n_units = sizeof units / sizeof *units;
     int size = (int)strspn(text, DIGITS ".");
@@ -329,13 +329,13 @@ static void guess_units(struct arguments *guesses, const char *text)
     }
     for (size_t i = 0; i < n_units; i++) {
         if (is_like(typed, units[i])) {
-            arguments_add(guesses, "%.*s%s", size, text, units[i]);
+            strvec_add(guesses, "%.*s%s", size, text, units[i]);
         }
     }
 }
 
 /* Adds guesses for "150-300ms", "150ms-300ms" and "150..300ms". */
-static void guess_range(struct arguments *guesses, const char *text)
+static void guess_range(struct strvec *guesses, const char *text)
 {
     const char *dots = strstr(text, "..");
     const char *gap = dots != NULL ? dots : strchr(text, '-');
@@ -345,33 +345,33 @@ static void guess_range(struct arguments *guesses, const char *text)
     const char *high = gap + (dots != NULL ? 2 : 1);
     const char *unit = high + strspn(high, DIGITS ".");
     int size = (int)(gap - text);
-    arguments_add(guesses, "%.*s..%s", size, text, high);
-    arguments_add(guesses, "%.*s%s..%s", size, text, unit, high);
-    arguments_add(guesses, "%.*sms..%sms", size, text, high);
-    arguments_add(guesses, "%s..%.*s", high, size, text);
+    strvec_add(guesses, "%.*s..%s", size, text, high);
+    strvec_add(guesses, "%.*s%s..%s", size, text, unit, high);
+    strvec_add(guesses, "%.*sms..%sms", size, text, high);
+    strvec_add(guesses, "%s..%.*s", high, size, text);
 }
 
-struct arguments values_guess(const char *text)
+struct strvec values_guess(const char *text)
 {
     static const char *const flags[] = {"true", "false", "yes", "no",
                                         "on",   "off",   "1",   "0"};
     const size_t n_flags = sizeof flags / sizeof *flags;
     const char *nearest = sim_json_nearest(text, flags, n_flags);
-    struct arguments guesses = {0};
+    struct strvec guesses = {0};
     for (size_t i = 0; i < n_flags; i++) {
         if (nearest == flags[i]) {
-            arguments_add(&guesses, "%s", flags[i % 2]);
+            strvec_add(&guesses, "%s", flags[i % 2]);
         }
     }
     /* A fraction more likely means a probability than a percentage. */
     if (strncmp(text, "0.", 2) == 0 &&
         text[2 + strspn(text + 2, DIGITS)] == 0) {
-        arguments_add(&guesses, "%g%%", 100 * strtod(text, NULL));
+        strvec_add(&guesses, "%g%%", 100 * strtod(text, NULL));
     }
     guess_units(&guesses, text);
     guess_range(&guesses, text);
     if (text[0] != '"') {
-        arguments_add(&guesses, "[%s]", text);
+        strvec_add(&guesses, "[%s]", text);
     }
     return guesses;
 }

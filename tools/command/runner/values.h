@@ -11,7 +11,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/keys.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns the value of `key` that the text stands for, to be deleted. The
  * scenario's reader decides whether the key takes it. Returns NULL, with a
@@ -24,10 +24,10 @@ char *values_write(const struct sim_key *key, const cJSON *value);
 
 /* Returns the values of "A,B,C", to be freed. A comma within brackets or
  * quotation marks does not separate values. */
-struct arguments values_split(const char *text);
+struct strvec values_split(const char *text);
 
 /* Returns what a refused text may have meant, the likeliest first: "150ms" for
  * "150" or "150msec", "true" for "yes". The caller frees the list. */
-struct arguments values_guess(const char *text);
+struct strvec values_guess(const char *text);
 
 #endif

@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include "tools/command/cli/adapters.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/option_types.h"
+#include "tools/command/cli/strvec.h"
 
 struct command {
     const char *output;
-    struct arguments fields;
+    struct strvec fields;
 };
 
 static const struct option_row options[] = {
@@ -45,17 +45,17 @@ static enum exit_code cmd_build_go(const struct command_line *line)
               stderr);
         return EXIT_BAD_INPUT;
     }
-    struct arguments words = {0};
-    arguments_add(&words, "%s", kit);
-    arguments_add(&words, "--output=%s", command->output);
+    struct strvec words = {0};
+    strvec_add(&words, "%s", kit);
+    strvec_add(&words, "--output=%s", command->output);
     for (size_t i = 0; i < command->fields.count; i++) {
-        arguments_add(&words, "--field=%s", command->fields.argv[i]);
+        strvec_add(&words, "--field=%s", command->fields.items[i]);
     }
-    arguments_add(&words, "--");
-    arguments_add(&words, "%s", line->operands[0]);
-    execv(kit, (char *const *)words.argv);
+    strvec_add(&words, "--");
+    strvec_add(&words, "%s", line->operands[0]);
+    execv(kit, (char *const *)words.items);
     fprintf(stderr, "raftsim: cannot run %s: %s\n", kit, strerror(errno));
-    arguments_free(&words);
+    strvec_free(&words);
     free(kit);
     return EXIT_BAD_INPUT;
 }

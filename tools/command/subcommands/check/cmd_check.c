@@ -5,13 +5,13 @@
 
 #include "sim/base/json_write.h"
 #include "sim/scenario/server_file.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/file_kind.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/check/check_remarks.h"
 
@@ -135,16 +135,16 @@ static enum exit_code check(const struct command *command, const char *path)
 static enum exit_code cmd_check(const struct command_line *line)
 {
     const struct command *command = line->values;
-    struct arguments files = {0};
+    struct strvec files = {0};
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
             ? EXIT_AS_EXPECTED
             : EXIT_BAD_INPUT;
     for (size_t i = 0; i < files.count; i++) {
-        enum exit_code one = check(command, files.argv[i]);
+        enum exit_code one = check(command, files.items[i]);
         code = one > code ? one : code;
     }
-    arguments_free(&files);
+    strvec_free(&files);
     return code;
 }
 

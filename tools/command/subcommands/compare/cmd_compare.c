@@ -16,9 +16,9 @@
 
 struct command {
     struct compare_options compare;
-    struct arguments nodes;
+    struct strvec nodes;
     struct option_seeds seeds;
-    struct arguments scenarios;
+    struct strvec scenarios;
     const char *output;
 };
 
@@ -66,7 +66,7 @@ static bool take_nodes_and_seeds(struct command *command)
     }
     for (; compare->n_nodes < command->nodes.count; compare->n_nodes++) {
         compare->nodes[compare->n_nodes].word =
-            command->nodes.argv[compare->n_nodes];
+            command->nodes.items[compare->n_nodes];
     }
     return compare->n_nodes > 0 ||
            options_complain(
@@ -100,7 +100,7 @@ static bool prepare(struct command *command, const struct command_line *line)
                             line->n_operands)) {
         return false;
     }
-    command->compare.scenarios = command->scenarios.argv;
+    command->compare.scenarios = command->scenarios.items;
     command->compare.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(command) &&
            driver_can_afford(command->compare.workers) &&
@@ -194,7 +194,7 @@ static enum exit_code cmd_compare(const struct command_line *line)
         code = go(command);
         free(path);
     }
-    arguments_free(&command->scenarios);
+    strvec_free(&command->scenarios);
     return code;
 }
 

@@ -104,14 +104,14 @@ static void print_pages(const struct help_format *format, bool commands,
 
 static void print_manual(const struct help_format *format, FILE *out)
 {
-    struct arguments names = manual_names();
+    struct strvec names = manual_names();
     struct sim_text text = {0};
     sim_text_put(&text, "'raftsim help manual' prints its index, and 'raftsim "
                         "help PAGE' one of its pages");
     const char *before = ": ";
     for (size_t i = 0; i < names.count; i++) {
-        if (strcmp(names.argv[i], "README") != 0) {
-            sim_text_add(&text, "%s%s", before, names.argv[i]);
+        if (strcmp(names.items[i], "README") != 0) {
+            sim_text_add(&text, "%s%s", before, names.items[i]);
             before = ", ";
         }
     }
@@ -122,7 +122,7 @@ static void print_manual(const struct help_format *format, FILE *out)
             (const struct help_line[]){{NULL, text.bytes}, {NULL, NULL}}, out);
     }
     free(text.bytes);
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 static void print_overview_more(const struct help_format *format, FILE *out)
@@ -257,13 +257,13 @@ static const struct help_section help_sections[] = {
 
 static void complete_manual(const char *begins)
 {
-    struct arguments names = manual_names();
+    struct strvec names = manual_names();
     for (size_t i = 0; i < names.count; i++) {
-        if (strncmp(names.argv[i], begins, strlen(begins)) == 0) {
-            printf("%s\tpage of the manual\n", names.argv[i]);
+        if (strncmp(names.items[i], begins, strlen(begins)) == 0) {
+            printf("%s\tpage of the manual\n", names.items[i]);
         }
     }
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 /* Prints all that there is on a topic. Returns false if there is nothing. */

@@ -49,18 +49,18 @@ static char *manual_folder(void)
     return folder;
 }
 
-struct arguments manual_names(void)
+struct strvec manual_names(void)
 {
-    struct arguments stems;
-    struct arguments names = {0};
+    struct strvec stems;
+    struct strvec names = {0};
     char *folder = manual_folder();
     folder_stems(folder, ENDING, &stems);
     for (size_t i = 0; i < stems.count; i++) {
-        if (help_find(help_pages, stems.argv[i]) == NULL) {
-            arguments_add(&names, "%s", stems.argv[i]);
+        if (help_find(help_pages, stems.items[i]) == NULL) {
+            strvec_add(&names, "%s", stems.items[i]);
         }
     }
-    arguments_free(&stems);
+    strvec_free(&stems);
     free(folder);
     return names;
 }
@@ -69,30 +69,30 @@ struct arguments manual_names(void)
  * letters, to be freed, or NULL. */
 static char *read_page(const char *folder, const char *name)
 {
-    struct arguments stems;
+    struct strvec stems;
     char *text = NULL;
     size_t size;
     folder_stems(folder, ENDING, &stems);
     for (size_t i = 0; i < stems.count && text == NULL; i++) {
-        if (strcasecmp(stems.argv[i], name) == 0) {
-            char *path = sim_format("%s/%s" ENDING, folder, stems.argv[i]);
+        if (strcasecmp(stems.items[i], name) == 0) {
+            char *path = sim_format("%s/%s" ENDING, folder, stems.items[i]);
             text = input_read_any(path, &size);
             free(path);
         }
     }
-    arguments_free(&stems);
+    strvec_free(&stems);
     return text;
 }
 
 /* Prints each name with the first sentence of its description. */
 static void print_shipped(FILE *out)
 {
-    struct arguments names = shipped_all_names();
+    struct strvec names = shipped_all_names();
     char *folder = shipped_folder();
     fputc('\n', out);
     for (size_t i = 0; i < names.count; i++) {
         size_t size = 0;
-        char *path = sim_format("%s/%s.json", folder, names.argv[i]);
+        char *path = sim_format("%s/%s.json", folder, names.items[i]);
         char *text = input_read_any(path, &size);
         struct sim_scenario_problems problems = {0};
         struct sim_scenario *scenario =
@@ -106,7 +106,7 @@ static void print_shipped(FILE *out)
             if (end != NULL) {
                 end[1] = '\0';
             }
-            help_as_text.item(names.argv[i], words, out);
+            help_as_text.item(names.items[i], words, out);
             free(words);
             sim_scenario_free(scenario);
         }
@@ -115,7 +115,7 @@ static void print_shipped(FILE *out)
         free(path);
     }
     free(folder);
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 bool manual_print(const char *name, FILE *out)

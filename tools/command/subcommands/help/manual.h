@@ -7,11 +7,11 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Returns the names, such as "tutorial", to be freed. A page is left out if a
  * command or a help page has its name, because that name prints it. */
-struct arguments manual_names(void);
+struct strvec manual_names(void);
 
 /* Returns whether the name only leads to a page that has another name. */
 bool manual_is_alias(const char *name);

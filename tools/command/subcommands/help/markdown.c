@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/cli/terminal.h"
 
 #define WIDTH 80u
@@ -76,15 +76,15 @@ static const char **print_code(const char **line, FILE *out)
     return *line != NULL ? line + 1 : line;
 }
 
-static struct arguments cells_of(const char *row)
+static struct strvec cells_of(const char *row)
 {
-    struct arguments cells = {0};
+    struct strvec cells = {0};
     for (const char *end; (end = strstr(row + 1, " |")) != NULL;
          row = end + 1) {
         int size = (int)(end - row) - 2;
         char *cell = sim_format("%.*s", size > 0 ? size : 0, row + 2);
         char *words = plain(cell, cells.count > 0 || cell[0] != '`');
-        arguments_add(&cells, "%s", words);
+        strvec_add(&cells, "%s", words);
         free(words);
         free(cell);
     }
@@ -94,14 +94,14 @@ static struct arguments cells_of(const char *row)
 /* Most tables are too wide for columns, so a row becomes a term and its text.
  * If there are several more cells, the short ones come last, with their heads.
  */
-static void print_row(const struct arguments *heads,
-                      const struct arguments *cells, FILE *out)
+static void print_row(const struct strvec *heads, const struct strvec *cells,
+                      FILE *out)
 {
     struct sim_text text = {0};
     struct sim_text named = {0};
     sim_text_put(&text, "");
     for (size_t i = 1; i < cells->count && i < heads->count; i++) {
-        const char *cell = cells->argv[i];
+        const char *cell = cells->items[i];
         if (cell[0] == '\0') {
             continue;
         }
@@ -109,14 +109,14 @@ static void print_row(const struct arguments *heads,
             sim_text_add(&text, "%s ", cell);
         } else {
             sim_text_add(&named, "%s%s: %s", named.size > 0 ? "; " : "",
-                         heads->argv[i], cell);
+                         heads->items[i], cell);
         }
     }
     if (named.size > 0) {
         sim_text_add(&text, text.size > 0 ? "(%s)" : "%s", named.bytes);
     }
     if (cells->count > 0) {
-        terminal_wrap(out, cells->argv[0], INDENT, WIDTH);
+        terminal_wrap(out, cells->items[0], INDENT, WIDTH);
         terminal_wrap(out, text.bytes, 2 * INDENT, WIDTH);
     }
     free(named.bytes);
@@ -125,13 +125,13 @@ static void print_row(const struct arguments *heads,
 
 static const char **print_table(const char **line, FILE *out)
 {
-    struct arguments heads = cells_of(*line);
+    struct strvec heads = cells_of(*line);
     for (line++; *line != NULL && **line == '|'; line++) {
-        struct arguments cells = cells_of(*line);
+        struct strvec cells = cells_of(*line);
         print_row(&heads, &cells, out);
-        arguments_free(&cells);
+        strvec_free(&cells);
     }
-    arguments_free(&heads);
+    strvec_free(&heads);
     return line;
 }
 
@@ -178,13 +178,13 @@ static const char **print_block(const char **line, FILE *out)
 /* --- pages ---------------------------------------------------------------- */
 
 /* Returns the lines without comments, which say how a part is generated. */
-static struct arguments lines_of(const char *page)
+static struct strvec lines_of(const char *page)
 {
-    struct arguments lines = {0};
+    struct strvec lines = {0};
     while (*page != '\0') {
         const char *end = begins(page, "<!--") ? strstr(page, "-->") : NULL;
         size_t size = strcspn(end != NULL ? end : page, "\n");
-        arguments_add(&lines, "%.*s", end != NULL ? 0 : (int)size, page);
+        strvec_add(&lines, "%.*s", end != NULL ? 0 : (int)size, page);
         page = (end != NULL ? end : page) + size;
         page += *page == '\n';
     }
@@ -203,8 +203,8 @@ static bool is_heading_with(const char *line, const char *word)
 
 bool markdown_print(const char *page, const char *word, FILE *out)
 {
-    struct arguments lines = lines_of(page);
-    const char **line = lines.argv;
+    struct strvec lines = lines_of(page);
+    const char **line = lines.items;
     while (line != NULL && *line != NULL && word != NULL &&
            !is_heading_with(*line, word)) {
         line++;
@@ -224,6 +224,6 @@ bool markdown_print(const char *page, const char *word, FILE *out)
         above = *line;
         line = print_block(line, out);
     }
-    arguments_free(&lines);
+    strvec_free(&lines);
     return is_found;
 }

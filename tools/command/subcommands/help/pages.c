@@ -46,20 +46,20 @@ const char *help_group_from(const struct help_page *command)
 
 void help_refuse(const char *name, bool commands_only)
 {
-    struct arguments known = {0};
-    struct arguments manual = manual_names();
+    struct strvec known = {0};
+    struct strvec manual = manual_names();
     for (size_t i = 0; help_pages[i] != NULL; i++) {
         if (!commands_only || help_pages[i]->run != NULL) {
-            arguments_add(&known, "%s", help_pages[i]->name);
+            strvec_add(&known, "%s", help_pages[i]->name);
         }
     }
     for (size_t i = 0; i < manual.count && !commands_only; i++) {
-        arguments_add(&known, "%s", manual.argv[i]);
+        strvec_add(&known, "%s", manual.items[i]);
     }
-    arguments_free(&manual);
-    options_unknown(commands_only ? "command" : "help page", name, known.argv,
+    strvec_free(&manual);
+    options_unknown(commands_only ? "command" : "help page", name, known.items,
                     known.count);
-    arguments_free(&known);
+    strvec_free(&known);
     if (commands_only) {
         options_hint(NULL);
     } else {

@@ -30,7 +30,7 @@ struct command {
         drawn; /* --mutants uses `build` and `only` too. */
     const char *mutants, *output, *json;
     uint64_t starts, share_ppm;
-    struct arguments scenarios; /* These are as they were typed. */
+    struct strvec scenarios; /* These are as they were typed. */
 };
 
 static const struct option_row options[] = {
@@ -196,7 +196,7 @@ static const char *problem_of(const struct command_line *line)
 {
     const struct command *command = line->values;
     for (size_t i = 0; i < command->scenarios.count; i++) {
-        if (scenario_files_is_stream(command->scenarios.argv[i])) {
+        if (scenario_files_is_stream(command->scenarios.items[i])) {
             return "hunt reads each scenario many times, which a stream such "
                    "as standard input does not allow; save it to a file first";
         }
@@ -219,24 +219,24 @@ static const char *problem_of(const struct command_line *line)
     return problem_of_kind(command);
 }
 
-static void add_swarms(struct arguments *paths)
+static void add_swarms(struct strvec *paths)
 {
-    struct arguments names = shipped_swarms();
+    struct strvec names = shipped_swarms();
     for (size_t i = 0; i < names.count; i++) {
-        char *operand = sim_format("scenarios/%s.json", names.argv[i]);
+        char *operand = sim_format("scenarios/%s.json", names.items[i]);
         char *path = shipped_find(operand);
-        arguments_add(paths, "%s", path);
+        strvec_add(paths, "%s", path);
         free(path);
         free(operand);
     }
-    arguments_free(&names);
+    strvec_free(&names);
 }
 
 /* Returns the paths of the general scenarios, to be freed. */
-static struct arguments find_scenarios(const struct command *command)
+static struct strvec find_scenarios(const struct command *command)
 {
-    const struct arguments *given = &command->scenarios;
-    struct arguments paths = {0};
+    const struct strvec *given = &command->scenarios;
+    struct strvec paths = {0};
     if (given->count == 0 && command->mutants == NULL &&
         command->drawn.node == NULL) {
         add_swarms(&paths);
@@ -246,10 +246,10 @@ static struct arguments find_scenarios(const struct command *command)
     }
     const char *const *usual =
         command->drawn.node != NULL ? programs_scenarios : usual_scenarios;
-    const char *const *name = given->count > 0 ? given->argv : usual;
+    const char *const *name = given->count > 0 ? given->items : usual;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
-        arguments_add(&paths, "%s", path);
+        strvec_add(&paths, "%s", path);
         free(path);
     }
     return paths;
@@ -393,10 +393,10 @@ static enum exit_code cmd_hunt(const struct command_line *line)
         options_complain("hunt", problem_of(line));
         return EXIT_BAD_INPUT;
     }
-    struct arguments scenarios = find_scenarios(command);
+    struct strvec scenarios = find_scenarios(command);
     char *self = self_path(line->program);
     command->drawn.common = hunt;
-    hunt->scenarios = scenarios.argv;
+    hunt->scenarios = scenarios.items;
     hunt->n_scenarios = (uint32_t)scenarios.count;
     hunt->only_general = command->scenarios.count > 0;
     hunt->starts = (uint32_t)command->starts;
@@ -406,7 +406,7 @@ static enum exit_code cmd_hunt(const struct command_line *line)
     enum exit_code code =
         command->mutants != NULL ? hunt_corpus(line) : hunt_mechanical(line);
     free(self);
-    arguments_free(&scenarios);
+    strvec_free(&scenarios);
     return code;
 }
 

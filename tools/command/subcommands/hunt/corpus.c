@@ -11,9 +11,9 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/check/checker.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/options.h"
+#include "tools/command/cli/strvec.h"
 
 #define SUFFIX ".patch"
 
@@ -101,7 +101,7 @@ static void take_scenario(const char *line, struct corpus_mutant *mutant)
     char *path = NULL;
     take_value(line, "scenario", &path);
     if (path != NULL) {
-        arguments_add(&mutant->scenarios, "%s", path);
+        strvec_add(&mutant->scenarios, "%s", path);
         free(path);
     }
 }
@@ -144,7 +144,7 @@ static bool check(const char *path, const char *name,
         return complain(path, "expected a reason after 'escapes:'");
     }
     for (size_t i = 0; i < mutant->scenarios.count; i++) {
-        if (!has_words(mutant->scenarios.argv[i])) {
+        if (!has_words(mutant->scenarios.items[i])) {
             return complain(path, "expected a file after 'scenario:'");
         }
     }
@@ -194,7 +194,7 @@ static bool load_one(struct corpus *corpus, const char *directory,
 
 /* --- the directory -------------------------------------------------------- */
 
-static bool list_names(const char *directory, struct arguments *names)
+static bool list_names(const char *directory, struct strvec *names)
 {
     if (!folder_stems(directory, SUFFIX, names)) {
         return complain(directory, strerror(errno));
@@ -204,11 +204,11 @@ static bool list_names(const char *directory, struct arguments *names)
 }
 
 /* Every word of `only` must be one of them. */
-static bool check_only(const char *only, const struct arguments *names)
+static bool check_only(const char *only, const struct strvec *names)
 {
     char word[LINE_SIZE];
-    if (has_unknown(only, names->argv, names->count, word)) {
-        options_unknown("mutant", word, names->argv, names->count);
+    if (has_unknown(only, names->items, names->count, word)) {
+        options_unknown("mutant", word, names->items, names->count);
         return false;
     }
     return true;
@@ -217,15 +217,15 @@ static bool check_only(const char *only, const struct arguments *names)
 bool corpus_load(struct corpus *corpus, const char *directory,
                  const char *build, const char *only)
 {
-    struct arguments names;
+    struct strvec names;
     bool good = list_names(directory, &names) &&
                 (only == NULL || check_only(only, &names));
     for (size_t i = 0; i < names.count && good; i++) {
-        if (only == NULL || is_in(only, names.argv[i])) {
-            good = load_one(corpus, directory, build, names.argv[i]);
+        if (only == NULL || is_in(only, names.items[i])) {
+            good = load_one(corpus, directory, build, names.items[i]);
         }
     }
-    arguments_free(&names);
+    strvec_free(&names);
     if (good && corpus->count == 0) {
         fputs("raftsim: --only names no mutant\n", stderr);
         good = false;
@@ -239,7 +239,7 @@ static void free_mutant(struct corpus_mutant *mutant)
     free(mutant->happened);
     free(mutant->defect);
     free(mutant->expected);
-    arguments_free(&mutant->scenarios);
+    strvec_free(&mutant->scenarios);
     free(mutant->escapes);
     free(mutant->executable);
 }

@@ -22,16 +22,16 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 struct corpus_mutant {
     char *name;
-    char *happened;   /* where, or "own" */
-    char *defect;     /* a sentence */
-    char *expected;   /* properties as they are in the header */
-    struct arguments scenarios; /* paths; none: the general ones */
-    char *escapes;    /* why a hunt misses it; NULL: it does not */
-    char *executable; /* its path */
+    char *happened;          /* where, or "own" */
+    char *defect;            /* a sentence */
+    char *expected;          /* properties as they are in the header */
+    struct strvec scenarios; /* paths; none: the general ones */
+    char *escapes;           /* why a hunt misses it; NULL: it does not */
+    char *executable;        /* its path */
 };
 
 struct corpus {

@@ -64,7 +64,7 @@ bool hunt__place_mutants(struct hunt *hunt)
         const struct corpus_mutant *mutant = &corpus->mutants[m];
         bool general = options->only_general || mutant->scenarios.count == 0;
         const char *const *paths =
-            general ? options->scenarios : mutant->scenarios.argv;
+            general ? options->scenarios : mutant->scenarios.items;
         size_t count = general ? options->n_scenarios : mutant->scenarios.count;
         if (!place_ground(hunt, paths, count, &hunt->ground_of[m])) {
             if (!general) {

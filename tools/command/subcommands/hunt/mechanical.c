@@ -22,44 +22,45 @@
 
 /* Returns the command for the script, which is in the checkout that this
  * command was built from. */
-static struct arguments builder_words(const struct mechanical_options *options)
+static struct strvec builder_words(const struct mechanical_options *options)
 {
-    struct arguments words = {0};
+    struct strvec words = {0};
     char *script = self_beside(
         "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
     char *archive = self_beside("../sim/libraftsim.a");
-    arguments_add(&words, "python3");
-    arguments_add(&words, "-B"); /* Python leaves nothing in the checkout. */
-    arguments_add(&words, "%s", script);
-    arguments_add(&words, "--jobs=%" PRIu32, options->common->workers);
+    strvec_add(&words, "python3");
+    strvec_add(&words, "-B"); /* Python leaves nothing in the checkout. */
+    strvec_add(&words, "%s", script);
+    strvec_add(&words, "--jobs=%" PRIu32, options->common->workers);
     if (options->count > 0) {
-        arguments_add(&words, "--draw=%" PRIu64, options->count);
-        arguments_add(&words, "--seed=%" PRIu64,
-                      options->seed.given ? options->seed.value : 1);
+        strvec_add(&words, "--draw=%" PRIu64, options->count);
+        strvec_add(&words, "--seed=%" PRIu64,
+                   options->seed.given ? options->seed.value : 1);
     }
     if (options->only != NULL) {
-        arguments_add(&words, "--only=%s", options->only);
+        strvec_add(&words, "--only=%s", options->only);
     }
     if (options->node != NULL) {
-        arguments_add(&words, "--node=%s", options->node);
-        arguments_add(&words, "--raftsim=%s", options->common->control);
+        strvec_add(&words, "--node=%s", options->node);
+        strvec_add(&words, "--raftsim=%s", options->common->control);
     }
     for (size_t i = 0; i < options->sources.count; i++) {
-        arguments_add(&words, "--source=%s", options->sources.argv[i]);
+        strvec_add(&words, "--source=%s", options->sources.items[i]);
     }
-    arguments_add(&words, "--");
-    arguments_add(&words, "%s", archive);
-    arguments_add(&words, "%s", options->build);
+    strvec_add(&words, "--");
+    strvec_add(&words, "%s", archive);
+    strvec_add(&words, "%s", options->build);
     free(archive);
     free(script);
     return words;
 }
 
 /* Returns the script's output, or NULL if it failed and printed why. */
-static cJSON *call_builder(const struct arguments *words)
+static cJSON *call_builder(const struct strvec *words)
 {
-    const struct child_options options = {
-        .argv = (char *const *)words->argv, .on_path = true, .out = CHILD_PIPE};
+    const struct child_options options = {.argv = (char *const *)words->items,
+                                          .on_path = true,
+                                          .out = CHILD_PIPE};
     struct child child;
     struct sim_text text = {0};
     bool ended = !child_start(&child, &options);
@@ -119,15 +120,15 @@ bool mechanical_init(struct mechanical *hunt,
         !can_read_scenarios(options->common)) {
         return false;
     }
-    struct arguments words = builder_words(options);
-    if (access(words.argv[2], R_OK) == 0) {
+    struct strvec words = builder_words(options);
+    if (access(words.items[2], R_OK) == 0) {
         hunt->built = call_builder(&words);
     } else {
         fputs("raftsim: mechanical mutants are built from the sources of "
               "raftsim; use the command in the build folder of a checkout\n",
               stderr);
     }
-    arguments_free(&words);
+    strvec_free(&words);
     if (!json_number(json_member(hunt->built, "possible"), &hunt->possible)) {
         return false;
     }

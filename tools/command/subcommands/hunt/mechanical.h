@@ -17,7 +17,7 @@ struct mechanical_options {
     const struct hunt_options *common; /* Both kinds of hunts have these. */
     const char *build;                 /* The shared objects go here. */
     const char *node;          /* It is in Python or Go; NULL is raft/. */
-    struct arguments sources;  /* These files of it are changed. */
+    struct strvec sources;     /* These files of it are changed. */
     uint64_t count;            /* So many are drawn; with 0, `only` decides. */
     struct option_number seed; /* The draw uses it. */
     const char *only; /* Commas separate these names; NULL takes all. */

@@ -27,11 +27,11 @@ size_t axes_count_rows(const struct axes *axes)
 
 const char *axes_setting(const struct axes *axes, size_t row, size_t column)
 {
-    const struct arguments *settings = &axes->columns[column].settings;
+    const struct strvec *settings = &axes->columns[column].settings;
     for (size_t i = column + 1; i < axes->count; i++) {
         row /= axes->columns[i].follows ? 1 : axes->columns[i].settings.count;
     }
-    return settings->argv[row % settings->count];
+    return settings->items[row % settings->count];
 }
 
 const char *axes_value(const struct axes *axes, size_t row, size_t column)
@@ -56,10 +56,11 @@ cJSON *axes_settings(const struct axes *axes, size_t row)
 static bool distinguishes(const struct axes_column *column, size_t a, size_t b)
 {
     bool tells =
-        strcmp(column->settings.argv[a], column->settings.argv[b]) != 0;
+        strcmp(column->settings.items[a], column->settings.items[b]) != 0;
     while (tells && column->follows) {
         column--;
-        tells = strcmp(column->settings.argv[a], column->settings.argv[b]) == 0;
+        tells =
+            strcmp(column->settings.items[a], column->settings.items[b]) == 0;
     }
     return tells;
 }
@@ -95,7 +96,7 @@ static bool add_numbers(struct axes_column *column, const char *value)
     free(start);
     for (uint64_t i = 0; is_range && i <= last - first && i <= AXES_MAX_ROWS;
          i++) {
-        arguments_add(&column->settings, "%s=%" PRIu64, column->key, first + i);
+        strvec_add(&column->settings, "%s=%" PRIu64, column->key, first + i);
     }
     return is_range;
 }
@@ -110,7 +111,7 @@ static void add_value(struct axes_column *column, const char *value,
         enum sim_form form = key_path_end(&path)->type->form;
         if (form == SIM_FORM_RANGE || form == SIM_FORM_TEXT ||
             !add_numbers(column, value)) {
-            arguments_add(&column->settings, "%s", setting);
+            strvec_add(&column->settings, "%s", setting);
         }
     }
     cJSON_Delete(read);
@@ -128,11 +129,11 @@ static void add_column(struct axes *axes, const char *key, const char *list,
         }
     }
     struct axes_column *column = axes_add(axes, key, follows);
-    struct arguments values = values_split(list);
+    struct strvec values = values_split(list);
     for (size_t i = 0; i < values.count && problem->size == 0; i++) {
-        add_value(column, values.argv[i], problem);
+        add_value(column, values.items[i], problem);
     }
-    arguments_free(&values);
+    strvec_free(&values);
     if (problem->size == 0 && follows &&
         column->settings.count != column[-1].settings.count) {
         sim_text_add(problem, "expected %s, one for each of %s",
@@ -171,7 +172,7 @@ static void release(void *field)
     struct axes *axes = field;
     for (size_t i = 0; i < axes->count; i++) {
         free(axes->columns[i].key);
-        arguments_free(&axes->columns[i].settings);
+        strvec_free(&axes->columns[i].settings);
     }
     free(axes->columns);
     *axes = (struct axes){.count = 0};

@@ -13,9 +13,9 @@
 
 struct axes_column {
     char *key;
-    struct arguments settings; /* KEY=VALUE; as many as all of its axis have */
-    bool follows;              /* it is on the axis of the column before */
-    bool is_distinguishing;    /* see axes_find_distinguishing() */
+    struct strvec settings; /* KEY=VALUE; as many as all of its axis have */
+    bool follows;           /* it is on the axis of the column before */
+    bool is_distinguishing; /* see axes_find_distinguishing() */
 };
 
 /* All zero: nothing is varied. */

@@ -76,7 +76,7 @@ static void take_settings(const cJSON *settings, struct axes *axes,
                                  problem)) {
             char *setting = settings_write(column->key, value);
             cJSON_Delete(settings_read(setting, &path, problem));
-            arguments_add(&column->settings, "%s", setting);
+            strvec_add(&column->settings, "%s", setting);
             free(setting);
         }
     }

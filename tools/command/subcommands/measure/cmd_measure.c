@@ -151,16 +151,16 @@ static char *command_of(const struct command *command)
     for (size_t i = 0; i < measurement->axes.count; i++) {
         const struct axes_column *column = &measurement->axes.columns[i];
         struct sim_text list = {0};
-        sim_text_put(&list, column->settings.argv[0]);
+        sim_text_put(&list, column->settings.items[0]);
         for (size_t k = 1; k < column->settings.count; k++) {
             sim_text_add(&list, ",%s",
-                         strchr(column->settings.argv[k], '=') + 1);
+                         strchr(column->settings.items[k], '=') + 1);
         }
         add_option(&line, column->follows ? "with" : "vary", list.bytes);
         free(list.bytes);
     }
     for (size_t i = 0; i < measurement->nodes.count; i++) {
-        add_option(&line, "node", measurement->nodes.argv[i]);
+        add_option(&line, "node", measurement->nodes.items[i]);
     }
     if (command->beside != NULL) {
         add_option(&line, "beside", command->beside);

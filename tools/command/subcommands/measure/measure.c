@@ -19,11 +19,11 @@
 static void set_up(const struct measurement *measurement, struct row *row)
 {
     struct run_request *request = &row->request;
-    request->set = (struct arguments){0};
-    arguments_add_all(&request->set, &measurement->request.set);
+    request->set = (struct strvec){0};
+    strvec_add_all(&request->set, &measurement->request.set);
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        arguments_add(&request->set, "%s",
-                      axes_setting(&measurement->axes, row->place, i));
+        strvec_add(&request->set, "%s",
+                   axes_setting(&measurement->axes, row->place, i));
     }
     request->seeds = measurement->seeds;
     request->brief = true;
@@ -54,7 +54,7 @@ static bool read_scenario(struct measurement *measurement, struct row *row)
 
 enum exit_code measure_prepare(struct measurement *measurement)
 {
-    const struct arguments *nodes = &measurement->nodes;
+    const struct strvec *nodes = &measurement->nodes;
     size_t n_nodes = nodes->count > 0 ? nodes->count : 1;
     size_t n_rows = axes_count_rows(&measurement->axes) * n_nodes;
     if (n_rows > AXES_MAX_ROWS) {
@@ -74,7 +74,7 @@ enum exit_code measure_prepare(struct measurement *measurement)
         set_up(measurement, row);
         if (i < n_nodes) {
             const struct sim_node_type *type = NULL;
-            row->request.node = nodes->count > 0 ? nodes->argv[i] : NULL;
+            row->request.node = nodes->count > 0 ? nodes->items[i] : NULL;
             enum exit_code code =
                 run_request_load(&row->request, NULL, NULL, NULL, &type);
             if (code != EXIT_AS_EXPECTED) {
@@ -274,7 +274,7 @@ void measure_clear(struct measurement *measurement)
         }
         free(row->failures);
         free(row->text);
-        arguments_free(&row->request.set);
+        strvec_free(&row->request.set);
     }
     free(measurement->rows);
     free(measurement->command);

@@ -56,7 +56,7 @@ struct measurement {
     /* The command line sets these fields. */
     struct run_request request;
     struct axes axes;
-    struct arguments nodes; /* If empty, the built-in node is measured. */
+    struct strvec nodes; /* If empty, the built-in node is measured. */
     struct option_seeds seeds;
     const char *failures; /* It is a directory. */
     const char *program;  /* It is raftsim's name, as typed. */
@@ -104,8 +104,8 @@ char *measure_run_command(const struct measurement *measurement,
 
 /* Returns the values that tell the row from the others, to be freed. With
  * `all`, it has every axis. If `row` is NULL, it returns their keys. */
-struct arguments measure_keys(const struct measurement *measurement,
-                              const struct row *row, bool all);
+struct strvec measure_keys(const struct measurement *measurement,
+                           const struct row *row, bool all);
 
 /* Returns those values as one text, to be freed: "300ms, 5, etcd". */
 char *measure_label(const struct measurement *measurement,

@@ -33,32 +33,32 @@ static void print_plain(char *line, FILE *out)
 static void add_keys(struct grid *grid, const struct measurement *measurement,
                      const struct row *row, bool all)
 {
-    struct arguments keys = measure_keys(measurement, row, all);
+    struct strvec keys = measure_keys(measurement, row, all);
     for (size_t i = 0; i < keys.count; i++) {
-        terminal_make_plain((char *)keys.argv[i], TERMINAL_ONE_LINE);
-        grid_add(grid, "%s", keys.argv[i]);
+        terminal_make_plain((char *)keys.items[i], TERMINAL_ONE_LINE);
+        grid_add(grid, "%s", keys.items[i]);
     }
-    arguments_free(&keys);
+    strvec_free(&keys);
 }
 
 static struct grid *new_table(const struct measurement *measurement,
                               size_t quantity)
 {
-    struct arguments heads = measure_keys(measurement, NULL, false);
+    struct strvec heads = measure_keys(measurement, NULL, false);
     for (size_t i = 0; i < N_COLUMNS; i++) {
-        arguments_add(&heads, ">%s", columns[i].head);
+        strvec_add(&heads, ">%s", columns[i].head);
         if (columns[i].statistic == STATISTIC_MEDIAN) {
-            arguments_add(&heads, ">95%% interval");
+            strvec_add(&heads, ">95%% interval");
         }
         if (measure_has_beside(measurement, quantity, columns[i].statistic)) {
-            arguments_add(&heads, ">(%s)", measurement->beside_name);
+            strvec_add(&heads, ">(%s)", measurement->beside_name);
         }
     }
     if (quantity < SIM_SAMPLED_COUNT) {
-        arguments_add(&heads, ">censored");
+        strvec_add(&heads, ">censored");
     }
-    struct grid *grid = grid_new(heads.argv, heads.count);
-    arguments_free(&heads);
+    struct grid *grid = grid_new(heads.items, heads.count);
+    strvec_free(&heads);
     return grid;
 }
 
@@ -103,12 +103,12 @@ static void print_quantity(const struct measurement *measurement,
 
 static void print_runs(const struct measurement *measurement, FILE *out)
 {
-    struct arguments heads = measure_keys(measurement, NULL, true);
-    arguments_add(&heads, ">runs");
-    arguments_add(&heads, ">not recovered");
-    arguments_add(&heads, ">failed");
-    arguments_add(&heads, ">worst seed");
-    struct grid *grid = grid_new(heads.argv, heads.count);
+    struct strvec heads = measure_keys(measurement, NULL, true);
+    strvec_add(&heads, ">runs");
+    strvec_add(&heads, ">not recovered");
+    strvec_add(&heads, ">failed");
+    strvec_add(&heads, ">worst seed");
+    struct grid *grid = grid_new(heads.items, heads.count);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
         size_t lead = measure_lead(row);
@@ -125,7 +125,7 @@ static void print_runs(const struct measurement *measurement, FILE *out)
     terminal_print(out, TERMINAL_TITLE, "Runs");
     fputc('\n', out);
     grid_finish(grid, false, out);
-    arguments_free(&heads);
+    strvec_free(&heads);
 }
 
 /* --- below them ----------------------------------------------------------- */

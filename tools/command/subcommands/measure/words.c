@@ -123,20 +123,20 @@ char *measure_run_command(const struct measurement *measurement,
     return command_for(measurement, row, seed, "run");
 }
 
-struct arguments measure_keys(const struct measurement *measurement,
-                              const struct row *row, bool all)
+struct strvec measure_keys(const struct measurement *measurement,
+                           const struct row *row, bool all)
 {
     const struct axes *axes = &measurement->axes;
-    struct arguments keys = {0};
+    struct strvec keys = {0};
     for (size_t i = 0; i < axes->count; i++) {
         if (all || axes->columns[i].is_distinguishing) {
-            arguments_add(&keys, "%s",
-                          row != NULL ? axes_value(axes, row->place, i)
-                                      : axes->columns[i].key);
+            strvec_add(&keys, "%s",
+                       row != NULL ? axes_value(axes, row->place, i)
+                                   : axes->columns[i].key);
         }
     }
     if (measurement->nodes.count > 1 || axes->count == 0) {
-        arguments_add(&keys, "%s", row != NULL ? row->request.node : "node");
+        strvec_add(&keys, "%s", row != NULL ? row->request.node : "node");
     }
     return keys;
 }
@@ -144,12 +144,12 @@ struct arguments measure_keys(const struct measurement *measurement,
 char *measure_label(const struct measurement *measurement,
                     const struct row *row)
 {
-    struct arguments keys = measure_keys(measurement, row, false);
+    struct strvec keys = measure_keys(measurement, row, false);
     struct sim_text label = {0};
     for (size_t i = 0; i < keys.count; i++) {
-        sim_text_add(&label, "%s%s", i > 0 ? ", " : "", keys.argv[i]);
+        sim_text_add(&label, "%s%s", i > 0 ? ", " : "", keys.items[i]);
     }
-    arguments_free(&keys);
+    strvec_free(&keys);
     terminal_make_plain(label.bytes, TERMINAL_ONE_LINE);
     return label.bytes;
 }
@@ -178,7 +178,7 @@ char *measure_lacks(const struct measurement *measurement, size_t node)
     }
     if (lacks != 0) {
         sim_text_add(&text, "%s was measured without ",
-                     measurement->nodes.argv[node]);
+                     measurement->nodes.items[node]);
         features_add(&text, lacks);
         sim_text_put(&text, ", which it lacks.");
     }

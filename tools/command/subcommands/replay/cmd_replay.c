@@ -297,7 +297,7 @@ static void print_sum(const struct replaying *replaying, uint64_t n_files)
 }
 
 /* Returns false, after printing why, if a folder has no files. */
-static bool list_files(const struct command_line *line, struct arguments *files)
+static bool list_files(const struct command_line *line, struct strvec *files)
 {
     struct replaying *replaying = line->values;
     bool good = true;
@@ -308,7 +308,7 @@ static bool list_files(const struct command_line *line, struct arguments *files)
             good = scenario_files_add_folder(files, path, "saved failures") &&
                    good;
         } else {
-            arguments_add(files, "%s", path);
+            strvec_add(files, "%s", path);
         }
     }
     return good;
@@ -317,17 +317,17 @@ static bool list_files(const struct command_line *line, struct arguments *files)
 static enum exit_code replay_all(const struct command_line *line)
 {
     struct replaying *replaying = line->values;
-    struct arguments files = {0};
+    struct strvec files = {0};
     size_t shared = REPLAY_STATES * sizeof *replaying->counts;
     enum exit_code code =
         list_files(line, &files) ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     replaying->counts = child_share(shared);
     for (size_t i = 0; i < files.count && code != EXIT_INTERRUPTED; i++) {
         if (replaying->is_brief) {
-            terminal_hang(stdout, TERMINAL_TITLE, files.argv[i], 0, UINT_MAX);
+            terminal_hang(stdout, TERMINAL_TITLE, files.items[i], 0, UINT_MAX);
             fflush(stdout);
         }
-        enum exit_code one = replay_file(line, files.argv[i]);
+        enum exit_code one = replay_file(line, files.items[i]);
         code = one > code ? one : code;
         fputs(replaying->is_brief ? "\n" : "", stdout);
     }
@@ -335,7 +335,7 @@ static enum exit_code replay_all(const struct command_line *line)
         print_sum(replaying, files.count);
     }
     child_unshare(replaying->counts, shared);
-    arguments_free(&files);
+    strvec_free(&files);
     return code;
 }
 

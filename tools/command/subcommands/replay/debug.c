@@ -142,17 +142,17 @@ static const char *obstacle(const struct program_stop *stop,
 static void start_gdb(const char *program, const char *path, const char *node,
                       uint64_t step)
 {
-    struct arguments command = {0};
+    struct strvec command = {0};
     char *self = self_path(program);
-    arguments_add(&command, "%s", self);
-    arguments_add(&command, "replay");
-    arguments_add(&command, "--debug");
-    arguments_add(&command, "--step=%" PRIu64, step);
-    arguments_add(&command, "--node=%s", node);
-    arguments_add(&command, "--");
-    arguments_add(&command, "%s", path);
+    strvec_add(&command, "%s", self);
+    strvec_add(&command, "replay");
+    strvec_add(&command, "--debug");
+    strvec_add(&command, "--step=%" PRIu64, step);
+    strvec_add(&command, "--node=%s", node);
+    strvec_add(&command, "--");
+    strvec_add(&command, "%s", path);
     gdb_start(&command);
-    arguments_free(&command);
+    strvec_free(&command);
     free(self);
 }
 

@@ -38,18 +38,18 @@ static struct {
     uint64_t step, steps_begun;
 } stop;
 
-void gdb_start(const struct arguments *command)
+void gdb_start(const struct strvec *command)
 {
-    struct arguments argv = {0};
+    struct strvec argv = {0};
     FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
     if (file != NULL && fputs(script, file) >= 0 && fflush(file) == 0) {
-        arguments_add(&argv, "gdb");
-        arguments_add(&argv, "--quiet");
-        arguments_add(&argv, "--command=/dev/fd/%d", fileno(file));
-        arguments_add(&argv, "--args");
-        arguments_add_all(&argv, command);
+        strvec_add(&argv, "gdb");
+        strvec_add(&argv, "--quiet");
+        strvec_add(&argv, "--command=/dev/fd/%d", fileno(file));
+        strvec_add(&argv, "--args");
+        strvec_add_all(&argv, command);
         fflush(NULL);
-        execvp("gdb", (char *const *)argv.argv);
+        execvp("gdb", (char *const *)argv.items);
     }
     if (file != NULL && errno == ENOENT) {
         fputs("raftsim: --debug needs gdb for this node, but gdb is not on "
@@ -61,7 +61,7 @@ void gdb_start(const struct arguments *command)
     if (file != NULL) {
         fclose(file);
     }
-    arguments_free(&argv);
+    strvec_free(&argv);
 }
 
 bool gdb_is_waiting(void)

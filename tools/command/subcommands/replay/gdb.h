@@ -10,10 +10,10 @@
 #include <stdint.h>
 
 #include "sim/node.h"
-#include "tools/command/cli/arguments.h"
+#include "tools/command/cli/strvec.h"
 
 /* Runs the command in gdb. Returns only if that fails, after printing why. */
-void gdb_start(const struct arguments *command);
+void gdb_start(const struct strvec *command);
 
 /* Returns whether gdb_start() has led to this process. */
 bool gdb_is_waiting(void);

@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/junit.h"
 #include "tools/command/subcommands/run/run.h"
@@ -287,7 +287,7 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
 static enum exit_code cmd_run(const struct command_line *line)
 {
     struct run *run = line->values;
-    struct arguments files = {0};
+    struct strvec files = {0};
     run->program = line->program;
     run->many = run->request.seeds.given || run->request.until_failure;
     if (conflict(run) != NULL) {
@@ -296,11 +296,11 @@ static enum exit_code cmd_run(const struct command_line *line)
     }
     enum exit_code code =
         scenario_files_add(&files, line->operands, line->n_operands)
-            ? go(run, files.argv, (int)files.count)
+            ? go(run, files.items, (int)files.count)
             : EXIT_BAD_INPUT;
     alike_clear(&run->alike);
     free(run->origins.bytes);
-    arguments_free(&files);
+    strvec_free(&files);
     return code;
 }
 

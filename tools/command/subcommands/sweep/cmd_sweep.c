@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/github.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/self.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/jobs/start_from.h"
 #include "tools/command/jobs/subcommand.h"
@@ -23,7 +23,7 @@ struct command {
     struct option_number start;
     const char *corpus;  /* It is a directory, or NULL. */
     const char *command; /* Workers run it, as typed; NULL means this one. */
-    struct arguments scenarios;
+    struct strvec scenarios;
     struct report_files files;
     const char *pages; /* It is a directory, or NULL if no pages are made. */
 };
@@ -175,7 +175,7 @@ static bool prepare(struct command *command, const struct command_line *line)
                             line->n_operands)) {
         return false;
     }
-    command->sweep.scenarios = command->scenarios.argv;
+    command->sweep.scenarios = command->scenarios.items;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && place_seeds(command) &&
            report_files_check(&command->files, FILE_REPORT) &&
@@ -337,7 +337,7 @@ static enum exit_code cmd_sweep(const struct command_line *line)
         code = go(command);
         free(path);
     }
-    arguments_free(&command->scenarios);
+    strvec_free(&command->scenarios);
     return code;
 }
 

@@ -9,10 +9,10 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/quoting.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/load/consent.h"
 #include "tools/command/load/node.h"
@@ -32,7 +32,7 @@ struct sweep_old_failure {
 static bool list(struct sweep *sweep)
 {
     const char *directory = sweep->options.request.failures;
-    struct arguments names;
+    struct strvec names;
     if (!folder_json_files(directory, &names)) {
         if (errno != ENOENT) {
             fprintf(stderr, "raftsim: cannot read the corpus %s: %s\n",
@@ -43,10 +43,10 @@ static bool list(struct sweep *sweep)
     sweep->n_corpus = names.count;
     sweep->corpus = sim_calloc(names.count + 1, sizeof *sweep->corpus);
     for (size_t i = 0; i < names.count; i++) {
-        sweep->corpus[i].name = sim_strdup(names.argv[i]);
-        sweep->corpus[i].path = sim_format("%s/%s", directory, names.argv[i]);
+        sweep->corpus[i].name = sim_strdup(names.items[i]);
+        sweep->corpus[i].path = sim_format("%s/%s", directory, names.items[i]);
     }
-    arguments_free(&names);
+    strvec_free(&names);
     return true;
 }
 

@@ -194,8 +194,8 @@ void sweep_report_clear(struct sweep_report *report)
     sweep_corpus_clear(&report->corpus);
     free(report->scenarios);
     free(report->node);
-    arguments_free(&report->substituted);
-    arguments_free(&report->guesses);
+    strvec_free(&report->substituted);
+    strvec_free(&report->guesses);
     free(report->diagram);
     ranges_clear(&report->seeds);
     *report = (struct sweep_report){0};

@@ -15,8 +15,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/command.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/failure/failed_run.h"
 #include "tools/command/jobs/shards.h"
 #include "tools/command/report/field_rows.h"
@@ -60,8 +60,8 @@ struct sweep_report {
     bool guided;           /* Runs learnt from each other. */
     bool single;           /* Each seed is a batch, since nodes are programs. */
     char *node; /* It names the Raft (load/node.h); it is never NULL. */
-    struct arguments substituted;     /* See report/implementation.h. */
-    struct arguments guesses;         /* See program_guesses(). */
+    struct strvec substituted;        /* See report/implementation.h. */
+    struct strvec guesses;            /* See program_guesses(). */
     struct sweep_corpus corpus;       /* It was replayed before the seeds. */
     struct sweep_scenario *scenarios; /* They are in the order given. */
     uint32_t n_scenarios;

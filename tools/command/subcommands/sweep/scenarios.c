@@ -43,7 +43,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
     report->guided = options->request.guided;
     report->single = program_is_type(options->type);
     report->node = sim_strdup(options->request.node);
-    arguments_add_all(&report->substituted, program_substituted(options->type));
+    strvec_add_all(&report->substituted, program_substituted(options->type));
     report->n_scenarios = options->n_scenarios;
     report->scenarios =
         sim_calloc(options->n_scenarios, sizeof *report->scenarios);

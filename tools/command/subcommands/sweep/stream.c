@@ -13,9 +13,9 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/strvec.h"
 
 static bool make_folder(struct sweep_streams *streams, const char *folder)
 {
@@ -64,7 +64,7 @@ static char *save(struct sweep_streams *streams, const char *name,
             free(path);
             path = NULL;
         } else if (is_new) {
-            arguments_add(&streams->paths, "%s", path);
+            strvec_add(&streams->paths, "%s", path);
         }
     }
     sim_scenario_free(scenario);
@@ -72,19 +72,19 @@ static char *save(struct sweep_streams *streams, const char *name,
     return path;
 }
 
-bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
+bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
                         const struct run_request *request)
 {
     for (size_t i = 0; i < files->count; i++) {
-        if (!scenario_files_is_stream(files->argv[i])) {
+        if (!scenario_files_is_stream(files->items[i])) {
             continue;
         }
-        char *path = save(streams, files->argv[i], request);
+        char *path = save(streams, files->items[i], request);
         if (path == NULL) {
             return false;
         }
-        free((char *)files->argv[i]);
-        files->argv[i] = path;
+        free((char *)files->items[i]);
+        files->items[i] = path;
     }
     return true;
 }
@@ -93,11 +93,11 @@ void sweep_streams_end(struct sweep_streams *streams, const char *folder,
                        bool keep)
 {
     for (size_t i = 0; i < streams->paths.count && !keep; i++) {
-        unlink(streams->paths.argv[i]);
+        unlink(streams->paths.items[i]);
     }
     if (!keep && streams->made_folder) {
         rmdir(folder); /* It stays if something else is in it by now. */
     }
-    arguments_free(&streams->paths);
+    strvec_free(&streams->paths);
     *streams = (struct sweep_streams){0};
 }

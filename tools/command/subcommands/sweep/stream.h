@@ -7,19 +7,19 @@
 
 #include <stdbool.h>
 
-#include "tools/command/cli/arguments.h"
 #include "tools/command/cli/scenario_files.h"
+#include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
 
 /* All zero: nothing was saved. */
 struct sweep_streams {
-    struct arguments paths; /* the files that were not there before */
+    struct strvec paths; /* the files that were not there before */
     bool made_folder;
 };
 
 /* Puts the path of a saved file in the place of each stream. Returns false,
  * after printing why, if a scenario is not valid or cannot be saved. */
-bool sweep_streams_save(struct sweep_streams *streams, struct arguments *files,
+bool sweep_streams_save(struct sweep_streams *streams, struct strvec *files,
                         const struct run_request *request);
 
 /* Removes what was made, unless it is to be kept; and frees it. */

@@ -19,7 +19,7 @@ struct sweeper {
     struct plan plan;
     struct sweep *sweep;
     struct alike alike;
-    struct arguments before; /* These files were in the folder at first. */
+    struct strvec before; /* These files were in the folder at first. */
     bool cannot_save;
 };
 
@@ -66,7 +66,7 @@ static char *settle_file(struct sweeper *sweeper, size_t item,
                                sweeper->plan.items[item].path, &text,
                                outcome->seed, failure->id.what);
     free((char *)text.bytes);
-    bool was_there = arguments_have(&sweeper->before, strrchr(path, '/') + 1);
+    bool was_there = strvec_has(&sweeper->before, strrchr(path, '/') + 1);
     if (is_surplus && !was_there) {
         unlink(path); /* The file may not exist. */
     } else if (!is_surplus &&
@@ -201,7 +201,7 @@ void sweep_run(struct sweep *sweep)
     sweep__look_for_changes(sweep);
     sweep_report_settle(&sweep->report);
     alike_clear(&sweeper.alike);
-    arguments_free(&sweeper.before);
+    strvec_free(&sweeper.before);
     free(items);
 }
 

@@ -175,20 +175,20 @@ static void warn_of_missing_node(const struct test *test)
 /* Returns a hash of the options. The order of --allow does not matter. */
 static uint64_t hash_settings(const struct test *test)
 {
-    const struct arguments *allow = &test->request.allow;
+    const struct strvec *allow = &test->request.allow;
     struct sim_hash hash = {0};
     sim_hash_word(&hash, test->runs);
     sim_hash_word(&hash, test->start.given ? test->start.value : 1);
     sim_hash_word(&hash, test->request.rules);
     for (size_t i = 0; i < test->request.set.count; i++) {
-        const char *word = test->request.set.argv[i];
+        const char *word = test->request.set.items[i];
         sim_hash_bytes(&hash, (const uint8_t *)word, strlen(word) + 1);
     }
     uint64_t sum = sim_hash_value(&hash);
     for (size_t i = 0; i < allow->count; i++) {
         struct sim_hash name = {0};
-        sim_hash_bytes(&name, (const uint8_t *)allow->argv[i],
-                       strlen(allow->argv[i]));
+        sim_hash_bytes(&name, (const uint8_t *)allow->items[i],
+                       strlen(allow->items[i]));
         sum += sim_hash_value(&name);
     }
     return sum;
@@ -220,8 +220,8 @@ static void begin(struct test *test)
         test->time_us = USUAL_TIME_US;
     }
     verdict->node = sim_strdup(test->request.node);
-    arguments_add_all(&verdict->substituted, program_substituted(test->type));
-    arguments_add_all(&verdict->set, &test->request.set);
+    strvec_add_all(&verdict->substituted, program_substituted(test->type));
+    strvec_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of_test(test->type);
     bool has_files = sim_traits_of(test->type).has_files;
     uint32_t features =

@@ -284,20 +284,20 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
          .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
         test,
         .doing = doing};
-    struct arguments argv = {0};
+    struct strvec argv = {0};
     if (saved == NULL || runner_is_interrupted()) {
         return NULL;
     }
     for (; *words != NULL; words++) {
-        arguments_add(&argv, "%s", *words);
+        strvec_add(&argv, "%s", *words);
     }
-    arguments_add(&argv, "--node=%s", test->request.node);
+    strvec_add(&argv, "--node=%s", test->request.node);
     sim_text_put(&command.base.output, "");
-    subcommand_add(&command.base, argv.argv, saved);
+    subcommand_add(&command.base, argv.items, saved);
     progress_bar_start(&command.bar);
     subcommand_run(&command.base);
     progress_bar_clear(&command.bar);
-    arguments_free(&argv);
+    strvec_free(&argv);
     if ((worst == EXIT_UNEXPECTED ? command.base.n_done
                                   : command.base.n_good) == 0) {
         free(command.base.output.bytes);
@@ -454,7 +454,7 @@ void test_preview(struct test *test, bool explains)
     /* A later run may become the example, so this file is not kept. */
     if (explains && is_to_explain(test, &copy) &&
         test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
-        arguments_add(&test->scratch_files, "%s", example->run.saved);
+        strvec_add(&test->scratch_files, "%s", example->run.saved);
         explain(test, &copy);
     }
     progress_bar_clear(&test->bar);

@@ -109,11 +109,11 @@ void test_verdict_clear(struct test_verdict *verdict)
         free_example(&verdict->findings[i].example);
         free(verdict->findings[i].follow_up.harm);
     }
-    arguments_free(&verdict->substituted);
-    arguments_free(&verdict->guesses);
-    arguments_free(&verdict->set);
-    arguments_free(&verdict->left_out);
-    arguments_free(&verdict->omitted);
+    strvec_free(&verdict->substituted);
+    strvec_free(&verdict->guesses);
+    strvec_free(&verdict->set);
+    strvec_free(&verdict->left_out);
+    strvec_free(&verdict->omitted);
     free(verdict->findings);
     lines_clear(&verdict->lines);
     free(verdict->node);

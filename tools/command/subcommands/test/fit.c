@@ -33,8 +33,8 @@ static const char *omission_of(const struct test *test, uint64_t place)
     return (scenario.needs & lacks) != 0 ? "needs_feature"
            : scenario.has_large_values && verdict->cuts_commands ? "value_size"
            : !fits_size ? TEST_FOR_CLUSTER_SIZE
-           : arguments_have(&verdict->left_out, scenario.name) ? "set"
-                                                               : NULL;
+           : strvec_has(&verdict->left_out, scenario.name) ? "set"
+                                                           : NULL;
 }
 
 bool test_can_run(const struct test *test, uint64_t place)
@@ -49,8 +49,8 @@ void test_note_omissions(struct test *test)
          place++) {
         const char *name = test_scenario_at(place).name;
         if (name != NULL && !test_can_run(test, place)) {
-            arguments_add(&test->verdict.omitted, "%s: %s", name,
-                          omission_of(test, place));
+            strvec_add(&test->verdict.omitted, "%s: %s", name,
+                       omission_of(test, place));
         }
     }
 }
@@ -88,13 +88,13 @@ static bool fit_text(const struct test *test, const char *text,
 
 /* Each composed seed has other times and steps, so no sample shows that these
  * keys fit all. */
-static bool sets_times(const struct arguments *set)
+static bool sets_times(const struct strvec *set)
 {
     static const char *const keys[] = {"duration",      "faults",
                                        "nemeses",       "workload.start",
                                        "workload.stop", "workload="};
     for (size_t i = 0; i < set->count; i++) {
-        const char *word = set->argv[i] + (set->argv[i][0] == '/');
+        const char *word = set->items[i] + (set->items[i][0] == '/');
         for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
             if (strncmp(word, keys[k], strlen(keys[k])) == 0) {
                 return true;
@@ -149,7 +149,7 @@ static bool check(const struct test *test, uint64_t place)
 
 bool test_leave_out_misfits(struct test *test)
 {
-    struct arguments *left_out = &test->verdict.left_out;
+    struct strvec *left_out = &test->verdict.left_out;
     uint64_t a_fit = 0;
     uint64_t a_misfit = 0;
     size_t n_fits = 0;
@@ -167,7 +167,7 @@ bool test_leave_out_misfits(struct test *test)
             n_fits++;
         } else {
             a_misfit = left_out->count == 0 ? place : a_misfit;
-            arguments_add(left_out, "%s", scenario.name);
+            strvec_add(left_out, "%s", scenario.name);
         }
     }
     /* What is left would be too little for a verdict. */
@@ -183,15 +183,15 @@ bool test_leave_out_misfits(struct test *test)
         test_scenario_at(test_first_place(TEST_COMPOSING));
     if (test_can_run(test, test_first_place(TEST_COMPOSING)) &&
         !fit_composed(test, &composed)) {
-        arguments_add(left_out, "%s", composed.name);
+        strvec_add(left_out, "%s", composed.name);
     }
-    struct arguments swarms = shipped_swarms();
+    struct strvec swarms = shipped_swarms();
     for (size_t i = 0; i < swarms.count; i++) {
-        const struct test_scenario swarm = {.name = swarms.argv[i]};
+        const struct test_scenario swarm = {.name = swarms.items[i]};
         if (!test_settings_fit(test, test_first_place(TEST_SWARMS), &swarm)) {
-            arguments_add(left_out, "%s", swarm.name);
+            strvec_add(left_out, "%s", swarm.name);
         }
     }
-    arguments_free(&swarms);
+    strvec_free(&swarms);
     return check(test, a_fit);
 }

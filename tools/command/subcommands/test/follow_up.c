@@ -144,7 +144,7 @@ void test_note_breaches(struct test *test, const struct test_source *source,
     const struct failed_run *failure = outcome->failure;
     for (uint32_t i = 0; i < failure->n_breaches; i++) {
         const struct run_breach *breach = &failure->breaches[i];
-        if (!arguments_have(&test->request.allow, breach->rule)) {
+        if (!strvec_has(&test->request.allow, breach->rule)) {
             struct test_broken_rule *broken =
                 broken_rule_of(test, breach->rule, failure->id.rule);
             add_origin(broken->origins, &broken->n_origins,
@@ -181,25 +181,25 @@ const char *test_scratch_folder(struct test *test)
 const char *test_write_scratch(struct test *test, const char *name,
                                const char *text)
 {
-    struct arguments *files = &test->scratch_files;
+    struct strvec *files = &test->scratch_files;
     if (test_scratch_folder(test) == NULL) {
         return NULL;
     }
-    arguments_add(files, "%s/%s-%zu.json", test->scratch,
-                  strrchr(name, '/') + 1, files->count + 1);
-    const char *path = files->argv[files->count - 1];
+    strvec_add(files, "%s/%s-%zu.json", test->scratch, strrchr(name, '/') + 1,
+               files->count + 1);
+    const char *path = files->items[files->count - 1];
     return atomic_file_write(path, text, strlen(text)) ? path : NULL;
 }
 
 void test_end_follow_ups(struct test *test)
 {
     for (size_t i = 0; i < test->scratch_files.count; i++) {
-        unlink(test->scratch_files.argv[i]);
+        unlink(test->scratch_files.items[i]);
     }
     if (test->scratch != NULL) {
         rmdir(test->scratch);
     }
-    arguments_free(&test->scratch_files);
+    strvec_free(&test->scratch_files);
     free(test->scratch);
     free(test->broken_rules);
 }
@@ -213,7 +213,7 @@ char *test_read_adapted(const struct test *test,
     item.request.seeds =
         (struct option_seeds){.given = true, .range = {seed, seed}};
     if (!with_set) {
-        item.request.set = (struct arguments){0};
+        item.request.set = (struct strvec){0};
     }
     char *text = run_request_read(&item.request, item.path, &size);
     free((char *)item.path);

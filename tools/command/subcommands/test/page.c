@@ -221,16 +221,16 @@ static void add_topics(struct sim_text *html,
 static void add_caveats(struct sim_text *html,
                         const struct test_verdict *verdict)
 {
-    struct arguments caveats = test_caveats(verdict, false);
+    struct strvec caveats = test_caveats(verdict, false);
     for (size_t i = 0; i < verdict->guesses.count; i++) {
-        arguments_add(&caveats, "Remark: %s", verdict->guesses.argv[i]);
+        strvec_add(&caveats, "Remark: %s", verdict->guesses.items[i]);
     }
     uint32_t n_rules_off = scope_count_rules_off(&verdict->scope, false);
     if (caveats.count + n_rules_off > 0) {
         sim_text_put(html, "<h2>Limits of this test</h2>\n");
     }
     for (size_t i = 0; i < caveats.count; i++) {
-        html_add_text(html, "<p class=\"caveat\">", caveats.argv[i], "</p>\n");
+        html_add_text(html, "<p class=\"caveat\">", caveats.items[i], "</p>\n");
     }
     if (n_rules_off > 0) {
         struct sim_text rules = {0};
@@ -241,7 +241,7 @@ static void add_caveats(struct sim_text *html,
             sim_count(n_rules_off, "rule").text);
         add_words(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
     }
-    arguments_free(&caveats);
+    strvec_free(&caveats);
 }
 
 char *test_verdict_page(const struct test_verdict *verdict, const char *program)

@@ -66,7 +66,7 @@ uint64_t test_find_timeout_us(struct test *test)
         item->request.portable = false;
         item->request.rules = false;
         /* Changes by --set would distort the probe. */
-        item->request.set = (struct arguments){0};
+        item->request.set = (struct strvec){0};
         item->request.max_steps =
             (struct option_number){.given = program_is_type(test->type),
                                    .value = PROBE_STEPS_OF_PROGRAM};

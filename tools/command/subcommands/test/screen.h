@@ -144,8 +144,7 @@ void test_add_source_line(struct sim_text *html, uint64_t line,
 
 /* Returns paragraphs on what the runs leave open, however many they are. The
  * caller frees them. `has_rules` includes the list of rules that are off. */
-struct arguments test_caveats(const struct test_verdict *verdict,
-                              bool has_rules);
+struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules);
 
 /* Prints these paragraphs. */
 void test_print_scope(const struct test_verdict *verdict, FILE *out);

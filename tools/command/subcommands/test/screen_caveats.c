@@ -40,7 +40,7 @@ static void add_settings(struct sim_text *text,
     for (size_t i = 0; i < verdict->set.count; i++) {
         sim_text_put(text,
                      i == 0 ? "All scenarios were changed by --set" : " --set");
-        quoting_add(text, verdict->set.argv[i]);
+        quoting_add(text, verdict->set.items[i]);
     }
 }
 
@@ -53,7 +53,7 @@ static void add_left_out(struct sim_text *text,
             i == 0
                 ? ", except those that it does not fit, which were left out: "
                 : ", ",
-            verdict->left_out.argv[i]);
+            verdict->left_out.items[i]);
     }
 }
 
@@ -71,19 +71,18 @@ static void add_orders(struct sim_text *text,
     }
 }
 
-static void take_caveat(struct arguments *caveats, struct sim_text *text)
+static void take_caveat(struct strvec *caveats, struct sim_text *text)
 {
     if (text->size > 0) {
-        arguments_add(caveats, "%s", text->bytes);
+        strvec_add(caveats, "%s", text->bytes);
     }
     free(text->bytes);
     *text = (struct sim_text){0};
 }
 
-struct arguments test_caveats(const struct test_verdict *verdict,
-                              bool has_rules)
+struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
 {
-    struct arguments caveats = {0};
+    struct strvec caveats = {0};
     struct sim_text text = {0};
     if (scope_tests_state(&verdict->scope)) {
         scope_add_missing(&text, &verdict->scope,
@@ -95,13 +94,13 @@ struct arguments test_caveats(const struct test_verdict *verdict,
     scope_add_untested(&text, &verdict->scope);
     take_caveat(&caveats, &text);
     if (verdict->cuts_commands) {
-        arguments_add(&caveats,
-                      "Large values were not tested, because the kit stops at "
-                      "them. 'raftsim run test/large-values --portable' says "
-                      "more.");
+        strvec_add(&caveats,
+                   "Large values were not tested, because the kit stops at "
+                   "them. 'raftsim run test/large-values --portable' says "
+                   "more.");
     } else if (verdict->limits_values) {
-        arguments_add(&caveats, "Large values were not tested, because the "
-                                "node states a lower limit.");
+        strvec_add(&caveats, "Large values were not tested, because the "
+                             "node states a lower limit.");
     }
     add_uninterpreted(&text, verdict);
     take_caveat(&caveats, &text);
@@ -115,7 +114,7 @@ struct arguments test_caveats(const struct test_verdict *verdict,
     add_left_out(&text, verdict);
     take_caveat(&caveats, &text);
     if (verdict->election_timeout_us > 0) {
-        arguments_add(
+        strvec_add(
             &caveats,
             "The node keeps its own election timeout, about %s; all times "
             "were scaled to it.",
@@ -126,19 +125,18 @@ struct arguments test_caveats(const struct test_verdict *verdict,
 
 void test_print_scope(const struct test_verdict *verdict, FILE *out)
 {
-    struct arguments caveats = test_caveats(verdict, true);
+    struct strvec caveats = test_caveats(verdict, true);
     for (size_t i = 0; i < caveats.count; i++) {
-        terminal_wrap(out, caveats.argv[i], 0, terminal_width(out));
+        terminal_wrap(out, caveats.items[i], 0, terminal_width(out));
     }
-    arguments_free(&caveats);
+    strvec_free(&caveats);
 }
 
-static void add_gap(struct arguments *gaps, uint64_t count, const char *one,
+static void add_gap(struct strvec *gaps, uint64_t count, const char *one,
                     const char *several)
 {
     if (count > 0) {
-        arguments_add(gaps, "%" PRIu64 " %s", count,
-                      count == 1 ? one : several);
+        strvec_add(gaps, "%" PRIu64 " %s", count, count == 1 ? one : several);
     }
 }
 
@@ -151,29 +149,28 @@ static uint64_t count_bits(uint32_t bits)
     return count;
 }
 
-static void list_gaps_by_answers(struct arguments *gaps,
-                                 const struct scope *scope, uint32_t lacks)
+static void list_gaps_by_answers(struct strvec *gaps, const struct scope *scope,
+                                 uint32_t lacks)
 {
-    arguments_add(gaps, "the %svotes and logs that the server hides",
-                  scope->claims_term ? "" : "roles, terms, ");
+    strvec_add(gaps, "the %svotes and logs that the server hides",
+               scope->claims_term ? "" : "roles, terms, ");
     if ((scope->untested & SCOPE_READS) != 0) {
-        arguments_add(gaps, "whether writes last");
+        strvec_add(gaps, "whether writes last");
     }
     if ((scope->untested & SCOPE_FRESH_READS) != 0) {
-        arguments_add(gaps, "whether its reads are up to date");
+        strvec_add(gaps, "whether its reads are up to date");
     }
     if ((scope->untested & SCOPE_APPENDS) != 0) {
-        arguments_add(gaps, "appends");
+        strvec_add(gaps, "appends");
     }
     if ((scope->untested & SCOPE_DELETES) != 0) {
-        arguments_add(gaps, "deletes");
+        strvec_add(gaps, "deletes");
     }
     add_gap(gaps, scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
             "feature", "features");
 }
 
-static void list_gaps(struct arguments *gaps,
-                      const struct test_verdict *verdict)
+static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
 {
     const struct scope *scope = &verdict->scope;
     uint32_t lacks = verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES;
@@ -192,10 +189,10 @@ static void list_gaps(struct arguments *gaps,
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
              i++) {
-            arguments_add(gaps, "%s", part);
+            strvec_add(gaps, "%s", part);
         }
         if (scope_missing(scope, lacks) != lacks) {
-            arguments_add(gaps, "drifting clocks");
+            strvec_add(gaps, "drifting clocks");
         }
         add_gap(gaps, count_bits(scope_missing(scope, lacks)), "feature",
                 "features");
@@ -206,13 +203,13 @@ static void list_gaps(struct arguments *gaps,
     const uint64_t *untaken = verdict->counts[RUN_COUNT_NO_LARGE_VALUE];
     if (verdict->cuts_commands || verdict->limits_values ||
         test_sum(untaken) > untaken[TEST_COMPOSING]) {
-        arguments_add(gaps, "large values");
+        strvec_add(gaps, "large values");
     }
     if (test_sum(verdict->counts[RUN_COUNT_TOO_FEW]) > 0) {
-        arguments_add(gaps, "a lag of a thousand entries");
+        strvec_add(gaps, "a lag of a thousand entries");
     }
     if (topics == 1) {
-        arguments_add(gaps, "the topic %s", name);
+        strvec_add(gaps, "the topic %s", name);
     } else {
         add_gap(gaps, topics, "topic", "topics");
     }
@@ -220,21 +217,21 @@ static void list_gaps(struct arguments *gaps,
 
 void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out)
 {
-    struct arguments gaps = {0};
+    struct strvec gaps = {0};
     struct sim_text text = {0};
     list_gaps(&gaps, verdict);
     for (size_t i = 0; i < gaps.count; i++) {
         bool is_last = i + 1 == gaps.count;
         const char *joint = is_last ? " and " : ", ";
         sim_text_add(&text, "%s%s%s", i == 0 ? "Not tested: " : joint,
-                     gaps.argv[i], is_last ? ". -v has the details." : "");
+                     gaps.items[i], is_last ? ". -v has the details." : "");
     }
     test_print_paragraph(&text, 0, out);
     add_uninterpreted(&text, verdict);
     test_print_paragraph(&text, 0, out);
     add_settings(&text, verdict);
     test_print_paragraph(&text, 0, out);
-    arguments_free(&gaps);
+    strvec_free(&gaps);
 }
 
 void test_print_shards(const struct test_verdict *verdict, FILE *out)

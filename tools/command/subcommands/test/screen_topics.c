@@ -13,14 +13,13 @@
 #define RESULT_WIDTH 12
 
 /* Returns whether the list has a scenario of the topic, with this suffix. */
-static bool lists(const struct arguments *list, uint32_t topic,
-                  const char *suffix)
+static bool lists(const struct strvec *list, uint32_t topic, const char *suffix)
 {
     for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
          i++) {
         const char *name = test_scenario_at(test_first_place(topic) + i).name;
         if (name != NULL &&
-            arguments_have(list, sim_phrase("%s%s", name, suffix).text)) {
+            strvec_has(list, sim_phrase("%s%s", name, suffix).text)) {
             return true;
         }
     }

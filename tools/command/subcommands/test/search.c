@@ -259,12 +259,12 @@ static bool is_beyond(const struct test *test, const char *name)
 }
 
 static void add_swarms(const struct test *test, struct parts *parts,
-                       const struct arguments *names)
+                       const struct strvec *names)
 {
     for (size_t i = 0; i < names->count; i++) {
-        const char *name = names->argv[i];
+        const char *name = names->items[i];
         if (!is_beyond(test, name) &&
-            !arguments_have(&test->verdict.left_out, name)) {
+            !strvec_has(&test->verdict.left_out, name)) {
             add_part(
                 test, parts,
                 (struct part){{test_first_place(TEST_SWARMS) + i, .name = name},
@@ -360,7 +360,7 @@ static void deal(struct test *test, struct part *part)
 
 static void run_rounds(struct test *test)
 {
-    struct arguments swarms = shipped_swarms();
+    struct strvec swarms = shipped_swarms();
     struct test_stage stage = test_stage_new(test, false);
     struct parts parts = {.items = NULL};
     /* A slow program may not finish a round, so its swarms come last. */
@@ -395,7 +395,7 @@ static void run_rounds(struct test *test)
     }
     test_stage_run(&stage);
     free(parts.items);
-    arguments_free(&swarms);
+    strvec_free(&swarms);
 }
 
 static bool rules_out_large_values(uint64_t limit_bytes)

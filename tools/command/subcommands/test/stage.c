@@ -34,14 +34,14 @@ struct plan_item test_item(const struct test *test,
     item.request.lines = true;
     item.request.double_check = test_topics[topic].twice ? 1 : 0;
     /* A failure that --allow waives is a finding too. */
-    item.request.allow = (struct arguments){0};
+    item.request.allow = (struct strvec){0};
     item.request.failures = NULL;
     item.request.rules = true;
     /* An attack made this file from a scenario that was adapted already. */
     if (source->file != NULL) {
         item.path = sim_strdup(source->file);
         item.is_scratch = true;
-        item.request.set = (struct arguments){0};
+        item.request.set = (struct strvec){0};
         return item;
     }
     item.path = sim_format("%s/%s%s.json", test->folder,

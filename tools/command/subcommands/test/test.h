@@ -33,7 +33,7 @@ struct test {
     bool has_previewed; /* a cause was shown ahead of the verdict */
     char *folder;       /* where the shipped scenarios are */
     char *scratch;      /* a folder for the scenarios of attacks; or NULL */
-    struct arguments scratch_files;
+    struct strvec scratch_files;
     struct test_broken_rule *broken_rules; /* see follow_up.c */
     size_t n_broken_rules, broken_rules_capacity;
     struct test_reliance reliances[TEST_MAX_RELIANCES];

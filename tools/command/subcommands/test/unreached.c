@@ -51,7 +51,7 @@ void test_print_reached(const struct lines *lines, bool has_blocks, FILE *out)
     }
 }
 
-static void add_block(struct sim_text *html, const struct arguments *source,
+static void add_block(struct sim_text *html, const struct strvec *source,
                       struct lines_block block)
 {
     bool is_near =
@@ -60,7 +60,7 @@ static void add_block(struct sim_text *html, const struct arguments *source,
     for (size_t line = is_near ? block.before : block.first; line <= block.last;
          line++) {
         test_add_source_line(
-            html, line, line <= source->count ? source->argv[line - 1] : "",
+            html, line, line <= source->count ? source->items[line - 1] : "",
             line >= block.first ? "unreached" : NULL);
     }
     sim_text_put(html, "</figure>\n");
@@ -77,7 +77,7 @@ void test_add_unreached(struct sim_text *html, const struct lines *lines)
                        "behind a threshold, lower that for the test.</p>\n");
     for (size_t i = 0; i < lines->count; i++) {
         const struct lines_file *file = &lines->files[i];
-        struct arguments source = diagnosis_source_of(file->name, 1, file->end);
+        struct strvec source = diagnosis_source_of(file->name, 1, file->end);
         struct lines_block block = {0};
         html_add_text(html, "<details open><summary>", file->name, ": ");
         add_share(html, lines_count(file, 1));
@@ -86,6 +86,6 @@ void test_add_unreached(struct sim_text *html, const struct lines *lines)
             add_block(html, &source, block);
         }
         sim_text_put(html, "</details>\n");
-        arguments_free(&source);
+        strvec_free(&source);
     }
 }

@@ -98,11 +98,11 @@ struct test_finding {
 /* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;
-    struct arguments substituted; /* implementation.h explains this list. */
-    struct arguments guesses;     /* The same for this one. */
-    struct arguments set;         /* These are the values of --set. */
-    struct arguments left_out;    /* --set does not fit these scenarios. */
-    struct arguments omitted; /* "SCENARIO: REASON" for all that is not run. */
+    struct strvec substituted; /* implementation.h explains this list. */
+    struct strvec guesses;     /* The same for this one. */
+    struct strvec set;         /* These are the values of --set. */
+    struct strvec left_out;    /* --set does not fit these scenarios. */
+    struct strvec omitted;     /* "SCENARIO: REASON" for all that is not run. */
     struct scope scope;
     /* Topics need these SIM_FEATURE_..., which the node lacks. */
     uint32_t lacks;

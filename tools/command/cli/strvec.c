@@ -1,0 +1,54 @@
+#include "tools/command/cli/strvec.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+
+void strvec_add(struct strvec *list, const char *format, ...)
+{
+    struct sim_text string = {0};
+    va_list values;
+    va_start(values, format);
+    sim_text_add_list(&string, format, values);
+    va_end(values);
+    list->items =
+        sim_grow(list->items, &list->capacity, list->count + 2, sizeof(char *));
+    list->items[list->count++] = string.bytes;
+    list->items[list->count] = NULL;
+}
+
+void strvec_add_all(struct strvec *list, const struct strvec *other)
+{
+    for (size_t i = 0; i < other->count; i++) {
+        strvec_add(list, "%s", other->items[i]);
+    }
+}
+
+bool strvec_has(const struct strvec *list, const char *string)
+{
+    size_t i = 0;
+    while (i < list->count && strcmp(list->items[i], string) != 0) {
+        i++;
+    }
+    return i < list->count;
+}
+
+bool strvec_equal(const struct strvec *a, const struct strvec *b)
+{
+    bool is_equal = a->count == b->count;
+    for (size_t i = 0; is_equal && i < a->count; i++) {
+        is_equal = strcmp(a->items[i], b->items[i]) == 0;
+    }
+    return is_equal;
+}
+
+void strvec_free(struct strvec *list)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        free((char *)list->items[i]);
+    }
+    free((void *)list->items);
+    *list = (struct strvec){0};
+}

@@ -1,0 +1,28 @@
+/* A growing list of strings, such as names or the words of a command line. */
+#ifndef TOOLS_STRVEC_H
+#define TOOLS_STRVEC_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+/* A zeroed list is empty. */
+struct strvec {
+    const char **items; /* Owned strings and then NULL, as in an argv. */
+    size_t count, capacity;
+};
+
+/* Appends one string, formatted as by printf(). */
+void strvec_add(struct strvec *list, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Appends copies of the strings of another list. */
+void strvec_add_all(struct strvec *list, const struct strvec *other);
+
+bool strvec_has(const struct strvec *list, const char *string);
+
+/* Returns whether two lists have the same strings in the same order. */
+bool strvec_equal(const struct strvec *a, const struct strvec *b);
+
+void strvec_free(struct strvec *list);
+
+#endif
