@@ -40,7 +40,7 @@ Test(request, can_pass_on_each_option_that_has_a_reach)
 {
     for (const struct option_row *row = run_request_rows; row->name != NULL;
          row++) {
-        if (row->reach != REACH_PROCESS) {
+        if (row->forwarding != FORWARD_NEVER) {
             bool is_of_replay =
                 row->commands != NULL && strcmp(row->commands, "replay") == 0;
             cr_expect(

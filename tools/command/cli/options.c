@@ -291,16 +291,16 @@ static void write_option(const struct option_row *row, const char *value,
 }
 
 void options_write(const struct option_table *table, const void *values,
-                   enum option_reach reach, struct strvec *arguments)
+                   enum option_forwarding forwarding, struct strvec *arguments)
 {
     for (const struct option_row *row = table->rows; row->type != NULL; row++) {
         struct strvec texts = {0};
-        if (row->reach >= reach) {
+        if (row->forwarding >= forwarding) {
             assert(row->type->write != NULL);
             row->type->write((const char *)values + row->offset, &texts);
         }
         for (size_t i = 0; i < texts.count; i++) {
-            write_option(row, texts.items[i], reach == REACH_WORKERS,
+            write_option(row, texts.items[i], forwarding == FORWARD_TO_WORKERS,
                          arguments);
         }
         strvec_free(&texts);

@@ -41,11 +41,11 @@ struct option_type {
 enum option_hint { HINT_NONE, HINT_FILE, HINT_DIRECTORY, HINT_NODE, HINT_KEY };
 
 /* An option is passed on to these command lines. Each includes those before. */
-enum option_reach {
-    REACH_PROCESS, /* It is not passed on. */
-    REACH_WORKERS, /* Workers get it. */
+enum option_forwarding {
+    FORWARD_NEVER,      /* It is not passed on. */
+    FORWARD_TO_WORKERS, /* Workers get it. */
     /* Commands that reproduce a run get it, because it can change a result. */
-    REACH_REPEATS,
+    FORWARD_TO_REPEATS,
 };
 
 /* A row is an option or a group of them. An all-zero row ends a list. */
@@ -61,7 +61,7 @@ struct option_row {
     uint64_t max;       /* No number may be larger. 0 means UINT64_MAX. */
     const char *const *choices; /* These words are offered; NULL ends them. */
     enum option_hint hint;
-    enum option_reach reach;
+    enum option_forwarding forwarding;
     /* Only these commands take it, such as "run sweep". NULL means all. */
     const char *commands;
     const char *help; /* It is one paragraph, and the preset is appended. */
@@ -117,10 +117,10 @@ enum options_result options_parse(const struct option_table *table, int argc,
                                   char **argv, void *values,
                                   int *first_operand);
 
-/* Does the reverse: adds the options of at least this reach whose fields are
- * neither zero nor preset, in the order of the rows. */
+/* Does the reverse: adds the options forwarded at least this far whose fields
+ * are neither zero nor preset, in the order of the rows. */
 void options_write(const struct option_table *table, const void *values,
-                   enum option_reach reach, struct strvec *arguments);
+                   enum option_forwarding forwarding, struct strvec *arguments);
 
 void options_release(const struct option_table *table, void *values);
 

@@ -515,11 +515,12 @@ bool run_request_check(const struct run_request *request, const char *path)
 /* --- command lines -------------------------------------------------------- */
 
 static void add_options(const struct run_request *request, const char *command,
-                        enum option_reach reach, struct strvec *arguments)
+                        enum option_forwarding forwarding,
+                        struct strvec *arguments)
 {
     struct option_table table;
     options_list(&table, run_request_rows, command);
-    options_write(&table, request, reach, arguments);
+    options_write(&table, request, forwarding, arguments);
 }
 
 bool run_request_fits_failure(const struct run_request *request,
@@ -528,7 +529,7 @@ bool run_request_fits_failure(const struct run_request *request,
     struct run_request rest = *request;
     struct strvec options = {0};
     rest.node = NULL;
-    add_options(&rest, "run", REACH_REPEATS, &options);
+    add_options(&rest, "run", FORWARD_TO_REPEATS, &options);
     bool fits = options.count == 0;
     if (!fits) {
         fprintf(stderr,
@@ -548,7 +549,7 @@ struct strvec run_request_argv(const struct run_request *request,
     strvec_add(&arguments, "%s", executable);
     strvec_add(&arguments, "%s", command);
     strvec_add(&arguments, "--json");
-    add_options(request, command, REACH_WORKERS, &arguments);
+    add_options(request, command, FORWARD_TO_WORKERS, &arguments);
     if (n_files > 0) {
         strvec_add(&arguments, "--");
     }
@@ -567,7 +568,7 @@ char *run_request_command(const struct run_request *request,
     char *start = quoting_command(program, command, path);
     sim_text_put(&line, start);
     free(start);
-    add_options(request, command, REACH_REPEATS, &options);
+    add_options(request, command, FORWARD_TO_REPEATS, &options);
     for (size_t i = 0; i < options.count; i++) {
         quoting_add(&line, options.items[i]);
     }

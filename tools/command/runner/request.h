@@ -2,9 +2,9 @@
  *
  * A new option is a field and a row in this file. The commands that the row
  * names then parse it, show it in their help, and pass it on to workers and to
- * the commands that reproduce a run, as far as its reach says. The rows stand
- * in this header so that the two cannot drift apart; only the few files that
- * name run_request_rows get a copy of them.
+ * the commands that reproduce a run, as far as `forwarding` says. The rows
+ * stand in this header so that the two cannot drift apart; only the few files
+ * that name run_request_rows get a copy of them.
  */
 #ifndef TOOLS_REQUEST_H
 #define TOOLS_REQUEST_H
@@ -58,7 +58,7 @@ static const struct option_row run_request_rows[] = {
      .value = "N",
      .type = &option_number,
      .offset = offsetof(struct run_request, seed),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run shrink explain view",
      .help = "Run with this seed instead of the scenario's own: 0 to "
              "18446744073709551615, decimal or 0x hexadecimal."},
@@ -67,7 +67,7 @@ static const struct option_row run_request_rows[] = {
      .type = &request_node,
      .offset = offsetof(struct run_request, node),
      .hint = HINT_NODE,
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run test sweep replay shrink explain view",
      .help = "The Raft to run: FILE.py in Python, a FOLDER in Go, FILE.json "
              "for a server in C, C++ or Rust, the path of a program or a "
@@ -80,7 +80,7 @@ static const struct option_row run_request_rows[] = {
      .type = &request_set,
      .offset = offsetof(struct run_request, set),
      .hint = HINT_KEY,
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run check test sweep shrink explain view measure compare "
                  "hunt",
      .help = "Change a key of each scenario, as if its file said so. KEY is a "
@@ -92,7 +92,7 @@ static const struct option_row run_request_rows[] = {
      .abbreviations = {"r", "ru"},
      .type = &option_flag,
      .offset = offsetof(struct run_request, rules),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run test sweep shrink explain view measure compare hunt",
      .help = "Expect each scenario to keep the rules of the paper too, as "
              "\"keeps_rules\": true in its \"expect\" does: a run fails at the "
@@ -103,7 +103,7 @@ static const struct option_row run_request_rows[] = {
      .value = "CHECK",
      .type = &request_allow,
      .offset = offsetof(struct run_request, allow),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run test sweep",
      .help = "Waive a known defect: a run that fails this check ends there, "
              "and is counted and named but does not fail. CHECK is a check's "
@@ -112,7 +112,7 @@ static const struct option_row run_request_rows[] = {
     {.name = "portable",
      .type = &option_flag,
      .offset = offsetof(struct run_request, portable),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run sweep shrink explain view measure",
      .help = "Expect only what every correct Raft does, as 'raftsim test' "
              "does. The counts and deadlines of \"expect\" are dropped, all "
@@ -123,7 +123,7 @@ static const struct option_row run_request_rows[] = {
      .value = "TIME",
      .type = &request_election_timeout,
      .offset = offsetof(struct run_request, election_timeout_us),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run sweep shrink explain view hunt",
      .help = "Adapt each scenario to an implementation that keeps its own "
              "election timeout of about TIME. All times and rates are scaled "
@@ -135,7 +135,7 @@ static const struct option_row run_request_rows[] = {
      .type = &option_number,
      .offset = offsetof(struct run_request, max_steps),
      .max = OPTION_JSON_MAX,
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run sweep",
      .help = "Stop each run after N steps. It is then undecided, and counts as "
              "failed: exit status 1."},
@@ -143,7 +143,7 @@ static const struct option_row run_request_rows[] = {
      .value = "TIME",
      .type = &option_duration,
      .offset = offsetof(struct run_request, max_time_us),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run sweep",
      .help = "Stop each run before anything that happens later than TIME, in "
              "virtual time: 500ms, 1.5s, 5m or 1h. It is then undecided, and "
@@ -153,14 +153,14 @@ static const struct option_row run_request_rows[] = {
      .value = "LIST",
      .type = &request_without,
      .offset = offsetof(struct run_request, without),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run explain view",
      .help = "Leave nemeses out, such as /nemeses/3,/nemeses/7 (counted from "
              "0). They never act, and all other random choices stay the same."},
     {.name = "no-checks",
      .type = &option_flag,
      .offset = offsetof(struct run_request, no_checks),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run",
      .help = "Check no property and record no coverage, to measure what both "
              "cost. The run and its hash stay the same."},
@@ -169,7 +169,7 @@ static const struct option_row run_request_rows[] = {
      .value = "N",
      .type = &option_count,
      .offset = offsetof(struct run_request, double_check),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run sweep",
      .help = "Run every Nth seed (those that N divides) twice, side by side, "
              "and compare the two runs step by step; 1 is every seed. If they "
@@ -179,7 +179,7 @@ static const struct option_row run_request_rows[] = {
      .value = "SEEDS",
      .type = &request_draws,
      .offset = offsetof(struct run_request, draws),
-     .reach = REACH_REPEATS,
+     .forwarding = FORWARD_TO_REPEATS,
      .commands = "run explain view",
      .help = "Repeat a guided run, which prints these 16 seeds. They replace "
              "--seed for the choices that are made before the run: each "
@@ -188,7 +188,7 @@ static const struct option_row run_request_rows[] = {
     {.name = "until-failure",
      .type = &option_flag,
      .offset = offsetof(struct run_request, until_failure),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "Stop at the first run that fails. Without --seeds, try seeds "
              "without end, from --seed (default: 1)."},
@@ -196,7 +196,7 @@ static const struct option_row run_request_rows[] = {
      .value = "A..B",
      .type = &request_seeds,
      .offset = offsetof(struct run_request, seeds),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "Run each FILE with the seeds from A to B, both included: all "
              "files with one seed, then all with the next. Only runs that fail "
@@ -205,7 +205,7 @@ static const struct option_row run_request_rows[] = {
     {.name = "guided",
      .type = &option_flag,
      .offset = offsetof(struct run_request, guided),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run sweep hunt",
      .help = "Let the runs of many seeds learn from each other which clusters "
              "and faults reach much in few steps. See GUIDED SWEEPS in "
@@ -215,7 +215,7 @@ static const struct option_row run_request_rows[] = {
      .type = &option_text,
      .offset = offsetof(struct run_request, failures),
      .hint = HINT_DIRECTORY,
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "Save each run that fails to a file in the directory DIR. The "
              "file holds all that is needed to replay the run, even after the "
@@ -225,7 +225,7 @@ static const struct option_row run_request_rows[] = {
      .type = &option_count,
      .offset = offsetof(struct run_request, max_alike),
      .preset = "10",
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run sweep merge",
      .help = "Of many seeds, list at most N failures of the same kind for each "
              "scenario, and save no more. The others are only counted, and are "
@@ -234,7 +234,7 @@ static const struct option_row run_request_rows[] = {
      .value = "N",
      .type = &option_number,
      .offset = offsetof(struct run_request, search),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "replay",
      .help = "If a failure no longer occurs, look for it with up to N further "
              "seeds of its scenario (default: 100, or up to 2000 if its rate "
@@ -261,7 +261,7 @@ static const struct option_row run_request_rows[] = {
      .letter = 'v',
      .type = &option_flag,
      .offset = offsetof(struct run_request, verbose),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run replay",
      .help = "Print the trace on standard error during the run."},
     {.name = "json",
@@ -275,7 +275,7 @@ static const struct option_row run_request_rows[] = {
     {.name = "brief",
      .type = &option_flag,
      .offset = offsetof(struct run_request, brief),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: leave out coverage, latencies, the longest wait, "
              "what was in the way, and the last steps of programs that stall, "
@@ -283,14 +283,14 @@ static const struct option_row run_request_rows[] = {
     {.name = "samples",
      .type = &option_flag,
      .offset = offsetof(struct run_request, samples),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add each single wait that 'raftsim measure' makes "
              "its figures from."},
     {.name = "lines",
      .type = &option_flag,
      .offset = offsetof(struct run_request, lines),
-     .reach = REACH_WORKERS,
+     .forwarding = FORWARD_TO_WORKERS,
      .commands = "run",
      .help = "With --json: add the lines of a program's source that have run, "
              "from which 'raftsim test' makes its coverage."},
