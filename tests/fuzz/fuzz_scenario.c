@@ -31,7 +31,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     const char *text = (const char *)bytes;
     uint64_t seed = size;
     struct sim_scenario_problems problems = {0};
-    struct sim_scenario *scenario = input_try(text, size, &seed, &problems);
+    struct sim_scenario *scenario =
+        input_parse_quietly(text, size, &seed, &problems);
     assert((scenario == NULL) == (problems.count > 0));
     sim_scenario_problems_free(&problems);
     if (scenario == NULL) {

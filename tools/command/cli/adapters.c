@@ -17,7 +17,7 @@
 static struct strvec list_folders(void)
 {
     struct strvec folders = {0};
-    char *beside = self_beside("nodes");
+    char *beside = self_sibling_path("nodes");
     char *installed = self_installed(RAFTSIM_NODE_DIRECTORY);
     for (const char *list = getenv("RAFTSIM_NODES"); list != NULL;) {
         size_t size = strcspn(list, ":");

@@ -27,7 +27,7 @@ enum exit_code command_run(const struct help_page *command,
     struct command_line line = {.program = program,
                                 .command = command->name,
                                 .values = sim_calloc(1, command->size),
-                                .words = argv};
+                                .argv = argv};
     struct option_table table;
     enum exit_code code = EXIT_BAD_INPUT;
     int first = 0;

@@ -24,7 +24,7 @@ struct command_line {
     void *values; /* The options have filled this struct of the command. */
     char **operands;
     int n_operands;
-    char **words; /* These follow the program's name, and NULL ends them. */
+    char **argv; /* These follow the program's name, and NULL ends them. */
 };
 
 struct help_page;

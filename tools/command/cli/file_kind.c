@@ -23,9 +23,9 @@ static const struct form {
     const char *begins[MAX_PATTERNS];
 } forms[] = {
     [FILE_OTHER] = {"a scenario", "; use 'raftsim run'", {NULL}},
-    [FILE_REPORT] = {"a report of 'raftsim sweep'",
-                     "; use 'raftsim merge'",
-                     {NULL}},
+    [FILE_SWEEP_REPORT] = {"a report of 'raftsim sweep'",
+                           "; use 'raftsim merge'",
+                           {NULL}},
     [FILE_JUNIT] = {"a JUnit report",
                     "",
                     {"<[?]xml *\n<testsuites name=\"raftsim *"}},
@@ -77,7 +77,7 @@ static const struct sign {
     enum file_kind kind;
     const char *key, *pattern, *beside;
 } signs[] = {
-    {FILE_REPORT, "format", "raftsim sweep", NULL},
+    {FILE_SWEEP_REPORT, "format", "raftsim sweep", NULL},
     {FILE_VERDICT, "format", "raftsim test", NULL},
     {FILE_MEASURED, "format", "raftsim measure", NULL},
     {FILE_HUNT, "format", "raftsim hunt", NULL},
@@ -206,7 +206,7 @@ const char *file_kind_name(enum file_kind kind)
     return forms[kind].name;
 }
 
-const char *file_kind_use(enum file_kind kind)
+const char *file_kind_advice(enum file_kind kind)
 {
     return forms[kind].use;
 }

@@ -7,8 +7,8 @@
 #include <stdio.h>
 
 enum file_kind {
-    FILE_OTHER,  /* This is usually a scenario. */
-    FILE_REPORT, /* 'raftsim sweep --json' wrote it. */
+    FILE_OTHER,        /* This is usually a scenario. */
+    FILE_SWEEP_REPORT, /* 'raftsim sweep --json' wrote it. */
     FILE_JUNIT,
     FILE_TRACE,
     FILE_SHRUNK,
@@ -34,6 +34,6 @@ enum file_kind file_kind_of(const char *text, size_t size);
 const char *file_kind_name(enum file_kind kind);
 
 /* Returns advice such as "; use 'raftsim replay'", or "" if there is none. */
-const char *file_kind_use(enum file_kind kind);
+const char *file_kind_advice(enum file_kind kind);
 
 #endif

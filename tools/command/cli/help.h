@@ -39,7 +39,8 @@ enum help_operands {
 
 struct help_page {
     const char *name; /* An example is "run". The overview has "". */
-    char chapter; /* Its man section is '1' (commands), '5' (files) or '7'. */
+    char man_section; /* Its man section is '1' (commands), '5' (files) or '7'.
+                       */
     /* The purpose is a phrase like "run scenarios and report the results". */
     const char *purpose;
     /* A page that is not a command's has NULL, and no usage or options. */

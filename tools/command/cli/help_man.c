@@ -94,7 +94,7 @@ static void begin(const struct help_page *page, FILE *out)
         fprintf(out, "%s%c", at == page->name ? "\\-" : "",
                 toupper((unsigned char)*at));
     }
-    fprintf(out, " %c ", page->chapter);
+    fprintf(out, " %c ", page->man_section);
     print_date(out);
     fputs(" \"raftsim " RAFTSIM_VERSION "\"\n.nh\n.ad l\n", out);
     fprintf(out, ".SH NAME\nraftsim%s%s \\- ", is_part ? "\\-" : "",

@@ -126,9 +126,9 @@ char *input_read(const char *path, size_t *size)
     return text;
 }
 
-struct sim_scenario *input_try(const char *text, size_t size,
-                               const uint64_t *seed,
-                               struct sim_scenario_problems *problems)
+struct sim_scenario *input_parse_quietly(const char *text, size_t size,
+                                         const uint64_t *seed,
+                                         struct sim_scenario_problems *problems)
 {
     struct sim_scenario *scenario =
         sim_scenario_parse(text, size, seed, problems);
@@ -143,7 +143,7 @@ struct sim_scenario *input_try(const char *text, size_t size,
             .line = 1,
             .column = 1,
             .message = sim_format("this is %s, not a scenario%s",
-                                  file_kind_name(kind), file_kind_use(kind)),
+                                  file_kind_name(kind), file_kind_advice(kind)),
         };
     }
     return scenario;
@@ -153,7 +153,8 @@ struct sim_scenario *input_parse(const char *path, const char *text,
                                  size_t size, const uint64_t *seed)
 {
     struct sim_scenario_problems problems = {0};
-    struct sim_scenario *scenario = input_try(text, size, seed, &problems);
+    struct sim_scenario *scenario =
+        input_parse_quietly(text, size, seed, &problems);
     input_print_problems(path, &problems, stderr);
     sim_scenario_problems_free(&problems);
     return scenario;

@@ -35,9 +35,9 @@ bool input_check_size(const char *path, const char *text, uint64_t size);
 
 /* The same as input_parse(), but hands over what is wrong instead of printing
  * it, to be freed with sim_scenario_problems_free(). */
-struct sim_scenario *input_try(const char *text, size_t size,
-                               const uint64_t *seed,
-                               struct sim_scenario_problems *problems);
+struct sim_scenario *
+input_parse_quietly(const char *text, size_t size, const uint64_t *seed,
+                    struct sim_scenario_problems *problems);
 
 /* Prints what is wrong within a file, as above. Of many problems, it prints the
  * first ones and counts the others. */

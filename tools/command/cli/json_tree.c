@@ -40,7 +40,7 @@ void json_move_all(cJSON *to, cJSON *from)
     cJSON_Delete(from);
 }
 
-bool json_lists(const cJSON *list, const char *text)
+bool json_list_has(const cJSON *list, const char *text)
 {
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
@@ -116,8 +116,8 @@ char *json_print(const cJSON *tree)
     return text;
 }
 
-void json_put_words(struct sim_json_writer *json, const char *name,
-                    const struct strvec *words)
+void json_put_strings(struct sim_json_writer *json, const char *name,
+                      const struct strvec *words)
 {
     sim_json_open_list(json, name);
     for (size_t i = 0; i < words->count; i++) {

@@ -26,7 +26,7 @@ const char *json_text_or_empty(const cJSON *object, const char *name);
 void json_move_all(cJSON *to, cJSON *from);
 
 /* Returns whether the list has this string. */
-bool json_lists(const cJSON *list, const char *text);
+bool json_list_has(const cJSON *list, const char *text);
 
 /* Reads a number from 0 to 2^53, above which digits are lost. Returns false for
  * anything else. */
@@ -45,8 +45,8 @@ struct strvec;
 struct sim_json_writer;
 
 /* Writes a list of strings. */
-void json_put_words(struct sim_json_writer *json, const char *name,
-                    const struct strvec *words);
+void json_put_strings(struct sim_json_writer *json, const char *name,
+                      const struct strvec *words);
 
 /* Writes a string, unless it is NULL or empty. */
 void json_put_if_any(struct sim_json_writer *json, const char *name,

@@ -237,7 +237,7 @@ static bool is_input(const char *word)
         fclose(file);
     }
     free(path);
-    return exists && kind != FILE_REPORT && kind != FILE_VERDICT &&
+    return exists && kind != FILE_SWEEP_REPORT && kind != FILE_VERDICT &&
            kind != FILE_MEASURED && kind != FILE_RUNS;
 }
 

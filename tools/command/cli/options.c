@@ -363,7 +363,7 @@ void options_hint(const char *page)
             page != NULL ? page : "");
 }
 
-bool options_complain(const char *command, const char *problem)
+bool options_usage_error(const char *command, const char *problem)
 {
     fprintf(stderr, "raftsim: %s\n", problem);
     options_hint(command);

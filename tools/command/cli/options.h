@@ -145,6 +145,6 @@ void options_unknown(const char *what, const char *given,
 void options_hint(const char *page);
 
 /* Prints a usage error of `command` with that hint. Returns false. */
-bool options_complain(const char *command, const char *problem);
+bool options_usage_error(const char *command, const char *problem);
 
 #endif

@@ -146,12 +146,12 @@ FILE *output_open_trace(const char *path)
     }
     FILE *file = output_open(path);
     if (file == NULL) {
-        output_complain(path, errno);
+        output_print_error(path, errno);
     }
     return file;
 }
 
-void output_complain(const char *path, int error)
+void output_print_error(const char *path, int error)
 {
     fprintf(stderr, "raftsim: cannot write %s: %s\n",
             output_is_stdout(path) ? "standard output" : path, strerror(error));

@@ -42,7 +42,7 @@ FILE *output_open(const char *path);
 FILE *output_open_trace(const char *path);
 
 /* Prints that `path` or "-" cannot be written because of this errno. */
-void output_complain(const char *path, int error);
+void output_print_error(const char *path, int error);
 
 /* Collects what is printed to `file`. It must not be moved meanwhile. */
 struct output_capture {

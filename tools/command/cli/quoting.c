@@ -67,7 +67,7 @@ static bool skip_word(const char **at)
     return *at > begin;
 }
 
-bool quoting_is_repeat(const char *command)
+bool quoting_is_safe_repeat(const char *command)
 {
     const char *at = command;
     bool good = skip_word(&at) && (strncmp(at, " run ", 5) == 0 ||

@@ -17,6 +17,6 @@ void quoting_add(struct sim_text *line, const char *word);
 
 /* Returns whether a command from a file has the form of those that repeat a
  * run: one 'run' or 'replay', with nothing in it that a shell would act on. */
-bool quoting_is_repeat(const char *command);
+bool quoting_is_safe_repeat(const char *command);
 
 #endif

@@ -40,7 +40,7 @@ char *self_path(const char *program)
     return sim_strdup(program);
 }
 
-char *self_beside(const char *name)
+char *self_sibling_path(const char *name)
 {
     char self[4096];
     ssize_t size = readlink("/proc/self/exe", self, sizeof self);
@@ -61,7 +61,7 @@ char *self_installed(const char *path)
     }
     /* The present prefix is this program's folder without an ending like
      * "/bin/". */
-    char *folder = self_beside("");
+    char *folder = self_sibling_path("");
     char *ending = sim_format("%s/", programs + size);
     int prefix = (int)strlen(folder) - (int)strlen(ending);
     char *moved = prefix >= 0 && strcmp(folder + prefix, ending) == 0

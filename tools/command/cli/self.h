@@ -9,7 +9,7 @@ char *self_path(const char *program);
 /* Returns the path of `name` in the folder of this program, to be freed. A
  * build folder has there what an installation has elsewhere. It need not
  * exist. */
-char *self_beside(const char *name);
+char *self_sibling_path(const char *name);
 
 /* Returns the present location of an installed path such as
  * "/usr/local/share/raftsim", to be freed. If the installation was moved to

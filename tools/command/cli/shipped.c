@@ -27,7 +27,7 @@ static bool exists(const char *path)
 
 char *shipped_folder(void)
 {
-    char *link = self_beside("raftsim-scenarios");
+    char *link = self_sibling_path("raftsim-scenarios");
     char *sources = realpath(link, NULL);
     free(link);
     return sources != NULL ? sources : self_installed(RAFTSIM_SCENARIOS);

@@ -293,7 +293,7 @@ bool artifact_parse(const char *path, const struct input_text *text,
     *artifact = (struct artifact){.text = NULL};
     if (kind != FILE_OTHER && kind != FILE_FAILURE) {
         fprintf(stderr, "%s:1:1: this is %s, not a saved failure%s\n",
-                input_name(path), file_kind_name(kind), file_kind_use(kind));
+                input_name(path), file_kind_name(kind), file_kind_advice(kind));
         return false;
     }
     if (sim_json_open(&json, text->bytes, text->size)) {

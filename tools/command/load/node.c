@@ -154,9 +154,10 @@ static const char *why_missing(const char *word)
 static void explain_missing(const char *word, const char *reason)
 {
     struct sim_text command = {0};
-    char *build = self_beside("../build.ninja");
+    char *build = self_sibling_path("../build.ninja");
     bool is_built = access(build, F_OK) == 0;
-    char *place = is_built ? self_beside("..") : self_installed(RAFTSIM_PREFIX);
+    char *place =
+        is_built ? self_sibling_path("..") : self_installed(RAFTSIM_PREFIX);
     char *folder = realpath(place, NULL);
     if (is_built) {
         sim_text_add(&command, "meson setup --reconfigure -D%s=enabled", word);

@@ -230,7 +230,7 @@ static bool check_server_file(const char *path)
     if (is_other) {
         fprintf(stderr, "%s:1:1: this is %s, not %s%s\n", path,
                 file_kind_name(kind), file_kind_name(FILE_NATIVE),
-                file_kind_use(kind));
+                file_kind_advice(kind));
     }
     bool good = text != NULL && !is_other &&
                 sim_server_file_check(text, size, &problems);

@@ -21,7 +21,7 @@ uint32_t features_read(const cJSON *list)
     uint32_t features = 0;
     for (uint32_t one = 1; one != 0; one <<= 1) {
         const char *name = sim_feature_name(one);
-        features |= name != NULL && json_lists(list, name) ? one : 0;
+        features |= name != NULL && json_list_has(list, name) ? one : 0;
     }
     return features;
 }

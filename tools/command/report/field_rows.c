@@ -86,7 +86,7 @@ static void put_field(struct sim_json_writer *json, const struct field *row,
         sim_json_put_text(json, row->key, text_of(row, field));
         break;
     case FIELD_WORDS:
-        json_put_words(json, row->key, field);
+        json_put_strings(json, row->key, field);
         break;
     case FIELD_FEATURES:
         features_put(json, row->key, *(const uint32_t *)field);
@@ -156,7 +156,7 @@ static uint32_t read_properties(const cJSON *list)
     uint32_t properties = 0;
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         const char *name = sim_property_name((enum sim_property)i);
-        properties |= (uint32_t)json_lists(list, name) << i;
+        properties |= (uint32_t)json_list_has(list, name) << i;
     }
     return properties;
 }

@@ -82,6 +82,6 @@ void implementation_put_substituted(struct sim_json_writer *json,
                                     const struct strvec *substituted)
 {
     if (count_of(substituted) > 0) {
-        json_put_words(json, "substituted", substituted);
+        json_put_strings(json, "substituted", substituted);
     }
 }

@@ -397,7 +397,7 @@ void report_put_implementation(struct sim_json_writer *json,
     const struct strvec *guesses =
         program_guesses(options->simulation.node_type);
     if (guesses->count > 0) {
-        json_put_words(json, "guesses", guesses);
+        json_put_strings(json, "guesses", guesses);
     }
 }
 

@@ -352,7 +352,7 @@ struct scope scope_read(const cJSON *object)
     const cJSON *untested = json_member(object, "not_tested");
     for (size_t i = 0; i < N_PARTS; i++) {
         scope.untested |=
-            json_lists(untested, parts[i].name) ? parts[i].bit : 0u;
+            json_list_has(untested, parts[i].name) ? parts[i].bit : 0u;
     }
     const cJSON *item;
     cJSON_ArrayForEach(item, json_member(object, "rules_off"))

@@ -39,7 +39,7 @@ extern const struct help_section view_page[];
 
 const struct help_page help_view = {
     .name = "view",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "show a run as a picture in the browser",
     .run = cmd_view,
     .usage = "FAILURE | FILE",

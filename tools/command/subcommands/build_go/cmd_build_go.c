@@ -148,7 +148,7 @@ static const struct help_section page[] = {
 
 const struct help_page help_build_go = {
     .name = "build-go",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "build a Raft in Go as a node",
     .run = cmd_build_go,
     .usage = "FOLDER",

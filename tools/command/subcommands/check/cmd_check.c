@@ -108,7 +108,9 @@ static enum exit_code check(const struct command *command, const char *path)
         errno = 0;
         text = run_request_edit(&command->request, path, text, &size);
         error = text != NULL ? 0 : errno == EFBIG ? EFBIG : EINVAL;
-        scenario = text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+        scenario = text != NULL
+                       ? input_parse_quietly(text, size, NULL, &problems)
+                       : NULL;
         is_valid = scenario != NULL;
     }
     if (scenario != NULL) {
@@ -152,7 +154,7 @@ extern const struct help_section check_page[];
 
 const struct help_page help_check = {
     .name = "check",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "check scenario files without running them",
     .run = cmd_check,
     .usage = "FILE...",

@@ -69,7 +69,7 @@ static bool take_nodes_and_seeds(struct command *command)
             command->nodes.items[compare->n_nodes];
     }
     return compare->n_nodes > 0 ||
-           options_complain(
+           options_usage_error(
                "compare", "compare needs --node NODE for each implementation");
 }
 
@@ -79,7 +79,7 @@ static bool check_scenarios(const struct command *command)
     for (uint32_t i = 0; i < command->compare.n_scenarios; i++) {
         const char *path = command->compare.scenarios[i];
         if (scenario_files_is_stream(path)) {
-            return options_complain(
+            return options_usage_error(
                 "compare", "compare reads each scenario many times, which a "
                            "stream such as standard input does not allow; "
                            "save it to a file first");
@@ -202,7 +202,7 @@ extern const struct help_section compare_page[];
 
 const struct help_page help_compare = {
     .name = "compare",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "run the same scenarios on several Raft implementations",
     .run = cmd_compare,
     .usage = "FILE... --node RAFT...",

@@ -594,7 +594,7 @@ extern const struct help_section explain_page[];
 
 const struct help_page help_explain = {
     .name = "explain",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "show the few steps that led to a failure",
     .run = cmd_explain,
     .usage = "FAILURE | FILE",

@@ -174,7 +174,7 @@ static void print_commands(FILE *out)
 
 const struct help_page help_overview = {
     .name = "",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "a deterministic simulator for Raft",
     .usage = "COMMAND [ARGUMENT]... | --version",
     .run = print_version,
@@ -334,7 +334,7 @@ static enum exit_code cmd_help(const struct command_line *line)
     bool names_table = command->markdown && page != NULL && page->table != NULL;
     bool is_plain = !command->man && !command->markdown;
     if (line->n_operands > (names_table ? 2 : 1)) {
-        options_complain(NULL, "help shows one page at a time");
+        options_usage_error(NULL, "help shows one page at a time");
         return EXIT_BAD_INPUT;
     }
     if (page == NULL || (is_plain && page != &help_overview)) {
@@ -360,7 +360,7 @@ static enum exit_code cmd_help(const struct command_line *line)
 
 const struct help_page help_help = {
     .name = "help",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "print a help page",
     .run = cmd_help,
     .usage = "[PAGE]",

@@ -54,7 +54,7 @@ static void print_table_of_properties(FILE *out)
 
 const struct help_page help_properties = {
     .name = "properties",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "what is checked in every run",
     .sections = (const struct help_section[]){{"DESCRIPTION", about_properties},
                                               {NULL, NULL}},
@@ -137,7 +137,7 @@ static void print_table_of_rules(FILE *out)
 
 const struct help_page help_rules = {
     .name = "rules",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "what a correct node does in each step",
     .sections = (const struct help_section[]){{"DESCRIPTION", about_rules},
                                               {NULL, NULL}},

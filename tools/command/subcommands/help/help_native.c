@@ -306,7 +306,7 @@ static bool print_table(const char *name, FILE *out)
 
 const struct help_page help_native = {
     .name = "native",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "the file that runs a server in C, C++ or Rust as it is",
     .sections = (const struct help_section[]){{"DESCRIPTION", description},
                                               {NULL, NULL}},

@@ -165,7 +165,7 @@ static const struct help_section sections[] = {
 
 const struct help_page help_nodes = {
     .name = "nodes",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "run your own Raft in the simulator",
     .sections = sections,
 };

@@ -147,7 +147,7 @@ static bool print_table(const char *name, FILE *out)
 
 const struct help_page help_protocol = {
     .name = "protocol",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "what a node that is a program reads and prints",
     .sections = (const struct help_section[]){{"DESCRIPTION", description},
                                               {NULL, NULL}},

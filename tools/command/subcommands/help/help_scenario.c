@@ -165,7 +165,7 @@ static bool print_table(const char *name, FILE *out)
 
 const struct help_page help_scenario = {
     .name = "scenario",
-    .chapter = '5',
+    .man_section = '5',
     .purpose = "the format of scenario files",
     .sections = sections,
     .more = print_rest,

@@ -37,7 +37,7 @@ static void print_points(const struct help_format *format, FILE *out)
 
 const struct help_page help_situations = {
     .name = "situations",
-    .chapter = '7',
+    .man_section = '7',
     .purpose = "coverage points: what a run can reach",
     .sections = sections,
     .more = print_points,

@@ -96,7 +96,8 @@ static void print_shipped(FILE *out)
         char *text = input_read_any(path, &size);
         struct sim_scenario_problems problems = {0};
         struct sim_scenario *scenario =
-            text != NULL ? input_try(text, size, NULL, &problems) : NULL;
+            text != NULL ? input_parse_quietly(text, size, NULL, &problems)
+                         : NULL;
         if (scenario != NULL || run_request_composes(path)) {
             cJSON *tree = json_parse(text, size);
             char *words =

@@ -141,7 +141,7 @@ extern const struct help_section check_history_page[];
 
 const struct help_page help_check_history = {
     .name = "check-history",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "check whether a recorded history is linearizable",
     .run = cmd_check_history,
     .usage = "FILE...",

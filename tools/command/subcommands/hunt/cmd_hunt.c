@@ -337,7 +337,7 @@ static enum exit_code finish(const struct command_line *line,
     }
     print_results(command, results, false, stdout);
     bool has_page =
-        command->output == NULL || write_page(command, results, line->words);
+        command->output == NULL || write_page(command, results, line->argv);
     bool has_json =
         command->json == NULL || write_json(command->json, results->mechanical);
     if (results->end == DRIVER_INTERRUPTED) {
@@ -390,7 +390,7 @@ static enum exit_code cmd_hunt(const struct command_line *line)
     struct command *command = line->values;
     struct hunt_options *hunt = &command->hunt;
     if (problem_of(line) != NULL) {
-        options_complain("hunt", problem_of(line));
+        options_usage_error("hunt", problem_of(line));
         return EXIT_BAD_INPUT;
     }
     struct strvec scenarios = find_scenarios(command);
@@ -414,7 +414,7 @@ extern const struct help_section hunt_page[];
 
 const struct help_page help_hunt = {
     .name = "hunt",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "measure how fast raftsim finds known defects (mutants)",
     .run = cmd_hunt,
     .usage = "--mutants DIR | --draw N --build DIR",

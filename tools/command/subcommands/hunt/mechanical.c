@@ -25,9 +25,9 @@
 static struct strvec builder_words(const struct mechanical_options *options)
 {
     struct strvec words = {0};
-    char *script = self_beside(
+    char *script = self_sibling_path(
         "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
-    char *archive = self_beside("../sim/libraftsim.a");
+    char *archive = self_sibling_path("../sim/libraftsim.a");
     strvec_add(&words, "python3");
     strvec_add(&words, "-B"); /* Python leaves nothing in the checkout. */
     strvec_add(&words, "%s", script);

@@ -145,7 +145,7 @@ static struct figure read_figure(const cJSON *object, const char *name)
         number->valuedouble > MAX_FIGURE) {
         return (struct figure){FIGURE_NONE, 0};
     }
-    bool is_bound = json_lists(json_member(object, "lower_bounds"), name);
+    bool is_bound = json_list_has(json_member(object, "lower_bounds"), name);
     return (struct figure){is_bound ? FIGURE_ABOVE : FIGURE_EXACT,
                            (uint64_t)(number->valuedouble * 1000 + 0.5)};
 }

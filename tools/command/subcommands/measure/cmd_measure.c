@@ -117,7 +117,7 @@ static bool check(const struct command *command)
         return false;
     }
     if (scenario_files_is_stream(measurement->path)) {
-        return options_complain(
+        return options_usage_error(
             "measure", "measure reads the scenario many times, which a stream "
                        "such as standard input does not allow; save it to a "
                        "file first");
@@ -242,7 +242,7 @@ extern const struct help_section measure_help[];
 
 const struct help_page help_measure = {
     .name = "measure",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "measure recovery, latency and throughput across settings",
     .run = cmd_measure,
     .usage = "FILE",

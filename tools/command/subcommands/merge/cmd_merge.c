@@ -84,7 +84,7 @@ static void check_kind(struct reports *reports)
     enum file_kind kind = file_kind_of(reports->text, reports->size);
     if (reports->next == 1) {
         reports->is_test = kind == FILE_VERDICT;
-    } else if (kind == (reports->is_test ? FILE_REPORT : FILE_VERDICT)) {
+    } else if (kind == (reports->is_test ? FILE_SWEEP_REPORT : FILE_VERDICT)) {
         fprintf(stderr,
                 "raftsim: %s: reports of tests and of sweeps cannot be joined; "
                 "merge each kind separately\n",
@@ -184,9 +184,9 @@ static enum exit_code cmd_merge(const struct command_line *line)
     read_next(&reports);
     bool is_test = reports.is_test;
     if (!is_test && reports.text != NULL && command->files.lcov != NULL) {
-        options_complain("merge", "--lcov needs reports of 'raftsim test'");
+        options_usage_error("merge", "--lcov needs reports of 'raftsim test'");
     } else if (report_files_check(&command->files,
-                                  is_test ? FILE_VERDICT : FILE_REPORT)) {
+                                  is_test ? FILE_VERDICT : FILE_SWEEP_REPORT)) {
         code = is_test ? merge_tests(command, &reports)
                        : merge_sweeps(command, &reports);
     }
@@ -198,7 +198,7 @@ extern const struct help_section merge_page[];
 
 const struct help_page help_merge = {
     .name = "merge",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "join the reports of sweeps or tests",
     .run = cmd_merge,
     .usage = "REPORT...",

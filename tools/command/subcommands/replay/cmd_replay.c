@@ -125,7 +125,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     }
     replay_run(artifact, &replaying->runner, &outcome, &replay);
     if (outcome.trace_error != 0) {
-        output_complain(replaying->request.trace, outcome.trace_error);
+        output_print_error(replaying->request.trace, outcome.trace_error);
         replay_clear(&replay);
         return EXIT_BAD_INPUT;
     }
@@ -345,16 +345,17 @@ static bool check_debug(const struct command_line *line)
     const char *path = line->operands[0];
     if (!replaying->debugs) {
         return replaying->stop.step == 0 ||
-               options_complain("replay", "--step needs --debug");
+               options_usage_error("replay", "--step needs --debug");
     }
     if (line->n_operands > 1 || scenario_files_is_folder(path) ||
         scenario_files_is_stream(path)) {
-        return options_complain("replay", "--debug needs exactly one file");
+        return options_usage_error("replay", "--debug needs exactly one file");
     }
     const struct run_request *request = &replaying->request;
     return (!request->json && !request->verbose && request->trace == NULL) ||
-           options_complain("replay", "--debug cannot be combined with --json, "
-                                      "--trace or --verbose");
+           options_usage_error("replay",
+                               "--debug cannot be combined with --json, "
+                               "--trace or --verbose");
 }
 
 static enum exit_code cmd_replay(const struct command_line *line)
@@ -378,7 +379,7 @@ static enum exit_code cmd_replay(const struct command_line *line)
     enum exit_code code = replay_all(line);
     if (runner->trace != NULL && runner->trace != stdout &&
         fclose(runner->trace) != 0) {
-        output_complain(replaying->request.trace, errno);
+        output_print_error(replaying->request.trace, errno);
         code = EXIT_BAD_INPUT;
     }
     return code;
@@ -388,7 +389,7 @@ extern const struct help_section replay_page[];
 
 const struct help_page help_replay = {
     .name = "replay",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "replay saved failures",
     .run = cmd_replay,
     .usage = "FILE|FOLDER...",

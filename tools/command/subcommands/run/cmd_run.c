@@ -112,11 +112,11 @@ static bool check_files(const struct run *run, int n_files)
                            &seeds); /* only a worker may give "-" */
     }
     if (n_files == 0 && !request->seeds.from_input) {
-        return options_complain(
+        return options_usage_error(
             "run", "run needs a scenario file, or a folder of them");
     }
     if (run->trace_format == SIM_TRACE_ETCD_TLA && (run->many || n_files > 1)) {
-        return options_complain(
+        return options_usage_error(
             "run", "--trace-format etcd-tla is for a single run; give one "
                    "FILE, without --seeds and --until-failure");
     }
@@ -291,7 +291,7 @@ static enum exit_code cmd_run(const struct command_line *line)
     run->program = line->program;
     run->many = run->request.seeds.given || run->request.until_failure;
     if (conflict(run) != NULL) {
-        options_complain("run", conflict(run));
+        options_usage_error("run", conflict(run));
         return EXIT_BAD_INPUT;
     }
     enum exit_code code =
@@ -308,7 +308,7 @@ extern const struct help_section run_page[];
 
 const struct help_page help_run = {
     .name = "run",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "run scenarios and report the results",
     .run = cmd_run,
     .usage = "FILE...",

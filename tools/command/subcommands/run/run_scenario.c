@@ -21,7 +21,7 @@
 static void complain(struct run *run, const char *file, int error)
 {
     run->state->failed = true;
-    output_complain(file, error);
+    output_print_error(file, error);
 }
 
 bool run_open_trace(struct run *run)

@@ -284,8 +284,9 @@ static bool check_output(const struct shrinking *shrinking, const char *path)
 {
     if (to_stdout(shrinking)) {
         return !shrinking->json ||
-               options_complain("shrink", "--json needs -o FILE, because both "
-                                          "would go to standard output");
+               options_usage_error("shrink",
+                                   "--json needs -o FILE, because both "
+                                   "would go to standard output");
     }
     if (input_is_same_file(shrinking->output, path)) {
         fprintf(stderr, "raftsim: -o %s would overwrite the input file\n",
@@ -424,7 +425,7 @@ extern const struct help_section shrink_page[];
 
 const struct help_page help_shrink = {
     .name = "shrink",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "reduce a failure to a minimal scenario",
     .run = cmd_shrink,
     .usage = "FAILURE | FILE",

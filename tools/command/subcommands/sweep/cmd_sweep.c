@@ -102,8 +102,8 @@ static bool place_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
     if (!command->seeds.given && sweep->plan.time_us == 0) {
-        return options_complain("sweep",
-                                "a sweep needs --seeds A..B or --time TIME");
+        return options_usage_error("sweep",
+                                   "a sweep needs --seeds A..B or --time TIME");
     }
     sweep->by_time = !command->seeds.given;
     sweep->seeds = command->seeds.range;
@@ -116,7 +116,7 @@ static bool place_seeds(struct command *command)
         if ((command->start.value == 0 && sweep->seeds.first == 0) ||
             (command->start.value > 0 &&
              sweep->seeds.last > UINT64_MAX - more)) {
-            return options_complain(
+            return options_usage_error(
                 "sweep", "--start-from moves --seeds out of the range of "
                          "seeds, 0 to 18446744073709551615");
         }
@@ -162,7 +162,7 @@ static bool prepare(struct command *command, const struct command_line *line)
                               "a step test nothing");
     }
     if (command->corpus != NULL && request->failures != NULL) {
-        return options_complain(
+        return options_usage_error(
             "sweep", "--corpus and --failures both say where failures are "
                      "saved; give one of them");
     }
@@ -178,7 +178,7 @@ static bool prepare(struct command *command, const struct command_line *line)
     command->sweep.scenarios = command->scenarios.items;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
     return check_scenarios(&command->sweep) && place_seeds(command) &&
-           report_files_check(&command->files, FILE_REPORT) &&
+           report_files_check(&command->files, FILE_SWEEP_REPORT) &&
            (command->pages == NULL || subcommand_prepare_pages(command->pages));
 }
 
@@ -345,7 +345,7 @@ extern const struct help_section sweep_page[];
 
 const struct help_page help_sweep = {
     .name = "sweep",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "run many seeds in parallel, isolated from each other",
     .run = cmd_sweep,
     .usage = "FILE... --seeds A..B | --time TIME",

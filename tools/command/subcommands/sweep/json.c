@@ -275,7 +275,7 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
         (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
         (rule != NULL && !is_word(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
         json_text(item, "repeat") == NULL ||
-        !quoting_is_repeat(json_text(item, "repeat")) ||
+        !quoting_is_safe_repeat(json_text(item, "repeat")) ||
         (json_text(item, "problem") != NULL) != fails ||
         (hash != NULL &&
          (!is_word(hash, sizeof read.hash, HASH_DIGITS) ||
@@ -462,10 +462,10 @@ bool sweep_report_parse(struct sweep_report *report, const char *path,
 {
     *report = (struct sweep_report){0};
     enum file_kind kind = file_kind_of(text, size);
-    if (kind != FILE_OTHER && kind != FILE_REPORT) {
+    if (kind != FILE_OTHER && kind != FILE_SWEEP_REPORT) {
         fprintf(stderr,
                 "raftsim: %s: this is %s, not a report of 'raftsim sweep'%s\n",
-                input_name(path), file_kind_name(kind), file_kind_use(kind));
+                input_name(path), file_kind_name(kind), file_kind_advice(kind));
         return false;
     }
     cJSON *object = input_tree(path, text, size);

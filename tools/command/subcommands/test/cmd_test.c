@@ -148,7 +148,7 @@ static bool write_index(const struct test *test)
 static bool check(const struct test *test, const struct command_line *line)
 {
     if (line->n_operands > 0) {
-        return options_complain(
+        return options_usage_error(
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
@@ -355,7 +355,7 @@ static enum exit_code cmd_test(const struct command_line *line)
 
 const struct help_page help_test = {
     .name = "test",
-    .chapter = '1',
+    .man_section = '1',
     .purpose = "test a Raft implementation, and give one verdict",
     .run = cmd_test,
     .usage = "",
