@@ -19,6 +19,7 @@
 #include "tools/command/process/jobs_option.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
+#include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/help.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"
@@ -332,6 +333,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     struct test *test = line->values;
     char *path = self_path(line->program);
     test->program = line->program;
+    test->preview = test_preview;
     test->plan.executable = path;
     progress_bar_start(&test->bar); /* Loading a program takes time too. */
     test->folder = shipped_folder();

@@ -20,6 +20,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 #include "tools/command/subcommands/test/causes.h"
+#include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
 #include "tools/command/subcommands/test/stage.h"
 

@@ -15,6 +15,7 @@ command_sources += files(
   'posix.c',
   'probe.c',
   'publish.c',
+  'reasons.c',
   'screen.c',
   'screen_cause.c',
   'screen_caveats.c',

@@ -3,7 +3,7 @@
 #define TOOLS_TEST_SCREEN_H
 
 #include "tools/command/cli/output.h"
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/subcommands/test/reasons.h"
 
 /* --- screen.c ------------------------------------------------------------- */
 
@@ -123,10 +123,6 @@ bool test_is_listed(const struct test_verdict *verdict, uint32_t topic);
 void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
                     uint32_t topic);
 
-/* Appends why a topic has no runs. */
-void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
-                     uint32_t topic);
-
 /* --- unreached.c and page.c ----------------------------------------------- */
 
 /* Prints the share of the lines that have run, and perhaps where the others
@@ -155,7 +151,17 @@ void test_print_scope_briefly(const struct test_verdict *verdict, FILE *out);
 /* Prints which shards the verdict covers, unless it covers all. */
 void test_print_shards(const struct test_verdict *verdict, FILE *out);
 
-/* Appends why the test is undecided, and what to do about it. */
-void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
+/* --- publish.c, junit.c and page.c ---------------------------------------- */
+
+/* Writes the reports, and tells GitHub where it runs the command. Returns
+ * false, after printing why, if one could not be written. */
+bool test_publish(const struct test_verdict *verdict,
+                  const struct report_files *files, const char *program);
+
+/* Each returns a text that the caller frees. */
+char *test_verdict_junit(const struct test_verdict *verdict,
+                         const char *program);
+char *test_verdict_page(const struct test_verdict *verdict,
+                        const char *program);
 
 #endif

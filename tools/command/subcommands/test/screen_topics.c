@@ -12,92 +12,16 @@
 #define NAME_WIDTH 18
 #define RESULT_WIDTH 12
 
-/* Returns whether the list has a scenario of the topic, with this suffix. */
-static bool lists(const struct strvec *list, uint32_t topic, const char *suffix)
-{
-    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
-         i++) {
-        const char *name = test_scenario_at(test_first_place(topic) + i).name;
-        if (name != NULL &&
-            strvec_has(list, sim_phrase("%s%s", name, suffix).text)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool has_misfit(const struct test_verdict *verdict, uint32_t topic)
-{
-    return lists(&verdict->left_out, topic, "");
-}
-
-static bool omits_size(const struct test_verdict *verdict, uint32_t topic)
-{
-    return lists(&verdict->omitted, topic, ": " TEST_FOR_CLUSTER_SIZE);
-}
-
-/* Returns whether the topic is one that the node has not opted into. */
-static bool is_not_opted(const struct test_verdict *verdict, uint32_t topic)
-{
-    return (test_topics[topic].needs & TEST_OPT_INS) != 0 &&
-           verdict->floor[topic] == 0 && !has_misfit(verdict, topic);
-}
-
-void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
-                     uint32_t topic)
-{
-    uint32_t lacks = test_topics[topic].needs & verdict->lacks;
-    bool is_by_answers = !scope_tests_state(&verdict->scope);
-    bool can_declare = verdict->scope.claims_lead && lacks != 0 &&
-                       (lacks & ~PROGRAM_ORDERS) == 0;
-    if (verdict->floor[topic] == 0 && has_misfit(verdict, topic)) {
-        sim_text_put(text, "--set does not fit its scenarios");
-    } else if (is_not_opted(verdict, topic)) {
-        sim_text_put(
-            text,
-            test_topics[topic].needs == SIM_FEATURE_UPGRADE
-                ? "the node has no new version"
-                : "the node is not a program that declares detects_damage");
-    } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
-               (lacks & SIM_FEATURE_FILES) == 0 && verdict->floor[topic] == 0 &&
-               !omits_size(verdict, topic)) {
-        sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
-    } else if (lacks != scope_missing(&verdict->scope, lacks)) {
-        sim_text_put(text, "a scenario cannot control the node's own leases");
-    } else if (lacks != 0) {
-        sim_text_put(text, "the node does not declare ");
-        features_add(text, lacks);
-    } else if (verdict->runs[topic] > 0) {
-        sim_text_put(text, is_by_answers
-                               ? "no fault could stay, or no write was "
-                                 "served in time, in any of its "
-                               : "no fault could stay in any of its ");
-        test_add_count(text, verdict->runs[topic], "run");
-    } else if (topic == TEST_FOLLOW_UP) {
-        sim_text_put(text, "no attack was made");
-    } else if (test_sum(verdict->floor) == 0) {
-        sim_text_put(text, "the report has no run of it");
-    } else if (topic != TEST_SWARMS && verdict->floor[topic] == 0) {
-        sim_text_put(text, "the node does not run in a cluster of that size");
-    } else if (verdict->shards.count > 1) {
-        sim_text_put(text, "this shard made no run of it");
-    } else if (topic == TEST_SWARMS) {
-        sim_text_put(text, "no budget was left for them");
-    } else {
-        sim_text_put(text, "the test ended before any of its runs did");
-    }
-}
-
 /* Appends "50 runs: 12 with [1], 1 with [3]". */
 static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
     const char *before = ": ";
     test_add_count(text, verdict->runs[topic], "run");
-    if (omits_size(verdict, topic)) {
+    if (test_omits_size(verdict, topic)) {
         sim_text_put(text, " (without a scenario for another size of cluster)");
     }
-    if (has_misfit(verdict, topic)) {
+    if (test_has_misfit(verdict, topic)) {
         sim_text_put(text, " (without a scenario that --set does not fit)");
     }
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -130,7 +54,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
-           (topic != TEST_FOLLOW_UP && !is_not_opted(verdict, topic) &&
+           (topic != TEST_FOLLOW_UP && !test_is_not_opted(verdict, topic) &&
             (test_topics[topic].needs & verdict->lacks) == 0);
 }
 

@@ -247,7 +247,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
         stage->is_paused = true;
         driver_stop(driver);
     } else {
-        test_preview(stage->test, false);
+        stage->test->preview(stage->test, false);
     }
 }
 
@@ -364,7 +364,7 @@ static void run_until_pause(struct test_stage *stage)
     struct test *test = stage->test;
     bool has_runs = stage->plan.n_items > 0;
     if (has_runs && is_preview_due(test)) {
-        test_preview(test, true);
+        test->preview(test, true);
     }
     stage->is_paused = false;
     stage->is_late = has_runs && is_out_of_time(stage);

@@ -29,6 +29,9 @@ struct test {
 
     const char *program; /* as this command was called */
     const struct sim_node_type *type;
+    /* Callback that shows the first failure while a long search goes on. With
+     * `explains`, no run is under way, so it may start workers. */
+    void (*preview)(struct test *test, bool explains);
     bool has_budget;    /* --time or --runs was given */
     bool has_previewed; /* a cause was shown ahead of the verdict */
     char *folder;       /* where the shipped scenarios are */
@@ -89,20 +92,5 @@ void test_end_follow_ups(struct test *test);
 
 /* Repeats the runs that relied on more than POSIX promises, without that. */
 void test_try_posix(struct test *test);
-
-/* --- evidence.c ----------------------------------------------------------- */
-
-/* Prints the first finding that fails the test on stderr. `explains` has
- * workers find its source first. It changes nothing in the verdict, and leaves
- * no file.
- */
-void test_preview(struct test *test, bool explains);
-
-/* Saves and explains the examples, and groups them by cause. Returns false,
- * after printing why, if a file could not be written. */
-bool test_explain_findings(struct test *test);
-
-/* Shrinks the causes as far as the time allows, and then draws them. */
-void test_shrink_and_draw(struct test *test);
 
 #endif

@@ -221,19 +221,10 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict);
 
 enum exit_code test_verdict_code(const struct test_verdict *verdict);
 
-/* --- reports (publish.c, json.c, junit.c, page.c) ------------------------- */
+/* --- the report (json.c) -------------------------------------------------- */
 
-/* Writes the reports, and tells GitHub where it runs the command. Returns
- * false, after printing why, if one could not be written. */
-bool test_publish(const struct test_verdict *verdict,
-                  const struct report_files *files, const char *program);
-
-/* Each returns a text that the caller frees. */
+/* Returns the report, to be freed. */
 char *test_verdict_json(const struct test_verdict *verdict);
-char *test_verdict_junit(const struct test_verdict *verdict,
-                         const char *program);
-char *test_verdict_page(const struct test_verdict *verdict,
-                        const char *program);
 
 /* These rows describe the structs above. The line of 'shrink --json' has the
  * members of a shrinking too. */

@@ -1,0 +1,19 @@
+/* Sentences that say why a topic was not tested, and why a test is undecided.
+ * The screen and all reports use the same ones. */
+#ifndef TOOLS_TEST_REASONS_H
+#define TOOLS_TEST_REASONS_H
+
+#include "tools/command/subcommands/test/verdict.h"
+
+bool test_has_misfit(const struct test_verdict *verdict, uint32_t topic);
+bool test_omits_size(const struct test_verdict *verdict, uint32_t topic);
+bool test_is_not_opted(const struct test_verdict *verdict, uint32_t topic);
+
+/* Appends why a topic has no runs. */
+void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
+                     uint32_t topic);
+
+/* Appends why the test is undecided, and what to do about it. */
+void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
+
+#endif
