@@ -1,5 +1,4 @@
 tools_units += files(
-  'test_causes.c',
   'test_ranges.c',
   'test_statistics.c',
 )

@@ -22,7 +22,7 @@
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/help.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
 

@@ -19,10 +19,10 @@
 #include "tools/command/jobs/subcommand.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
-#include "tools/command/subcommands/test/causes.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/screen.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/causes.h"
+#include "tools/command/verdict/stage.h"
 
 /* Shrinking gets this much more time to write its result. */
 #define GRACE_US UINT64_C(2000000)

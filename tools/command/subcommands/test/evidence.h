@@ -3,7 +3,7 @@
 #ifndef TOOLS_TEST_EVIDENCE_H
 #define TOOLS_TEST_EVIDENCE_H
 
-#include "tools/command/subcommands/test/test.h"
+#include "tools/command/verdict/test.h"
 
 /* Prints the first finding that fails the test on stderr. `explains` has
  * workers find its source first. It changes nothing in the verdict, and leaves

@@ -5,8 +5,8 @@
 
 #include "sim/base/text.h"
 #include "tools/command/report/features.h"
-#include "tools/command/subcommands/test/attacks.h"
-#include "tools/command/subcommands/test/topics.h"
+#include "tools/command/verdict/attacks.h"
+#include "tools/command/verdict/topics.h"
 
 static const struct help_line description[] = {
     {NULL,

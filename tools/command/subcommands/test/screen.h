@@ -3,7 +3,7 @@
 #define TOOLS_TEST_SCREEN_H
 
 #include "tools/command/cli/output.h"
-#include "tools/command/subcommands/test/reasons.h"
+#include "tools/command/verdict/reasons.h"
 
 /* --- screen.c ------------------------------------------------------------- */
 

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/causes.h"
+#include "tools/command/verdict/causes.h"
 
 #include <string.h>
 

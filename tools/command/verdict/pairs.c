@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/pairs.h"
+#include "tools/command/verdict/pairs.h"
 
 #include <inttypes.h>
 

@@ -10,8 +10,8 @@
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
 #include "tools/command/program/program.h"
-#include "tools/command/subcommands/test/attacks.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/attacks.h"
+#include "tools/command/verdict/stage.h"
 
 /* At most this many nodes get the part of the rival. */
 #define MAX_RIVALS 4u

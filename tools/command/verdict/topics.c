@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/topics.h"
+#include "tools/command/verdict/topics.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/report/field_rows.h"
 #include "tools/command/report/release.h"
-#include "tools/command/subcommands/test/reasons.h"
+#include "tools/command/verdict/reasons.h"
 
 #define FORMAT "raftsim test"
 #define FORMAT_VERSION 1u

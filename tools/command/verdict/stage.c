@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -11,7 +11,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 /* In each round of the floor, a scenario runs one seed, a dense one three, and
  * the composed one a third of its seeds. */

@@ -4,7 +4,7 @@
 #ifndef TOOLS_TEST_STAGE_H
 #define TOOLS_TEST_STAGE_H
 
-#include "tools/command/subcommands/test/test.h"
+#include "tools/command/verdict/test.h"
 
 /* A source says where the runs of an item come from. */
 struct test_source {

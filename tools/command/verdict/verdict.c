@@ -1,5 +1,5 @@
 /* Decides what the runs and findings mean for each topic and for the test. */
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/verdict/verdict.h"
 
 #include <string.h>
 

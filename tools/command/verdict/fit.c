@@ -9,7 +9,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/settings.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 /* So many seeds show what a scenario draws. */
 #define SAMPLE_SEEDS 8u

@@ -2,7 +2,7 @@
 #include "sim/node/traits.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/adapt.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 /* In test/probe.json, this many leaders are elected, and at no other time is
  * there none. An election takes about 6/5 of the shortest timeout there. */

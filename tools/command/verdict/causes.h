@@ -5,7 +5,7 @@
 #ifndef TOOLS_TEST_CAUSES_H
 #define TOOLS_TEST_CAUSES_H
 
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/verdict/verdict.h"
 
 /* Returns whether both failed the same check, with the same kind of stall. */
 bool test_is_same_harm(const struct test_finding *a,

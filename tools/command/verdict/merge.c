@@ -1,7 +1,7 @@
 /* Joins the verdicts of shards. */
 #include <string.h>
 
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/verdict/verdict.h"
 
 static const char *misfit(const struct test_verdict *verdict,
                           const struct test_verdict *other)

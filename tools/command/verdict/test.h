@@ -5,7 +5,7 @@
 
 #include "tools/command/jobs/plan.h"
 #include "tools/command/jobs/progress.h"
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/verdict/verdict.h"
 
 #define TEST_MAX_RELIANCES 12u
 

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/reasons.h"
+#include "tools/command/verdict/reasons.h"
 
 #include <inttypes.h>
 

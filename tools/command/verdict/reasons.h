@@ -3,7 +3,7 @@
 #ifndef TOOLS_TEST_REASONS_H
 #define TOOLS_TEST_REASONS_H
 
-#include "tools/command/subcommands/test/verdict.h"
+#include "tools/command/verdict/verdict.h"
 
 bool test_has_misfit(const struct test_verdict *verdict, uint32_t topic);
 bool test_omits_size(const struct test_verdict *verdict, uint32_t topic);

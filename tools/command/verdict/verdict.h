@@ -23,8 +23,8 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 #include "tools/command/report/scope.h"
-#include "tools/command/subcommands/test/pairs.h"
-#include "tools/command/subcommands/test/topics.h"
+#include "tools/command/verdict/pairs.h"
+#include "tools/command/verdict/topics.h"
 
 /* The results are ordered from harmless to worst. */
 enum test_result {

@@ -6,7 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/test/stage.h"
+#include "tools/command/verdict/stage.h"
 
 #define TRIES_PER_FOLDER 3u
 

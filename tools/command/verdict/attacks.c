@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/test/attacks.h"
+#include "tools/command/verdict/attacks.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,0 +1,17 @@
+command_sources += files(
+  'attacks.c',
+  'causes.c',
+  'findings.c',
+  'fit.c',
+  'follow_up.c',
+  'json.c',
+  'merge.c',
+  'pairs.c',
+  'posix.c',
+  'probe.c',
+  'reasons.c',
+  'search.c',
+  'stage.c',
+  'topics.c',
+  'verdict.c',
+)
