@@ -8,13 +8,13 @@ Test(program_child, is_not_waited_for_without_end)
 {
     char *const argv[] = {"sh", "-c", "exec sleep 60", NULL};
     char *const closes[] = {"sh", "-c", "exec >&-; read x; read x", NULL};
-    struct program_child child = {.patience_s = 1, .quiet = true};
+    struct program_child child = {.timeout_s = 1, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
     cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
     cr_expect_not_null(strstr(child.problem, "did not answer within 1 s"));
     program_child_end(&child);
-    child = (struct program_child){.patience_s = 20, .quiet = true};
+    child = (struct program_child){.timeout_s = 20, .quiet = true};
     cr_assert(program_child_start(&child, closes));
     cr_expect_not(program_child_ask(&child, "{}\n", 3, &line));
     cr_expect_str_eq(child.problem,
@@ -30,7 +30,7 @@ Test(program_child, is_refused_if_one_of_its_processes_fills_the_memory,
         "sh", "-c", "(x=$(yes | head -c 30000000); sleep 1000; echo $x); exit",
         NULL};
     struct program_child child = {
-        .patience_s = 600, .memory_mib = 20, .quiet = true};
+        .timeout_s = 600, .memory_mib = 20, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
     program_child_ask(&child, "{}\n", 3, &line);
@@ -42,7 +42,7 @@ Test(program_child, is_refused_at_its_end_for_memory_that_it_has_freed,
     char *const argv[] = {
         "sh", "-c",
         "x=$(yes | head -c 30000000); unset x; echo; read x; read x", NULL};
-    struct program_child child = {.patience_s = 600, .quiet = true};
+    struct program_child child = {.timeout_s = 600, .quiet = true};
     char *line;
     cr_assert(program_child_start(&child, argv));
     cr_assert(program_child_ask(&child, "{}\n", 3, &line));

@@ -113,8 +113,9 @@ static struct job *begin_batch(struct planner *planner,
     const struct plan *plan = planner->plan;
     const struct plan_item *item = &plan->items[batch->item];
     uint64_t n_seeds = batch->seeds.last - batch->seeds.first + 1;
-    uint64_t silence_us =
-        plan->silence_us > 0 ? plan->silence_us : node_patience_us(item->type);
+    uint64_t silence_us = plan->silence_us > 0
+                              ? plan->silence_us
+                              : node_run_timeout_us(item->type);
     struct pending *pending = sim_calloc(1, sizeof *pending);
     pending->job = (struct job){
         .request = item->request,

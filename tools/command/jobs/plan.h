@@ -65,7 +65,7 @@ struct plan {
     bool is_foreign;          /* the executable is not this command itself */
     uint32_t shard, shards;   /* only the batches of this part, from 1 */
     uint64_t time_us;         /* then no further batch is begun */
-    uint64_t silence_us;      /* wall time of a run; 0: node_patience_us() */
+    uint64_t silence_us;      /* wall time of a run; 0: node_run_timeout_us() */
     uint64_t memory_bytes;    /* for each worker; 0: WORKERS_MEMORY_BYTES */
     enum job_refusal refusal; /* see struct job */
     bool wants_last_steps;    /* likewise */

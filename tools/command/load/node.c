@@ -269,7 +269,7 @@ enum exit_code node_check_start(const struct sim_node_type *type)
     return EXIT_BAD_INPUT;
 }
 
-uint64_t node_patience_us(const struct sim_node_type *type)
+uint64_t node_run_timeout_us(const struct sim_node_type *type)
 {
     return program_is_type(type) ? PROGRAM_SILENCE_US : WORKERS_SILENCE_US;
 }

@@ -31,6 +31,6 @@ enum exit_code node_check_start(const struct sim_node_type *type);
 
 /* Returns the wall-clock time after which a run counts as hung. Programs take
  * far longer than libraries, and each of their answers has its own limit. */
-uint64_t node_patience_us(const struct sim_node_type *type);
+uint64_t node_run_timeout_us(const struct sim_node_type *type);
 
 #endif

@@ -157,7 +157,7 @@ static void look_at(const struct crew *crew, struct worker *worker)
 bool crew_wait(struct crew *crew, const struct crew_task *task)
 {
     uint32_t n = crew->options.workers;
-    int patience_ms = (int)(CHILD_TURN_US / 1000u);
+    int timeout_ms = (int)(CHILD_TURN_US / 1000u);
     for (uint32_t i = 0; i < n && !task->has_ended; i++) {
         struct worker *worker = &crew->workers[i];
         if (!worker->is_busy && crew->waiting != NULL) {
@@ -166,11 +166,11 @@ bool crew_wait(struct crew *crew, const struct crew_task *task)
         crew->polled[i] = (struct pollfd){
             .fd = worker->is_busy ? worker->child.in : -1, .events = POLLIN};
         if (worker->is_busy && worker->child.in < 0) {
-            patience_ms = 0; /* look_at() waits for its end. */
+            timeout_ms = 0; /* look_at() waits for its end. */
         }
     }
     if (!task->has_ended) {
-        poll(crew->polled, n, patience_ms);
+        poll(crew->polled, n, timeout_ms);
     }
     for (uint32_t i = 0; i < n; i++) {
         if (crew->workers[i].is_busy) {

@@ -235,7 +235,7 @@ bool program_child_give_up(struct program_child *child)
 {
     child->end.is_silent = true;
     return program_child_fail(child, "did not answer within %u s; " FLUSH,
-                              child->patience_s);
+                              child->timeout_s);
 }
 
 void program_child_crashed(struct program_child *child, const char *crash)
@@ -322,14 +322,14 @@ static bool may_wait(struct program_child *child, struct stopwatch *watch)
 {
     bool was_slow = watch->taken_us >= SLOW_STEP_US;
     bool is_late = stopwatch_has_reached(watch, child->process.pid,
-                                         child->patience_s * UINT64_C(1000000));
+                                         child->timeout_s * UINT64_C(1000000));
     bool sleeps = watch->asleep_us > watch->taken_us / 2;
     if (is_late && child->refuses_hangs) {
         program_child_refuse(
             child,
             sim_format("has a thread that has %s for %u s%s "
                        "RAFTSIM_STEP_SECONDS sets this limit.",
-                       sleeps ? "waited" : "run", child->patience_s,
+                       sleeps ? "waited" : "run", child->timeout_s,
                        sleeps ? " in a call that raftsim does not simulate."
                               : PROGRAM_NEVER_BLOCKS));
     } else if (is_late && !child->quiet) {
@@ -438,7 +438,7 @@ void program_child_end(struct program_child *child)
                                     .memory_mib = child->memory_mib,
                                     .prints_stack = child->prints_stack,
                                     .refuses_hangs = child->refuses_hangs,
-                                    .patience_s = child->patience_s,
+                                    .timeout_s = child->timeout_s,
                                     .quiet = child->quiet,
                                     .kept = child->kept};
 }

@@ -27,7 +27,7 @@ struct program_child {
     bool refuses_hangs;  /* An endless step is a refusal, not a failure. */
     /* An answer may take this long, as process/stopwatch.h measures it. The
      * first answer includes the start. */
-    unsigned patience_s;
+    unsigned timeout_s;
     bool quiet;            /* Its standard error is not passed on. */
     struct sim_text *kept; /* If `quiet`, this gets its start, unless NULL. */
     /* It is the first process. It gets a hint if it seems to wait without

@@ -15,7 +15,7 @@
 
 /* A command that the user types may run for any time. This much still fits the
  * milliseconds of poll(). */
-#define PATIENCE_S (14u * 24 * 3600)
+#define DEBUG_TIMEOUT_S (14u * 24 * 3600)
 
 #define PROMPT "[\"debugger\""
 #define GDB "[\"gdb\""
@@ -72,7 +72,7 @@ void program__put_debug(struct program_node *node)
     }
     stop->is_sent = true;
     node->is_debugged = true;
-    node->child.patience_s = PATIENCE_S;
+    node->child.timeout_s = DEBUG_TIMEOUT_S;
     sim_json_open_object(&node->line, "debug");
     if (stop->function != NULL) {
         sim_json_put_text(&node->line, "function", stop->function);

@@ -39,7 +39,7 @@
 #define PROVING_WRITES 8u
 
 /* The operator asks for a change so often in five seconds. */
-#define PATIENCE_CHANGES 500u
+#define MAX_CHANGE_REQUESTS 500u
 
 static const char *const part_names[PROGRAM_PARTS] = {
     [PROGRAM_PROPOSALS] = "commands", [PROGRAM_WRITES] = "writes",
@@ -334,7 +334,7 @@ void program__doubt_changes(struct program_node *node)
 {
     if (node->program->shows_variables &&
         (!node->program->is_on_trial ||
-         ++node->n_changes_asked > PATIENCE_CHANGES)) {
+         ++node->n_changes_asked > MAX_CHANGE_REQUESTS)) {
         program__doubt(node, PROGRAM_REMOVE,
                        "the leader is asked again and again to remove a "
                        "follower, but no entry in its log shows a change of "

@@ -35,7 +35,7 @@
 #define PROGRAM_SPEED UINT64_C(1024)
 
 /* Java needs a second to start even on an idle machine. */
-#define PROGRAM_PATIENCE_S 20u
+#define PROGRAM_STEP_TIMEOUT_S 20u
 
 /* A configuration has this size, in an entry and first in a snapshot's meta. */
 #define PROGRAM_MEMBERS_SIZE SIM_MAX_NODES

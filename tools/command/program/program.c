@@ -16,8 +16,8 @@
 /* create() has no parameter that could lead to its type. */
 static struct program *latest;
 static bool shows_errors, reports_hangs;
-static unsigned patience_s = PROGRAM_PATIENCE_S;
-static uint64_t step_limit_s = PROGRAM_PATIENCE_S;
+static unsigned timeout_s = PROGRAM_STEP_TIMEOUT_S;
+static uint64_t step_limit_s = PROGRAM_STEP_TIMEOUT_S;
 
 /* --- a question ----------------------------------------------------------- */
 
@@ -61,7 +61,7 @@ static struct sim_node *create(const struct sim_node_options *options,
     node->child.memory_mib = SIM_KERNEL_MEMORY_MIB;
     node->child.prints_stack = latest->prints_stack;
     node->child.refuses_hangs = latest->prints_stack && !reports_hangs;
-    node->child.patience_s = patience_s;
+    node->child.timeout_s = timeout_s;
     node->speed = PROGRAM_SPEED;
     return &node->base;
 }
@@ -272,9 +272,9 @@ void program_report_hangs(void)
     reports_hangs = true;
 }
 
-void program_limit_patience(uint64_t seconds)
+void program_limit_step_timeout(uint64_t seconds)
 {
-    patience_s = (unsigned)sim_lesser(seconds, step_limit_s);
+    timeout_s = (unsigned)sim_lesser(seconds, step_limit_s);
 }
 
 void program_set_watcher(struct program_watcher *watcher)
@@ -387,7 +387,7 @@ static bool read_step_limit(void)
     const char *text = getenv("RAFTSIM_STEP_SECONDS");
     if (text == NULL ||
         (options_number(text, &step_limit_s) && step_limit_s > 0)) {
-        program_limit_patience(UINT32_MAX);
+        program_limit_step_timeout(UINT32_MAX);
         return true;
     }
     fputs("raftsim: RAFTSIM_STEP_SECONDS must be a number above 0\n", stderr);

@@ -92,7 +92,7 @@ void program_report_hangs(void);
 
 /* Gives each answer of later nodes at most this long. It never raises the usual
  * limit. */
-void program_limit_patience(uint64_t seconds);
+void program_limit_step_timeout(uint64_t seconds);
 
 /* Ends the processes that wait for another run. exit() does that, too. */
 void program_end_resting(void);

@@ -36,7 +36,7 @@ bool program__ask_declaration(struct program *program)
     struct program_node node = {.program = program,
                                 .options = usual_options(1, 3),
                                 .speed = PROGRAM_SPEED,
-                                .child = {.patience_s = PROGRAM_PATIENCE_S,
+                                .child = {.timeout_s = PROGRAM_STEP_TIMEOUT_S,
                                           .quiet = true,
                                           .kept = &program->errors,
                                           .hints = true}};

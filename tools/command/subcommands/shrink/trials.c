@@ -196,7 +196,7 @@ static void limit_hang(const struct trials *trials)
                                        (rlim_t)more_s,
                            .rlim_max = RLIM_INFINITY};
     if (trials->hang_us > 0 && program_is_type(trials->node_type)) {
-        program_limit_patience(more_s);
+        program_limit_step_timeout(more_s);
     } else if (trials->hang_us > 0) {
         setrlimit(RLIMIT_CPU, &limit);
     }

@@ -278,7 +278,7 @@ static void watch_subcommand(struct pool_client *client)
 static char *ask(struct test *test, const char *const *words, const char *saved,
                  enum exit_code worst, uint64_t limit_us, const char *doing)
 {
-    uint64_t timeout_us = node_patience_us(test->type) + HUNG_US;
+    uint64_t timeout_us = node_run_timeout_us(test->type) + HUNG_US;
     struct watched_subcommand command = {
         {.client.turn = watch_subcommand,
          .plan = &test->plan,
