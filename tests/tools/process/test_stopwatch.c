@@ -25,14 +25,16 @@ Test(stopwatch, counts_processor_time_or_sleep)
         {"waits for a raftsim that was stopped", 60000, 0, 0, 500, 500},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct stopwatch watch = stopwatch_at(0);
-        stopwatch_add(&watch, (struct stopwatch_sample){MS, 7000 * MS, 0, 0});
-        stopwatch_add(&watch,
+        struct stopwatch stopwatch = stopwatch_at(0);
+        stopwatch_add(&stopwatch,
+                      (struct stopwatch_sample){MS, 7000 * MS, 0, 0});
+        stopwatch_add(&stopwatch,
                       (struct stopwatch_sample){(1 + rows[i].gap_ms) * MS,
                                                 (7000 + rows[i].used_ms) * MS,
                                                 rows[i].n_busy, 0});
-        cr_expect_eq(watch.taken_us, rows[i].taken_ms * MS, "%s", rows[i].name);
-        cr_expect_eq(watch.asleep_us, rows[i].asleep_ms * MS, "%s",
+        cr_expect_eq(stopwatch.taken_us, rows[i].taken_ms * MS, "%s",
+                     rows[i].name);
+        cr_expect_eq(stopwatch.asleep_us, rows[i].asleep_ms * MS, "%s",
                      rows[i].name);
     }
 }
@@ -49,19 +51,19 @@ static struct stopwatch time_script(char *script)
     while (child_read(&child.out, &byte, 1) == 0) {
         cr_assert_not(child_wait(&child, MS));
     }
-    struct stopwatch watch = stopwatch_at(wall_clock_us());
-    while (!stopwatch_has_reached(&watch, child.pid, 200 * MS)) {
+    struct stopwatch stopwatch = stopwatch_at(wall_clock_us());
+    while (!stopwatch_has_reached(&stopwatch, child.pid, 200 * MS)) {
         cr_assert_not(child_wait(&child, 5 * MS));
     }
     child_finish(&child, CHILD_STOPPED);
-    return watch;
+    return stopwatch;
 }
 
 Test(stopwatch, sees_a_descendant_compute)
 {
-    struct stopwatch watch = time_script("(echo; while :; do :; done); :");
-    cr_expect_eq(watch.asleep_us, 0);
-    cr_expect_geq(watch.cpu_us, 200 * MS);
+    struct stopwatch stopwatch = time_script("(echo; while :; do :; done); :");
+    cr_expect_eq(stopwatch.asleep_us, 0);
+    cr_expect_geq(stopwatch.cpu_us, 200 * MS);
 }
 
 Test(stopwatch, sees_a_descendant_sleep)

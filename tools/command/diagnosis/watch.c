@@ -13,7 +13,7 @@
 #define ENDING_STEPS 512u
 
 struct replay {
-    struct program_watcher base;
+    struct program_tracer base;
     const struct sim_blame *blame;
     struct sim_simulation *simulation; /* It is NULL while it is being made. */
     struct watched_steps watched;
@@ -27,7 +27,7 @@ static struct sim_whereabouts now_of(const struct replay *replay)
                : (struct sim_whereabouts){.step = 0};
 }
 
-static bool wants(struct program_watcher *self, uint32_t node)
+static bool wants(struct program_tracer *self, uint32_t node)
 {
     const struct replay *replay = (struct replay *)self;
     const struct sim_blame *blame = replay->blame;
@@ -110,8 +110,7 @@ void watch_add(struct watched_steps *watched, struct watched_step step,
     cJSON_Delete(object);
 }
 
-static void take(struct program_watcher *self, uint32_t node,
-                 const char *answer)
+static void take(struct program_tracer *self, uint32_t node, const char *answer)
 {
     struct replay *replay = (struct replay *)self;
     struct sim_whereabouts now = now_of(replay);
@@ -147,13 +146,13 @@ struct watched_steps watch_replay(const struct sim_scenario *scenario,
     if (again.recording != NULL) {
         sim_recording_follow(again.recording);
     }
-    program_set_watcher(&replay.base);
+    program_set_tracer(&replay.base);
     replay.simulation = sim_simulation_new(scenario, &again);
     while (sim_simulation_advance(replay.simulation, SLICE_STEPS) ==
                SIM_VERDICT_RUNNING &&
            !runner_is_interrupted()) {
     }
-    program_set_watcher(NULL);
+    program_set_tracer(NULL);
     const struct sim_result *second = sim_simulation_result(replay.simulation);
     if (second->verdict != first->verdict || second->steps != first->steps ||
         second->hash != first->hash) {

@@ -72,30 +72,32 @@ struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
             census.n_busy, (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
 }
 
-void stopwatch_add(struct stopwatch *watch, struct stopwatch_sample sample)
+void stopwatch_add(struct stopwatch *stopwatch, struct stopwatch_sample sample)
 {
     uint64_t gap_us =
-        sim_lesser(sample.wall_us - watch->wall_us, LONGEST_GAP_US);
+        sim_lesser(sample.wall_us - stopwatch->wall_us, LONGEST_GAP_US);
     /* The sum falls if a descendant ends and no other one reaps it. */
-    uint64_t used_us = sample.cpu_us - sim_lesser(sample.cpu_us, watch->cpu_us);
-    if (watch->has_sample && sample.n_busy > 0) {
-        watch->taken_us += sim_lesser(used_us / sample.n_busy, LONGEST_GAP_US);
-    } else if (watch->has_sample) {
-        watch->taken_us += gap_us;
-        watch->asleep_us += gap_us - sim_lesser(gap_us, used_us);
+    uint64_t used_us =
+        sample.cpu_us - sim_lesser(sample.cpu_us, stopwatch->cpu_us);
+    if (stopwatch->has_sample && sample.n_busy > 0) {
+        stopwatch->taken_us +=
+            sim_lesser(used_us / sample.n_busy, LONGEST_GAP_US);
+    } else if (stopwatch->has_sample) {
+        stopwatch->taken_us += gap_us;
+        stopwatch->asleep_us += gap_us - sim_lesser(gap_us, used_us);
     }
-    watch->has_sample = true;
-    watch->wall_us = sample.wall_us;
-    watch->cpu_us = sample.cpu_us;
+    stopwatch->has_sample = true;
+    stopwatch->wall_us = sample.wall_us;
+    stopwatch->cpu_us = sample.cpu_us;
 }
 
-bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
+bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
                            uint64_t limit_us)
 {
     uint64_t now_us = wall_clock_us();
-    if (now_us - watch->wall_us >=
+    if (now_us - stopwatch->wall_us >=
         sim_lesser(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
-        stopwatch_add(watch, stopwatch_sample_of(process, now_us));
+        stopwatch_add(stopwatch, stopwatch_sample_of(process, now_us));
     }
-    return watch->taken_us >= limit_us;
+    return stopwatch->taken_us >= limit_us;
 }

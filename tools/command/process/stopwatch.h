@@ -40,12 +40,12 @@ static inline struct stopwatch stopwatch_at(uint64_t now_us)
 
 /* Takes a sample if one is due, and returns whether the limit is reached. Call
  * it at least every STOPWATCH_SAMPLE_US. */
-bool stopwatch_has_reached(struct stopwatch *watch, pid_t process,
+bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
                            uint64_t limit_us);
 
 struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us);
 
 /* Adds the time between the latest sample and this one. */
-void stopwatch_add(struct stopwatch *watch, struct stopwatch_sample sample);
+void stopwatch_add(struct stopwatch *stopwatch, struct stopwatch_sample sample);
 
 #endif

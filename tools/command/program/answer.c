@@ -523,7 +523,7 @@ bool program__take_answer(struct program_node *node,
         program_child_crashed(&node->child, crash);
         node->survives = program__is_true(&json, top, "stays_alive");
     } else if (invalid != NULL &&
-               (top->n_values == 1 || node->is_watched ||
+               (top->n_values == 1 || node->is_traced ||
                 program__member(&json, top, "doubt") != NULL ||
                 program__member(&json, top, "lines") != NULL ||
                 program__member(&json, top, "guesses") != NULL)) {

@@ -203,9 +203,9 @@ static bool fail_by_end(struct program_child *child)
 {
     const struct child_end *end = &child->process.end;
     bool ended = false;
-    struct stopwatch watch = stopwatch_at(wall_clock_us());
+    struct stopwatch stopwatch = stopwatch_at(wall_clock_us());
     while (!ended &&
-           !stopwatch_has_reached(&watch, child->process.pid, END_US)) {
+           !stopwatch_has_reached(&stopwatch, child->process.pid, END_US)) {
         ended = child_wait(&child->process, 1000);
         pass_on_errors(child);
     }
@@ -262,10 +262,10 @@ void program_child_abandon(struct program_child *child)
 static void print_stack(struct program_child *child)
 {
     struct child *process = &child->process;
-    struct stopwatch watch = stopwatch_at(wall_clock_us());
+    struct stopwatch stopwatch = stopwatch_at(wall_clock_us());
     child->size = 0;
     while (child->prints_stack && process->out >= 0 &&
-           !stopwatch_has_reached(&watch, process->pid, STACK_US)) {
+           !stopwatch_has_reached(&stopwatch, process->pid, STACK_US)) {
         kill(-process->pid, SIGWINCH);
         poll(&(struct pollfd){process->out, POLLIN, 0}, 1, 50);
         pass_on_errors(child);
@@ -318,12 +318,12 @@ static void check_memory(struct program_child *child, bool is_last)
 }
 
 /* Returns whether a program that has not answered is within its limits. */
-static bool may_wait(struct program_child *child, struct stopwatch *watch)
+static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
 {
-    bool was_slow = watch->taken_us >= SLOW_STEP_US;
-    bool is_late = stopwatch_has_reached(watch, child->process.pid,
+    bool was_slow = stopwatch->taken_us >= SLOW_STEP_US;
+    bool is_late = stopwatch_has_reached(stopwatch, child->process.pid,
                                          child->timeout_s * UINT64_C(1000000));
-    bool sleeps = watch->asleep_us > watch->taken_us / 2;
+    bool sleeps = stopwatch->asleep_us > stopwatch->taken_us / 2;
     if (is_late && child->refuses_hangs) {
         program_child_refuse(
             child,
@@ -335,12 +335,12 @@ static bool may_wait(struct program_child *child, struct stopwatch *watch)
     } else if (is_late && !child->quiet) {
         print_stack(child);
     }
-    if (!was_slow && watch->taken_us >= SLOW_STEP_US &&
+    if (!was_slow && stopwatch->taken_us >= SLOW_STEP_US &&
         child->node != SIM_NONE && getenv(POOL_WORKER_VARIABLE) != NULL) {
         fprintf(stderr, "raftsim: node %" PRIu32 PROGRAM_SLOW_STEP,
                 child->node);
     }
-    if (child->hints && watch->asleep_us >= HINT_US) {
+    if (child->hints && stopwatch->asleep_us >= HINT_US) {
         fputs("raftsim: the program has not answered yet; " FLUSH ". A node "
               "for Maelstrom speaks another protocol: see the manual's page on "
               "Python.\n",
@@ -358,7 +358,7 @@ static char *exchange(struct program_child *child, const char *text,
 {
     struct child *process = &child->process;
     uint64_t now_us = wall_clock_us();
-    struct stopwatch watch = stopwatch_at(now_us);
+    struct stopwatch stopwatch = stopwatch_at(now_us);
     char *end = NULL;
     if (!child->hints) {
         child_join(process, now_us);
@@ -388,7 +388,7 @@ static char *exchange(struct program_child *child, const char *text,
             return NULL;
         }
         check_memory(child, false);
-        if (end == NULL && !may_wait(child, &watch)) {
+        if (end == NULL && !may_wait(child, &stopwatch)) {
             return NULL;
         }
     }

@@ -20,10 +20,9 @@ static uint64_t put_time(struct program_node *node, const char *name,
  * and the time of day if the program does not know that. */
 static void put_now(struct program_node *node, uint64_t us)
 {
-    struct program_watcher *watcher = node->program->watcher;
-    node->is_watched =
-        watcher != NULL && watcher->wants(watcher, node->options.id);
-    if (node->is_watched) {
+    struct program_tracer *tracer = node->program->tracer;
+    node->is_traced = tracer != NULL && tracer->wants(tracer, node->options.id);
+    if (node->is_traced) {
         sim_json_put_bool(&node->line, "watch", true);
     }
     if (node->served != NULL &&

@@ -77,7 +77,7 @@ struct program {
     bool shows_variables;
     bool foresees;
     bool watches, watches_ends, prints_stack;
-    struct program_watcher *watcher; /* It is NULL if no input is watched. */
+    struct program_tracer *tracer; /* It is NULL if no input is watched. */
     bool debugs;
     struct program_stop *stop; /* It is NULL without a debugger. */
     uint32_t not_offered;      /* Its kit does not offer these features. */
@@ -224,7 +224,7 @@ struct program_node {
     struct sim_answers answers;
     struct program_child child;
     struct sim_json_writer line; /* It holds the next input. */
-    bool is_watched;             /* That input is watched. */
+    bool is_traced;              /* That input is watched. */
     bool is_debugged; /* The debugger's stop was sent in this life. */
     bool has_failed;  /* `child.problem` has the reason. */
     bool survives;    /* The process has outlived the crash of its Raft. */

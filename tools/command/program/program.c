@@ -40,9 +40,9 @@ static void ask(struct program_node *node, const struct sim_input *input)
     program__end_trial_if_proved(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__converse(node, &answer);
-    if (answers && node->is_watched) {
-        struct program_watcher *watcher = node->program->watcher;
-        watcher->take(watcher, node->options.id, answer);
+    if (answers && node->is_traced) {
+        struct program_tracer *tracer = node->program->tracer;
+        tracer->take(tracer, node->options.id, answer);
     }
     node->has_failed = !answers || !program__take_answer(node, input, answer);
 }
@@ -277,9 +277,9 @@ void program_limit_step_timeout(uint64_t seconds)
     timeout_s = (unsigned)sim_lesser(seconds, step_limit_s);
 }
 
-void program_set_watcher(struct program_watcher *watcher)
+void program_set_tracer(struct program_tracer *tracer)
 {
-    latest->watcher = latest->watches || latest->watches_ends ? watcher : NULL;
+    latest->tracer = latest->watches || latest->watches_ends ? tracer : NULL;
 }
 
 struct lines program_take_lines(const struct sim_node_type *type)

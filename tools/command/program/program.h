@@ -98,11 +98,11 @@ void program_limit_step_timeout(uint64_t seconds);
 void program_end_resting(void);
 
 /* Asks programs what their source does in some steps. Derive from it. */
-struct program_watcher {
+struct program_tracer {
     /* Returns whether the input that the node is about to get is watched. */
-    bool (*wants)(struct program_watcher *self, uint32_t node);
+    bool (*wants)(struct program_tracer *self, uint32_t node);
     /* Gets the line with which the node has answered such an input. */
-    void (*take)(struct program_watcher *self, uint32_t node,
+    void (*take)(struct program_tracer *self, uint32_t node,
                  const char *answer);
 };
 
@@ -111,7 +111,7 @@ bool program_watches(const struct sim_node_type *type);
 bool program_watches_ends(const struct sim_node_type *type);
 
 /* Sets the watcher of all such programs. NULL removes it. */
-void program_set_watcher(struct program_watcher *watcher);
+void program_set_tracer(struct program_tracer *tracer);
 
 /* The debugger of a program is to stop here. */
 struct program_stop {
