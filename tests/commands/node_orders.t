@@ -1,4 +1,4 @@
-A Raft whose steps end in the middle of a change. tests/tools/program/test_program_orders.c generates
+A Raft whose steps end in the middle of a change. tests/tools/program/test_view_assignments.c generates
 each order without a program; here real threads make them.
 
   $ if /usr/bin/python3 -S -c 'import sys; assert sys.version_info >= (3, 11)' 2>/dev/null; then

@@ -1,5 +1,6 @@
-/* What counts of the variables that a kit shows. test_program_orders.c has the
- * orders of a correct Raft; here, each stands beside the nearest wrong one. */
+/* What counts of the variables that a kit shows. test_view_assignments.c has
+ * the orders of a correct Raft; here, each stands beside the nearest wrong one.
+ */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <stdio.h>

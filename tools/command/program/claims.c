@@ -111,8 +111,8 @@ static void doubt_order(const struct program_answer *answer,
     free(problem);
 }
 
-static void take_order(const struct program_answer *answer,
-                       const struct sim_json_value *item)
+static void take_admin_result(const struct program_answer *answer,
+                              const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {{"about", ""},
                                             {"outcome", ""},
@@ -136,24 +136,26 @@ static void take_order(const struct program_answer *answer,
         names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
     }
     program__refuse_unknown(json, item, keys);
-    size_t order = program__word(json, about, names, SIM_ORDER_COUNT);
+    size_t admin_request = program__word(json, about, names, SIM_ORDER_COUNT);
     enum sim_outcome outcome =
         (enum sim_outcome)program__word(json, word, outcomes, 3);
-    if (order == SIM_ORDER_ADD || order == SIM_ORDER_REMOVE) {
+    if (admin_request == SIM_ORDER_ADD || admin_request == SIM_ORDER_REMOVE) {
         node->claim.changed = program__node(
             json, program__member(json, item, "node"), node->options.n_nodes);
         node->claim.outcome = outcome;
     }
     if (outcome == SIM_OUTCOME_OK) {
-        node->claim.done |= 1u << order;
-        node->program->done |= 1u << order;
+        node->claim.done |= 1u << admin_request;
+        node->program->done |= 1u << admin_request;
         return;
     }
     const char *reason =
         program__remark(answer, program__member(json, item, "reason"));
     sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
-    if ((node->program->done >> order & 1u) == 0 && json->n_problems == 0) {
-        doubt_order(answer, (enum program_part)(PROGRAM_SNAPSHOTS + order),
+    if ((node->program->done >> admin_request & 1u) == 0 &&
+        json->n_problems == 0) {
+        doubt_order(answer,
+                    (enum program_part)(PROGRAM_SNAPSHOTS + admin_request),
                     reason);
     }
 }
@@ -168,7 +170,7 @@ void program__take_claims(const struct program_answer *answer)
     }
     PROGRAM_FOR_EACH(item, answer->json, answer->top, "orders")
     {
-        take_order(answer, item);
+        take_admin_result(answer, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {
         doubt_silence(node, answer->input->now_us);

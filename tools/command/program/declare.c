@@ -215,7 +215,7 @@ uint32_t program_declarable(const struct sim_node_type *type)
 static void take_black_box(struct program *program, struct sim_json *json,
                            const struct sim_json_value *list)
 {
-    uint32_t orders = program->traits.claims_lead ? PROGRAM_ORDERS : 0u;
+    uint32_t orders = program->traits.claims_lead ? PROGRAM_ADMIN_FEATURES : 0u;
     program->traits.hides_role = true;
     program->traits.hides_commits = true;
     program->traits.hides_messages = true;

@@ -141,7 +141,7 @@ extern const struct help_line program_answer_keys[];
 
 /* A program that hides its state can have these features, if it says when it
  * leads. */
-#define PROGRAM_ORDERS                                                         \
+#define PROGRAM_ADMIN_FEATURES                                                 \
     ((uint32_t)(SIM_FEATURE_SNAPSHOTS | SIM_FEATURE_TRANSFER |                 \
                 SIM_FEATURE_MEMBERS))
 

@@ -44,7 +44,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     uint32_t lacks = test_topics[topic].needs & verdict->lacks;
     bool is_by_answers = !scope_tests_state(&verdict->scope);
     bool can_declare = verdict->scope.claims_lead && lacks != 0 &&
-                       (lacks & ~PROGRAM_ORDERS) == 0;
+                       (lacks & ~PROGRAM_ADMIN_FEATURES) == 0;
     if (verdict->floor[topic] == 0 && test_has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
     } else if (test_is_not_opted(verdict, topic)) {

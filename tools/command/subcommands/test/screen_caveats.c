@@ -60,8 +60,9 @@ static void add_left_out(struct sim_text *text,
 static void add_orders(struct sim_text *text,
                        const struct test_verdict *verdict)
 {
-    uint32_t declared = PROGRAM_ORDERS & ~verdict->lacks;
-    scope_add_missing(text, &verdict->scope, PROGRAM_ORDERS & verdict->lacks);
+    uint32_t declared = PROGRAM_ADMIN_FEATURES & ~verdict->lacks;
+    scope_add_missing(text, &verdict->scope,
+                      PROGRAM_ADMIN_FEATURES & verdict->lacks);
     if (declared != 0) {
         sim_text_put(text, text->size > 0 ? " For " : "For ");
         features_add(text, declared);
@@ -166,7 +167,8 @@ static void list_gaps_by_answers(struct strvec *gaps, const struct scope *scope,
     if ((scope->untested & SCOPE_DELETES) != 0) {
         strvec_add(gaps, "deletes");
     }
-    add_gap(gaps, scope->claims_lead ? count_bits(lacks & PROGRAM_ORDERS) : 0,
+    add_gap(gaps,
+            scope->claims_lead ? count_bits(lacks & PROGRAM_ADMIN_FEATURES) : 0,
             "feature", "features");
 }
 

@@ -272,7 +272,7 @@ static void make_change(struct life *life)
     }
 }
 
-Test(program_orders, no_order_of_a_correct_raft_is_held_against_it)
+Test(program_view_assignments, no_order_of_a_correct_raft_is_held_against_it)
 {
     static struct life life;
     for (uint64_t seed = 1; seed <= effort(4000); seed++) {
