@@ -45,16 +45,16 @@ static void quit_at_signals(const struct program_node *node)
 /* gdb shows its prompt again only once the process has ended. */
 void program__end_debug(struct program_node *node)
 {
-    struct program_stop *stop = node->program->stop;
+    struct program_breakpoint *breakpoint = node->program->breakpoint;
     if (node->is_debugged) {
         stopped_group = 0;
     }
-    if (node->is_debugged && stop != NULL && stop->gdb.pid != 0) {
+    if (node->is_debugged && breakpoint != NULL && breakpoint->gdb.pid != 0) {
         program_child_end(&node->child);
-        while (!child_wait(&stop->gdb, CHILD_TURN_US)) {
+        while (!child_wait(&breakpoint->gdb, CHILD_TURN_US)) {
         }
-        child_finish(&stop->gdb, CHILD_STOPPED);
-        fclose(stop->script);
+        child_finish(&breakpoint->gdb, CHILD_STOPPED);
+        fclose(breakpoint->script);
         signal(SIGINT, quit);
     }
 }
@@ -66,35 +66,36 @@ bool program_debugs(const struct sim_node_type *type)
 
 void program__put_debug(struct program_node *node)
 {
-    struct program_stop *stop = node->program->stop;
-    if (stop == NULL || stop->is_sent || stop->steps_made + 1 < stop->step) {
+    struct program_breakpoint *breakpoint = node->program->breakpoint;
+    if (breakpoint == NULL || breakpoint->is_sent ||
+        breakpoint->steps_made + 1 < breakpoint->step) {
         return;
     }
-    stop->is_sent = true;
+    breakpoint->is_sent = true;
     node->is_debugged = true;
     node->child.timeout_s = DEBUG_TIMEOUT_S;
     sim_json_open_object(&node->line, "debug");
-    if (stop->function != NULL) {
-        sim_json_put_text(&node->line, "function", stop->function);
-        sim_json_put_number(&node->line, "line", stop->line);
+    if (breakpoint->function != NULL) {
+        sim_json_put_text(&node->line, "function", breakpoint->function);
+        sim_json_put_number(&node->line, "line", breakpoint->line);
     }
     sim_json_close_object(&node->line);
 }
 
-static void announce_stop(const struct program_node *node)
+static void announce_breakpoint(const struct program_node *node)
 {
-    struct program_stop *stop = node->program->stop;
-    if (stop->stopped_in != stop->steps_made + 1) {
-        stop->stopped_in = stop->steps_made + 1;
+    struct program_breakpoint *breakpoint = node->program->breakpoint;
+    if (breakpoint->stopped_in != breakpoint->steps_made + 1) {
+        breakpoint->stopped_in = breakpoint->steps_made + 1;
         printf("Node %" PRIu32 " is stopped in step %" PRIu64 ".\n",
-               node->options.id, stop->stopped_in);
+               node->options.id, breakpoint->stopped_in);
     }
 }
 
 /* Gives the terminal to gdb, and replies with the id of its process. */
 static void start_gdb(struct program_node *node, const char *line)
 {
-    struct child *gdb = &node->program->stop->gdb;
+    struct child *gdb = &node->program->breakpoint->gdb;
     cJSON *list = cJSON_Parse(line);
     const char *script = cJSON_GetStringValue(cJSON_GetArrayItem(list, 1));
     FILE *file = tmpfile(); /* gdb cannot read commands from a pipe. */
@@ -105,7 +106,7 @@ static void start_gdb(struct program_node *node, const char *line)
     strvec_add(&words, "--quiet");
     strvec_add(&words, "--command=/proc/%d/fd/%d", getpid(),
                is_written ? fileno(file) : -1);
-    announce_stop(node);
+    announce_breakpoint(node);
     fflush(NULL);
     if (!is_written ||
         !child_start(
@@ -119,7 +120,7 @@ static void start_gdb(struct program_node *node, const char *line)
     }
     quit_at_signals(node);
     signal(SIGINT, SIG_IGN); /* Ctrl-C is for gdb. */
-    node->program->stop->script = file;
+    node->program->breakpoint->script = file;
     strvec_free(&words);
     cJSON_Delete(list);
     sim_json_rewind(&node->line);
@@ -134,7 +135,7 @@ static char *prompt(const struct program_node *node, const char *text)
 {
     char *typed = NULL;
     size_t capacity = 0;
-    announce_stop(node);
+    announce_breakpoint(node);
     fputs(text, stdout);
     fflush(stdout);
     if (getline(&typed, &capacity, stdin) < 0) {

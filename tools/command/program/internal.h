@@ -79,8 +79,8 @@ struct program {
     bool watches, watches_ends, prints_stack;
     struct program_tracer *tracer; /* It is NULL if no input is watched. */
     bool debugs;
-    struct program_stop *stop; /* It is NULL without a debugger. */
-    uint32_t not_offered;      /* Its kit does not offer these features. */
+    struct program_breakpoint *breakpoint; /* It is NULL without a debugger. */
+    uint32_t not_offered; /* Its kit does not offer these features. */
     bool is_silent; /* It did not answer when it was asked what it declares. */
     struct sim_text errors; /* It printed these while it was loaded. */
     struct program_limits limits;

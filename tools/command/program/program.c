@@ -199,8 +199,8 @@ static enum sim_node_status step(struct sim_node *base,
         program__take_input(node, input);
     }
     node->has_started = false;
-    if (node->program->stop != NULL) {
-        node->program->stop->steps_made++;
+    if (node->program->breakpoint != NULL) {
+        node->program->breakpoint->steps_made++;
     }
     if (node->has_failed) {
         /* A start may refuse in ways that only leave its kit without a state.
@@ -292,9 +292,9 @@ struct lines program_take_lines(const struct sim_node_type *type)
     return lines;
 }
 
-void program_set_stop(struct program_stop *stop)
+void program_set_breakpoint(struct program_breakpoint *breakpoint)
 {
-    latest->stop = stop;
+    latest->breakpoint = breakpoint;
 }
 
 /* --- the type ------------------------------------------------------------- */

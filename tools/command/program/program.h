@@ -114,7 +114,7 @@ bool program_watches_ends(const struct sim_node_type *type);
 void program_set_tracer(struct program_tracer *tracer);
 
 /* The debugger of a program is to stop here. */
-struct program_stop {
+struct program_breakpoint {
     uint64_t step;
     /* These name a statement in that step. NULL means its first one. */
     char *function;
@@ -133,7 +133,7 @@ bool program_debugs(const struct sim_node_type *type);
 
 /* Sets the stop, or NULL, for the next run of such a program. The debugger uses
  * standard input and output, and if the user quits, this process ends. */
-void program_set_stop(struct program_stop *stop);
+void program_set_breakpoint(struct program_breakpoint *breakpoint);
 
 /* These explain all the keys that a declaration and an answer may have. */
 extern const struct help_line program_declaration_keys[];

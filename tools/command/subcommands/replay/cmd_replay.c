@@ -24,7 +24,7 @@ struct replaying {
     const char *program;
     struct runner_options runner;
     bool is_strict, debugs;
-    struct program_stop stop;
+    struct program_breakpoint stop;
     bool is_brief;    /* Only the state of each failure is printed. */
     uint64_t *counts; /* Child processes share these counts by state. */
 };

@@ -20,7 +20,7 @@ struct found {
 
 struct finding {
     struct died_work base;
-    struct program_stop *stop;
+    struct program_breakpoint *stop;
     struct artifact *artifact;
     struct runner_options options;
     struct found *found; /* A child process shares it. */
@@ -28,7 +28,7 @@ struct finding {
 
 /* Takes the statement that led to the failure. Returns its step, or 0 if there
  * is none. */
-static uint64_t take_statement(struct program_stop *stop,
+static uint64_t take_statement(struct program_breakpoint *stop,
                                const struct diagnosis *diagnosis)
 {
     const struct diagnosis_place *place = &diagnosis->statement.place;
@@ -78,7 +78,7 @@ static enum exit_code find(struct died_work *self)
 }
 
 /* Runs the failure once, and sets the stop's step, or else `*problem`. */
-static enum exit_code find_stop(struct program_stop *stop,
+static enum exit_code find_stop(struct program_breakpoint *stop,
                                 struct artifact *artifact,
                                 const struct runner_options *options,
                                 const char **problem)
@@ -118,7 +118,7 @@ static enum exit_code find_stop(struct program_stop *stop,
 /* --- the debugger --------------------------------------------------------- */
 
 /* Returns why the failure cannot be debugged, or NULL. */
-static const char *obstacle(const struct program_stop *stop,
+static const char *obstacle(const struct program_breakpoint *stop,
                             const struct artifact *artifact,
                             const struct sim_node_type *type)
 {
@@ -156,7 +156,8 @@ static void start_gdb(const char *program, const char *path, const char *node,
     free(self);
 }
 
-enum exit_code debug_begin(struct program_stop *stop, struct artifact *artifact,
+enum exit_code debug_begin(struct program_breakpoint *stop,
+                           struct artifact *artifact,
                            struct runner_options *options, const char *program,
                            const char *path)
 {
@@ -174,7 +175,7 @@ enum exit_code debug_begin(struct program_stop *stop, struct artifact *artifact,
         return EXIT_BAD_INPUT;
     }
     if (program_is_type(*type)) {
-        program_set_stop(stop);
+        program_set_breakpoint(stop);
     } else if (gdb_is_waiting()) {
         printf("Running to step %" PRIu64 ".\n", stop->step);
         fflush(stdout);
@@ -186,11 +187,12 @@ enum exit_code debug_begin(struct program_stop *stop, struct artifact *artifact,
     return EXIT_AS_EXPECTED;
 }
 
-bool debug_end(struct program_stop *stop, const struct runner_options *options)
+bool debug_end(struct program_breakpoint *stop,
+               const struct runner_options *options)
 {
     bool has_stopped = stop->stopped_in > 0 || gdb_has_stopped();
     if (program_is_type(options->simulation.node_type)) {
-        program_set_stop(NULL);
+        program_set_breakpoint(NULL);
     }
     if (!has_stopped && !runner_is_interrupted()) {
         fflush(stdout);

@@ -11,11 +11,13 @@
  * the step if the user has named one. For gdb, it first replaces this process
  * by gdb, which runs `program` on `path` again. Returns another code than
  * EXIT_AS_EXPECTED after printing why it cannot. */
-enum exit_code debug_begin(struct program_stop *stop, struct artifact *artifact,
+enum exit_code debug_begin(struct program_breakpoint *stop,
+                           struct artifact *artifact,
                            struct runner_options *options, const char *program,
                            const char *path);
 
 /* Returns whether that run has stopped, and prints an error if not. */
-bool debug_end(struct program_stop *stop, const struct runner_options *options);
+bool debug_end(struct program_breakpoint *stop,
+               const struct runner_options *options);
 
 #endif
