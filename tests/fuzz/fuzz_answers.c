@@ -77,13 +77,13 @@ void program_child_abandon(struct program_child *child)
     program_child_fail(child, "error");
 }
 
-bool program_child_wake(struct program_child *child)
+bool program_child_reuse_idle(struct program_child *child)
 {
     (void)child;
     return false;
 }
 
-void program_child_rest(struct program_child *child)
+void program_child_keep_idle(struct program_child *child)
 {
     (void)child;
 }
@@ -93,7 +93,7 @@ void program_child_end(struct program_child *child)
     (void)child;
 }
 
-void program_end_resting(void)
+void program_end_idle_processes(void)
 {
 }
 

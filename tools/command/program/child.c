@@ -45,14 +45,14 @@
 #define VALUE_STARTS "0123456789'\"[{(="
 
 /* Two runs of a usual cluster need fewer processes than this. */
-#define MAX_RESTING 32u
+#define MAX_IDLE 32u
 
 /* These processes rest between lives. A fork of this one cannot use them. */
 static struct {
-    struct child processes[MAX_RESTING];
+    struct child processes[MAX_IDLE];
     size_t count;
     pid_t owner;
-} resting;
+} idle;
 
 bool program_child_fail(struct program_child *child, const char *format, ...)
 {
@@ -252,7 +252,7 @@ void program_child_abandon(struct program_child *child)
         pass_on_errors(child);
         child_finish(&child->process, CHILD_STOPPED);
     }
-    program_end_resting();
+    program_end_idle_processes();
     fflush(NULL);
     _exit(EXIT_BAD_INPUT);
 }
@@ -445,41 +445,41 @@ void program_child_end(struct program_child *child)
 
 /* --- between two lives ---------------------------------------------------- */
 
-static void own_resting(void)
+static void own_idle_processes(void)
 {
-    for (; resting.owner != getpid() && resting.count > 0; resting.count--) {
-        child_let_go(&resting.processes[resting.count - 1]);
+    for (; idle.owner != getpid() && idle.count > 0; idle.count--) {
+        child_let_go(&idle.processes[idle.count - 1]);
     }
-    if (resting.owner == 0) {
-        atexit(program_end_resting);
+    if (idle.owner == 0) {
+        atexit(program_end_idle_processes);
     }
-    resting.owner = getpid();
+    idle.owner = getpid();
 }
 
-void program_child_rest(struct program_child *child)
+void program_child_keep_idle(struct program_child *child)
 {
     static const char stop[] = "{\"input\":\"stop\"}\n";
     check_memory(child, true);
-    own_resting();
+    own_idle_processes();
     if (child->started && child->size == child->answered &&
-        resting.count < MAX_RESTING) {
+        idle.count < MAX_IDLE) {
         pass_on_errors(child);
         child_write(&child->process, stop, sizeof stop - 1, true);
-        resting.processes[resting.count++] = child->process;
+        idle.processes[idle.count++] = child->process;
         child->started = false;
     }
 }
 
 /* Takes the process that has rested longest, because it has most likely
  * answered. A process that answers anything but "{}" is not used again. */
-bool program_child_wake(struct program_child *child)
+bool program_child_reuse_idle(struct program_child *child)
 {
-    own_resting();
-    while (resting.count > 0) {
-        child->process = resting.processes[0];
+    own_idle_processes();
+    while (idle.count > 0) {
+        child->process = idle.processes[0];
         child->started = true;
-        memmove(resting.processes, resting.processes + 1,
-                --resting.count * sizeof *resting.processes);
+        memmove(idle.processes, idle.processes + 1,
+                --idle.count * sizeof *idle.processes);
         char *end = exchange(child, "", 0);
         if (end != NULL && end + 1 == child->text + child->size &&
             strncmp(child->text, "{}", 2) == 0) {
@@ -491,10 +491,10 @@ bool program_child_wake(struct program_child *child)
     return false;
 }
 
-void program_end_resting(void)
+void program_end_idle_processes(void)
 {
-    own_resting();
-    while (resting.count > 0) {
-        child_finish(&resting.processes[--resting.count], CHILD_STOPPED);
+    own_idle_processes();
+    while (idle.count > 0) {
+        child_finish(&idle.processes[--idle.count], CHILD_STOPPED);
     }
 }

@@ -75,10 +75,10 @@ void program_child_refuse(struct program_child *child, const char *text);
 /* Ends this process with EXIT_BAD_INPUT, for a run that cannot be made. */
 void program_child_abandon(struct program_child *child);
 
-/* Tells the process to stop, and keeps it for program_child_wake(), which
+/* Tells the process to stop, and keeps it for program_child_reuse_idle(), which
  * returns false if none is kept. `child` still has to be ended. */
-void program_child_rest(struct program_child *child);
-bool program_child_wake(struct program_child *child);
+void program_child_keep_idle(struct program_child *child);
+bool program_child_reuse_idle(struct program_child *child);
 
 /* Kills the process, if there is one, and frees what `child` owns. */
 void program_child_end(struct program_child *child);

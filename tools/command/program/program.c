@@ -27,7 +27,7 @@ static bool start_child(struct program_node *node)
     if (program->is_silent) {
         return program_child_give_up(&node->child);
     }
-    return (program->stays_alive && program_child_wake(&node->child)) ||
+    return (program->stays_alive && program_child_reuse_idle(&node->child)) ||
            program_child_start(&node->child,
                                (char *const *)program->words.items);
 }
@@ -123,7 +123,7 @@ static void destroy(struct sim_node *base)
     struct program_node *node = (struct program_node *)base;
     program__end_debug(node);
     if (node->program->stays_alive && (!node->has_failed || node->survives)) {
-        program_child_rest(&node->child);
+        program_child_keep_idle(&node->child);
     }
     program_child_end(&node->child);
     program__free_log(node);
@@ -413,7 +413,7 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
     program->type.program = &program->traits;
     program->traits.review_replies = program__review_replies;
     name_it(program);
-    program_end_resting();
+    program_end_idle_processes();
     bool good = read_step_limit() && program__ask_declaration(program);
     if (program__trial_bytes() > 0) {
         program->limits.max_command_bytes = program__trial_bytes();

@@ -95,7 +95,7 @@ void program_report_hangs(void);
 void program_limit_step_timeout(uint64_t seconds);
 
 /* Ends the processes that wait for another run. exit() does that, too. */
-void program_end_resting(void);
+void program_end_idle_processes(void);
 
 /* Asks programs what their source does in some steps. Derive from it. */
 struct program_tracer {

@@ -50,7 +50,7 @@ bool program__ask_declaration(struct program *program)
     bool good = !answers || program__take_declaration(program, answer);
     program->is_silent = node.child.end.is_silent;
     if (good && program->stays_alive) {
-        program_child_rest(&node.child);
+        program_child_keep_idle(&node.child);
     }
     program_child_end(&node.child);
     sim_json_writer_clear(&node.line);

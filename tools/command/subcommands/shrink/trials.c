@@ -137,7 +137,7 @@ static int run_first(struct child_work *self)
     signal(SIGINT, SIG_IGN); /* The parent ends this process. */
     runner_run(first->scenario, &first->runner, NULL, &outcome);
     failure_of(&first->failure, &outcome.result, false);
-    program_end_resting();
+    program_end_idle_processes();
     return 0;
 }
 
