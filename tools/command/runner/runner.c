@@ -400,10 +400,10 @@ bool runner_begins_otherwise(const struct sim_scenario *scenario,
     return differs;
 }
 
-char *runner_story(const struct sim_scenario *scenario,
-                   const struct runner_options *options,
-                   const struct runner_outcome *outcome, uint64_t steps,
-                   bool *differs)
+char *runner_last_steps(const struct sim_scenario *scenario,
+                        const struct runner_options *options,
+                        const struct runner_outcome *outcome, uint64_t steps,
+                        bool *differs)
 {
     struct text_sink sink = {.base = {text_sink_line}};
     *differs = false;

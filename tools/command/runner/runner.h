@@ -100,7 +100,7 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
                            struct runner_outcome *outcome);
 
 /* Returns whether a second run differs up to the outcome's mark, if it has one.
- * For a long run, that costs much less than runner_story(). */
+ * For a long run, that costs much less than runner_last_steps(). */
 bool runner_begins_otherwise(const struct sim_scenario *scenario,
                              const struct runner_options *options,
                              const struct runner_outcome *outcome);
@@ -108,9 +108,9 @@ bool runner_begins_otherwise(const struct sim_scenario *scenario,
 /* Repeats a run that ended in a violation or a broken contract, and returns the
  * story of its last `steps` steps, to be freed. Returns NULL if the second run
  * was interrupted, or differed from the first, which sets `*differs`. */
-char *runner_story(const struct sim_scenario *scenario,
-                   const struct runner_options *options,
-                   const struct runner_outcome *outcome, uint64_t steps,
-                   bool *differs);
+char *runner_last_steps(const struct sim_scenario *scenario,
+                        const struct runner_options *options,
+                        const struct runner_outcome *outcome, uint64_t steps,
+                        bool *differs);
 
 #endif

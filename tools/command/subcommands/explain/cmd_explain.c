@@ -226,7 +226,7 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     if (explanation->subject.artifact.recording != NULL) {
         sim_recording_follow(explanation->subject.artifact.recording);
     }
-    char *story = runner_story(
+    char *story = runner_last_steps(
         explanation->subject.scenario, &explanation->subject.runner,
         &explanation->outcome, REPORT_LAST_STEPS, &differs);
     fputs("\n  The failure could not be traced back; these are the last "

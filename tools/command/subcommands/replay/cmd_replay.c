@@ -150,8 +150,9 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         if (replay.follows) {
             sim_recording_follow(artifact->recording);
         }
-        last_steps = runner_story(artifact->scenario, &replaying->runner,
-                                  &outcome, REPORT_LAST_STEPS, &report.differs);
+        last_steps =
+            runner_last_steps(artifact->scenario, &replaying->runner, &outcome,
+                              REPORT_LAST_STEPS, &report.differs);
         if (report.differs) {
             replay_differs(artifact, &outcome.result, &replay);
         }

@@ -246,8 +246,9 @@ static char *run_again(const struct run *run, struct report *report,
             report->differs = runner_begins_otherwise(report->scenario,
                                                       &run->runner, outcome);
         } else {
-            last_steps = runner_story(report->scenario, &run->runner, outcome,
-                                      REPORT_LAST_STEPS, &report->differs);
+            last_steps =
+                runner_last_steps(report->scenario, &run->runner, outcome,
+                                  REPORT_LAST_STEPS, &report->differs);
         }
     }
     if (!run_is_brief(run) && !report->differs && !report->is_allowed) {
