@@ -37,7 +37,7 @@ static int end_that_way(struct child_work *self)
 }
 
 /* A node may call exit() with the very code that the work would return. */
-Test(child, tells_work_that_returned_from_work_that_did_not)
+Test(child, distinguishes_work_that_returned_from_work_that_did_not)
 {
     static const struct child_end ends[] = {
         [RETURNS] = {CHILD_EXITED, 3, .returned = true},

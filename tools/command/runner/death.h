@@ -14,9 +14,11 @@ struct death_trace {
     char text[16384];
 };
 
-/* Makes a fatal signal complete `trace` and, with `tells`, print a note on the
- * run with this seed. It takes over only signals with the default action. */
-void death_watch(uint64_t seed, bool tells, const struct death_trace *trace);
+/* Makes a fatal signal complete `trace` and, with `prints_note`, print a note
+ * on the run with this seed. It takes over only signals with the default
+ * action. */
+void death_watch(uint64_t seed, bool prints_note,
+                 const struct death_trace *trace);
 
 /* Sets the run's simulation, so that the note can name the step. */
 void death_watch_steps(const struct sim_simulation *simulation);

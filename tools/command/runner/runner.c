@@ -195,10 +195,11 @@ static void live_run_begin(struct live_run *live,
     if (options->trace != NULL || options->verbose) {
         live->options.trace = &live->sink.base;
     }
-    if (options->tells_death || file != NULL || options->verbose ||
+    if (options->reports_death || file != NULL || options->verbose ||
         death_is_noted()) {
         death_watch(options->simulation.seed,
-                    options->tells_death && !death_is_noted(), &live->sink.end);
+                    options->reports_death && !death_is_noted(),
+                    &live->sink.end);
     }
     /* The logging of a Raft would push an explanation out of sight. */
     program_show_errors(!options->simulation.explain || options->verbose ||

@@ -29,7 +29,7 @@ struct runner_options {
     FILE *trace;      /* It gets the trace in any format, unless it is NULL. */
     bool verbose;     /* The trace, a story, goes to stderr as well. */
     /* If a node ends the process, a note says where in the run (death.h). */
-    bool tells_death;
+    bool reports_death;
     /* The summary lists all coverage points, not their number. */
     bool situations;
     bool is_brief;    /* See sim_simulation_skip_statistics(). */

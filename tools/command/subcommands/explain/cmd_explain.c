@@ -575,7 +575,7 @@ static enum exit_code cmd_explain(const struct command_line *line)
     struct explanation *explanation = line->values;
     struct subject *subject = &explanation->subject;
     explanation->base.go = explain;
-    subject->runner.tells_death = true;
+    subject->runner.reports_death = true;
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
         code = died_needs_child(&subject->artifact, &subject->runner)

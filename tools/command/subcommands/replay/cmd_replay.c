@@ -369,7 +369,7 @@ static enum exit_code cmd_replay(const struct command_line *line)
     replaying->program = line->program;
     runner->simulation = run_request_simulation(&replaying->request);
     runner->verbose = replaying->request.verbose;
-    runner->tells_death = !replaying->request.json;
+    runner->reports_death = !replaying->request.json;
     if (replaying->request.trace != NULL) {
         runner->trace = output_open_trace(replaying->request.trace);
         if (runner->trace == NULL) {

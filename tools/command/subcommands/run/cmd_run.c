@@ -258,7 +258,7 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
     runner->simulation.trace_format = run->trace_format;
     runner->node = run_request_node(&run->request);
     runner->verbose = run->request.verbose;
-    runner->tells_death = !run->request.json;
+    runner->reports_death = !run->request.json;
     enum exit_code code =
         check_files(run, count) &&
                 output_check("--junit", run->junit, FILE_JUNIT)
