@@ -338,9 +338,9 @@ bool runner_explain(const struct sim_scenario *scenario,
     if (is_explained) {
         sim_simulation_blame(simulation, story, &outcome->blame);
     }
-    if (options->guest != NULL) {
-        options->guest->look(options->guest, simulation,
-                             is_explained ? story : NULL);
+    if (options->inspector != NULL) {
+        options->inspector->inspect(options->inspector, simulation,
+                                    is_explained ? story : NULL);
     }
     sim_simulation_free(simulation);
     return is_explained;

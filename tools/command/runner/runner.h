@@ -17,10 +17,10 @@
 
 /* A guest looks at a finished run, and at its story if it has one, before the
  * run is freed. Derive from it to add context. */
-struct runner_guest {
-    void (*look)(struct runner_guest *self,
-                 const struct sim_simulation *simulation,
-                 const struct sim_why_story *story);
+struct runner_inspector {
+    void (*inspect)(struct runner_inspector *self,
+                    const struct sim_simulation *simulation,
+                    const struct sim_why_story *story);
 };
 
 struct runner_options {
@@ -35,10 +35,11 @@ struct runner_options {
     bool is_brief;    /* See sim_simulation_skip_statistics(). */
     const char *rule; /* Each step is checked against it, unless it is NULL. */
     /* These may be NULL. A finished run fills `remarks` and, except in
-     * runner_run_twice(), `samples`. Only runner_explain() calls `guest`. */
+     * runner_run_twice(), `samples`. Only runner_explain() calls `inspector`.
+     */
     struct sim_remarks *remarks;
     struct sim_samples *samples;
-    struct runner_guest *guest;
+    struct runner_inspector *inspector;
 };
 
 struct runner_outcome {

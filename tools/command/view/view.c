@@ -53,7 +53,7 @@ static char *usual_output(const struct subject *subject)
 
 /* These records fit into a page. */
 struct excerpt {
-    struct runner_guest base;
+    struct runner_inspector base;
     struct sim_json_writer records;
     struct sim_json_writer evidence; /* It is empty without an explanation. */
     uint64_t limit;                  /* The page may have so many bytes. */
@@ -81,7 +81,7 @@ static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
 }
 
 /* Writes what fits, and cuts the same share before the focus and after it. */
-static void write_excerpt(struct runner_guest *base,
+static void write_excerpt(struct runner_inspector *base,
                           const struct sim_simulation *simulation,
                           const struct sim_why_story *story)
 {
@@ -156,7 +156,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     struct progress_bar bar;
     struct subject *subject = &view->subject;
     char *repeat = subject_repeat(subject);
-    subject->runner.guest = &excerpt->base;
+    subject->runner.inspector = &excerpt->base;
     bool is_cut = death != NULL && death->at.step > 1;
     if (is_cut) {
         subject->runner.simulation.max_steps = death->at.step - 1;
