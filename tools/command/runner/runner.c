@@ -21,10 +21,10 @@
 #define SLICE_STEPS 256u
 
 /* A run's mark comes after so many slices: some seconds of virtual time. */
-#define MARK_SLICES 32u
+#define CHECKPOINT_SLICES 32u
 
 /* Large messages take as long as many steps, so they bring it forward. */
-#define MARK_BYTES (UINT64_C(16) << 20)
+#define CHECKPOINT_BYTES (UINT64_C(16) << 20)
 
 /* timeout(1) signals its command and then its group, so the same signal can
  * come twice. A signal counts as a second one only after this time. */
@@ -177,7 +177,7 @@ struct live_run {
     struct file_sink sink;
     struct sim_options options; /* They send the trace to that sink. */
     uint64_t start_us;
-    struct runner_mark mark;
+    struct runner_checkpoint checkpoint;
 };
 
 static void live_run_begin(struct live_run *live,
@@ -224,7 +224,7 @@ static void live_run_end(struct live_run *live, const struct sim_result *result,
     }
     program_show_errors(false);
     outcome->result = *result;
-    outcome->mark = live->mark;
+    outcome->checkpoint = live->checkpoint;
     outcome->wall_us = wall_clock_us() - live->start_us;
     outcome->interrupted = runner_is_interrupted() &&
                            outcome->result.verdict == SIM_VERDICT_RUNNING;
@@ -256,11 +256,12 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     death_watch_steps(simulation);
     while (live_run_goes_on(&live,
                             sim_simulation_advance(simulation, SLICE_STEPS))) {
-        if (is_program && live.mark.slices < MARK_SLICES &&
-            (live.mark.slices == 0 ||
-             sim_simulation_result(simulation)->bytes_sent < MARK_BYTES)) {
-            live.mark.slices++;
-            live.mark.hash = sim_simulation_result(simulation)->hash;
+        if (is_program && live.checkpoint.slices < CHECKPOINT_SLICES &&
+            (live.checkpoint.slices == 0 ||
+             sim_simulation_result(simulation)->bytes_sent <
+                 CHECKPOINT_BYTES)) {
+            live.checkpoint.slices++;
+            live.checkpoint.hash = sim_simulation_result(simulation)->hash;
         }
         if (bar != NULL && progress_bar_due(bar)) {
             show_progress(bar, scenario, sim_simulation_result(simulation));
@@ -380,23 +381,23 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
     sim_simulation_free(simulation);
 }
 
-bool runner_begins_otherwise(const struct sim_scenario *scenario,
-                             const struct runner_options *options,
-                             const struct runner_outcome *outcome)
+bool runner_prefix_differs(const struct sim_scenario *scenario,
+                           const struct runner_options *options,
+                           const struct runner_outcome *outcome)
 {
-    if (outcome->mark.slices == 0) {
+    if (outcome->checkpoint.slices == 0) {
         return false;
     }
     struct sim_options again = options->simulation;
     again.trace = NULL;
     struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
-    for (uint64_t i = 0; i < outcome->mark.slices && !runner_is_interrupted();
-         i++) {
+    for (uint64_t i = 0;
+         i < outcome->checkpoint.slices && !runner_is_interrupted(); i++) {
         sim_simulation_advance(simulation, SLICE_STEPS);
     }
     bool differs =
         !runner_is_interrupted() &&
-        sim_simulation_result(simulation)->hash != outcome->mark.hash;
+        sim_simulation_result(simulation)->hash != outcome->checkpoint.hash;
     sim_simulation_free(simulation);
     return differs;
 }

@@ -45,10 +45,10 @@ struct runner_options {
 struct runner_outcome {
     struct sim_result result;
     uint64_t wall_us;
-    struct runner_mark {
+    struct runner_checkpoint {
         uint64_t slices; /* So many slices had run; 0 means no mark. */
         uint64_t hash;
-    } mark;           /* It is an early point of a run of programs. */
+    } checkpoint;     /* It is an early point of a run of programs. */
     bool interrupted; /* Ctrl-C came, so the result covers the part that ran. */
     /* If the trace could not be written, this errno stopped the run. */
     int trace_error;
@@ -102,9 +102,9 @@ void runner_find_obstacles(const struct sim_scenario *scenario,
 
 /* Returns whether a second run differs up to the outcome's mark, if it has one.
  * For a long run, that costs much less than runner_last_steps(). */
-bool runner_begins_otherwise(const struct sim_scenario *scenario,
-                             const struct runner_options *options,
-                             const struct runner_outcome *outcome);
+bool runner_prefix_differs(const struct sim_scenario *scenario,
+                           const struct runner_options *options,
+                           const struct runner_outcome *outcome);
 
 /* Repeats a run that ended in a violation or a broken contract, and returns the
  * story of its last `steps` steps, to be freed. Returns NULL if the second run

@@ -243,8 +243,8 @@ static char *run_again(const struct run *run, struct report *report,
         if (run_is_brief(run) && result->violated &&
             result->violation.property == SIM_PROGRESS &&
             program_is_type(run->runner.simulation.node_type)) {
-            report->differs = runner_begins_otherwise(report->scenario,
-                                                      &run->runner, outcome);
+            report->differs =
+                runner_prefix_differs(report->scenario, &run->runner, outcome);
         } else {
             last_steps =
                 runner_last_steps(report->scenario, &run->runner, outcome,
