@@ -50,7 +50,7 @@ void outcome_clear(struct outcome *outcome)
 /* --- a line --------------------------------------------------------------- */
 
 #define AT(field) FIELD_AT(struct outcome, field)
-#define FIGURE_AT(field) FIELD_AT(struct outcome_figures, field)
+#define METRIC_AT(field) FIELD_AT(struct outcome_metrics, field)
 
 /* No row is required, because workers of older releases write fewer members. */
 static const struct field outcome_fields[] = {
@@ -65,20 +65,20 @@ static const struct field outcome_fields[] = {
     {0},
 };
 
-const struct field outcome_figure_fields[] = {
-    {"observed_us", FIELD_NUMBER, FIGURE_AT(observed_us), .merge = FIELD_SUM},
-    {"leaders_elected", FIELD_NUMBER, FIGURE_AT(elections), .merge = FIELD_SUM},
-    {"commits", FIELD_NUMBER, FIGURE_AT(commits), .merge = FIELD_SUM},
-    {"messages_sent", FIELD_NUMBER, FIGURE_AT(messages), .merge = FIELD_SUM},
-    {"bytes_sent", FIELD_NUMBER, FIGURE_AT(bytes), .merge = FIELD_SUM},
-    {"leaderless_us", FIELD_NUMBER, FIGURE_AT(leaderless_us),
+const struct field outcome_metric_fields[] = {
+    {"observed_us", FIELD_NUMBER, METRIC_AT(observed_us), .merge = FIELD_SUM},
+    {"leaders_elected", FIELD_NUMBER, METRIC_AT(elections), .merge = FIELD_SUM},
+    {"commits", FIELD_NUMBER, METRIC_AT(commits), .merge = FIELD_SUM},
+    {"messages_sent", FIELD_NUMBER, METRIC_AT(messages), .merge = FIELD_SUM},
+    {"bytes_sent", FIELD_NUMBER, METRIC_AT(bytes), .merge = FIELD_SUM},
+    {"leaderless_us", FIELD_NUMBER, METRIC_AT(leaderless_us),
      .merge = FIELD_SUM},
-    {"recoveries", FIELD_NUMBER, FIGURE_AT(recoveries), .merge = FIELD_SUM},
-    {"recovery_us", FIELD_NUMBER, FIGURE_AT(recovery_us), .merge = FIELD_SUM},
-    {"longest_recovery_us", FIELD_NUMBER, FIGURE_AT(longest_recovery_us),
+    {"recoveries", FIELD_NUMBER, METRIC_AT(recoveries), .merge = FIELD_SUM},
+    {"recovery_us", FIELD_NUMBER, METRIC_AT(recovery_us), .merge = FIELD_SUM},
+    {"longest_recovery_us", FIELD_NUMBER, METRIC_AT(longest_recovery_us),
      .merge = FIELD_MAX},
-    {"unrecovered", FIELD_NUMBER, FIGURE_AT(unrecovered), .merge = FIELD_SUM},
-    {"unrecovered_us", FIELD_NUMBER, FIGURE_AT(unrecovered_us),
+    {"unrecovered", FIELD_NUMBER, METRIC_AT(unrecovered), .merge = FIELD_SUM},
+    {"unrecovered_us", FIELD_NUMBER, METRIC_AT(unrecovered_us),
      .merge = FIELD_MAX},
     {0},
 };
@@ -198,8 +198,8 @@ static enum outcome_line read_line(const cJSON *line, struct outcome *outcome,
         return OUTCOME_UNDECIDED;
     }
     field_rows_read(line, outcome_fields, outcome);
-    field_rows_read(line, outcome_figure_fields, &outcome->figures);
-    outcome->figures.violated = cJSON_IsObject(json_member(line, "violation"));
+    field_rows_read(line, outcome_metric_fields, &outcome->metrics);
+    outcome->metrics.violated = cJSON_IsObject(json_member(line, "violation"));
     outcome->rules_off = scope_read(line).rules_off;
     outcome->replay = read_replay(json_member(line, "replay"));
     read_remarks(json_member(line, "remarks"), remarks);

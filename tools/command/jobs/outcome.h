@@ -12,8 +12,8 @@
 #include "tools/command/report/property_counts.h"
 #include "tools/command/report/run_counts.h"
 
-/* struct sim_result explains these figures. After a death, all are zero. */
-struct outcome_figures {
+/* struct sim_result explains these metrics. After a death, all are zero. */
+struct outcome_metrics {
     uint64_t elections, commits, messages, bytes;
     uint64_t observed_us, leaderless_us;
     uint64_t recoveries, recovery_us, longest_recovery_us;
@@ -21,8 +21,8 @@ struct outcome_figures {
     bool violated; /* The run ended at a violation, expected or not. */
 };
 
-/* These rows read the figures of a run, and add up those of several. */
-extern const struct field outcome_figure_fields[];
+/* These rows read the metrics of a run, and add up those of several. */
+extern const struct field outcome_metric_fields[];
 
 /* An outcome is kept small, because a long sweep may hold many back. */
 struct outcome {
@@ -43,7 +43,7 @@ struct outcome {
     struct sim_struck struck;
     uint64_t counts[RUN_COUNTS];
     struct property_counts properties;
-    struct outcome_figures figures;
+    struct outcome_metrics metrics;
     struct replay_facts replay; /* It is interrupted if the line has none. */
     /* They are owned, or NULL if the line has none. */
     struct sim_samples *samples;

@@ -27,10 +27,10 @@ static void set_true(cJSON *object, const char *name)
 
 static struct sim_quantity frequency_text(uint64_t in_1000_s)
 {
-    struct sim_quantity figure;
-    snprintf(figure.text, sizeof figure.text, "%" PRIu64 ".%03u/s",
+    struct sim_quantity quantity;
+    snprintf(quantity.text, sizeof quantity.text, "%" PRIu64 ".%03u/s",
              in_1000_s / 1000, (unsigned)(in_1000_s % 1000));
-    return figure;
+    return quantity;
 }
 
 /* --- defaults ------------------------------------------------------------- */
@@ -130,30 +130,31 @@ static void scale_amount(cJSON *item, enum sim_form form, struct ratio ratio)
 {
     const struct ratio inverse = {ratio.over, ratio.times};
     const char *text = item->valuestring;
-    struct sim_quantity figure;
+    struct sim_quantity quantity;
     uint64_t value;
     if (form == SIM_FORM_FREQUENCY &&
         sim_read_frequency(text, UINT64_MAX, &value)) {
-        figure = frequency_text(multiply(value, inverse, MAX_TIMES_IN_1000_S));
+        quantity =
+            frequency_text(multiply(value, inverse, MAX_TIMES_IN_1000_S));
     } else if (form == SIM_FORM_BANDWIDTH &&
                sim_read_bandwidth(text, UINT64_MAX, &value)) {
-        snprintf(figure.text, sizeof figure.text, "%" PRIu64 "B/s",
+        snprintf(quantity.text, sizeof quantity.text, "%" PRIu64 "B/s",
                  multiply(value, inverse, MAX_BYTES_A_SECOND));
     } else if ((form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION ||
                 form == SIM_FORM_PERCENTILES) &&
                sim_read_duration(text, UINT64_MAX, &value)) {
-        figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
+        quantity = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
     } else if (form == SIM_FORM_SHIFT &&
                sim_read_duration(text + (*text == '-'), UINT64_MAX, &value)) {
-        figure = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
+        quantity = sim_duration(multiply(value, ratio, SIM_MAX_SCENARIO_US));
         cJSON_SetValuestring(
             item,
-            sim_phrase("%s%s", *text == '-' ? "-" : "", figure.text).text);
+            sim_phrase("%s%s", *text == '-' ? "-" : "", quantity.text).text);
         return;
     } else {
         return;
     }
-    cJSON_SetValuestring(item, figure.text);
+    cJSON_SetValuestring(item, quantity.text);
 }
 
 static bool is_timeout(const struct sim_key *key)

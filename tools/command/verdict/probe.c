@@ -32,9 +32,9 @@ static bool take_probe(struct test_stage *self,
 {
     uint64_t *timeout_us =
         &((struct probe *)self)->timeout_us[source - self->sources];
-    uint64_t us = outcome->figures.leaderless_us / PROBE_ELECTIONS * 5 / 6;
+    uint64_t us = outcome->metrics.leaderless_us / PROBE_ELECTIONS * 5 / 6;
     if (outcome->failure == NULL &&
-        outcome->figures.elections == PROBE_ELECTIONS &&
+        outcome->metrics.elections == PROBE_ELECTIONS &&
         (*timeout_us == 0 || us < *timeout_us)) {
         *timeout_us = us;
     }

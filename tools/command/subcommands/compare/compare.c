@@ -69,8 +69,8 @@ static void note(struct compare *compare, size_t place,
     cell->runs[outcome->seed - compare->options.seeds.first] =
         (struct compare_run){.end = end,
                              .whole = end < COMPARE_VIOLATED &&
-                                      !outcome->figures.violated,
-                             .figures = outcome->figures};
+                                      !outcome->metrics.violated,
+                             .figures = outcome->metrics};
     cell->n_run++;
     if (end == COMPARE_VIOLATED) {
         count_violation(compare, (uint32_t)(place % compare->options.n_nodes),

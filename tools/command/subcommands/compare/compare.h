@@ -36,7 +36,7 @@ enum compare_end {
 struct compare_run {
     enum compare_end end;
     bool whole; /* it came to the end of its duration */
-    struct outcome_figures figures;
+    struct outcome_metrics figures;
 };
 
 /* The runs of one scenario on one implementation. */
@@ -44,8 +44,8 @@ struct compare_cell {
     struct compare_run *runs; /* by seed */
     enum compare_end worst;
     uint64_t n_worst, n_run;
-    struct outcome first;           /* of the worst, without its failure, */
-    struct failed_run failure;      /* which is here */
+    struct outcome first;      /* of the worst, without its failure, */
+    struct failed_run failure; /* which is here */
 };
 
 struct compare_node {

@@ -203,21 +203,21 @@ static bool all_came_to_the_end(const struct compare *compare,
 
 /* Adds up the runs that every node finished, and returns their number. */
 static uint64_t sum(const struct compare *compare, uint32_t node,
-                    struct outcome_figures *all)
+                    struct outcome_metrics *all)
 {
     uint64_t n_seeds =
         compare->options.seeds.last - compare->options.seeds.first + 1;
     uint64_t count = 0;
-    *all = (struct outcome_figures){0};
+    *all = (struct outcome_metrics){0};
     for (uint32_t s = 0; s < compare->options.n_scenarios; s++) {
         for (uint64_t i = 0; i < n_seeds; i++) {
             if (!all_came_to_the_end(compare, s, i)) {
                 continue;
             }
-            const struct outcome_figures *one =
+            const struct outcome_metrics *one =
                 &compare_cell(compare, s, node)->runs[i].figures;
             count++;
-            field_rows_merge(outcome_figure_fields, all, one);
+            field_rows_merge(outcome_metric_fields, all, one);
         }
     }
     return count;
@@ -232,7 +232,7 @@ struct figures {
     } rows[N_FIGURES];
 };
 
-static struct sim_phrase longest_recovery(const struct outcome_figures *all)
+static struct sim_phrase longest_recovery(const struct outcome_metrics *all)
 {
     if (all->unrecovered > 0 &&
         all->unrecovered_us >= all->longest_recovery_us) {
@@ -242,7 +242,7 @@ static struct sim_phrase longest_recovery(const struct outcome_figures *all)
     return seconds(all->recoveries > 0, all->longest_recovery_us);
 }
 
-static struct figures figures_of(const struct outcome_figures *all,
+static struct figures figures_of(const struct outcome_metrics *all,
                                  uint64_t runs)
 {
     uint64_t count = all->recoveries;
@@ -268,7 +268,7 @@ static void print_figures(const struct compare *compare, bool markdown,
     struct figures columns[COMPARE_MAX_NODES] = {0};
     uint64_t runs = 0;
     for (uint32_t n = 0; n < n_nodes; n++) {
-        struct outcome_figures all;
+        struct outcome_metrics all;
         runs = sum(compare, n, &all);
         columns[n] = figures_of(&all, runs);
     }

@@ -151,9 +151,9 @@ static void take_samples(struct row *row, struct origin origin,
         }
     }
     row->n_unrecovered += is_unrecovered ? 1 : 0;
-    if (samples->shows_commits && outcome->figures.observed_us > 0) {
+    if (samples->shows_commits && outcome->metrics.observed_us > 0) {
         double rate = 1e9 * (double)samples->commits /
-                      (double)outcome->figures.observed_us;
+                      (double)outcome->metrics.observed_us;
         sample_set_add(&row->sample_sets[QUANTITY_COMMITS], origin,
                        (uint64_t)(rate + 0.5), 1, false);
     }
