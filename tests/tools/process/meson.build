@@ -2,7 +2,7 @@ tools_units += files(
   'pool_harness.c',
   'test_child.c',
   'test_core.c',
-  'test_crew.c',
+  'test_task_pool.c',
   'test_pool.c',
   'test_pool_limits.c',
   'test_stopwatch.c',

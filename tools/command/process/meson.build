@@ -1,7 +1,7 @@
 command_sources += files(
   'child.c',
   'core.c',
-  'crew.c',
+  'task_pool.c',
   'jobs_option.c',
   'pool.c',
   'stopwatch.c',

@@ -13,7 +13,7 @@
 #include "sim/run/questions.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/process/crew.h"
+#include "tools/command/process/task_pool.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/runner.h"
 #include "tools/command/subcommands/shrink/script.h"
@@ -164,9 +164,9 @@ bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
 /* --- in the process of a trial -------------------------------------------- */
 
 /* A part has some seeds of a trial. Its worker cannot follow the pointers to
- * the crew and to the scenario. */
+ * the pool and to the scenario. */
 struct part {
-    struct crew_task base;
+    struct worker_task base;
     struct trials trials;
     struct trial trial;
     uint64_t first_seed;  /* It is run in place of the trial's. */
@@ -316,7 +316,7 @@ static bool take_run(struct part *part, bool fails)
     return trial->goal != TRIAL_FIRST;
 }
 
-static void run_part(struct crew_task *self, const char *text, FILE *reply)
+static void run_part(struct worker_task *self, const char *text, FILE *reply)
 {
     struct part *part = (struct part *)self;
     const struct trial *trial = &part->trial;
@@ -335,15 +335,16 @@ static void run_part(struct crew_task *self, const char *text, FILE *reply)
 
 /* A run that is recorded replies with its script_log(). */
 struct recorded {
-    struct crew_task base;
+    struct worker_task base;
     struct trial trial;
-    struct sim_options options; /* A recording in it is older than the crew. */
+    struct sim_options options; /* A recording in it is older than the pool. */
     uint64_t events, end_us;
     bool dies;                      /* It dies in the event after those. */
     char last_acts[LAST_ACTS_SIZE]; /* That event leaves these. */
 };
 
-static void run_recorded(struct crew_task *self, const char *text, FILE *reply)
+static void run_recorded(struct worker_task *self, const char *text,
+                         FILE *reply)
 {
     struct recorded *recorded = (struct recorded *)self;
     struct sim_scenario *scenario = parse(text, &recorded->trial);
@@ -378,29 +379,29 @@ static void run_recorded(struct crew_task *self, const char *text, FILE *reply)
 
 /* Workers are kept, and with them the processes of programs. A library may
  * leave anything behind in its worker, and a death needs a new one anyway. */
-static struct crew *crew_of(struct trials *trials)
+static struct task_pool *task_pool_of(struct trials *trials)
 {
-    if (trials->crew == NULL) {
-        trials->crew = crew_new(&(struct crew_options){
+    if (trials->pool == NULL) {
+        trials->pool = task_pool_new(&(struct task_pool_options){
             .workers = trials->workers,
             .keeps_workers = program_is_type(trials->node_type) &&
                              trials->wanted.type != FAILURE_DIED,
             .task_size =
                 sim_greater(sizeof(struct part), sizeof(struct recorded))});
     }
-    return trials->crew;
+    return trials->pool;
 }
 
 void trials_end(struct trials *trials)
 {
-    crew_free(trials->crew);
-    trials->crew = NULL;
+    task_pool_free(trials->pool);
+    trials->pool = NULL;
 }
 
 /* Returns false if the trials have to stop before the task has ended. */
-static bool wait_for(struct trials *trials, const struct crew_task *task)
+static bool wait_for(struct trials *trials, const struct worker_task *task)
 {
-    while (!crew_wait(trials->crew, task) && !must_stop(trials)) {
+    while (!task_pool_wait(trials->pool, task) && !must_stop(trials)) {
     }
     return task->has_ended;
 }
@@ -450,10 +451,10 @@ static struct part part_of(const struct trials *trials,
 static const struct part *run_parts(struct trials *trials, struct part *parts,
                                     uint32_t n)
 {
-    struct crew *crew = crew_of(trials);
+    struct task_pool *pool = task_pool_of(trials);
     const struct part *found = NULL;
     for (uint32_t i = 0; i < n; i++) {
-        crew_add(crew, &parts[i].base);
+        task_pool_add(pool, &parts[i].base);
     }
     for (struct part *part = parts; part < parts + n; part++) {
         enum trial_goal goal = part->trial.goal;
@@ -472,7 +473,7 @@ static const struct part *run_parts(struct trials *trials, struct part *parts,
             break;
         }
     }
-    crew_drop(crew);
+    task_pool_drop(pool);
     return found;
 }
 
@@ -574,9 +575,9 @@ cJSON *trials_record(struct trials *trials, const struct trial *trial,
         .events = dies ? run->events : UINT64_MAX,
         .dies = dies};
     recorded->options.recording = recording;
-    crew_add(crew_of(trials), &recorded->base);
+    task_pool_add(task_pool_of(trials), &recorded->base);
     wait_for(trials, &recorded->base);
-    crew_drop(trials->crew);
+    task_pool_drop(trials->pool);
     cJSON *log = cJSON_Parse(recorded->base.reply);
     log = dies ? with_last_acts(log, recorded->last_acts) : log;
     run->end_us = recorded->end_us;

@@ -14,7 +14,7 @@
 #include "tools/command/failure/failure.h"
 
 struct cJSON;
-struct crew;
+struct task_pool;
 
 enum trial_goal {
     TRIAL_FIRST,    /* the first seed that fails */
@@ -66,7 +66,7 @@ struct trials {
     uint64_t hang_us;       /* processor time of a run that hangs; 0: unknown */
     uint64_t n_runs, spent; /* so far; the sum of their costs */
     int error;              /* errno: no process could be started; 0 */
-    struct crew *crew;      /* the workers; NULL before the first trial */
+    struct task_pool *pool; /* the workers; NULL before the first trial */
 };
 
 /* Runs the scenario, which was parsed with this seed, to see what is to be

@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include "tools/command/process/crew.h"
+#include "tools/command/process/task_pool.h"
 
 #include <assert.h>
 #include <fcntl.h>
@@ -20,14 +20,14 @@ struct worker {
     struct child_work base;
     struct child child;
     bool is_busy;
-    struct crew_task *task; /* It is NULL if that was dropped. */
-    struct crew_task *copy; /* It is shared with the process. */
+    struct worker_task *task; /* It is NULL if that was dropped. */
+    struct worker_task *copy; /* It is shared with the process. */
     struct sim_text reply;
 };
 
-struct crew {
-    struct crew_options options;
-    struct crew_task *waiting;
+struct task_pool {
+    struct task_pool_options options;
+    struct worker_task *waiting;
     struct worker *workers;
     struct pollfd *polled;
 };
@@ -36,7 +36,7 @@ struct crew {
 
 static int serve(struct child_work *self)
 {
-    struct crew_task *task = ((struct worker *)self)->copy;
+    struct worker_task *task = ((struct worker *)self)->copy;
     FILE *in = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "r");
     FILE *out = fdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3), "w");
     char *text = NULL;
@@ -54,32 +54,32 @@ static int serve(struct child_work *self)
 
 /* --- in the process that waits -------------------------------------------- */
 
-struct crew *crew_new(const struct crew_options *options)
+struct task_pool *task_pool_new(const struct task_pool_options *options)
 {
-    struct crew *crew = sim_calloc(1, sizeof *crew);
+    struct task_pool *pool = sim_calloc(1, sizeof *pool);
     uint32_t n = (uint32_t)sim_greater(1, pool_afford(options->workers));
-    crew->options = *options;
-    crew->options.workers = n;
-    crew->workers = sim_calloc(n, sizeof *crew->workers);
-    crew->polled = sim_calloc(n, sizeof *crew->polled);
-    return crew;
+    pool->options = *options;
+    pool->options.workers = n;
+    pool->workers = sim_calloc(n, sizeof *pool->workers);
+    pool->polled = sim_calloc(n, sizeof *pool->polled);
+    return pool;
 }
 
-void crew_add(struct crew *crew, struct crew_task *task)
+void task_pool_add(struct task_pool *pool, struct worker_task *task)
 {
-    assert(task->size <= crew->options.task_size);
-    struct crew_task **last = &crew->waiting;
+    assert(task->size <= pool->options.task_size);
+    struct worker_task **last = &pool->waiting;
     while (*last != NULL) {
         last = &(*last)->next;
     }
     *last = task;
 }
 
-static void end_task(const struct crew *crew, struct worker *worker,
+static void end_task(const struct task_pool *pool, struct worker *worker,
                      bool returned)
 {
-    struct crew_task *task = worker->task;
-    if (worker->is_busy && !(returned && crew->options.keeps_workers)) {
+    struct worker_task *task = worker->task;
+    if (worker->is_busy && !(returned && pool->options.keeps_workers)) {
         child_finish(&worker->child, CHILD_STOPPED);
     }
     if (task != NULL) {
@@ -97,7 +97,7 @@ static void end_task(const struct crew *crew, struct worker *worker,
     worker->is_busy = false;
 }
 
-static void begin_task(struct crew *crew, struct worker *worker)
+static void begin_task(struct task_pool *pool, struct worker *worker)
 {
     const struct child_options options = {.work = &worker->base,
                                           .variable = POOL_WORKER_VARIABLE,
@@ -107,11 +107,11 @@ static void begin_task(struct crew *crew, struct worker *worker)
                                           .own_group = true,
                                           .no_core = true,
                                           .memory_bytes = WORKERS_MEMORY_BYTES};
-    struct crew_task *task = worker->task = crew->waiting;
-    crew->waiting = task->next;
+    struct worker_task *task = worker->task = pool->waiting;
+    pool->waiting = task->next;
     if (worker->copy == NULL) {
         worker->base.run = serve;
-        worker->copy = child_share(crew->options.task_size);
+        worker->copy = child_share(pool->options.task_size);
     }
     memcpy(worker->copy, task, task->size);
     worker->is_busy =
@@ -119,7 +119,7 @@ static void begin_task(struct crew *crew, struct worker *worker)
     if (worker->is_busy) {
         child_write(&worker->child, task->text, strlen(task->text) + 1, true);
     } else {
-        end_task(crew, worker, false);
+        end_task(pool, worker, false);
     }
 }
 
@@ -141,7 +141,7 @@ static bool read_reply(struct worker *worker)
     return false;
 }
 
-static void look_at(const struct crew *crew, struct worker *worker)
+static void look_at(const struct task_pool *pool, struct worker *worker)
 {
     bool has_died =
         child_wait(&worker->child, worker->child.in < 0 ? CHILD_TURN_US : 0);
@@ -150,66 +150,66 @@ static void look_at(const struct crew *crew, struct worker *worker)
         child_let_go(&worker->child);
     }
     if (returned || has_died) {
-        end_task(crew, worker, returned);
+        end_task(pool, worker, returned);
     }
 }
 
-bool crew_wait(struct crew *crew, const struct crew_task *task)
+bool task_pool_wait(struct task_pool *pool, const struct worker_task *task)
 {
-    uint32_t n = crew->options.workers;
+    uint32_t n = pool->options.workers;
     int timeout_ms = (int)(CHILD_TURN_US / 1000u);
     for (uint32_t i = 0; i < n && !task->has_ended; i++) {
-        struct worker *worker = &crew->workers[i];
-        if (!worker->is_busy && crew->waiting != NULL) {
-            begin_task(crew, worker);
+        struct worker *worker = &pool->workers[i];
+        if (!worker->is_busy && pool->waiting != NULL) {
+            begin_task(pool, worker);
         }
-        crew->polled[i] = (struct pollfd){
+        pool->polled[i] = (struct pollfd){
             .fd = worker->is_busy ? worker->child.in : -1, .events = POLLIN};
         if (worker->is_busy && worker->child.in < 0) {
             timeout_ms = 0; /* look_at() waits for its end. */
         }
     }
     if (!task->has_ended) {
-        poll(crew->polled, n, timeout_ms);
+        poll(pool->polled, n, timeout_ms);
     }
     for (uint32_t i = 0; i < n; i++) {
-        if (crew->workers[i].is_busy) {
-            look_at(crew, &crew->workers[i]);
+        if (pool->workers[i].is_busy) {
+            look_at(pool, &pool->workers[i]);
         }
     }
     return task->has_ended;
 }
 
-void crew_drop(struct crew *crew)
+void task_pool_drop(struct task_pool *pool)
 {
-    crew->waiting = NULL;
-    for (uint32_t i = 0; i < crew->options.workers; i++) {
-        struct worker *worker = &crew->workers[i];
+    pool->waiting = NULL;
+    for (uint32_t i = 0; i < pool->options.workers; i++) {
+        struct worker *worker = &pool->workers[i];
         worker->task = NULL;
-        if (worker->is_busy && crew->options.keeps_workers) {
+        if (worker->is_busy && pool->options.keeps_workers) {
             worker->copy->is_dropped = true;
         } else if (worker->is_busy) {
-            end_task(crew, worker, false);
+            end_task(pool, worker, false);
         }
     }
 }
 
-void crew_free(struct crew *crew)
+void task_pool_free(struct task_pool *pool)
 {
-    if (crew == NULL) {
+    if (pool == NULL) {
         return;
     }
-    for (uint32_t i = 0; i < crew->options.workers; i++) {
-        struct worker *worker = &crew->workers[i];
+    for (uint32_t i = 0; i < pool->options.workers; i++) {
+        struct worker *worker = &pool->workers[i];
         if (worker->child.pid > 0) {
             child_finish(&worker->child, CHILD_STOPPED);
         }
         if (worker->copy != NULL) {
-            child_unshare(worker->copy, crew->options.task_size);
+            child_unshare(worker->copy, pool->options.task_size);
         }
         free(worker->reply.bytes);
     }
-    free(crew->workers);
-    free(crew->polled);
-    free(crew);
+    free(pool->workers);
+    free(pool->polled);
+    free(pool);
 }

@@ -1,4 +1,4 @@
-/* A crew does tasks in copies of this process, some at the same time.
+/* A task pool does tasks in copies of this process, some at the same time.
  *
  * A worker may be kept from task to task, with whatever it has started. It is
  * then older than its task, so a task has its input by value or in its text.
@@ -6,16 +6,16 @@
  *
  * As in a pool (pool.h), workers have process groups of their own and limited
  * memory. What they print is dropped. */
-#ifndef TOOLS_CREW_H
-#define TOOLS_CREW_H
+#ifndef TOOLS_TASK_POOL_H
+#define TOOLS_TASK_POOL_H
 
 #include "tools/command/process/child.h"
 
 /* Derive from it to add input and results. The worker gets a copy, which
  * replaces the task when that has ended, also if the worker has died. */
-struct crew_task {
+struct worker_task {
     /* The worker calls this with its own copy of the text. */
-    void (*run)(struct crew_task *self, const char *text, FILE *reply);
+    void (*run)(struct worker_task *self, const char *text, FILE *reply);
     size_t size;      /* It is that of the derived struct. */
     const char *text; /* It has to last until the task has ended. */
 
@@ -25,31 +25,31 @@ struct crew_task {
     bool has_ended;
     struct child_end end; /* Only `returned` is set if run() has returned. */
     char *reply;          /* The caller frees it. It is NULL if it is empty. */
-    struct crew_task *next; /* The crew links its waiting tasks. */
+    struct worker_task *next; /* The pool links its waiting tasks. */
 };
 
-struct crew_options {
+struct task_pool_options {
     uint32_t workers;   /* So many run at the same time, at most. */
     bool keeps_workers; /* Without this, each task has a new process. */
     size_t task_size;   /* No task is larger. */
 };
 
-struct crew;
+struct task_pool;
 
-struct crew *crew_new(const struct crew_options *options);
+struct task_pool *task_pool_new(const struct task_pool_options *options);
 
 /* Adds a task, which has to last until it has ended or is dropped. Tasks begin
- * in this order, and only within crew_wait(). */
-void crew_add(struct crew *crew, struct crew_task *task);
+ * in this order, and only within task_pool_wait(). */
+void task_pool_add(struct task_pool *pool, struct worker_task *task);
 
-/* Lets the crew work for up to CHILD_TURN_US. Returns whether the task has
+/* Lets the pool work for up to CHILD_TURN_US. Returns whether the task has
  * ended. */
-bool crew_wait(struct crew *crew, const struct crew_task *task);
+bool task_pool_wait(struct task_pool *pool, const struct worker_task *task);
 
 /* Forgets all tasks that have not ended, without waiting for a kept worker. */
-void crew_drop(struct crew *crew);
+void task_pool_drop(struct task_pool *pool);
 
-/* Ends the workers with all that they have started. `crew` may be NULL. */
-void crew_free(struct crew *crew);
+/* Ends the workers with all that they have started. `pool` may be NULL. */
+void task_pool_free(struct task_pool *pool);
 
 #endif
