@@ -21,7 +21,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/process/core.h"
+#include "tools/command/process/affinity.h"
 #include "tools/command/process/tree.h"
 
 /* A process ends some microseconds after its pipes close. The sleeps between
@@ -63,7 +63,7 @@ static void confine(const struct child_options *options)
     prctl(PR_SET_PDEATHSIG, SIGKILL);
 #endif
     if (!options->takes_turns) {
-        core_leave();
+        affinity_unpin();
     }
     if (options->own_group) {
         setpgid(0, 0);
@@ -183,7 +183,7 @@ static int read_status(struct child *child)
 /* Lets Linux kill the child's group when this process ends, however it does.
  * The first end of the pipe to be closed then raises the signal of the other.
  * PR_SET_PDEATHSIG alone would not reach what the child has started. */
-static void tie_group(struct child *child)
+static void arm_kill_pipe(struct child *child)
 {
 #ifdef __linux__
     int low[2];
@@ -191,10 +191,10 @@ static void tie_group(struct child *child)
         return;
     }
     for (int i = 0; i < 2; i++) {
-        child->tie[i] = move_up(low[i]);
-        fcntl(child->tie[i], F_SETOWN, -child->pid);
-        fcntl(child->tie[i], F_SETSIG, SIGKILL);
-        fcntl(child->tie[i], F_SETFL, O_ASYNC);
+        child->kill_pipe[i] = move_up(low[i]);
+        fcntl(child->kill_pipe[i], F_SETOWN, -child->pid);
+        fcntl(child->kill_pipe[i], F_SETSIG, SIGKILL);
+        fcntl(child->kill_pipe[i], F_SETFL, O_ASYNC);
     }
 #else
     (void)child;
@@ -204,7 +204,8 @@ static void tie_group(struct child *child)
 bool child_start(struct child *child, const struct child_options *options)
 {
     int pipes[PIPES][2] = {{-1, -1}, {-1, -1}, {-1, -1}, {-1, -1}};
-    uint64_t core = options->takes_turns ? core_keep(wall_clock_us()) : 0;
+    uint64_t core =
+        options->takes_turns ? affinity_pin_self(wall_clock_us()) : 0;
     fflush(NULL); /* Otherwise a copy would print it again. */
     pid_t pid = open_streams(options, pipes) ? fork() : -1;
     if (pid == 0) {
@@ -216,7 +217,7 @@ bool child_start(struct child *child, const struct child_options *options)
                             .out = pipes[OUT][0],
                             .err = pipes[ERR][0],
                             .status = pipes[STATUS][0],
-                            .tie = {-1, -1},
+                            .kill_pipe = {-1, -1},
                             .own_group = options->own_group,
                             .started_us = wall_clock_us(),
                             .core = core,
@@ -228,7 +229,7 @@ bool child_start(struct child *child, const struct child_options *options)
         setpgid(pid, pid); /* The child may not have done so yet. */
     }
     if (pid > 0 && options->own_group && options->argv != NULL) {
-        tie_group(child);
+        arm_kill_pipe(child);
     }
     if (pid > 0 && options->argv != NULL) {
         error = read_status(child);
@@ -243,11 +244,11 @@ bool child_start(struct child *child, const struct child_options *options)
 
 /* --- while it runs -------------------------------------------------------- */
 
-void child_join(struct child *child, uint64_t now_us)
+void child_pin_to_core(struct child *child, uint64_t now_us)
 {
-    uint64_t core = core_keep(now_us);
+    uint64_t core = affinity_pin_self(now_us);
     if (core != child->core) {
-        core_bring(child->pid);
+        affinity_pin_child(child->pid);
         child->core = core;
     }
 }
@@ -429,13 +430,13 @@ void child_finish(struct child *child, enum child_end_kind reason)
         child_kill(child, reason);
         reap(child);
     }
-    child_let_go(child);
+    child_close_all(child);
 }
 
-void child_let_go(struct child *child)
+void child_close_all(struct child *child)
 {
-    child_close(&child->tie[0]);
-    child_close(&child->tie[1]);
+    child_close(&child->kill_pipe[0]);
+    child_close(&child->kill_pipe[1]);
     child_close(&child->in);
     child_close(&child->out);
     child_close(&child->err);

@@ -43,7 +43,8 @@ struct child_options {
      * Ctrl-C, and whatever it starts ends with it. What a program starts also
      * ends with this process, as every child does on Linux. */
     bool own_group;
-    bool takes_turns; /* It takes turns with this process (child_join()). */
+    bool takes_turns; /* It takes turns with this process (child_pin_to_core()).
+                       */
     bool no_core;     /* It leaves no core file. */
     uint64_t cpu_us;  /* The system ends it 1 to 2 s past this, unless 0. */
     /* This limits its address space. With 0, it has this process's limit. */
@@ -75,10 +76,10 @@ struct child {
     pid_t pid;        /* It is 0 if there is no process. */
     int in, out, err; /* poll() takes these ends of the pipes; -1 is closed. */
     int status;       /* This pipe says that its work has returned. */
-    int tie[2];       /* Closing this pipe kills its group. */
+    int kill_pipe[2]; /* Closing this pipe kills its group. */
     bool own_group, was_killed;
     uint64_t started_us;
-    /* core_keep() returned this when the child was last moved. */
+    /* affinity_pin_self() returned this when the child was last moved. */
     uint64_t core;
     struct child_end end; /* It is final once `pid` is 0. */
 };
@@ -86,9 +87,9 @@ struct child {
 /* Starts the child. Returns false if it cannot; `child->end` says why. */
 bool child_start(struct child *child, const struct child_options *options);
 
-/* Keeps a child that takes turns on one core with this process (core.h). Call
- * it before each turn, with the time of the wall clock. */
-void child_join(struct child *child, uint64_t now_us);
+/* Keeps a child that takes turns on one core with this process (affinity.h).
+ * Call it before each turn, with the time of the wall clock. */
+void child_pin_to_core(struct child *child, uint64_t now_us);
 
 /* Writes as much as the child takes now, or with `waits`, everything. Returns
  * how many bytes were written, or dropped because the child is dead. */
@@ -120,7 +121,7 @@ bool child_wait(struct child *child, uint64_t timeout_us);
 void child_finish(struct child *child, enum child_end_kind reason);
 
 /* Closes the child's pipes in a fork of the process that started it. */
-void child_let_go(struct child *child);
+void child_close_all(struct child *child);
 
 /* Returns zeroed memory that is shared with children forked from now on. */
 void *child_share(size_t size);

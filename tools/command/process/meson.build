@@ -1,10 +1,10 @@
 command_sources += files(
+  'affinity.c',
   'child.c',
-  'core.c',
-  'task_pool.c',
   'jobs_option.c',
   'pool.c',
   'stopwatch.c',
+  'task_pool.c',
   'tree.c',
   'worker.c',
 )

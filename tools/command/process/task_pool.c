@@ -147,7 +147,7 @@ static void look_at(const struct task_pool *pool, struct worker *worker)
         child_wait(&worker->child, worker->child.in < 0 ? CHILD_TURN_US : 0);
     bool returned = read_reply(worker);
     if (has_died) {
-        child_let_go(&worker->child);
+        child_close_all(&worker->child);
     }
     if (returned || has_died) {
         end_task(pool, worker, returned);

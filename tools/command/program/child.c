@@ -361,7 +361,7 @@ static char *exchange(struct program_child *child, const char *text,
     struct stopwatch stopwatch = stopwatch_at(now_us);
     char *end = NULL;
     if (!child->hints) {
-        child_join(process, now_us);
+        child_pin_to_core(process, now_us);
     }
     size_t sent = size > 0 ? child_write(process, text, size, false) : 0;
     while (end == NULL) {
@@ -448,7 +448,7 @@ void program_child_end(struct program_child *child)
 static void own_idle_processes(void)
 {
     for (; idle.owner != getpid() && idle.count > 0; idle.count--) {
-        child_let_go(&idle.processes[idle.count - 1]);
+        child_close_all(&idle.processes[idle.count - 1]);
     }
     if (idle.owner == 0) {
         atexit(program_end_idle_processes);

@@ -8,8 +8,8 @@
  * do not stay on one core while another is idle. Where the system refuses, or
  * is not Linux, nothing changes.
  */
-#ifndef TOOLS_CORE_H
-#define TOOLS_CORE_H
+#ifndef TOOLS_AFFINITY_H
+#define TOOLS_AFFINITY_H
 
 #include <stdint.h>
 #include <sys/types.h>
@@ -17,12 +17,12 @@
 /* Call it before a turn, while those children wait. `now_us` is the wall clock.
  * Returns a number that changes whenever this process has got another core, and
  * is 0 while it has none. */
-uint64_t core_keep(uint64_t now_us);
+uint64_t affinity_pin_self(uint64_t now_us);
 
 /* Moves a process to that core, with its threads and descendants. */
-void core_bring(pid_t pid);
+void affinity_pin_child(pid_t pid);
 
 /* Gives this process all its cores back. */
-void core_leave(void);
+void affinity_unpin(void);
 
 #endif

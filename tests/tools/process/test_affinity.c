@@ -6,8 +6,8 @@
 #include <sched.h>
 #include <stdlib.h>
 
+#include "tools/command/process/affinity.h"
 #include "tools/command/process/child.h"
-#include "tools/command/process/core.h"
 
 static cpu_set_t cores_of(pid_t pid)
 {
@@ -38,7 +38,7 @@ static pid_t start_family(struct child *child, bool takes_turns)
     return (pid_t)strtol(text, NULL, 10);
 }
 
-Test(core, is_shared_only_by_children_that_take_turns)
+Test(affinity, is_shared_only_by_children_that_take_turns)
 {
     const cpu_set_t all = cores_of(0);
     const int policy = sched_getscheduler(0);
@@ -51,17 +51,17 @@ Test(core, is_shared_only_by_children_that_take_turns)
     cr_expect(has_cores(of_program, one));
     cr_expect(has_cores(of_worker, all));
     cr_expect_eq(sched_getscheduler(of_worker), policy);
-    core_leave();
+    affinity_unpin();
     cr_expect(has_cores(0, all));
     child_finish(&program, CHILD_STOPPED);
     child_finish(&worker, CHILD_STOPPED);
 }
 
-Test(core, is_joined_by_all_that_a_child_has_started)
+Test(affinity, is_joined_by_all_that_a_child_has_started)
 {
     struct child program;
     pid_t grandchild = start_family(&program, false);
-    child_join(&program, 0);
+    child_pin_to_core(&program, 0);
     const cpu_set_t one = cores_of(0);
     cr_expect_eq(CPU_COUNT(&one), 1);
     cr_expect(has_cores(program.pid, one));

@@ -1,7 +1,7 @@
 /* sched_getcpu() and sched_setaffinity() need this. */
 #define _GNU_SOURCE
 
-#include "tools/command/process/core.h"
+#include "tools/command/process/affinity.h"
 
 #ifdef __linux__
 
@@ -15,7 +15,7 @@
 #define CHOICE_US UINT64_C(100000)
 
 static struct {
-    bool is_kept, is_batch;
+    bool is_pinned, is_batch;
     cpu_set_t allowed, chosen;
     uint64_t n_moves;
     uint64_t next_choice_us;
@@ -29,15 +29,15 @@ static bool change_policy(int from, int to)
            sched_setscheduler(0, to, &(struct sched_param){0}) == 0;
 }
 
-void core_leave(void)
+void affinity_unpin(void)
 {
     if (core.is_batch) {
         change_policy(SCHED_BATCH, SCHED_OTHER);
     }
-    if (core.is_kept) {
+    if (core.is_pinned) {
         sched_setaffinity(0, sizeof core.allowed, &core.allowed);
     }
-    core.is_kept = core.is_batch = false;
+    core.is_pinned = core.is_batch = false;
     core.next_choice_us = 0;
 }
 
@@ -46,7 +46,7 @@ void core_leave(void)
 static void choose(void)
 {
     cpu_set_t chosen;
-    core_leave();
+    affinity_unpin();
     core.is_batch = change_policy(SCHED_OTHER, SCHED_BATCH);
     if (sched_getaffinity(0, sizeof core.allowed, &core.allowed) != 0 ||
         CPU_COUNT(&core.allowed) == 1) {
@@ -55,50 +55,50 @@ static void choose(void)
     nanosleep(&(struct timespec){.tv_nsec = 1000}, NULL);
     CPU_ZERO(&chosen);
     CPU_SET((size_t)sched_getcpu(), &chosen);
-    core.is_kept = sched_setaffinity(0, sizeof chosen, &chosen) == 0;
-    if (core.is_kept && !CPU_EQUAL(&chosen, &core.chosen)) {
+    core.is_pinned = sched_setaffinity(0, sizeof chosen, &chosen) == 0;
+    if (core.is_pinned && !CPU_EQUAL(&chosen, &core.chosen)) {
         core.chosen = chosen;
         core.n_moves++;
     }
 }
 
-uint64_t core_keep(uint64_t now_us)
+uint64_t affinity_pin_self(uint64_t now_us)
 {
     if (now_us >= core.next_choice_us) {
         choose();
         core.next_choice_us = now_us + CHOICE_US;
     }
-    return core.is_kept ? core.n_moves : 0;
+    return core.is_pinned ? core.n_moves : 0;
 }
 
-static void bring_thread(struct tree_visitor *self, pid_t process, pid_t thread)
+static void pin_thread(struct tree_visitor *self, pid_t process, pid_t thread)
 {
     (void)self;
     (void)process;
     sched_setaffinity(thread, sizeof core.chosen, &core.chosen);
 }
 
-void core_bring(pid_t pid)
+void affinity_pin_child(pid_t pid)
 {
-    if (core.is_kept) {
-        tree_visit(pid, &(struct tree_visitor){bring_thread});
+    if (core.is_pinned) {
+        tree_visit(pid, &(struct tree_visitor){pin_thread});
     }
 }
 
 #else
 
-uint64_t core_keep(uint64_t now_us)
+uint64_t affinity_pin_self(uint64_t now_us)
 {
     (void)now_us;
     return 0;
 }
 
-void core_bring(pid_t pid)
+void affinity_pin_child(pid_t pid)
 {
     (void)pid;
 }
 
-void core_leave(void)
+void affinity_unpin(void)
 {
 }
 
