@@ -227,7 +227,7 @@ uint64_t libraft_log_term(const struct libraft *self, uint64_t index);
 void libraft_version_init(struct libraft *self);
 
 /* Calls back for the requests that are done. */
-void libraft_version_settle(struct libraft *self);
+void libraft_version_run_callbacks(struct libraft *self);
 
 /* The last entry of its log, as far as it is written, or being written. */
 uint64_t libraft_version_last(const struct libraft *self);

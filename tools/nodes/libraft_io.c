@@ -196,7 +196,7 @@ static void finish_get(struct libraft *self, struct raft_io_snapshot_get *get)
 
 void libraft_io_settle(struct libraft *self)
 {
-    libraft_version_settle(self);
+    libraft_version_run_callbacks(self);
     for (size_t i = 0; i < self->n_dues; i++) {
         struct due due = self->dues[i];
         if (due.send != NULL) {

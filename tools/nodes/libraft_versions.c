@@ -35,7 +35,7 @@ static void finish(struct raft_apply *req)
 /* Requests that are done wait in a ring, linked by their `queue`: next and
  * previous. The function that calls back for them is not exported. It belongs
  * to libraft's own network code, which calls it after each event. */
-void libraft_version_settle(struct libraft *self)
+void libraft_version_run_callbacks(struct libraft *self)
 {
     void **ring = self->raft.legacy.requests;
     while (ring[0] != ring) {
@@ -96,7 +96,7 @@ void libraft_version_init(struct libraft *self)
     self->raft.tracer = &self->tracer;
 }
 
-void libraft_version_settle(struct libraft *self)
+void libraft_version_run_callbacks(struct libraft *self)
 {
     (void)self;
 }
