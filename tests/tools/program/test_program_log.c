@@ -347,7 +347,7 @@ Test(program_log, keeps_the_entries_that_a_snapshot_covers)
          {"'truncate': 2, 'append': [" C "," C "]", "truncate 3 write 3c2"});
 }
 
-Test(program_log, refuses_a_snapshot_that_it_cannot_place)
+Test(program_log, refuses_a_snapshot_that_fits_no_log)
 {
     LIFE(OWN_DISK, {"'snapshot': {'index': 3, 'term': 1}",
                     "ends with entry 3 of term 1, which does not fit"});

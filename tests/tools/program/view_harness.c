@@ -185,9 +185,9 @@ void view_log(const struct view_harness *view, char log[VIEW_LOG_SIZE])
     const struct program_log *shown = &view->node.log;
     for (size_t i = 0; i < shown->n_entries; i++) {
         const struct sim_entry *entry = &shown->entries[i];
-        bool is_in_place =
+        bool is_at_its_index =
             entry->size == 1 && entry->data[0] == command_at(view, i + 1);
-        log[i] = (char)(is_in_place ? 'a' + entry->term - 1 : '?');
+        log[i] = (char)(is_at_its_index ? 'a' + entry->term - 1 : '?');
     }
     log[shown->n_entries] = '\0';
 }

@@ -156,17 +156,17 @@ static void explain_missing(const char *word, const char *reason)
     struct sim_text command = {0};
     char *build = self_sibling_path("../build.ninja");
     bool is_built = access(build, F_OK) == 0;
-    char *place =
+    char *location =
         is_built ? self_sibling_path("..") : self_installed(RAFTSIM_PREFIX);
-    char *folder = realpath(place, NULL);
+    char *folder = realpath(location, NULL);
     if (is_built) {
         sim_text_add(&command, "meson setup --reconfigure -D%s=enabled", word);
-        quoting_add(&command, folder != NULL ? folder : place);
+        quoting_add(&command, folder != NULL ? folder : location);
         sim_text_put(&command, " && ninja -C");
     } else {
         sim_text_put(&command, "tools/install");
     }
-    quoting_add(&command, folder != NULL ? folder : place);
+    quoting_add(&command, folder != NULL ? folder : location);
     fprintf(stderr,
             "raftsim: --node %s: raftsim was built without this adapter: %s\n"
             "To add it, run this in a checkout of raftsim:\n"
@@ -174,7 +174,7 @@ static void explain_missing(const char *word, const char *reason)
             word, reason, word, command.bytes);
     free(command.bytes);
     free(folder);
-    free(place);
+    free(location);
     free(build);
 }
 

@@ -93,7 +93,8 @@ static void end_line(struct program_child *child)
     char function[64];
     if (sscanf(child->line, " File \"%*[^\"]\", line %*u, in %63s", function) ==
         1) {
-        snprintf(child->place, sizeof child->place, "%.40s", function);
+        snprintf(child->last_function, sizeof child->last_function, "%.40s",
+                 function);
     }
     if (child->n_line > 0 && (is_error || !child->states_error)) {
         memcpy(child->last_line, child->line, sizeof child->last_line - 1);
@@ -145,7 +146,7 @@ static char *read_answer(struct program_child *child)
 /* --- what went wrong ------------------------------------------------------ */
 
 /* Returns the last "raft.go:120" in a text, without its folder, or NULL. */
-static const char *last_place(const char *text, size_t *size)
+static const char *last_location(const char *text, size_t *size)
 {
     const char *found = NULL;
     for (const char *dot = text; (dot = strchr(dot, '.')) != NULL; dot++) {
@@ -168,16 +169,16 @@ static const char *last_place(const char *text, size_t *size)
 static void note_crash(struct program_child *child, const char *words,
                        const char *function)
 {
-    size_t n_place = 0;
+    size_t location_size = 0;
     words += strspn(words, " \t");
-    const char *place = last_place(words, &n_place);
+    const char *location = last_location(words, &location_size);
     size_t size = strcspn(words, ":" VALUE_STARTS);
-    if (place == NULL && strncmp(words, "panic: ", 7) == 0) {
+    if (location == NULL && strncmp(words, "panic: ", 7) == 0) {
         size = strcspn(words, VALUE_STARTS);
     }
-    if (place != NULL && size > (size_t)(place - words)) {
-        for (size = (size_t)(place - words); size > 0 && words[size - 1] != ' ';
-             size--) {
+    if (location != NULL && size > (size_t)(location - words)) {
+        for (size = (size_t)(location - words);
+             size > 0 && words[size - 1] != ' '; size--) {
         }
         if (size >= 4 && (strncmp(words + size - 4, " in ", 4) == 0 ||
                           strncmp(words + size - 4, " at ", 4) == 0)) {
@@ -190,8 +191,8 @@ static void note_crash(struct program_child *child, const char *words,
     struct sim_text text =
         sim_text_in(child->end.crash, sizeof child->end.crash);
     sim_text_add(&text, "%.*s%s", (int)size, words, size == 0 ? "error" : "");
-    if (place != NULL) {
-        sim_text_add(&text, " in %.*s", (int)n_place, place);
+    if (location != NULL) {
+        sim_text_add(&text, " in %.*s", (int)location_size, location);
     } else if (function[0] != '\0') {
         sim_text_add(&text, " in %s", function);
     }
@@ -222,7 +223,7 @@ static bool fail_by_end(struct program_child *child)
     child->end.has_ended = ended;
     end_line(child);
     if (child->states_error) {
-        note_crash(child, child->last_line, child->place);
+        note_crash(child, child->last_line, child->last_function);
     } else if (ended && end->kind == CHILD_KILLED && end->code == SIGABRT) {
         note_crash(child, PROGRAM_ABORT, "");
     }
@@ -401,7 +402,7 @@ bool program_child_ask(struct program_child *child, const char *text,
                        size_t size, char **line)
 {
     child->states_error = false;
-    child->place[0] = '\0';
+    child->last_function[0] = '\0';
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
         read_answer(child);
     }

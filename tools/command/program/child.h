@@ -48,7 +48,7 @@ struct program_child {
     char last_line[128];
     bool states_error; /* That line is an error since the last input. */
     /* A traceback there named this function last. */
-    char place[SIM_CAUSE_SIZE];
+    char last_function[SIM_CAUSE_SIZE];
 };
 
 /* Starts the program. Its standard error goes to this process's, unless

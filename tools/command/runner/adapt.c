@@ -369,13 +369,13 @@ static void limit_draws(cJSON *nodes, double most)
     if (drawn != NULL || largest <= most) {
         return; /* There is no choice, or no need to limit it. */
     }
-    cJSON *places = cJSON_AddArrayToObject(nodes, "drawn");
+    cJSON *indexes = cJSON_AddArrayToObject(nodes, "drawn");
     for (int i = 0; i < count; i++) {
         cJSON *each = cJSON_GetArrayItem(list, i);
         if (each->valuedouble > most) {
             cJSON_SetNumberValue(each, most);
         }
-        cJSON_AddItemToArray(places, cJSON_CreateNumber(i));
+        cJSON_AddItemToArray(indexes, cJSON_CreateNumber(i));
     }
     cJSON_AddItemToArray(list, cJSON_CreateNumber(largest));
 }

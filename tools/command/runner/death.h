@@ -25,9 +25,9 @@ void death_watch_steps(const struct sim_simulation *simulation);
 
 void death_unwatch(void);
 
-/* Makes a watched run write to `place` where it was when the process ended, by
- * a signal or by exit(). */
-void death_note_in(struct sim_whereabouts *place);
+/* Makes a watched run write to `position` where it was when the process ended,
+ * by a signal or by exit(). */
+void death_note_in(struct sim_whereabouts *position);
 bool death_is_noted(void);
 
 #endif

@@ -30,7 +30,7 @@ static bool has_items(const struct sim_key *key)
     return key->type->item != NULL && key->type->form != SIM_FORM_OBJECT;
 }
 
-static bool is_place(const char *name)
+static bool is_index(const char *name)
 {
     return strcmp(name, "*") == 0 ||
            (name[0] != '\0' && name[strspn(name, "0123456789")] == '\0');
@@ -171,7 +171,7 @@ static struct key_part *add_part(struct key_path *path, const char *name,
 static bool goes_within(const struct sim_key *list, const struct sim_key *row,
                         const char *next)
 {
-    return next == NULL || is_place(next) || sim_key_below(row, next) != NULL ||
+    return next == NULL || is_index(next) || sim_key_below(row, next) != NULL ||
            (sim_key_below(list, next) == NULL &&
             nearest_below(row, next) != NULL);
 }
@@ -200,7 +200,7 @@ static bool read_names(struct key_path *path, const struct strvec *names,
             add_percentile(path, names, i);
             return true;
         }
-        if (has_items(&key) && is_place(name)) {
+        if (has_items(&key) && is_index(name)) {
             struct key_part *part = add_part(path, name, sim_key_item(&key));
             part->kind = name[0] == '*' ? PART_EVERY : PART_POSITION;
             part->position = strtoul(name, NULL, 10);

@@ -221,11 +221,11 @@ cJSON *settings_value(const char *word, const char *path)
 
 /* --- all of them ---------------------------------------------------------- */
 
-/* An attempt replaces the setting at `place` by `word`, or by nothing. */
+/* An attempt replaces the setting at `index` by `word`, or by nothing. */
 struct attempt {
     const cJSON *scenario;
     const struct strvec *settings;
-    size_t place;
+    size_t index;
     const char *word;
 };
 
@@ -237,7 +237,7 @@ static char *make(const struct attempt *attempt, struct sim_text *problem)
     bool good = true;
     for (size_t i = 0; good && i < attempt->settings->count; i++) {
         const char *word =
-            i == attempt->place ? attempt->word : attempt->settings->items[i];
+            i == attempt->index ? attempt->word : attempt->settings->items[i];
         struct edit edit = {.problem = problem};
         if (word != NULL) {
             edit.value = settings_read(word, &edit.path, problem);
@@ -272,7 +272,7 @@ static bool has_too(const struct attempt *attempt, const char *problem)
     return has;
 }
 
-/* Returns whether no problem is left at the setting in the attempt's place:
+/* Returns whether no problem is left at the setting in the attempt's index:
  * there is none, or the one that the others have without it. */
 static bool mends(struct attempt attempt)
 {
@@ -286,7 +286,7 @@ static bool mends(struct attempt attempt)
 
 static void suggest(struct attempt attempt, struct sim_text *line)
 {
-    const char *word = attempt.settings->items[attempt.place];
+    const char *word = attempt.settings->items[attempt.index];
     int size = (int)strcspn(word, "=") + 1;
     struct strvec guesses = values_guess(word + size);
     bool found = false;
@@ -307,12 +307,12 @@ static void refuse(struct attempt attempt, const char *file,
                    const char *problem)
 {
     struct sim_text line = {0};
-    attempt.place = attempt.settings->count - 1;
-    while (attempt.place > 0 && has_too(&attempt, problem)) {
-        attempt.place--;
+    attempt.index = attempt.settings->count - 1;
+    while (attempt.index > 0 && has_too(&attempt, problem)) {
+        attempt.index--;
     }
     sim_text_add(&line, "%s with %s: %s", input_name(file),
-                 attempt.settings->items[attempt.place], problem);
+                 attempt.settings->items[attempt.index], problem);
     suggest(attempt, &line);
     terminal_make_plain(line.bytes, TERMINAL_ONE_LINE);
     fprintf(stderr, "raftsim: %s\n", line.bytes);

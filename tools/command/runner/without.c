@@ -14,7 +14,7 @@
 
 /* Reads the item at `*list`, and moves `*list` to the next one, or to NULL.
  * Returns false if the item is malformed. */
-static bool next_item(const char **list, uint32_t *place)
+static bool next_item(const char **list, uint32_t *index)
 {
     char digits[MAX_DIGITS];
     uint64_t number;
@@ -32,15 +32,15 @@ static bool next_item(const char **list, uint32_t *place)
         !options_number(digits, &number) || number > UINT32_MAX) {
         return false;
     }
-    *place = (uint32_t)number;
+    *index = (uint32_t)number;
     return true;
 }
 
 bool without_is_list(const char *text)
 {
-    uint32_t place;
+    uint32_t index;
     while (text != NULL) {
-        if (!next_item(&text, &place)) {
+        if (!next_item(&text, &index)) {
             return false;
         }
     }
@@ -50,11 +50,11 @@ bool without_is_list(const char *text)
 bool without_apply(const char *list, struct sim_scenario *scenario,
                    const char *path)
 {
-    uint32_t place;
-    while (list != NULL && next_item(&list, &place)) {
-        if (place >= scenario->n_nemeses) {
+    uint32_t index;
+    while (list != NULL && next_item(&list, &index)) {
+        if (index >= scenario->n_nemeses) {
             fprintf(stderr, "raftsim: --without " PREFIX "%" PRIu32 ": %s has ",
-                    place, input_name(path));
+                    index, input_name(path));
             if (scenario->n_nemeses == 0) {
                 fputs("no nemeses to leave out\n", stderr);
             } else {
@@ -65,7 +65,7 @@ bool without_apply(const char *list, struct sim_scenario *scenario,
             }
             return false;
         }
-        scenario->nemeses[place].enabled = false;
+        scenario->nemeses[index].enabled = false;
     }
     return true;
 }
