@@ -26,7 +26,7 @@ struct driver_worker {
     bool was_good; /* That run was as expected when it ran alone. */
     /* Only a shared worker, which reads its jobs from its input, keeps its
      * command line here. */
-    struct strvec words;
+    struct strvec argv;
     struct pool_limits limits;
 };
 
@@ -92,8 +92,8 @@ static struct seeds seeds_left(const struct job *job)
     return seeds;
 }
 
-static struct strvec words_of(const struct job *job,
-                              const struct run_request *request)
+static struct strvec argv_of(const struct job *job,
+                             const struct run_request *request)
 {
     return run_request_argv(request, job->executable,
                             job->replays ? "replay" : "run", job->files,
@@ -103,14 +103,14 @@ static struct strvec words_of(const struct job *job,
 static uint32_t submit(struct driver *driver, struct driver_worker worker,
                        const struct run_request *request)
 {
-    struct strvec words = words_of(worker.job, request);
+    struct strvec argv = argv_of(worker.job, request);
     uint32_t number;
     if (request->seeds.from_input) {
-        number = pool_submit_reader(driver->pool, words.items, &worker.limits);
-        worker.words = words;
+        number = pool_submit_reader(driver->pool, argv.items, &worker.limits);
+        worker.argv = argv;
     } else {
-        number = pool_submit(driver->pool, words.items, &worker.limits);
-        strvec_free(&words);
+        number = pool_submit(driver->pool, argv.items, &worker.limits);
+        strvec_free(&argv);
     }
     assert(number == driver->n_submitted);
     driver->workers = sim_grow(driver->workers, &driver->capacity, number + 1,
@@ -195,9 +195,9 @@ static bool can_do(const struct driver *driver, uint32_t number,
         return false;
     }
     struct run_request request = shared_request(job);
-    struct strvec words = words_of(job, &request);
-    bool same = strvec_equal(&words, &worker->words);
-    strvec_free(&words);
+    struct strvec argv = argv_of(job, &request);
+    bool same = strvec_equal(&argv, &worker->argv);
+    strvec_free(&argv);
     return same;
 }
 
@@ -329,7 +329,7 @@ static void take_result(struct driver *driver, uint32_t number,
     }
     if (!yield(driver, number, outcome) || driver->end != DRIVER_DONE) {
         pool_stop(driver->pool, number);
-    } else if (job->is_over && driver->workers[number].words.count > 0) {
+    } else if (job->is_over && driver->workers[number].argv.count > 0) {
         go_on(driver, number);
     }
 }
@@ -439,7 +439,7 @@ static void take_loss(struct driver *driver, uint32_t number,
     /* Each life of a program begins afresh, and a retry would wait as long. */
     bool is_final =
         end->kind == CHILD_NOT_STARTED || (is_refusal && runs_program(job));
-    if (!is_final && driver->workers[number].words.count > 0) {
+    if (!is_final && driver->workers[number].argv.count > 0) {
         /* It may have died of what earlier jobs left in it. No outcome may
          * depend on which they were. */
         resume(driver, job);
@@ -473,7 +473,7 @@ static void take_end(struct pool_client *self, uint32_t number,
     } else if (!worker.job->is_over) {
         take_loss(driver, number, end);
     }
-    strvec_free(&driver->workers[number].words);
+    strvec_free(&driver->workers[number].argv);
     release(driver, number);
     employ(driver);
 }
@@ -498,7 +498,7 @@ enum driver_end driver_run(struct driver *driver)
     bool interrupted = runner_is_interrupted() && driver->end != DRIVER_STOPPED;
     for (uint32_t i = 0; i < driver->n_submitted; i++) {
         release(driver, i); /* The worker was still waiting. */
-        strvec_free(&driver->workers[i].words);
+        strvec_free(&driver->workers[i].argv);
     }
     pool_free(driver->pool);
     free(driver->workers);

@@ -11,7 +11,7 @@
 #include "tools/command/report/scope.h"
 
 /* This much of a worker's last line on standard error is quoted. */
-#define LAST_WORDS_SIZE 191
+#define LAST_LINE_SIZE 191
 
 /* Longer texts of a failure are cut off. */
 #define LINE_SIZE 512
@@ -252,7 +252,7 @@ static void clean(char *text)
     }
 }
 
-static void add_last_words(struct sim_text *text, const char *complaint)
+static void add_last_line(struct sim_text *text, const char *complaint)
 {
     int end = (int)strlen(complaint);
     while (end > 0 && complaint[end - 1] == '\n') {
@@ -265,7 +265,7 @@ static void add_last_words(struct sim_text *text, const char *complaint)
     if (begin < end) {
         int size = end - begin;
         sim_text_add(text, ": %.*s",
-                     size < LAST_WORDS_SIZE ? size : LAST_WORDS_SIZE,
+                     size < LAST_LINE_SIZE ? size : LAST_LINE_SIZE,
                      complaint + begin);
     }
 }
@@ -285,7 +285,7 @@ struct outcome outcome_of_death(const struct child_end *end,
         if (end->kind == CHILD_SILENT) {
             sim_text_add(&how, " for %s", sim_seconds_cut(silence_us, 3).text);
         }
-        add_last_words(&how, end->complaint);
+        add_last_line(&how, end->complaint);
         clean(how.bytes);
     }
     failed_run_set(&death->problem, how.bytes);

@@ -41,7 +41,7 @@ static enum exit_code complain(const char *path, const char *problem)
 static enum exit_code run_program(const char *word, enum launch_kind kind,
                                   const struct sim_node_type **type)
 {
-    struct strvec argv = launch_words(word, kind);
+    struct strvec argv = launch_argv(word, kind);
     *type = argv.count > 0 ? program_type(word, argv) : NULL;
     return *type == NULL ? EXIT_BAD_INPUT : EXIT_AS_EXPECTED;
 }

@@ -300,7 +300,7 @@ static void reject(const struct program_answer *answer, uint64_t tag)
     struct program_node *node = answer->node;
     const struct sim_json_value *value = member(answer, "rejected");
     if (value != NULL && value->kind == SIM_JSON_STRING) {
-        bool is_later = program__word(answer->json, value, words, 2) == 0;
+        bool is_later = program__choice(answer->json, value, words, 2) == 0;
         sim_answers_reject(&node->answers, tag,
                            is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
     } else {

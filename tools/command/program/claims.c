@@ -136,9 +136,9 @@ static void take_admin_result(const struct program_answer *answer,
         names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
     }
     program__refuse_unknown(json, item, keys);
-    size_t admin_request = program__word(json, about, names, SIM_ORDER_COUNT);
+    size_t admin_request = program__choice(json, about, names, SIM_ORDER_COUNT);
     enum sim_outcome outcome =
-        (enum sim_outcome)program__word(json, word, outcomes, 3);
+        (enum sim_outcome)program__choice(json, word, outcomes, 3);
     if (admin_request == SIM_ORDER_ADD || admin_request == SIM_ORDER_REMOVE) {
         node->claim.changed = program__node(
             json, program__member(json, item, "node"), node->options.n_nodes);

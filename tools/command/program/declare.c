@@ -197,7 +197,7 @@ static uint32_t read_flags(struct sim_json *json,
     }
     PROGRAM_FOR_EACH(item, json, object, name)
     {
-        sum |= flags[program__word(json, item, words, n)].bit;
+        sum |= flags[program__choice(json, item, words, n)].bit;
     }
     return sum;
 }
@@ -347,7 +347,7 @@ static void take_storage(struct program *program, struct sim_json *json,
     const struct sim_json_value *word =
         program__member(json, object, "storage");
     if (word != NULL) {
-        program->traits.storage = (enum sim_storage)program__word(
+        program->traits.storage = (enum sim_storage)program__choice(
             json, word, words, sizeof words / sizeof *words);
     }
     program->traits.takes_initial =

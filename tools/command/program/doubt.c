@@ -357,7 +357,7 @@ void program__take_doubt(struct program_node *node, struct sim_json *json)
                        "give the strings \"about\" and \"text\"");
         return;
     }
-    size_t part = program__word(json, about, part_names, PROGRAM_PARTS);
+    size_t part = program__choice(json, about, part_names, PROGRAM_PARTS);
     if (json->n_problems == 0) {
         program__doubt(node, (enum program_part)part, sim_json_string(text));
     }

@@ -70,7 +70,7 @@ struct program {
     struct sim_program traits;
     char name[SIM_NODE_NAME_MAX + 1];
     char *word; /* The user gave this to --node. */
-    struct strvec words;
+    struct strvec argv;
     /* If false, it gets only the first protocol's inputs. */
     bool declares;
     bool stays_alive;
@@ -322,8 +322,9 @@ bool program__is_true(struct sim_json *json,
 const char *program__text(const struct sim_json *json, const char *name);
 
 /* Returns which of `n` words the value is. */
-size_t program__word(struct sim_json *json, const struct sim_json_value *value,
-                     const char *const *words, size_t n);
+size_t program__choice(struct sim_json *json,
+                       const struct sim_json_value *value,
+                       const char *const *words, size_t n);
 
 void program__refuse_unknown(struct sim_json *json,
                              const struct sim_json_value *object,

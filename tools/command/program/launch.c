@@ -240,7 +240,7 @@ static bool check_server_file(const char *path)
     return good;
 }
 
-static struct strvec native_words(const char *settings)
+static struct strvec native_argv(const char *settings)
 {
     struct strvec words = {0};
     if (!check_server_file(settings)) {
@@ -303,7 +303,7 @@ static bool check(const char *word, const char *program)
     return true;
 }
 
-struct strvec launch_words(const char *word, enum launch_kind kind)
+struct strvec launch_argv(const char *word, enum launch_kind kind)
 {
     struct strvec words = {0};
     size_t program = 0;
@@ -314,7 +314,7 @@ struct strvec launch_words(const char *word, enum launch_kind kind)
         words = kind == LAUNCH_KIT ? ask_kit(word, NULL) : ask_kit("go", word);
     } else if (kind == LAUNCH_NATIVE) {
         char *server = server_file(word);
-        words = native_words(server != NULL ? server : word);
+        words = native_argv(server != NULL ? server : word);
         free(server);
     } else {
         if (kind == LAUNCH_PYTHON) {

@@ -19,6 +19,6 @@ enum launch_kind launch_kind_of(const char *word);
 /* Returns the words of the command line, to be freed, and sets the variables
  * for programs in this process. If there is no such program, prints that on
  * stderr and returns no words. */
-struct strvec launch_words(const char *word, enum launch_kind kind);
+struct strvec launch_argv(const char *word, enum launch_kind kind);
 
 #endif

@@ -29,7 +29,7 @@ static bool start_child(struct program_node *node)
     }
     return (program->stays_alive && program_child_reuse_idle(&node->child)) ||
            program_child_start(&node->child,
-                               (char *const *)program->words.items);
+                               (char *const *)program->argv.items);
 }
 
 /* Sends `node->line`, and takes the answer. */
@@ -360,9 +360,9 @@ const char *program_binary(const struct sim_node_type *type)
 static void name_it(struct program *program)
 {
     struct sim_text name = {0};
-    for (const char **word = program->words.items; *word != NULL; word++) {
+    for (const char **word = program->argv.items; *word != NULL; word++) {
         const char *slash = strrchr(*word, '/');
-        sim_text_put(&name, word == program->words.items ? "" : "-");
+        sim_text_put(&name, word == program->argv.items ? "" : "-");
         sim_text_put(&name, slash == NULL ? *word : slash + 1);
     }
     assert(name.bytes != NULL);
@@ -405,7 +405,7 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                            .claim = claim,
                                            .end = end},
                                 .word = sim_strdup(word),
-                                .words = argv,
+                                .argv = argv,
                                 .is_on_trial = program__is_trial(),
                                 .before = latest};
     latest = program;
@@ -428,7 +428,7 @@ void program_forget(void)
 {
     struct program *program = latest;
     latest = program->before;
-    strvec_free(&program->words);
+    strvec_free(&program->argv);
     strvec_free(&program->substituted);
     strvec_free(&program->guesses);
     lines_clear(&program->lines);

@@ -270,7 +270,7 @@ static void take_result(const struct program_answer *answer,
     request->is_unanswered = false;
     request->answered_us = answer->input->now_us;
     request->outcome =
-        (enum sim_outcome)program__word(json, outcome, outcomes, 3);
+        (enum sim_outcome)program__choice(json, outcome, outcomes, 3);
     struct sim_output *output =
         add_result(node, request->tag, request->outcome, is_read);
     output->result.leader = program__node(

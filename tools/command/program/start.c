@@ -45,7 +45,7 @@ bool program__ask_declaration(struct program *program)
     node.kernel = lone_kernel(&node.options, &kernels);
     program__put_start(&node, NULL);
     bool answers =
-        program_child_start(&node.child, (char *const *)program->words.items) &&
+        program_child_start(&node.child, (char *const *)program->argv.items) &&
         program__converse(&node, &answer);
     bool good = !answers || program__take_declaration(program, answer);
     program->is_silent = node.child.end.is_silent;

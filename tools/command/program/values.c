@@ -120,8 +120,9 @@ static size_t find_word(const char *word, const char *const *words, size_t n)
     return i;
 }
 
-size_t program__word(struct sim_json *json, const struct sim_json_value *value,
-                     const char *const *words, size_t n)
+size_t program__choice(struct sim_json *json,
+                       const struct sim_json_value *value,
+                       const char *const *words, size_t n)
 {
     const char *word = sim_json_string(value);
     size_t found = find_word(word, words, n);

@@ -209,7 +209,7 @@ static enum sim_role read_role(const struct program_answer *answer,
     const struct sim_json_value *role =
         program__member(json, answer->top, "role");
     if (role != NULL) {
-        return (enum sim_role)program__word(json, role, roles, 4);
+        return (enum sim_role)program__choice(json, role, roles, 4);
     }
     if (program__member(json, answer->top, "leads") != NULL) {
         return program__boolean(json, answer->top, "leads")

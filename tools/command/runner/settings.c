@@ -11,17 +11,17 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/terminal.h"
 
-cJSON *settings_read(const char *word, struct key_path *path,
+cJSON *settings_read(const char *setting, struct key_path *path,
                      struct sim_text *problem)
 {
-    size_t size = strcspn(word, "=");
-    if (size == 0 || word[size] == '\0') {
+    size_t size = strcspn(setting, "=");
+    if (size == 0 || setting[size] == '\0') {
         sim_text_put(problem,
                      "expected KEY=VALUE, such as raft.election_timeout=300ms");
         return NULL;
     }
-    return key_path_read(path, word, size, problem)
-               ? values_read(key_path_end(path), word + size + 1, problem)
+    return key_path_read(path, setting, size, problem)
+               ? values_read(key_path_end(path), setting + size + 1, problem)
                : NULL;
 }
 
@@ -34,9 +34,9 @@ char *settings_write(const char *path, const cJSON *value)
         return NULL;
     }
     char *text = values_write(key_path_end(&read), value);
-    char *word = sim_format("%s=%s", path, text);
+    char *setting = sim_format("%s=%s", path, text);
     free(text);
-    return word;
+    return setting;
 }
 
 /* --- one setting ---------------------------------------------------------- */
@@ -197,14 +197,14 @@ static bool edit_within(struct edit *edit, size_t i, cJSON *container)
 }
 /* NOLINTEND(misc-no-recursion) */
 
-cJSON *settings_value(const char *word, const char *path)
+cJSON *settings_value(const char *setting, const char *path)
 {
     struct sim_text problem = {0};
     struct edit edit = {.problem = &problem};
     struct key_path wanted = {.count = 0};
     cJSON *tree = cJSON_CreateObject();
     cJSON *value = NULL;
-    edit.value = settings_read(word, &edit.path, &problem);
+    edit.value = settings_read(setting, &edit.path, &problem);
     if (edit.value != NULL && edit_within(&edit, 0, tree) &&
         key_path_read(&wanted, path, strlen(path), &problem)) {
         value = tree;
@@ -221,12 +221,12 @@ cJSON *settings_value(const char *word, const char *path)
 
 /* --- all of them ---------------------------------------------------------- */
 
-/* An attempt replaces the setting at `index` by `word`, or by nothing. */
+/* An attempt replaces the setting at `index` by `setting`, or by nothing. */
 struct attempt {
     const cJSON *scenario;
     const struct strvec *settings;
     size_t index;
-    const char *word;
+    const char *setting;
 };
 
 /* Returns the text, to be freed, or NULL and its first problem if invalid. */
@@ -236,11 +236,11 @@ static char *make(const struct attempt *attempt, struct sim_text *problem)
     cJSON *tree = cJSON_Duplicate(attempt->scenario, 1);
     bool good = true;
     for (size_t i = 0; good && i < attempt->settings->count; i++) {
-        const char *word =
-            i == attempt->index ? attempt->word : attempt->settings->items[i];
+        const char *setting = i == attempt->index ? attempt->setting
+                                                  : attempt->settings->items[i];
         struct edit edit = {.problem = problem};
-        if (word != NULL) {
-            edit.value = settings_read(word, &edit.path, problem);
+        if (setting != NULL) {
+            edit.value = settings_read(setting, &edit.path, problem);
             good = edit.value != NULL && edit_within(&edit, 0, tree);
             cJSON_Delete(edit.value);
         }
@@ -278,7 +278,7 @@ static bool mends(struct attempt attempt)
 {
     struct sim_text own = {0};
     free(make(&attempt, &own));
-    attempt.word = NULL;
+    attempt.setting = NULL;
     bool is_mended = own.bytes == NULL || has_too(&attempt, own.bytes);
     free(own.bytes);
     return is_mended;
@@ -286,13 +286,13 @@ static bool mends(struct attempt attempt)
 
 static void suggest(struct attempt attempt, struct sim_text *line)
 {
-    const char *word = attempt.settings->items[attempt.index];
-    int size = (int)strcspn(word, "=") + 1;
-    struct strvec guesses = values_guess(word + size);
+    const char *setting = attempt.settings->items[attempt.index];
+    int size = (int)strcspn(setting, "=") + 1;
+    struct strvec guesses = values_guess(setting + size);
     bool found = false;
     for (size_t i = 0; !found && i < guesses.count; i++) {
-        char *other = sim_format("%.*s%s", size, word, guesses.items[i]);
-        attempt.word = other;
+        char *other = sim_format("%.*s%s", size, setting, guesses.items[i]);
+        attempt.setting = other;
         found = mends(attempt);
         if (found) {
             sim_text_add(line, "; did you mean '%s'?", guesses.items[i]);

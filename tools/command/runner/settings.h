@@ -9,7 +9,7 @@
 /* Returns the value of a setting, to be deleted, and sets its path. Returns
  * NULL, with a clause added to `problem`, if the word is not a setting of any
  * scenario. */
-cJSON *settings_read(const char *word, struct key_path *path,
+cJSON *settings_read(const char *setting, struct key_path *path,
                      struct sim_text *problem);
 
 /* Returns the setting that gives the key at `path` this value, to be freed.
@@ -18,7 +18,7 @@ char *settings_write(const char *path, const cJSON *value);
 
 /* Returns the value that a setting gives to the key at `path`, such as
  * "raft.pre_vote", to be deleted. Returns NULL if it gives none. */
-cJSON *settings_value(const char *word, const char *path);
+cJSON *settings_value(const char *setting, const char *path);
 
 /* Takes over the text of the scenario at `file`, and returns it with the
  * settings made in their order; settings_read() takes each of them. Returns
