@@ -190,7 +190,7 @@ static void expect_step(struct program_node *node, const struct step *step)
 
 /* Gives the answers to a new node, which declares nothing if `declared` is
  * NULL. The outputs of an answer that is refused are a part of the reason. */
-static void expect_life(const char *declared, const struct step *steps)
+static void expect_steps(const char *declared, const struct step *steps)
 {
     struct program program = {.type = {.shows = SIM_SHOWS_ROLE}};
     struct sim_apply_counts applies = {0};
@@ -216,8 +216,8 @@ static void expect_life(const char *declared, const struct step *steps)
     sim_answers_free(&node.answers);
 }
 
-#define LIFE(declared, ...)                                                    \
-    expect_life(declared, (const struct step[]){__VA_ARGS__, {NULL, NULL}})
+#define EXPECT_STEPS(declared, ...)                                            \
+    expect_steps(declared, (const struct step[]){__VA_ARGS__, {NULL, NULL}})
 
 /* clang-format off */
 #define FILLED {ALL, "write 1a1 2b1 3-2 4c2"}
@@ -227,176 +227,186 @@ static void expect_life(const char *declared, const struct step *steps)
 
 Test(program_log, appends_and_truncates)
 {
-    LIFE(OWN_DISK, FILLED, {"'truncate': 5", ""},
-         {"'truncate': 4", "truncate 4"},
-         {"'truncate': 2, 'append': [" C "]", "truncate 2 write 2c2"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'truncate': 5", ""},
+                 {"'truncate': 4", "truncate 4"},
+                 {"'truncate': 2, 'append': [" C "]", "truncate 2 write 2c2"});
 }
 
 Test(program_log, refuses_a_truncation_outside_the_log)
 {
-    LIFE(OWN_DISK, {"'truncate': 0", "the first entry has the index 1"});
-    LIFE(OWN_DISK, FILLED, {"'truncate': 6", "the log ends at 4"});
+    EXPECT_STEPS(OWN_DISK,
+                 {"'truncate': 0", "the first entry has the index 1"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'truncate': 6", "the log ends at 4"});
 }
 
 Test(program_log, lets_the_first_protocol_truncate_behind_the_end)
 {
-    LIFE(NULL, {"'truncate': 9, 'append': [" A "]", "write 1a1"});
+    EXPECT_STEPS(NULL, {"'truncate': 9, 'append': [" A "]", "write 1a1"});
 }
 
 /* --- the state machine ---------------------------------------------------- */
 
 Test(program_log, applies_up_to_a_counter_within_the_log)
 {
-    LIFE(OWN_DISK, FILLED, {"'applied': 1", "apply 1a1"}, {"'applied': 0", ""},
-         {"'applied': 9", "apply 2b1 3-2 4c2"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 1", "apply 1a1"},
+                 {"'applied': 0", ""}, {"'applied': 9", "apply 2b1 3-2 4c2"});
 }
 
 Test(program_log, applies_the_command_that_is_listed_with_the_term_of_the_log)
 {
-    LIFE(OWN_DISK, FILLED, {"'apply': [{'command': '7a'}]", "apply 1z1"},
-         {"'apply': [{'command': '62', 'term': 7}]", "apply 2b7"});
+    EXPECT_STEPS(OWN_DISK, FILLED,
+                 {"'apply': [{'command': '7a'}]", "apply 1z1"},
+                 {"'apply': [{'command': '62', 'term': 7}]", "apply 2b7"});
 }
 
 Test(program_log, applies_a_skipped_entry_that_is_not_a_command)
 {
-    LIFE(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
-         {"'apply': [{'index': 4, 'command': '63'}]", "apply 3-2 4c2"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
+                 {"'apply': [{'index': 4, 'command': '63'}]", "apply 3-2 4c2"});
 }
 
 Test(program_log, takes_the_members_of_an_applied_entry_from_the_log)
 {
-    LIFE(OWN_DISK, {"'append': [{'term': 1, 'members': {'voters': [1, 2]}}], "
-                    "'apply': [{'index': 1}]",
-                    "write 1M1 apply 1M1"});
+    EXPECT_STEPS(OWN_DISK,
+                 {"'append': [{'term': 1, 'members': {'voters': [1, 2]}}], "
+                  "'apply': [{'index': 1}]",
+                  "write 1M1 apply 1M1"});
 }
 
 Test(program_log, passes_a_wrong_index_on_for_the_checker)
 {
-    LIFE(OWN_DISK, FILLED,
-         {"'apply': [{'index': 2, 'command': '62'}]", "apply 2-0"});
-    LIFE(OWN_DISK, FILLED,
-         {"'apply': [" A ", {'index': 1, 'command': '61'}, " B "]",
-          "apply 1a1 apply 1-0"});
+    EXPECT_STEPS(OWN_DISK, FILLED,
+                 {"'apply': [{'index': 2, 'command': '62'}]", "apply 2-0"});
+    EXPECT_STEPS(OWN_DISK, FILLED,
+                 {"'apply': [" A ", {'index': 1, 'command': '61'}, " B "]",
+                  "apply 1a1 apply 1-0"});
 }
 
 Test(program_log, ignores_the_index_in_an_entry_of_the_first_protocol)
 {
-    LIFE(NULL, FILLED, {WRITTEN, ""},
-         {"'apply': [{'index': 0, 'term': 1, 'command': '61'}]", "apply 1a1"});
+    EXPECT_STEPS(
+        NULL, FILLED, {WRITTEN, ""},
+        {"'apply': [{'index': 0, 'term': 1, 'command': '61'}]", "apply 1a1"});
 }
 
 Test(program_log, shows_commit_and_apply_when_the_writes_are_durable)
 {
-    LIFE("", {ALL ", 'commit': 2, 'applied': 1", "write 1a1 2b1 3-2 4c2"},
-         {WRITTEN, "apply 1a1 commit 2"});
+    EXPECT_STEPS("",
+                 {ALL ", 'commit': 2, 'applied': 1", "write 1a1 2b1 3-2 4c2"},
+                 {WRITTEN, "apply 1a1 commit 2"});
 }
 
 /* --- snapshots ------------------------------------------------------------ */
 
 Test(program_log, computes_the_image_of_its_own_snapshot)
 {
-    LIFE(OWN_DISK, FILLED,
-         {"'applied': 2, 'snapshot': {'index': 2, 'term': 1, 'data': [7]}",
-          "snapshot ab[7] keep 3 apply 1a1 2b1 commit 2"},
-         {"'snapshot': {'index': 2, 'term': 1}", ""},
-         {"'applied': 4, 'snapshot': {'index': 4, 'term': 2, 'keep_from': 4}",
-          "snapshot ab-c keep 4 apply 3-2 4c2 commit 4"});
+    EXPECT_STEPS(
+        OWN_DISK, FILLED,
+        {"'applied': 2, 'snapshot': {'index': 2, 'term': 1, 'data': [7]}",
+         "snapshot ab[7] keep 3 apply 1a1 2b1 commit 2"},
+        {"'snapshot': {'index': 2, 'term': 1}", ""},
+        {"'applied': 4, 'snapshot': {'index': 4, 'term': 2, 'keep_from': 4}",
+         "snapshot ab-c keep 4 apply 3-2 4c2 commit 4"});
 }
 
 Test(program_log, computes_an_image_anew_after_a_truncation)
 {
-    LIFE(OWN_DISK, FILLED,
-         {"'apply': [{'restore': 2}], 'commit': 2", "restore 2ab commit 2"},
-         {"'truncate': 2, 'append': [" C "," C "]", "truncate 2 write 2c2 3c2"},
-         {"'snapshot': {'index': 3, 'term': 2}",
-          "snapshot acc keep 4 commit 3"});
+    EXPECT_STEPS(
+        OWN_DISK, FILLED,
+        {"'apply': [{'restore': 2}], 'commit': 2", "restore 2ab commit 2"},
+        {"'truncate': 2, 'append': [" C "," C "]", "truncate 2 write 2c2 3c2"},
+        {"'snapshot': {'index': 3, 'term': 2}",
+         "snapshot acc keep 4 commit 3"});
 }
 
 Test(program_log, gives_a_snapshot_the_last_members_that_it_covers)
 {
-    LIFE(OWN_DISK,
-         {"'append': [" A ", {'term': 1, 'members': {'voters': [1, 2]}}]",
-          "write 1a1 2M1"},
-         {"'snapshot': {'index': 1, 'term': 1}", "snapshot a keep 2 commit 1"},
-         {"'snapshot': {'index': 2, 'term': 1}",
-          "snapshot aM with node 2 keep 3 commit 2"});
+    EXPECT_STEPS(
+        OWN_DISK,
+        {"'append': [" A ", {'term': 1, 'members': {'voters': [1, 2]}}]",
+         "write 1a1 2M1"},
+        {"'snapshot': {'index': 1, 'term': 1}", "snapshot a keep 2 commit 1"},
+        {"'snapshot': {'index': 2, 'term': 1}",
+         "snapshot aM with node 2 keep 3 commit 2"});
 }
 
 Test(program_log, writes_entries_a_step_before_the_snapshot_that_covers_them)
 {
-    LIFE(OWN_DISK,
-         {"'truncate': 1, 'append': [" A "," B "], 'applied': 2, "
-          "'snapshot': {'index': 2, 'term': 1}",
-          "write 1a1 2b1 apply 1a1 2b1 commit 2"},
-         {"'commit': 2", "snapshot ab keep 3"});
+    EXPECT_STEPS(OWN_DISK,
+                 {"'truncate': 1, 'append': [" A "," B "], 'applied': 2, "
+                  "'snapshot': {'index': 2, 'term': 1}",
+                  "write 1a1 2b1 apply 1a1 2b1 commit 2"},
+                 {"'commit': 2", "snapshot ab keep 3"});
 }
 
 Test(program_log, installs_the_log_of_another_node_with_its_snapshot)
 {
-    LIFE(OWN_DISK, {"'append': [" C "]", "write 1c2"},
-         {"'snapshot': {'index': 3, 'term': 2}, 'applied': 2",
-          "snapshot ab- truncate 1 commit 3"},
-         {"'append': [" C "], 'applied': 4",
-          "write 4c2 restore 3ab- apply 4c2"});
+    EXPECT_STEPS(OWN_DISK, {"'append': [" C "]", "write 1c2"},
+                 {"'snapshot': {'index': 3, 'term': 2}, 'applied': 2",
+                  "snapshot ab- truncate 1 commit 3"},
+                 {"'append': [" C "], 'applied': 4",
+                  "write 4c2 restore 3ab- apply 4c2"});
 }
 
 Test(program_log, keeps_the_entries_that_a_snapshot_covers)
 {
-    LIFE(OWN_DISK, FILLED,
-         {"'snapshot': {'index': 2, 'term': 1}", "snapshot ab keep 3 commit 2"},
-         {"'truncate': 2, 'append': [" C "," C "]", "truncate 3 write 3c2"});
+    EXPECT_STEPS(
+        OWN_DISK, FILLED,
+        {"'snapshot': {'index': 2, 'term': 1}", "snapshot ab keep 3 commit 2"},
+        {"'truncate': 2, 'append': [" C "," C "]", "truncate 3 write 3c2"});
 }
 
 Test(program_log, refuses_a_snapshot_that_fits_no_log)
 {
-    LIFE(OWN_DISK, {"'snapshot': {'index': 3, 'term': 1}",
-                    "ends with entry 3 of term 1, which does not fit"});
-    LIFE(OWN_DISK, {"'snapshot': {'index': 3, 'term': 2}, 'append': [" C "]",
-                    "\"append\" needs \"truncate\""});
+    EXPECT_STEPS(OWN_DISK, {"'snapshot': {'index': 3, 'term': 1}",
+                            "ends with entry 3 of term 1, which does not fit"});
+    EXPECT_STEPS(OWN_DISK,
+                 {"'snapshot': {'index': 3, 'term': 2}, 'append': [" C "]",
+                  "\"append\" needs \"truncate\""});
 }
 
 Test(program_log, refuses_a_snapshot_with_another_term_than_its_entry)
 {
-    LIFE(OWN_DISK, FILLED, {"'commit': 2", "commit 2"},
-         {"'snapshot': {'index': 2, 'term': 2}",
-          "ends with entry 2 of term 2, which does not fit"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'commit': 2", "commit 2"},
+                 {"'snapshot': {'index': 2, 'term': 2}",
+                  "ends with entry 2 of term 2, which does not fit"});
 }
 
 Test(program_log, restores_only_when_the_log_has_the_right_entry)
 {
-    LIFE(OWN_DISK, {"'append': [" C "," C "]", "write 1c2 2c2"},
-         {"'apply': [{'restore': 2}]", ""},
-         {"'snapshot': {'index': 2, 'term': 1}",
-          "snapshot ab truncate 1 restore 2ab commit 2"});
+    EXPECT_STEPS(OWN_DISK, {"'append': [" C "," C "]", "write 1c2 2c2"},
+                 {"'apply': [{'restore': 2}]", ""},
+                 {"'snapshot': {'index': 2, 'term': 1}",
+                  "snapshot ab truncate 1 restore 2ab commit 2"});
 }
 
 Test(program_log, passes_a_wrong_restore_on_for_the_checker)
 {
-    LIFE(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
-         {"'apply': [{'restore': 2}]", ""},
-         {"'apply': [{'restore': 1}]", "restore 1"});
-    LIFE(OWN_DISK, FILLED,
-         {"'apply': [{'restore': 5}, {'command': '61'}]", "restore 5"});
+    EXPECT_STEPS(OWN_DISK, FILLED, {"'applied': 2", "apply 1a1 2b1"},
+                 {"'apply': [{'restore': 2}]", ""},
+                 {"'apply': [{'restore': 1}]", "restore 1"});
+    EXPECT_STEPS(OWN_DISK, FILLED,
+                 {"'apply': [{'restore': 5}, {'command': '61'}]", "restore 5"});
 }
 
 /* --- a program that does not show its log --------------------------------- */
 
 Test(program_log, makes_a_log_of_what_is_applied)
 {
-    LIFE(NO_LOG, {"'apply': [" A ", {'index': 4, 'command': '63'}]",
-                  "write 1a0 2-0 3-0 4c0 apply 1a0 2-0 3-0 4c0"});
+    EXPECT_STEPS(NO_LOG, {"'apply': [" A ", {'index': 4, 'command': '63'}]",
+                          "write 1a0 2-0 3-0 4c0 apply 1a0 2-0 3-0 4c0"});
 }
 
 Test(program_log, does_not_fill_a_wide_gap)
 {
-    LIFE(NO_LOG,
-         {"'apply': [{'index': 1000, 'command': '61'}]", "apply 1000-0"});
+    EXPECT_STEPS(NO_LOG, {"'apply': [{'index': 1000, 'command': '61'}]",
+                          "apply 1000-0"});
 }
 
 Test(program_log, finds_a_snapshot_by_its_index_alone)
 {
-    LIFE(NO_LOG, {"'snapshot': {'index': 2}, 'apply': [{'restore': 2}]",
-                  "snapshot ab truncate 1 restore 2ab commit 2"});
-    LIFE(NO_LOG,
-         {"'snapshot': {'index': 7}", "ends with entry 7, which does not fit"});
+    EXPECT_STEPS(NO_LOG, {"'snapshot': {'index': 2}, 'apply': [{'restore': 2}]",
+                          "snapshot ab truncate 1 restore 2ab commit 2"});
+    EXPECT_STEPS(NO_LOG, {"'snapshot': {'index': 7}",
+                          "ends with entry 7, which does not fit"});
 }

@@ -10,7 +10,7 @@
 #include "tests/support/effort.h"
 #include "tests/tools/program/view_harness.h"
 
-#define CHANGES_PER_LIFE 10u
+#define CHANGES_PER_SEED 10u
 #define MAX_TERMS 26u
 
 enum variable {
@@ -24,7 +24,7 @@ enum variable {
     VARIABLES
 };
 
-struct life {
+struct raft {
     struct view_harness view;
     struct sim_prng prng;
     uint64_t seed;
@@ -38,9 +38,9 @@ struct life {
     char shown_log[VIEW_LOG_SIZE];
 };
 
-static uint64_t below(struct life *life, uint64_t end)
+static uint64_t below(struct raft *raft, uint64_t end)
 {
-    return sim_prng_below(&life->prng, end);
+    return sim_prng_below(&raft->prng, end);
 }
 
 static bool begins_with(const char *log, const char *start, size_t size)
@@ -48,56 +48,56 @@ static bool begins_with(const char *log, const char *start, size_t size)
     return strncmp(log, start, size) == 0;
 }
 
-#define REQUIRE(life, condition)                                               \
+#define REQUIRE(raft, condition)                                               \
     do {                                                                       \
         if (!(condition)) {                                                    \
-            cr_assert_fail("seed %" PRIu64 ": %s", (life)->seed, #condition);  \
+            cr_assert_fail("seed %" PRIu64 ": %s", (raft)->seed, #condition);  \
         }                                                                      \
     } while (0)
 
 /* --- what counts ---------------------------------------------------------- */
 
-static void check_vote_and_role(struct life *life)
+static void check_vote_and_role(struct raft *raft)
 {
-    const struct program_node *node = &life->view.node;
+    const struct program_node *node = &raft->view.node;
     const uint64_t term = node->hard_state.term;
     const uint32_t vote = node->hard_state.vote;
-    REQUIRE(life, life->shown_votes[term] == SIM_NONE ||
-                      life->shown_votes[term] == vote);
-    REQUIRE(life, vote == SIM_NONE || life->votes[term] == SIM_NONE ||
-                      life->votes[term] == vote);
-    REQUIRE(life, node->role != SIM_LEADER ||
-                      (life->has_won[term] && vote == VIEW_SELF));
-    life->shown_votes[term] = vote;
+    REQUIRE(raft, raft->shown_votes[term] == SIM_NONE ||
+                      raft->shown_votes[term] == vote);
+    REQUIRE(raft, vote == SIM_NONE || raft->votes[term] == SIM_NONE ||
+                      raft->votes[term] == vote);
+    REQUIRE(raft, node->role != SIM_LEADER ||
+                      (raft->has_won[term] && vote == VIEW_SELF));
+    raft->shown_votes[term] = vote;
 }
 
-static void check_log(struct life *life)
+static void check_log(struct raft *raft)
 {
-    const struct program_node *node = &life->view.node;
+    const struct program_node *node = &raft->view.node;
     char log[VIEW_LOG_SIZE];
-    view_log(&life->view, log);
+    view_log(&raft->view, log);
     const size_t size = strlen(log);
     bool is_known = size == 0;
-    for (size_t i = 0; i < life->view.n_logs; i++) {
-        is_known = is_known || begins_with(life->view.logs[i], log, size);
+    for (size_t i = 0; i < raft->view.n_logs; i++) {
+        is_known = is_known || begins_with(raft->view.logs[i], log, size);
     }
-    REQUIRE(life, is_known);
-    REQUIRE(life, size == 0 ||
+    REQUIRE(raft, is_known);
+    REQUIRE(raft, size == 0 ||
                       (uint64_t)(log[size - 1] - 'a') < node->hard_state.term);
-    REQUIRE(life, node->commit >= life->shown_commit);
-    REQUIRE(life, begins_with(life->view.committed, log, node->commit));
-    REQUIRE(life,
+    REQUIRE(raft, node->commit >= raft->shown_commit);
+    REQUIRE(raft, begins_with(raft->view.committed, log, node->commit));
+    REQUIRE(raft,
             node->role != SIM_LEADER ||
-                begins_with(log, life->shown_log, strlen(life->shown_log)));
-    life->shown_commit = node->commit;
-    memcpy(life->shown_log, log, sizeof log);
+                begins_with(log, raft->shown_log, strlen(raft->shown_log)));
+    raft->shown_commit = node->commit;
+    memcpy(raft->shown_log, log, sizeof log);
 }
 
-static void look(struct life *life, bool is_unfinished, uint32_t sent_to)
+static void look(struct raft *raft, bool is_unfinished, uint32_t sent_to)
 {
-    view_look(&life->view, &life->now, is_unfinished, sent_to);
-    check_vote_and_role(life);
-    check_log(life);
+    view_look(&raft->view, &raft->now, is_unfinished, sent_to);
+    check_vote_and_role(raft);
+    check_log(raft);
 }
 
 /* --- changes -------------------------------------------------------------- */
@@ -105,24 +105,24 @@ static void look(struct life *life, bool is_unfinished, uint32_t sent_to)
 /* Ends steps in the middle of a change. A vote that is ahead of its term lasts
  * for more than one only while the thread waits for the disk under its lock,
  * because other threads must not act on it. */
-static void hold_up(struct life *life)
+static void hold_up(struct raft *raft)
 {
-    struct program_node *node = &life->view.node;
-    uint32_t given = life->votes[life->now.term];
-    for (uint64_t n = below(life, 3); n > 0; n--) {
+    struct program_node *node = &raft->view.node;
+    uint32_t given = raft->votes[raft->now.term];
+    for (uint64_t n = below(raft, 3); n > 0; n--) {
         const uint32_t peers[] = {SIM_NONE, 1, 3};
-        bool was_ahead = given != SIM_NONE && life->now.vote != given &&
-                         life->view.reported.vote == life->now.vote;
-        node->n_tickets += was_ahead || below(life, 2) == 0;
-        look(life, true, peers[below(life, 3)]);
+        bool was_ahead = given != SIM_NONE && raft->now.vote != given &&
+                         raft->view.reported.vote == raft->now.vote;
+        node->n_tickets += was_ahead || below(raft, 2) == 0;
+        look(raft, true, peers[below(raft, 3)]);
         node->n_tickets_done = node->n_tickets;
     }
 }
 
-static void assign(struct life *life, enum variable variable,
+static void assign(struct raft *raft, enum variable variable,
                    const struct variables *to)
 {
-    struct variables *now = &life->now;
+    struct variables *now = &raft->now;
     now->role = variable == ROLE ? to->role : now->role;
     now->term = variable == TERM ? to->term : now->term;
     now->vote = variable == VOTE ? to->vote : now->vote;
@@ -140,55 +140,55 @@ static void assign(struct life *life, enum variable variable,
      * may be filled entry by entry. */
     size_t size = to->n_dropped;
     while (now->n_dropped == to->n_dropped && now->log[size] != '\0' &&
-           now->log[size] == to->log[size] && below(life, 8) > 0) {
+           now->log[size] == to->log[size] && below(raft, 8) > 0) {
         size++;
     }
     now->n_dropped = to->n_dropped;
     for (; now->snapshot.index == to->n_dropped && size < strlen(to->log) &&
-           below(life, 2) == 0;
+           below(raft, 2) == 0;
          size++) {
         memset(now->log, 0, sizeof now->log);
         memcpy(now->log, to->log, size);
-        hold_up(life);
+        hold_up(raft);
     }
     memcpy(now->log, to->log, sizeof now->log);
 }
 
 /* A node raises its commit index only by a message of a term that it has. */
-static void change(struct life *life, const struct variables *to)
+static void change(struct raft *raft, const struct variables *to)
 {
     enum variable order[VARIABLES];
     for (size_t i = 0; i < VARIABLES; i++) {
-        size_t other = below(life, i + 1);
+        size_t other = below(raft, i + 1);
         order[i] = other < i ? order[other] : (enum variable)i;
         order[other] = (enum variable)i;
     }
     bool owes_commit = false;
     for (size_t i = 0; i < VARIABLES; i++) {
-        if (order[i] == COMMIT && life->now.term != to->term) {
+        if (order[i] == COMMIT && raft->now.term != to->term) {
             owes_commit = true;
         } else {
-            assign(life, order[i], to);
-            hold_up(life);
+            assign(raft, order[i], to);
+            hold_up(raft);
         }
     }
-    assign(life, owes_commit ? COMMIT : ROLE, to);
+    assign(raft, owes_commit ? COMMIT : ROLE, to);
 }
 
-static void add_entries(struct life *life, char *log, uint64_t term)
+static void add_entries(struct raft *raft, char *log, uint64_t term)
 {
     size_t size = strlen(log);
-    size_t count = 1 + below(life, 3);
+    size_t count = 1 + below(raft, 3);
     memset(log + size, (int)('a' + term - 1), count);
     log[size + count] = '\0';
-    view_add_log(&life->view, log);
+    view_add_log(&raft->view, log);
 }
 
-static void commit_some(struct life *life, struct variables *to)
+static void commit_some(struct raft *raft, struct variables *to)
 {
-    size_t known = strlen(life->view.committed);
-    size_t index = known + below(life, strlen(to->log) - known + 1);
-    memcpy(life->view.committed, to->log, index);
+    size_t known = strlen(raft->view.committed);
+    size_t index = known + below(raft, strlen(to->log) - known + 1);
+    memcpy(raft->view.committed, to->log, index);
     to->commit = index;
 }
 
@@ -201,97 +201,97 @@ static void compact(struct variables *to, uint64_t index)
     }
 }
 
-static void give_vote(struct life *life, struct variables to)
+static void give_vote(struct raft *raft, struct variables to)
 {
-    to.role = below(life, 2) == 0 ? SIM_CANDIDATE : SIM_FOLLOWER;
+    to.role = below(raft, 2) == 0 ? SIM_CANDIDATE : SIM_FOLLOWER;
     to.vote =
-        to.role == SIM_CANDIDATE ? VIEW_SELF : 1 + 2 * (uint32_t)below(life, 2);
-    if (to.role == SIM_CANDIDATE || life->votes[to.term] != SIM_NONE ||
+        to.role == SIM_CANDIDATE ? VIEW_SELF : 1 + 2 * (uint32_t)below(raft, 2);
+    if (to.role == SIM_CANDIDATE || raft->votes[to.term] != SIM_NONE ||
         to.term == 0) {
-        to.term += to.role == SIM_CANDIDATE ? 1 : 1 + below(life, 2);
+        to.term += to.role == SIM_CANDIDATE ? 1 : 1 + below(raft, 2);
     }
-    life->votes[to.term] = to.vote;
-    change(life, &to);
+    raft->votes[to.term] = to.vote;
+    change(raft, &to);
     /* The step ends while the vote is saved. The thread that sends it may be so
      * late that the next change comes first. */
-    look(life, true, SIM_NONE);
+    look(raft, true, SIM_NONE);
     if (to.role == SIM_CANDIDATE) {
-        look(life, true, 1);
-    } else if (below(life, 3) > 0) {
-        look(life, true, to.vote);
-        REQUIRE(life, view_has_vote(&life->view, to.term, to.vote));
+        look(raft, true, 1);
+    } else if (below(raft, 3) > 0) {
+        look(raft, true, to.vote);
+        REQUIRE(raft, view_has_vote(&raft->view, to.term, to.vote));
     }
 }
 
 /* Takes entries or a snapshot from the leader of a later term. */
-static void follow(struct life *life, struct variables to)
+static void follow(struct raft *raft, struct variables to)
 {
     to.role = SIM_FOLLOWER;
     to.term++;
     to.vote = SIM_NONE;
-    size_t least = strlen(life->view.committed);
-    to.log[least + below(life, strlen(to.log) - least + 1)] = '\0';
-    add_entries(life, to.log, to.term);
-    commit_some(life, &to);
-    if (below(life, 3) == 0) {
+    size_t least = strlen(raft->view.committed);
+    to.log[least + below(raft, strlen(to.log) - least + 1)] = '\0';
+    add_entries(raft, to.log, to.term);
+    commit_some(raft, &to);
+    if (below(raft, 3) == 0) {
         compact(&to, to.commit);
     }
-    change(life, &to);
-    look(life, true, 1);
-    REQUIRE(life, strcmp(life->shown_log, to.log) == 0);
+    change(raft, &to);
+    look(raft, true, 1);
+    REQUIRE(raft, strcmp(raft->shown_log, to.log) == 0);
 }
 
-static void lead(struct life *life, struct variables to)
+static void lead(struct raft *raft, struct variables to)
 {
     to.role = SIM_LEADER;
-    life->has_won[to.term] = true;
-    change(life, &to);
-    add_entries(life, to.log, to.term);
-    change(life, &to);
-    commit_some(life, &to);
-    change(life, &to);
-    look(life, true, 1);
-    REQUIRE(life, life->view.node.role == SIM_LEADER);
-    REQUIRE(life, strcmp(life->shown_log, to.log) == 0);
+    raft->has_won[to.term] = true;
+    change(raft, &to);
+    add_entries(raft, to.log, to.term);
+    change(raft, &to);
+    commit_some(raft, &to);
+    change(raft, &to);
+    look(raft, true, 1);
+    REQUIRE(raft, raft->view.node.role == SIM_LEADER);
+    REQUIRE(raft, strcmp(raft->shown_log, to.log) == 0);
 }
 
-static void make_change(struct life *life)
+static void make_change(struct raft *raft)
 {
-    struct variables to = life->now;
-    uint64_t kind = below(life, 5);
+    struct variables to = raft->now;
+    uint64_t kind = below(raft, 5);
     if (kind < 2 && to.role != SIM_FOLLOWER) {
-        lead(life, to);
+        lead(raft, to);
     } else if (kind == 2) {
-        compact(&to, below(life, to.commit + 1));
-        change(life, &to);
-        look(life, true, SIM_NONE); /* the snapshot is saved */
+        compact(&to, below(raft, to.commit + 1));
+        change(raft, &to);
+        look(raft, true, SIM_NONE); /* the snapshot is saved */
     } else if (kind == 3) {
-        follow(life, to);
+        follow(raft, to);
     } else {
-        give_vote(life, to);
+        give_vote(raft, to);
     }
 }
 
 Test(program_view_assignments, no_order_of_a_correct_raft_is_held_against_it)
 {
-    static struct life life;
+    static struct raft raft;
     for (uint64_t seed = 1; seed <= effort(4000); seed++) {
-        life = (struct life){
+        raft = (struct raft){
             .seed = seed, .prng = sim_prng_stream(seed, SIM_STREAM_NODE, 1, 1)};
-        view_begin(&life.view);
-        life.view.n_commands = seed % 2 == 0 ? 0 : 1 + below(&life, 3);
-        for (uint32_t i = 0; i < CHANGES_PER_LIFE; i++) {
-            make_change(&life);
-            if (below(&life, 2) == 0) {
-                const struct program_node *node = &life.view.node;
-                look(&life, false, SIM_NONE);
-                REQUIRE(&life, node->role == life.now.role);
-                REQUIRE(&life, node->commit == life.now.commit);
-                REQUIRE(&life, strcmp(life.shown_log, life.now.log) == 0);
-                REQUIRE(&life, life.now.vote == SIM_NONE ||
-                                   node->hard_state.vote == life.now.vote);
+        view_begin(&raft.view);
+        raft.view.n_commands = seed % 2 == 0 ? 0 : 1 + below(&raft, 3);
+        for (uint32_t i = 0; i < CHANGES_PER_SEED; i++) {
+            make_change(&raft);
+            if (below(&raft, 2) == 0) {
+                const struct program_node *node = &raft.view.node;
+                look(&raft, false, SIM_NONE);
+                REQUIRE(&raft, node->role == raft.now.role);
+                REQUIRE(&raft, node->commit == raft.now.commit);
+                REQUIRE(&raft, strcmp(raft.shown_log, raft.now.log) == 0);
+                REQUIRE(&raft, raft.now.vote == SIM_NONE ||
+                                   node->hard_state.vote == raft.now.vote);
             }
         }
-        view_end(&life.view);
+        view_end(&raft.view);
     }
 }

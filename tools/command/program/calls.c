@@ -61,17 +61,16 @@ static const char *read_arguments(const char *at,
                                   uint8_t *bytes,
                                   struct sim_call_value *arguments)
 {
-    for (const char *letter = type->arguments; *letter != '\0'; letter++) {
+    for (const char *kind = type->arguments; *kind != '\0'; kind++) {
         struct sim_call_value *value = arguments++;
         at = skip_spaces(at);
         if (*at != ',') {
             return NULL;
         }
         at = skip_spaces(at + 1);
-        *value =
-            (struct sim_call_value){.bytes = *letter == 's' ? bytes : NULL};
-        at = *letter == 's' ? read_bytes(at, bytes, &value->size)
-                            : read_number(at, &value->number);
+        *value = (struct sim_call_value){.bytes = *kind == 's' ? bytes : NULL};
+        at = *kind == 's' ? read_bytes(at, bytes, &value->size)
+                          : read_number(at, &value->number);
         if (at == NULL) {
             return NULL;
         }
@@ -141,7 +140,7 @@ void program__put_file(struct program_node *node)
     }
 }
 
-void program__put_news(struct program_node *node)
+void program__put_events(struct program_node *node)
 {
     int64_t ticket;
     int64_t result;

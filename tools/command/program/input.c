@@ -257,7 +257,7 @@ void program__put_input(struct program_node *node,
     if (node->kernel != NULL && sim_kernel_has_news(node->kernel)) {
         open_input(&node->line, "ready");
         put_now(node, input->now_us);
-        program__put_news(node);
+        program__put_events(node);
         program__put_file(node);
         close_input(&node->line);
         return;

@@ -420,7 +420,7 @@ void program__put_input(struct program_node *node,
 bool program__converse(struct program_node *node, char **answer);
 
 /* Adds the news of the node's kernel to `node->line`. */
-void program__put_news(struct program_node *node);
+void program__put_events(struct program_node *node);
 
 /* Adds the key "file" to an input, if the calls on one are foreseen. */
 void program__put_file(struct program_node *node);
