@@ -1,5 +1,5 @@
 /* What the adapter for programs makes of the log, the snapshots and the applied
- * entries in their answers. No process runs: the answers stand in tables. */
+ * entries in their outputs. No process runs: the outputs stand in tables. */
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
@@ -18,11 +18,11 @@
 #define OWN_DISK "'storage': 'immediate'"
 #define NO_LOG OWN_DISK ", 'shows': ['role']"
 
-/* In place of an answer: all writes so far become durable. */
+/* In place of an output: all writes so far become durable. */
 #define WRITTEN "written"
 
 struct step {
-    const char *answer; /* without role, term and vote, and with ' for " */
+    const char *printed; /* without role, term and vote, and with ' for " */
     const char *outputs;
 };
 
@@ -159,14 +159,14 @@ static char *object_of(const char *fixed, const char *members, const char *end)
 static void expect_step(struct program_node *node, const struct step *step)
 {
     char *line = object_of("'role': 'follower', 'term': 0, 'vote': 0, ",
-                           step->answer, "}");
+                           step->printed, "}");
     struct sim_text text = {0};
     struct sim_outputs outputs;
     uint64_t commit = node->shown_commit;
     sim_answers_begin(&node->answers);
-    if (strcmp(step->answer, WRITTEN) == 0) {
+    if (strcmp(step->printed, WRITTEN) == 0) {
         sim_answers_written(&node->answers, node->answers.last_write);
-    } else if (!program__take_answer(
+    } else if (!program__take_output(
                    node, &(struct sim_input){.kind = SIM_INPUT_TIMER}, line)) {
         cr_expect(step->outputs[0] != '\0' &&
                       strstr(node->child.problem, step->outputs) != NULL,
@@ -182,14 +182,14 @@ static void expect_step(struct program_node *node, const struct step *step)
         sim_text_add(&text, " commit %" PRIu64, node->shown_commit);
     }
     const char *got = text.size > 0 ? text.bytes + 1 : "";
-    cr_expect_str_eq(got, step->outputs, "%s\n got: %s\nwant: %s", step->answer,
-                     got, step->outputs);
+    cr_expect_str_eq(got, step->outputs, "%s\n got: %s\nwant: %s",
+                     step->printed, got, step->outputs);
     free(text.bytes);
     free(line);
 }
 
-/* Gives the answers to a new node, which declares nothing if `declared` is
- * NULL. The outputs of an answer that is refused are a part of the reason. */
+/* Gives the outputs to a new node, which declares nothing if `declared` is
+ * NULL. The outputs of an output that is refused are a part of the reason. */
 static void expect_steps(const char *declared, const struct step *steps)
 {
     struct program program = {.type = {.shows = SIM_SHOWS_ROLE}};
@@ -209,7 +209,7 @@ static void expect_steps(const char *declared, const struct step *steps)
     }
     sim_answers_init(&node.answers, &(struct sim_image){.first_index = 1},
                      program.traits.storage == SIM_STORAGE_LENT);
-    for (; steps->answer != NULL; steps++) {
+    for (; steps->printed != NULL; steps++) {
         expect_step(&node, steps);
     }
     program__free_log(&node);

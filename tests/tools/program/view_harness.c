@@ -172,7 +172,7 @@ void view_look(struct view_harness *view, const struct variables *now,
     sim_json_put_end(&line);
     view->reported = *now;
     sim_answers_begin(&node->answers);
-    cr_assert(program__take_answer(node,
+    cr_assert(program__take_output(node,
                                    &(struct sim_input){.kind = SIM_INPUT_TIMER},
                                    line.text),
               "%s", node->child.problem);

@@ -55,16 +55,16 @@ static void skip_to(struct program_node *node, uint64_t index)
     }
 }
 
-static void take_entry(const struct program_answer *answer,
+static void take_entry(const struct program_output *output,
                        const struct sim_json_value *item)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
+    struct sim_json *json = output->json;
     if (log->restore > 0) {
         restore(node, log->restore);
     }
-    struct sim_entry entry = program__entry(answer, item);
+    struct sim_entry entry = program__entry(output, item);
     uint64_t index = log->applied + 1;
     /* An entry of the first protocol may have an "index" of any meaning. */
     if (node->program->declares ||
@@ -110,22 +110,22 @@ void program__apply_up_to(struct program_node *node, uint64_t index)
     }
 }
 
-void program__take_applied(const struct program_answer *answer)
+void program__take_applied(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_log *log = &node->log;
-    struct sim_json *json = answer->json;
-    bool starts = answer->input->kind == SIM_INPUT_START;
+    struct sim_json *json = output->json;
+    bool starts = output->input->kind == SIM_INPUT_START;
     log->said_commit =
-        program__number_or(json, answer->top, "commit", log->said_commit);
+        program__number_or(json, output->top, "commit", log->said_commit);
     log->said_applied =
-        program__number_or(json, answer->top, "applied", log->said_applied);
+        program__number_or(json, output->top, "applied", log->said_applied);
     if (log->change.waits) {
         /* These indexes may refer to a log that has not been taken yet. */
-        PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+        PROGRAM_FOR_EACH(item, json, output->top, "apply")
         {
             if (program__member(json, item, "restore") == NULL) {
-                take_entry(answer, item);
+                take_entry(output, item);
             } else {
                 log->restore = program__number(json, item, "restore");
             }
@@ -138,10 +138,10 @@ void program__take_applied(const struct program_answer *answer)
     if (starts && node->answers.waits) {
         restore(node, log->snapshot.index);
     }
-    PROGRAM_FOR_EACH(item, json, answer->top, "apply")
+    PROGRAM_FOR_EACH(item, json, output->top, "apply")
     {
         if (program__member(json, item, "restore") == NULL) {
-            take_entry(answer, item);
+            take_entry(output, item);
         } else if ((log->restore = program__number(json, item, "restore")) <=
                    log->applied) {
             restore(node, log->restore);
@@ -155,7 +155,7 @@ void program__take_applied(const struct program_answer *answer)
     program__apply_up_to(node, log->said_applied);
     log->said_applied = 0;
     if (node->program->traits.hides_log) {
-        program__take_snapshot_alone(answer, true);
+        program__take_snapshot_alone(output, true);
     }
     uint64_t least = log->snapshot.index > log->restored ? log->snapshot.index
                                                          : log->restored;
@@ -198,19 +198,19 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs)
     show_commit(node);
     if (log->is_out_of_order && answers->told == log->applied) {
         /* The checker reports this output. */
-        struct sim_output *output =
+        struct sim_output *wrong =
             sim_answers_add(answers, log->is_wrong_restore ? SIM_OUTPUT_RESTORE
                                                            : SIM_OUTPUT_APPLY);
         if (log->is_wrong_restore) {
-            output->restore.position =
+            wrong->restore.position =
                 log->wrong_index <= log->n_entries
                     ? program__position_of(log, log->wrong_index)
                     : (struct sim_position){.index = log->wrong_index};
         } else {
             static const struct sim_entry any = {.kind = SIM_ENTRY_INTERNAL};
-            output->apply.first_index = log->wrong_index;
-            output->apply.entries = &any;
-            output->apply.n_entries = 1;
+            wrong->apply.first_index = log->wrong_index;
+            wrong->apply.entries = &any;
+            wrong->apply.n_entries = 1;
         }
         *outputs = (struct sim_outputs){answers->items, answers->n_items};
     }

@@ -234,20 +234,20 @@ static bool serve(struct program_node *node, char **line)
                               call);
 }
 
-bool program__converse(struct program_node *node, char **answer)
+bool program__converse(struct program_node *node, char **output)
 {
     bool asks = true;
     for (uint32_t n_calls = 0;; n_calls++) {
         if (asks && !program_child_ask(&node->child, node->line.text,
-                                       node->line.size, answer)) {
+                                       node->line.size, output)) {
             return false;
         }
         asks = true;
-        if ((node->is_debugged && program__serve_debugger(node, *answer)) ||
-            program__serve_role(node, *answer)) {
+        if ((node->is_debugged && program__serve_debugger(node, *output)) ||
+            program__serve_role(node, *output)) {
             continue;
         }
-        if (node->kernel == NULL || strncmp(*answer, "[\"", 2) != 0) {
+        if (node->kernel == NULL || strncmp(*output, "[\"", 2) != 0) {
             return true;
         }
         if (n_calls >= MAX_CALLS && node->child.refuses_hangs) {
@@ -267,11 +267,11 @@ bool program__converse(struct program_node *node, char **answer)
                 &node->child,
                 "made %u system calls without waiting for anything, the last "
                 "of them %.*s",
-                MAX_CALLS, (int)strcspn(*answer + 2, "\""), *answer + 2);
+                MAX_CALLS, (int)strcspn(*output + 2, "\""), *output + 2);
         }
-        if (!serve(node, answer)) {
+        if (!serve(node, output)) {
             return false;
         }
-        asks = **answer == '\0';
+        asks = **output == '\0';
     }
 }

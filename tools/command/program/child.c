@@ -24,13 +24,13 @@
 
 #define CHUNK_SIZE ((size_t)65536)
 
-/* A line of an answer has at most this size. */
+/* A line of an output has at most this size. */
 #define LINE_MAX_SIZE ((size_t)64 << 20)
 
 /* A program that has closed its output may take this long to end. */
 #define END_US UINT64_C(1000000)
 
-/* A program that sleeps so long without an answer may get a hint. */
+/* A program that sleeps so long without an output may get a hint. */
 #define HINT_US UINT64_C(2000000)
 
 #define SLOW_STEP_US UINT64_C(1000000)
@@ -132,7 +132,7 @@ static void pass_on_errors(struct program_child *child)
 }
 
 /* Reads what has arrived. Returns the first newline in that, or NULL. */
-static char *read_answer(struct program_child *child)
+static char *read_output(struct program_child *child)
 {
     /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): its end clears the text. */
     child->text = sim_grow(child->text, &child->capacity,
@@ -270,7 +270,7 @@ static void print_stack(struct program_child *child)
         kill(-process->pid, SIGWINCH);
         poll(&(struct pollfd){process->out, POLLIN, 0}, 1, 50);
         pass_on_errors(child);
-        read_answer(child);
+        read_output(child);
         child->text[child->size] = '\0';
     }
     char *rest = child->size > 0 ? child->text : NULL;
@@ -351,9 +351,9 @@ static bool may_wait(struct program_child *child, struct stopwatch *stopwatch)
     return !is_late || program_child_give_up(child);
 }
 
-/* --- an input and its answer ---------------------------------------------- */
+/* --- an input and its output ---------------------------------------------- */
 
-/* Sends the text. Returns the end of the answer, or NULL after a failure. */
+/* Sends the text. Returns the end of the output, or NULL after a failure. */
 static char *exchange(struct program_child *child, const char *text,
                       size_t size)
 {
@@ -377,7 +377,7 @@ static char *exchange(struct program_child *child, const char *text,
             pass_on_errors(child);
         }
         if (polled[1].revents != 0) {
-            end = read_answer(child);
+            end = read_output(child);
         }
         if (process->out < 0) {
             fail_by_end(child);
@@ -404,10 +404,10 @@ bool program_child_ask(struct program_child *child, const char *text,
     child->states_error = false;
     child->last_function[0] = '\0';
     if (size == 0 || text[0] != '[') { /* The reply to a call is no input. */
-        read_answer(child);
+        read_output(child);
     }
-    if (child->size > child->answered) {
-        char *stray = child->text + child->answered;
+    if (child->size > child->n_consumed) {
+        char *stray = child->text + child->n_consumed;
         child->text[child->size] = '\0';
         return program_child_fail(
             child,
@@ -416,14 +416,14 @@ bool program_child_ask(struct program_child *child, const char *text,
             (int)(strcspn(stray, "\n") < 80 ? strcspn(stray, "\n") : 80),
             stray);
     }
-    child->size = child->answered = 0;
+    child->size = child->n_consumed = 0;
     char *end = exchange(child, text, size);
     if (end == NULL) {
         return false;
     }
     *end = '\0';
     *line = child->text;
-    child->answered = (size_t)(end + 1 - child->text);
+    child->n_consumed = (size_t)(end + 1 - child->text);
     return true;
 }
 
@@ -462,7 +462,7 @@ void program_child_keep_idle(struct program_child *child)
     static const char stop[] = "{\"input\":\"stop\"}\n";
     check_memory(child, true);
     own_idle_processes();
-    if (child->started && child->size == child->answered &&
+    if (child->started && child->size == child->n_consumed &&
         idle.count < MAX_IDLE) {
         pass_on_errors(child);
         child_write(&child->process, stop, sizeof stop - 1, true);

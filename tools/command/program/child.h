@@ -25,8 +25,8 @@ struct program_child {
     unsigned memory_mib; /* The limit of each of its processes; 0 for none. */
     bool prints_stack;   /* It does so at SIGWINCH. */
     bool refuses_hangs;  /* An endless step is a refusal, not a failure. */
-    /* An answer may take this long, as process/stopwatch.h measures it. The
-     * first answer includes the start. */
+    /* An output may take this long, as process/stopwatch.h measures it. The
+     * first output includes the start. */
     unsigned timeout_s;
     bool quiet;            /* Its standard error is not passed on. */
     struct sim_text *kept; /* If `quiet`, this gets its start, unless NULL. */
@@ -38,7 +38,7 @@ struct program_child {
     uint64_t began_us, memory_check_us; /* By the wall clock, or 0. */
     char *text; /* It has printed this since the last input. */
     size_t size, capacity;
-    size_t answered; /* So many bytes of that were the answer. */
+    size_t n_consumed; /* So many bytes of that were the output. */
     /* This sentence says what it did wrong. */
     char problem[PROGRAM_PROBLEM_SIZE];
     struct sim_program_end end;
@@ -55,7 +55,7 @@ struct program_child {
  * `child->quiet`. Returns false if that fails, and sets `child->problem`. */
 bool program_child_start(struct program_child *child, char *const *argv);
 
-/* Sends the line `text`, and waits for the answer. `*line` gets that, with a
+/* Sends the line `text`, and waits for the output. `*line` gets that, with a
  * NUL in place of its newline, and is valid until the next input. Returns false
  * if none comes, and sets `child->problem`. */
 bool program_child_ask(struct program_child *child, const char *text,

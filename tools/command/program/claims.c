@@ -64,13 +64,13 @@ static void doubt_rivals(struct program_node *node)
     }
 }
 
-static void take_lead(const struct program_answer *answer,
+static void take_lead(const struct program_output *output,
                       const struct sim_json_value *value)
 {
     static const struct help_line keys[] = {
         {"leads", ""}, {"term", ""}, {"text", ""}, {NULL, NULL}};
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     if (!node->program->traits.claims_lead || value->kind != SIM_JSON_OBJECT) {
         sim_json_unfit(json, value, "a claim",
                        "declare \"claims\", and write an object in { }");
@@ -83,23 +83,23 @@ static void take_lead(const struct program_answer *answer,
         node->claim.term = program__number(json, value, "term");
     }
     snprintf(node->status, sizeof node->status, "%s",
-             program__remark(answer, program__member(json, value, "text")));
+             program__remark(output, program__member(json, value, "text")));
 }
 
 /* --- orders --------------------------------------------------------------- */
 
 /* An order may fail for good reasons, also without faults. */
-static void doubt_order(const struct program_answer *answer,
+static void doubt_order(const struct program_output *output,
                         enum program_part part, const char *reason)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     uint64_t *first_us = &node->program->first_failure_us;
     if (program__is_trial_of(part) && *first_us == 0) {
-        *first_us = answer->input->now_us;
+        *first_us = output->input->now_us;
     }
     if (node->program->is_on_trial &&
         (*first_us == 0 || !program__is_trial_of(part) ||
-         answer->input->now_us <
+         output->input->now_us <
              *first_us +
                  FAILING_TIMEOUTS * node->options.election_timeout_max_us)) {
         return;
@@ -111,7 +111,7 @@ static void doubt_order(const struct program_answer *answer,
     free(problem);
 }
 
-static void take_admin_result(const struct program_answer *answer,
+static void take_admin_result(const struct program_output *output,
                               const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {{"about", ""},
@@ -123,8 +123,8 @@ static void take_admin_result(const struct program_answer *answer,
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
     const char *names[SIM_ORDER_COUNT];
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     const struct sim_json_value *about = program__member(json, item, "about");
     const struct sim_json_value *word = program__member(json, item, "outcome");
     if (about == NULL || word == NULL) {
@@ -150,30 +150,30 @@ static void take_admin_result(const struct program_answer *answer,
         return;
     }
     const char *reason =
-        program__remark(answer, program__member(json, item, "reason"));
+        program__remark(output, program__member(json, item, "reason"));
     sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
     if ((node->program->done >> admin_request & 1u) == 0 &&
         json->n_problems == 0) {
-        doubt_order(answer,
+        doubt_order(output,
                     (enum program_part)(PROGRAM_SNAPSHOTS + admin_request),
                     reason);
     }
 }
 
-void program__take_claims(const struct program_answer *answer)
+void program__take_claims(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     const struct sim_json_value *claim =
-        program__member(answer->json, answer->top, "claim");
+        program__member(output->json, output->top, "claim");
     if (claim != NULL) {
-        take_lead(answer, claim);
+        take_lead(output, claim);
     }
-    PROGRAM_FOR_EACH(item, answer->json, answer->top, "orders")
+    PROGRAM_FOR_EACH(item, output->json, output->top, "orders")
     {
-        take_admin_result(answer, item);
+        take_admin_result(output, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {
-        doubt_silence(node, answer->input->now_us);
+        doubt_silence(node, output->input->now_us);
         doubt_rivals(node);
     }
 }

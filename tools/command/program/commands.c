@@ -77,11 +77,11 @@ uint32_t program__first_command(const struct program_node *node,
                : 0;
 }
 
-const uint8_t *program__bytes(const struct program_answer *answer,
+const uint8_t *program__bytes(const struct program_output *output,
                               const struct sim_json_value *value,
                               uint32_t *size)
 {
-    return program__bytes_of(answer->node, sim_json_string(value), size);
+    return program__bytes_of(output->node, sim_json_string(value), size);
 }
 
 const uint8_t *program__bytes_of(struct program_node *node, const char *text,

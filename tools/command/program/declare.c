@@ -1,4 +1,4 @@
-/* What a program declares in its answer to the first input. */
+/* What a program declares in its output to the first input. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

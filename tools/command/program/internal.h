@@ -15,7 +15,7 @@
  *   reply.c    decides what the reply to a read or a write means.
  *   service.c  has the writes and reads that its own service answers.
  *   values.c   reads numbers, words, entries, members and messages.
- *   view.c     interprets the state in an answer.
+ *   view.c     interprets the state in an output.
  */
 #ifndef TOOLS_PROGRAM_INTERNAL_H
 #define TOOLS_PROGRAM_INTERNAL_H
@@ -101,7 +101,7 @@ struct program {
     struct sim_set reviewed_sizes[PROGRAM_PARTS];
     struct program_failures failures[2]; /* By `is_read`. */
     uint64_t n_ambiguous; /* Reads of a trial that returned several values. */
-    /* The last size that program_cuts_commands() has tried, and its answer. */
+    /* The last size that program_cuts_commands() has tried, and its output. */
     uint32_t cut_trial_bytes;
     bool cuts;
     struct program *before;
@@ -115,9 +115,9 @@ struct program_request {
 
     /* The remaining fields describe a call of the program's service. */
     bool is_call;
-    bool is_unanswered;
+    bool awaits_response;
     enum sim_outcome outcome; /* It is UNKNOWN until the call is answered. */
-    uint64_t asked_us, answered_us;
+    uint64_t asked_us, responded_us;
     uint64_t term; /* The node had this term when it was asked. */
     bool led;
     uint64_t key; /* It is a hash of the key. */
@@ -134,8 +134,8 @@ struct program_doubt {
 
 /* Answers have made this change to the log; raftsim has not yet taken it. */
 struct program_change {
-    bool waits;     /* It may be half made, and so waits for a later answer. */
-    bool has_grown; /* This answer has only added entries to one that waited. */
+    bool waits;     /* It may be half made, and so waits for a later output. */
+    bool has_grown; /* This output has only added entries to one that waited. */
     bool has_snapshot;
     struct sim_position snapshot;
     uint64_t keep_from;
@@ -158,7 +158,7 @@ struct program_log {
     uint64_t keep_from; /* The snapshot leaves the entries from here on. */
     char *data;         /* It is the snapshot's "data", or NULL. */
     uint64_t applied;
-    uint64_t said_commit, said_applied; /* Its answers gave these last. */
+    uint64_t said_commit, said_applied; /* Its outputs gave these last. */
     uint64_t restore;  /* This restore, if not 0, waits for its snapshot. */
     uint64_t restored; /* The last restore went to this index. */
     /* It has applied or restored `wrong_index` out of order. */
@@ -191,7 +191,7 @@ struct node_state {
     uint32_t vote;
 };
 
-/* view.c remembers this of earlier answers. */
+/* view.c remembers this of earlier outputs. */
 struct program_view {
     struct node_state last; /* The last answer had this state. */
     bool was_unfinished;
@@ -205,7 +205,7 @@ struct program_view {
      * of any such vote in this term, and of the vote in `last`. */
     bool has_sent_vote, has_sent_last_vote;
     struct sim_unshown_votes unshown; /* These votes belong to this step. */
-    /* A name for the leader's role that no answer of this life has had yet. */
+    /* A name for the leader's role that no output of this life has had yet. */
     char new_leader_name[PROGRAM_ROLE_NAME_SIZE];
 };
 
@@ -228,7 +228,7 @@ struct program_node {
     bool is_debugged; /* The debugger's stop was sent in this life. */
     bool has_failed;  /* `child.problem` has the reason. */
     bool survives;    /* The process has outlived the crash of its Raft. */
-    bool has_started; /* Its answer to "start" waits for the first step. */
+    bool has_started; /* Its output to "start" waits for the first step. */
 
     enum sim_role role;
     struct sim_hard_state hard_state; /* This one was written last. */
@@ -272,7 +272,7 @@ struct program_node {
     uint64_t last_sync, last_synced;
 };
 
-struct program_answer {
+struct program_output {
     struct program_node *node;
     const struct sim_input *input;
     struct sim_json *json;
@@ -331,7 +331,7 @@ void program__refuse_unknown(struct sim_json *json,
                              const struct help_line *keys);
 
 /* Returns an entry without its term. The node's answers own its bytes. */
-struct sim_entry program__entry(const struct program_answer *answer,
+struct sim_entry program__entry(const struct program_output *output,
                                 const struct sim_json_value *value);
 
 /* Reads what a message is about. */
@@ -364,7 +364,7 @@ bool program__check_start(struct program *program);
 /* --- claims.c ------------------------------------------------------------- */
 
 /* Takes what a node that hides its state says of its lead and its orders. */
-void program__take_claims(const struct program_answer *answer);
+void program__take_claims(const struct program_output *output);
 
 /* --- commands.c ----------------------------------------------------------- */
 
@@ -378,7 +378,7 @@ void program__put_command(struct program_node *node, const char *name,
 /* Returns the bytes of a string of hexadecimal digits, or the command that they
  * stand in for. The node's answers own them. Returns NULL if the value is
  * anything else, and notes no problem. */
-const uint8_t *program__bytes(const struct program_answer *answer,
+const uint8_t *program__bytes(const struct program_output *output,
                               const struct sim_json_value *value,
                               uint32_t *size);
 
@@ -394,14 +394,14 @@ uint32_t program__first_command(const struct program_node *node,
 
 /* --- declare.c ------------------------------------------------------------ */
 
-/* Takes what the first answer declares, if anything. If that is refused or is
+/* Takes what the first output declares, if anything. If that is refused or is
  * an "error", prints it on stderr and returns false. */
 bool program__take_declaration(struct program *program, const char *line);
 
 /* Adds a guess for the verdict, unless it is known. */
 void program__add_guess(struct program *program, const char *text);
 
-/* Adds the "guesses" of a declaration or an answer. */
+/* Adds the "guesses" of a declaration or an output. */
 void program__take_guesses(struct program *program, struct sim_json *json,
                            const struct sim_json_value *object);
 
@@ -415,9 +415,9 @@ void program__put_input(struct program_node *node,
 
 /* --- calls.c -------------------------------------------------------------- */
 
-/* Sends `node->line`, serves the calls that follow, and gives the answer.
+/* Sends `node->line`, serves the calls that follow, and gives the output.
  * Returns false after a failure, with the reason in `node->child.problem`. */
-bool program__converse(struct program_node *node, char **answer);
+bool program__converse(struct program_node *node, char **output);
 
 /* Adds the news of the node's kernel to `node->line`. */
 void program__put_events(struct program_node *node);
@@ -439,16 +439,16 @@ void program__end_debug(struct program_node *node);
 
 /* --- answer.c ------------------------------------------------------------- */
 
-/* Adds the program's answer to `node->answers`, and takes over what it shows.
+/* Adds the program's output to `node->answers`, and takes over what it shows.
  * Returns false if it is wrong, with the reason in `node->child.problem`. */
-bool program__take_answer(struct program_node *node,
+bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line);
 
 /* Prints on stderr what the program printed while it was loaded, and then why
  * it cannot be run. */
 void program__print_problem(const struct program *program, const char *problem);
 
-/* Prints the answer's "error" on stderr. Returns false if it has none. */
+/* Prints the output's "error" on stderr. Returns false if it has none. */
 bool program__print_error(const struct program *program,
                           const struct sim_json *json);
 
@@ -466,7 +466,7 @@ void program__review(struct program_node *node, enum program_part part);
  * now and then. */
 #define PROGRAM_PROVING_READS 16u
 
-/* These call program__doubt() before a change, and for an answer's "doubt". */
+/* These call program__doubt() before a change, and for an output's "doubt". */
 void program__doubt_changes(struct program_node *node);
 void program__take_doubt(struct program_node *node, struct sim_json *json);
 
@@ -489,7 +489,7 @@ void program__end_trial_if_proved(struct program_node *node);
 
 /* Takes the role, the term, the vote and the log, as far as they count. With
  * `shows_variables`, it takes the commit index too. */
-void program__take_view(const struct program_answer *answer);
+void program__take_view(const struct program_output *output);
 
 /* Returns the commit index that counts while the node shows `commit`. */
 uint64_t program__commit_that_counts(const struct program_node *node,
@@ -520,7 +520,7 @@ struct sim_position program__position_of(const struct program_log *log,
 
 /* Adds "snapshot", "truncate" and "append" to the log's change. Returns whether
  * there is a change now. */
-bool program__read_change(const struct program_answer *answer);
+bool program__read_change(const struct program_output *output);
 
 /* Drops the change's first entries, as far as the log already has them. */
 void program__trim_change(struct program_log *log);
@@ -532,7 +532,7 @@ bool program__installs(const struct program_log *log);
 uint64_t program__term_before(const struct program_log *log);
 
 /* Makes the change, and forgets it. */
-void program__take_change(const struct program_answer *answer);
+void program__take_change(const struct program_output *output);
 
 void program__append(struct program_node *node, const struct sim_entry *entry);
 
@@ -545,11 +545,11 @@ const uint8_t *program__image_at(struct program_node *node, uint64_t index,
 void program__write_snapshot(struct program_node *node);
 
 /* Takes the snapshot of a program that hides its log. If it covers entries that
- * this answer applies, it is taken only in the second call, `at_last`. */
-void program__take_snapshot_alone(const struct program_answer *answer,
+ * this output applies, it is taken only in the second call, `at_last`. */
+void program__take_snapshot_alone(const struct program_output *output,
                                   bool at_last);
 
-/* Returns all that the answer to "start" showed, and drops its write. */
+/* Returns all that the output to "start" showed, and drops its write. */
 struct sim_image program__recovered(struct program_node *node);
 
 void program__free_log(struct program_node *node);
@@ -557,7 +557,7 @@ void program__free_log(struct program_node *node);
 /* --- apply.c -------------------------------------------------------------- */
 
 /* Takes "apply", "applied" and "commit". */
-void program__take_applied(const struct program_answer *answer);
+void program__take_applied(const struct program_output *output);
 
 /* Applies the log's entries up to the index, and its snapshot before them. */
 void program__apply_up_to(struct program_node *node, uint64_t index);
@@ -569,12 +569,12 @@ void program__end_step(struct program_node *node, struct sim_outputs *outputs);
 
 /* Gives `output` the value of a result that is the OK of a read. `key` is the
  * hash of the key that was asked for. */
-void program__judge_read(const struct program_answer *answer,
+void program__judge_read(const struct program_output *output,
                          const struct sim_json_value *result, uint64_t key,
-                         struct sim_output *output);
+                         struct sim_output *response);
 
 /* Notes a result that is not OK, and doubts calls that never work. */
-void program__take_failure(const struct program_answer *answer,
+void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read);
 
 /* Calls program__doubt() with the last failures beside their patterns. */
@@ -586,7 +586,7 @@ const char *program__review_replies(struct sim_node *base, bool of_reads);
 
 /* Returns a string for people as one short line, which lasts as long as the
  * outputs do. It is empty for NULL and for any other value. */
-const char *program__remark(const struct program_answer *answer,
+const char *program__remark(const struct program_output *output,
                             const struct sim_json_value *value);
 
 /* --- service.c ------------------------------------------------------------ */
@@ -607,7 +607,7 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
                        struct program_request *request);
 
 /* Accepts the input if it is a write, and takes "results". */
-void program__take_results(const struct program_answer *answer);
+void program__take_results(const struct program_output *output);
 
 /* --- repeats.c ------------------------------------------------------------ */
 
@@ -618,7 +618,7 @@ void program__take_results(const struct program_answer *answer);
 bool program__skips_repeat(struct program_node *node,
                            const struct sim_input *input);
 
-/* Notes any other input after its answer. A program that declares nothing gets
+/* Notes any other input after its output. A program that declares nothing gets
  * every repetition. */
 void program__note_command(struct program_node *node,
                            const struct sim_input *input);

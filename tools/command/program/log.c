@@ -1,4 +1,4 @@
-/* Keeps a copy of a program's log and snapshot, which its answers change.
+/* Keeps a copy of a program's log and snapshot, which its outputs change.
  *
  * The adapter keeps the whole log, also what a snapshot covers. So a program
  * need not repeat the term of what it applies, and its snapshots need no
@@ -188,20 +188,20 @@ void program__write_snapshot(struct program_node *node)
     log->is_unwritten = false;
 }
 
-/* Returns the value to blame for a key, which an earlier answer may have. */
+/* Returns the value to blame for a key, which an earlier output may have. */
 static const struct sim_json_value *
-value_of(const struct program_answer *answer, const char *name)
+value_of(const struct program_output *output, const char *name)
 {
     const struct sim_json_value *value =
-        program__member(answer->json, answer->top, name);
-    return value != NULL ? value : answer->top;
+        program__member(output->json, output->top, name);
+    return value != NULL ? value : output->top;
 }
 
-static void read_snapshot(const struct program_answer *answer,
+static void read_snapshot(const struct program_output *output,
                           const struct sim_json_value *value, uint64_t term)
 {
-    struct program_change *change = &answer->node->log.change;
-    struct sim_json *json = answer->json;
+    struct program_change *change = &output->node->log.change;
+    struct sim_json *json = output->json;
     const struct sim_json_value *data = program__member(json, value, "data");
     change->has_snapshot = true;
     change->snapshot =
@@ -244,9 +244,9 @@ static void refuse_snapshot(struct program_node *node, struct sim_position last)
     }
 }
 
-static void take_snapshot(const struct program_answer *answer)
+static void take_snapshot(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_log *log = &node->log;
     const struct sim_position position = log->change.snapshot;
     const uint64_t keep_from =
@@ -260,7 +260,7 @@ static void take_snapshot(const struct program_answer *answer)
         !node->program->traits.hides_log &&
         position.index <= sim_lesser(node->commit, log->n_entries);
     if (!is_in_log && (is_committed || !replace(node, position))) {
-        if (answer->json->n_problems == 0) {
+        if (output->json->n_problems == 0) {
             refuse_snapshot(node, position);
         }
         return;
@@ -271,7 +271,7 @@ static void take_snapshot(const struct program_answer *answer)
     log->snapshot = position;
     log->keep_from =
         keep_from > position.index ? position.index + 1 : keep_from;
-    log->is_installed = !is_in_log || answer->input->kind == SIM_INPUT_START;
+    log->is_installed = !is_in_log || output->input->kind == SIM_INPUT_START;
     log->is_unwritten = is_in_log;
     if (!is_in_log) {
         struct sim_snapshot snapshot = make_snapshot(node);
@@ -279,20 +279,20 @@ static void take_snapshot(const struct program_answer *answer)
     }
 }
 
-void program__take_snapshot_alone(const struct program_answer *answer,
+void program__take_snapshot_alone(const struct program_output *output,
                                   bool at_last)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     const struct sim_json_value *snapshot =
-        program__member(answer->json, answer->top, "snapshot");
+        program__member(output->json, output->top, "snapshot");
     if (snapshot == NULL) {
         return;
     }
-    read_snapshot(answer, snapshot, 0);
+    read_snapshot(output, snapshot, 0);
     struct sim_entry *entries =
         node->logs.read(&node->logs, node->log.change.snapshot);
     if (entries != NULL || at_last) {
-        take_snapshot(answer);
+        take_snapshot(output);
     }
     forget_change(&node->log.change);
     free(entries);
@@ -339,17 +339,17 @@ static struct sim_configuration members_so_far(const struct program_node *node)
 }
 
 /* Reads an entry to append. It may name only the voter that comes or goes. */
-static struct sim_entry read_entry(const struct program_answer *answer,
+static struct sim_entry read_entry(const struct program_output *output,
                                    const struct sim_json_value *item)
 {
-    struct program_node *node = answer->node;
-    struct sim_entry entry = program__entry(answer, item);
+    struct program_node *node = output->node;
+    struct sim_entry entry = program__entry(output, item);
     if (entry.kind != SIM_ENTRY_INTERNAL ||
         (node->base.type->features & SIM_FEATURE_MEMBERS) == 0) {
         return entry;
     }
     uint32_t n = node->options.n_nodes;
-    struct sim_json *json = answer->json;
+    struct sim_json *json = output->json;
     uint32_t added = program__node(json, program__member(json, item, "add"), n);
     uint32_t removed =
         program__node(json, program__member(json, item, "remove"), n);
@@ -373,14 +373,14 @@ static struct sim_entry read_entry(const struct program_answer *answer,
                               .size = PROGRAM_MEMBERS_SIZE};
 }
 
-bool program__read_change(const struct program_answer *answer)
+bool program__read_change(const struct program_output *output)
 {
-    struct program_log *log = &answer->node->log;
+    struct program_log *log = &output->node->log;
     struct program_change *change = &log->change;
-    struct sim_json *json = answer->json;
-    const struct sim_json_value *top = answer->top;
-    if (answer->node->program->traits.hides_log) {
-        program__take_snapshot_alone(answer, false);
+    struct sim_json *json = output->json;
+    const struct sim_json_value *top = output->top;
+    if (output->node->program->traits.hides_log) {
+        program__take_snapshot_alone(output, false);
         return false;
     }
     const struct sim_json_value *snapshot =
@@ -391,7 +391,7 @@ bool program__read_change(const struct program_answer *answer)
         change->n_entries > 0 && appends && snapshot == NULL && from == NULL;
     change->from = change->waits ? change->from : log->n_entries + 1;
     if (snapshot != NULL) {
-        read_snapshot(answer, snapshot,
+        read_snapshot(output, snapshot,
                       program__number(json, snapshot, "term"));
         if (change->waits) {
             keep_entries(change, change->snapshot.index + 1, UINT64_MAX);
@@ -415,7 +415,7 @@ bool program__read_change(const struct program_answer *answer)
     }
     PROGRAM_FOR_EACH(item, json, top, "append")
     {
-        struct sim_entry entry = read_entry(answer, item);
+        struct sim_entry entry = read_entry(output, item);
         entry.term = program__number(json, item, "term");
         entry.data = sim_answers_copy(entry.data, entry.size);
         change->entries =
@@ -467,14 +467,14 @@ void program__append(struct program_node *node, const struct sim_entry *entry)
 }
 
 /* Truncates and appends, but keeps the entries that the snapshot covers. */
-static void take_entries(const struct program_answer *answer)
+static void take_entries(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
     uint64_t index = change->truncates ? change->from : log->n_entries + 1;
     if (index > log->n_entries + 1 && node->program->declares) {
-        sim_json_refuse(answer->json, value_of(answer, "truncate"),
+        sim_json_refuse(output->json, value_of(output, "truncate"),
                         "the log ends at %zu", log->n_entries);
         return;
     }
@@ -491,16 +491,16 @@ static void take_entries(const struct program_answer *answer)
     }
 }
 
-void program__take_change(const struct program_answer *answer)
+void program__take_change(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_log *log = &node->log;
     const struct program_change *change = &log->change;
     const struct sim_position end = change->snapshot;
     /* A single node can append, commit and drop an entry within one step, so
      * that its variables never show the entry. */
     while (node->program->shows_variables &&
-           answer->input->kind != SIM_INPUT_START &&
+           output->input->kind != SIM_INPUT_START &&
            end.index > log->n_entries &&
            end.index - log->n_entries < PROGRAM_MAX_SKIPPED && is_alone(node)) {
         program__append(node, &(struct sim_entry){.term = end.term,
@@ -510,13 +510,13 @@ void program__take_change(const struct program_answer *answer)
     bool are_entries_first = change->truncates && change->from <= end.index &&
                              change->from <= log->n_entries + 1;
     if (change->has_snapshot && !are_entries_first) {
-        take_snapshot(answer);
+        take_snapshot(output);
     }
     if (!node->child.end.is_invalid) {
-        take_entries(answer);
+        take_entries(output);
     }
     if (are_entries_first) {
-        take_snapshot(answer);
+        take_snapshot(output);
     }
     forget_change(&log->change);
 }

@@ -1,5 +1,4 @@
 command_sources += files(
-  'answer.c',
   'apply.c',
   'calls.c',
   'child.c',
@@ -13,6 +12,7 @@ command_sources += files(
   'launch.c',
   'lines.c',
   'log.c',
+  'output.c',
   'program.c',
   'repeats.c',
   'reply.c',

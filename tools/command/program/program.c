@@ -32,19 +32,19 @@ static bool start_child(struct program_node *node)
                                (char *const *)program->argv.items);
 }
 
-/* Sends `node->line`, and takes the answer. */
+/* Sends `node->line`, and takes the output. */
 static void ask(struct program_node *node, const struct sim_input *input)
 {
-    char *answer;
+    char *output;
     node->child.quiet = !shows_errors || node->program->is_on_trial;
     program__end_trial_if_proved(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
-                   program__converse(node, &answer);
+                   program__converse(node, &output);
     if (answers && node->is_traced) {
         struct program_tracer *tracer = node->program->tracer;
-        tracer->take(tracer, node->options.id, answer);
+        tracer->take(tracer, node->options.id, output);
     }
-    node->has_failed = !answers || !program__take_answer(node, input, answer);
+    node->has_failed = !answers || !program__take_output(node, input, output);
 }
 
 /* --- its life ------------------------------------------------------------- */

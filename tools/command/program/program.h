@@ -1,5 +1,5 @@
 /* A node can be a program. Each of its lives then has a process, which gets a
- * line of JSON for each input and prints a line for each answer. The page
+ * line of JSON for each input and prints a line for each output. The page
  * tools/manual/protocol.md has the protocol. */
 #ifndef TOOLS_PROGRAM_H
 #define TOOLS_PROGRAM_H
@@ -18,7 +18,7 @@
 const struct sim_node_type *program_type(const char *word, struct strvec argv);
 
 /* Starts a node of the last type once. Returns false if the program never gives
- * a valid first answer, after printing its own error on stderr. */
+ * a valid first output, after printing its own error on stderr. */
 bool program_check_start(void);
 
 /* Frees the last type. None of its nodes may be left. */
@@ -90,7 +90,7 @@ void program_report_hangs(void);
 /* Returns whether the Go kit drew from one stream in this machine version. */
 #define PROGRAM_HAS_ONE_STREAM(version) ((version) == 3 || (version) == 4)
 
-/* Gives each answer of later nodes at most this long. It never raises the usual
+/* Gives each output of later nodes at most this long. It never raises the usual
  * limit. */
 void program_limit_step_timeout(uint64_t seconds);
 
@@ -103,7 +103,7 @@ struct program_tracer {
     bool (*wants)(struct program_tracer *self, uint32_t node);
     /* Gets the line with which the node has answered such an input. */
     void (*take)(struct program_tracer *self, uint32_t node,
-                 const char *answer);
+                 const char *output);
 };
 
 /* These return whether it is a program that declares the key of that name. */
@@ -135,9 +135,9 @@ bool program_debugs(const struct sim_node_type *type);
  * standard input and output, and if the user quits, this process ends. */
 void program_set_breakpoint(struct program_breakpoint *breakpoint);
 
-/* These explain all the keys that a declaration and an answer may have. */
+/* These explain all the keys that a declaration and an output may have. */
 extern const struct help_line program_declaration_keys[];
-extern const struct help_line program_answer_keys[];
+extern const struct help_line program_output_keys[];
 
 /* A program that hides its state can have these features, if it says when it
  * leads. */

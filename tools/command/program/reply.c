@@ -45,12 +45,12 @@ static void quote(char *line, size_t size, const struct sim_json_value *value)
     terminal_make_plain(line, TERMINAL_ONE_LINE);
 }
 
-const char *program__remark(const struct program_answer *answer,
+const char *program__remark(const struct program_output *output,
                             const struct sim_json_value *value)
 {
     char *line = sim_calloc(REMARK_SIZE, 1);
     quote(line, REMARK_SIZE, value);
-    return sim_answers_own(&answer->node->answers, line);
+    return sim_answers_own(&output->node->answers, line);
 }
 
 /* --- calls that fail ------------------------------------------------------ */
@@ -86,7 +86,7 @@ static enum program_part unproved_part(const struct program_node *node,
     return node->served->empty_reads == 0 ? PROGRAM_MISSING : PROGRAM_PARTS;
 }
 
-void program__take_failure(const struct program_answer *answer,
+void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read)
 {
     static const char *const problems[] = {
@@ -103,8 +103,8 @@ void program__take_failure(const struct program_answer *answer,
             "each read of a key without a value fails, also in a run without "
             "faults. Let your file recognise that "
             "reply, or raftsim cannot tell a lost write from a failed read."};
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     struct program_failures *last = &node->program->failures[is_read];
     quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTES],
           sizeof *last->reasons, program__member(json, result, "reason"));
@@ -124,7 +124,7 @@ void program__take_failure(const struct program_answer *answer,
     node->has_odd_reply[is_read] |= may_work;
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
-        answer->input->now_us / node->options.election_timeout_min_us;
+        output->input->now_us / node->options.election_timeout_min_us;
     if (part < PROGRAM_PARTS && n_timeouts >= TRIAL_TIMEOUTS &&
         program__is_trial_of(part)) {
         program__doubt_replies(node, part, problems[part]);
@@ -172,7 +172,7 @@ static void doubt_ambiguous(struct program_node *node, const char *reason)
  * unless each is a write of the key, and all but the first are appends. */
 static bool take_list(struct program_node *node, uint64_t key,
                       const uint8_t *bytes, uint32_t size, bool *is_ambiguous,
-                      struct sim_output *output)
+                      struct sim_output *response)
 {
     struct sim_command command;
     uint8_t *list = NULL;
@@ -195,8 +195,8 @@ static bool take_list(struct program_node *node, uint64_t key,
         at += n;
     }
     sim_answers_own(&node->answers, list);
-    output->result.value = list;
-    output->result.size = (uint32_t)length;
+    response->result.value = list;
+    response->result.size = (uint32_t)length;
     return at == size;
 }
 
@@ -204,7 +204,7 @@ static bool take_list(struct program_node *node, uint64_t key,
  * In a pipeline, the server may have mixed up its replies. */
 static void take_value(struct program_node *node, uint64_t key,
                        const uint8_t *bytes, uint32_t size, bool is_pipelined,
-                       struct sim_output *output)
+                       struct sim_output *response)
 {
     struct sim_command command;
     bool is_write = sim_command_decode(bytes, size, &command);
@@ -222,26 +222,26 @@ static void take_value(struct program_node *node, uint64_t key,
     if (!is_of_key) {
         command = (struct sim_command){.value = bytes, .value_size = size};
     }
-    output->result.value = command.value_size > 0 ? command.value : bytes;
-    output->result.size = command.value_size;
+    response->result.value = command.value_size > 0 ? command.value : bytes;
+    response->result.size = command.value_size;
 }
 
 /* Joins the digits of a result's "values". Without appends, a repeated word
  * adds nothing. Returns whether words differ, or with appends if a list is
  * repeated. */
-static bool join_values(const struct program_answer *answer,
+static bool join_values(const struct program_output *output,
                         const struct sim_json_value *result,
                         struct sim_text *digits)
 {
-    bool has_lists = answer->node->program->traits.serves_appends;
+    bool has_lists = output->node->program->traits.serves_appends;
     bool differ = false;
     const char *first = NULL;
     size_t period = 0;
-    PROGRAM_FOR_EACH(item, answer->json, result, "values")
+    PROGRAM_FOR_EACH(item, output->json, result, "values")
     {
         const char *word = sim_json_string(item);
         if (word == NULL) {
-            sim_json_unfit(answer->json, item, "a value",
+            sim_json_unfit(output->json, item, "a value",
                            "give a string of hexadecimal digits");
         } else {
             bool is_repeat = first != NULL && strcmp(word, first) == 0;
@@ -257,20 +257,20 @@ static bool join_values(const struct program_answer *answer,
                                    digits->size - period) == 0;
 }
 
-void program__judge_read(const struct program_answer *answer,
+void program__judge_read(const struct program_output *output,
                          const struct sim_json_value *result, uint64_t key,
-                         struct sim_output *output)
+                         struct sim_output *response)
 {
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     const struct sim_json_value *value = program__member(json, result, "value");
     const struct sim_json_value *values =
         program__member(json, result, "values");
-    const char *reason = output->result.reason;
+    const char *reason = response->result.reason;
     struct sim_text digits = {0};
     struct sim_command command;
     uint32_t size;
-    bool is_ambiguous = join_values(answer, result, &digits);
+    bool is_ambiguous = join_values(output, result, &digits);
     bool is_empty =
         value == NULL && digits.size == 0 &&
         (values == NULL || program__is_true(json, result, "missing"));
@@ -286,19 +286,19 @@ void program__judge_read(const struct program_answer *answer,
         (is_ambiguous && !node->program->traits.serves_appends)) {
         /* To leave the read unknown would hide those that lose a write. */
         const char *name = is_valueless ? "not-a-value" : "two-or-more-values";
-        output->result.value = (const uint8_t *)name;
-        output->result.size = (uint32_t)strlen(name);
+        response->result.value = (const uint8_t *)name;
+        response->result.size = (uint32_t)strlen(name);
     } else if (is_empty) {
-        output->result.value = NULL;
+        response->result.value = NULL;
     } else if (bytes == NULL || size == 0) {
         sim_json_unfit(json, value != NULL ? value : values,
                        "the value of a write",
                        "leave \"value\" out if the key has none");
     } else if (!node->program->traits.serves_appends ||
                sim_command_decode(bytes, size, &command) ||
-               !take_list(node, key, bytes, size, &is_ambiguous, output)) {
+               !take_list(node, key, bytes, size, &is_ambiguous, response)) {
         take_value(node, key, bytes, size,
-                   program__is_true(json, result, "pipelined"), output);
+                   program__is_true(json, result, "pipelined"), response);
     }
     if (is_valueless) {
         char advice[sizeof node->program->failures->patterns];
@@ -312,6 +312,6 @@ void program__judge_read(const struct program_answer *answer,
     } else if (is_ambiguous) {
         doubt_ambiguous(node, reason);
     } else if (values != NULL) {
-        output->result.reason = ""; /* The trace has the value itself. */
+        response->result.reason = ""; /* The trace has the value itself. */
     }
 }

@@ -56,7 +56,7 @@ const char *program__name_of_write(const struct sim_input *input)
 /* Returns whether the node may still have work to do for a call. */
 static bool is_pending(const struct program_request *request)
 {
-    return request->is_unanswered ||
+    return request->awaits_response ||
            (request->is_call && request->kind == SIM_INPUT_PROPOSAL &&
             request->outcome == SIM_OUTCOME_UNKNOWN);
 }
@@ -96,13 +96,13 @@ static bool is_buried(const struct program_node *node,
 static struct sim_output *add_result(struct program_node *node, uint64_t tag,
                                      enum sim_outcome outcome, bool is_read)
 {
-    struct sim_output *output =
+    struct sim_output *response =
         sim_answers_add(&node->answers, SIM_OUTPUT_RESULT);
-    output->result.tag = tag;
-    output->result.outcome = outcome;
-    output->result.is_read = is_read;
-    output->result.reason = "";
-    return output;
+    response->result.tag = tag;
+    response->result.outcome = outcome;
+    response->result.is_read = is_read;
+    response->result.reason = "";
+    return response;
 }
 
 bool program__sheds_call(struct program_node *node,
@@ -141,7 +141,7 @@ void program__put_call(struct program_node *node, const struct sim_input *input,
     *request = (struct program_request){.tag = request->tag,
                                         .kind = input->kind,
                                         .is_call = true,
-                                        .is_unanswered = true,
+                                        .awaits_response = true,
                                         .outcome = SIM_OUTCOME_UNKNOWN,
                                         .asked_us = input->now_us,
                                         .term = node->hard_state.term,
@@ -194,7 +194,7 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
         const struct program_request *write = &node->requests[i];
         if (write->kind == SIM_INPUT_PROPOSAL && write->key == key &&
             write->outcome == SIM_OUTCOME_OK &&
-            write->answered_us < before_us) {
+            write->responded_us < before_us) {
             return true;
         }
     }
@@ -205,13 +205,13 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
  * with OK. A single node is not doubted if there can be more: a mistake shows
  * in every cluster, but a server that fails only when it is alone has a defect.
  */
-static void doubt_empty_read(const struct program_answer *answer,
+static void doubt_empty_read(const struct program_output *output,
                              const struct program_request *request)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_doubt *doubt = &node->empty_reads;
     bool hides = node->program->traits.hides_commits;
-    uint64_t now_us = answer->input->now_us;
+    uint64_t now_us = output->input->now_us;
     if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
         !(hides ? has_acknowledged(node, request->key, request->asked_us)
                 : has_applied_write(&node->log, request->key))) {
@@ -237,7 +237,7 @@ static void doubt_empty_read(const struct program_answer *answer,
 
 /* --- results -------------------------------------------------------------- */
 
-static void take_result(const struct program_answer *answer,
+static void take_result(const struct program_output *output,
                         const struct sim_json_value *item)
 {
     static const struct help_line keys[] = {
@@ -247,14 +247,14 @@ static void take_result(const struct program_answer *answer,
     const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     const struct sim_json_value *outcome =
         program__member(json, item, "outcome");
     uint64_t id = program__number(json, item, "id");
     bool has_mismatch = program__member(json, item, "mismatch") != NULL;
     if (id == 0 || id > node->n_requests ||
-        !node->requests[id - 1].is_unanswered ||
+        !node->requests[id - 1].awaits_response ||
         (outcome == NULL && !has_mismatch)) {
         sim_json_unfit(json, item, "the result of a call that is waiting",
                        "give its \"id\" and an \"outcome\", once");
@@ -264,44 +264,44 @@ static void take_result(const struct program_answer *answer,
     struct program_request *request = &node->requests[id - 1];
     bool is_read = request->kind == SIM_INPUT_READ;
     if (outcome == NULL) {
-        program__take_failure(answer, item, is_read);
+        program__take_failure(output, item, is_read);
         return;
     }
-    request->is_unanswered = false;
-    request->answered_us = answer->input->now_us;
+    request->awaits_response = false;
+    request->responded_us = output->input->now_us;
     request->outcome =
         (enum sim_outcome)program__choice(json, outcome, outcomes, 3);
-    struct sim_output *output =
+    struct sim_output *response =
         add_result(node, request->tag, request->outcome, is_read);
-    output->result.leader = program__node(
+    response->result.leader = program__node(
         json, program__member(json, item, "leader"), node->options.n_nodes);
-    output->result.reason =
-        program__remark(answer, program__member(json, item, "reason"));
+    response->result.reason =
+        program__remark(output, program__member(json, item, "reason"));
     if (request->outcome != SIM_OUTCOME_OK) {
         node->served->uninterpreted_reads += is_read && has_mismatch;
-        program__take_failure(answer, item, is_read);
+        program__take_failure(output, item, is_read);
         doubt_way(node, request);
     } else if (!is_read) {
         node->n_written++;
         node->n_done[request->way]++;
     } else {
-        program__judge_read(answer, item, request->key, output);
-        if (output->result.value == NULL && node->served->values == 0) {
-            doubt_empty_read(answer, request);
+        program__judge_read(output, item, request->key, response);
+        if (response->result.value == NULL && node->served->values == 0) {
+            doubt_empty_read(output, request);
         }
     }
 }
 
-void program__take_results(const struct program_answer *answer)
+void program__take_results(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
-    const struct sim_input *input = answer->input;
+    struct program_node *node = output->node;
+    const struct sim_input *input = output->input;
     if (input->kind == SIM_INPUT_PROPOSAL && input->proposal.to_service) {
         sim_answers_accept(&node->answers, input->proposal.tag,
                            (struct sim_position){node->hard_state.term, 0});
     }
-    PROGRAM_FOR_EACH(item, answer->json, answer->top, "results")
+    PROGRAM_FOR_EACH(item, output->json, output->top, "results")
     {
-        take_result(answer, item);
+        take_result(output, item);
     }
 }

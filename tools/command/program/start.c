@@ -40,14 +40,14 @@ bool program__ask_declaration(struct program *program)
                                           .quiet = true,
                                           .kept = &program->errors,
                                           .hints = true}};
-    char *answer;
+    char *output;
     struct sim_kernels *kernels;
     node.kernel = lone_kernel(&node.options, &kernels);
     program__put_start(&node, NULL);
     bool answers =
         program_child_start(&node.child, (char *const *)program->argv.items) &&
-        program__converse(&node, &answer);
-    bool good = !answers || program__take_declaration(program, answer);
+        program__converse(&node, &output);
+    bool good = !answers || program__take_declaration(program, output);
     program->is_silent = node.child.end.is_silent;
     if (good && program->stays_alive) {
         program_child_keep_idle(&node.child);
@@ -83,7 +83,7 @@ static uint32_t supported_size(const struct program *program, uint32_t n_nodes)
 }
 
 /* Starts a node with an empty disk, and ends it. Returns whether it gave a
- * valid answer. If not, `problem` has the reason. What it prints is added to
+ * valid output. If not, `problem` has the reason. What it prints is added to
  * `errors`, unless that is NULL. */
 static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
                       struct sim_text *errors,

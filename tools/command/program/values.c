@@ -201,63 +201,63 @@ bool program__read_members(const uint8_t *bytes, size_t size,
     return size >= PROGRAM_MEMBERS_SIZE;
 }
 
-static void take_members(const struct program_answer *answer,
+static void take_members(const struct program_output *output,
                          const struct sim_json_value *object, uint8_t *bytes)
 {
     static const char *const names[] = {"voters", "old_voters", "learners"};
-    uint32_t n_nodes = answer->node->options.n_nodes;
+    uint32_t n_nodes = output->node->options.n_nodes;
     for (unsigned i = 0; i < sizeof names / sizeof *names; i++) {
-        PROGRAM_FOR_EACH(item, answer->json, object, names[i])
+        PROGRAM_FOR_EACH(item, output->json, object, names[i])
         {
-            uint32_t id = program__node(answer->json, item, n_nodes);
+            uint32_t id = program__node(output->json, item, n_nodes);
             if (id == SIM_NONE || id > n_nodes) {
-                sim_json_refuse(answer->json, item, "nodes are 1 to %" PRIu32,
+                sim_json_refuse(output->json, item, "nodes are 1 to %" PRIu32,
                                 n_nodes);
             } else {
                 bytes[id - 1] |= (uint8_t)(1u << i);
             }
         }
     }
-    if (program__first(answer->json, object, "voters") == NULL) {
-        sim_json_refuse(answer->json, object, "it has no \"voters\"");
+    if (program__first(output->json, object, "voters") == NULL) {
+        sim_json_refuse(output->json, object, "it has no \"voters\"");
     }
 }
 
 /* --- entries -------------------------------------------------------------- */
 
-static struct sim_entry command_of(const struct program_answer *answer,
+static struct sim_entry command_of(const struct program_output *output,
                                    const struct sim_json_value *command)
 {
     struct sim_entry entry = {.kind = SIM_ENTRY_COMMAND};
-    entry.data = program__bytes(answer, command, &entry.size);
+    entry.data = program__bytes(output, command, &entry.size);
     if (entry.data == NULL) {
-        sim_json_unfit(answer->json, command, "a command that came as input",
+        sim_json_unfit(output->json, command, "a command that came as input",
                        "leave \"command\" out of an entry of the node's own");
     }
     return entry;
 }
 
-struct sim_entry program__entry(const struct program_answer *answer,
+struct sim_entry program__entry(const struct program_output *output,
                                 const struct sim_json_value *value)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     const struct sim_json_value *command =
-        program__member(answer->json, value, "command");
+        program__member(output->json, value, "command");
     const struct sim_json_value *members =
-        program__member(answer->json, value, "members");
+        program__member(output->json, value, "members");
     if (value->kind != SIM_JSON_OBJECT) {
-        sim_json_unfit(answer->json, value, "an entry",
+        sim_json_unfit(output->json, value, "an entry",
                        "write an object in { }");
     }
     if (command != NULL) {
-        return command_of(answer, command);
+        return command_of(output, command);
     }
     if (members == NULL || !node->program->declares) {
         return (struct sim_entry){.kind = SIM_ENTRY_INTERNAL};
     }
     uint8_t *bytes =
         sim_answers_own(&node->answers, sim_calloc(PROGRAM_MEMBERS_SIZE, 1));
-    take_members(answer, members, bytes);
+    take_members(output, members, bytes);
     return (struct sim_entry){.kind = SIM_ENTRY_CONFIGURATION,
                               .data = bytes,
                               .size = PROGRAM_MEMBERS_SIZE};

@@ -1,4 +1,4 @@
-/* Decides what the state in a program's answer means.
+/* Decides what the state in a program's output means.
  *
  * A Raft changes its term, vote, role, log and snapshot one after the other,
  * and a step can end between any two of them, because the thread waits for the
@@ -22,7 +22,7 @@
 #include "sim/base/text.h"
 #include "tools/command/program/internal.h"
 
-/* An answer says this about its step, beside the log. */
+/* An output says this about its step, beside the log. */
 struct sight {
     struct node_state state; /* The Raft's variables have this state. */
     uint64_t commit;         /* It is UINT64_MAX unless they show it. */
@@ -139,21 +139,21 @@ bool program__serve_role(struct program_node *node, const char *line)
     return true;
 }
 
-/* --- reading an answer ---------------------------------------------------- */
+/* --- reading an output ---------------------------------------------------- */
 
-static void read_messages(const struct program_answer *answer,
+static void read_messages(const struct program_output *output,
                           struct sight *sight)
 {
-    struct sim_json *json = answer->json;
-    const struct sim_node_options *options = &answer->node->options;
-    PROGRAM_FOR_EACH(item, json, answer->top, "sent_to")
+    struct sim_json *json = output->json;
+    const struct sim_node_options *options = &output->node->options;
+    PROGRAM_FOR_EACH(item, json, output->top, "sent_to")
     {
         uint32_t to = program__node(json, item, options->n_nodes);
         if (to != SIM_NONE && to <= options->n_nodes) {
             sim_set_add(&sight->sent_to, to);
         }
     }
-    PROGRAM_FOR_EACH(item, json, answer->top, "send")
+    PROGRAM_FOR_EACH(item, json, output->top, "send")
     {
         struct sim_message message;
         program__message(json, item, &message);
@@ -176,11 +176,11 @@ static void read_messages(const struct program_answer *answer,
 
 /* Returns the role of a node that does not lead. It is a candidate from its own
  * vote in a new term, until it hears the leader of that term. */
-static enum sim_role role_by_vote(const struct program_answer *answer,
+static enum sim_role role_by_vote(const struct program_output *output,
                                   struct node_state state)
 {
-    const struct program_node *node = answer->node;
-    const struct sim_input *input = answer->input;
+    const struct program_node *node = output->node;
+    const struct sim_input *input = output->input;
     struct sim_message got = {.kind = SIM_MESSAGE_OTHER};
     if (state.vote != node->options.id || input->kind == SIM_INPUT_START) {
         return SIM_FOLLOWER;
@@ -199,55 +199,55 @@ static enum sim_role role_by_vote(const struct program_answer *answer,
                                                   : SIM_FOLLOWER;
 }
 
-static enum sim_role read_role(const struct program_answer *answer,
+static enum sim_role read_role(const struct program_output *output,
                                struct node_state state)
 {
     const char *roles[] = {
         sim_role_name(SIM_FOLLOWER), sim_role_name(SIM_PRE_CANDIDATE),
         sim_role_name(SIM_CANDIDATE), sim_role_name(SIM_LEADER)};
-    struct sim_json *json = answer->json;
+    struct sim_json *json = output->json;
     const struct sim_json_value *role =
-        program__member(json, answer->top, "role");
+        program__member(json, output->top, "role");
     if (role != NULL) {
         return (enum sim_role)program__choice(json, role, roles, 4);
     }
-    if (program__member(json, answer->top, "leads") != NULL) {
-        return program__boolean(json, answer->top, "leads")
+    if (program__member(json, output->top, "leads") != NULL) {
+        return program__boolean(json, output->top, "leads")
                    ? SIM_LEADER
-                   : role_by_vote(answer, state);
+                   : role_by_vote(output, state);
     }
-    if ((answer->node->base.type->shows & SIM_SHOWS_ROLE) != 0) {
-        sim_json_refuse(json, answer->top, "\"role\" is missing");
+    if ((output->node->base.type->shows & SIM_SHOWS_ROLE) != 0) {
+        sim_json_refuse(json, output->top, "\"role\" is missing");
     }
     return SIM_FOLLOWER;
 }
 
-static struct sight read_sight(const struct program_answer *answer)
+static struct sight read_sight(const struct program_output *output)
 {
-    const struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    const struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     struct sight sight = {.state.term =
-                              program__number(json, answer->top, "term")};
+                              program__number(json, output->top, "term")};
     if (sight.state.term == node->hard_state.term &&
         node->program->traits.hides_vote) {
         sight.sent_vote = node->hard_state.vote;
     }
-    read_messages(answer, &sight);
+    read_messages(output, &sight);
     if (node->program->traits.hides_vote) {
         sight.state.vote = sight.sent_vote;
-    } else if (sim_json_member(json, answer->top, "vote") == NULL) {
-        sim_json_refuse(json, answer->top, "\"vote\" is missing");
+    } else if (sim_json_member(json, output->top, "vote") == NULL) {
+        sim_json_refuse(json, output->top, "\"vote\" is missing");
     } else {
         sight.state.vote =
-            program__node(json, program__member(json, answer->top, "vote"),
+            program__node(json, program__member(json, output->top, "vote"),
                           node->options.n_nodes);
     }
-    sight.state.role = read_role(answer, sight.state);
+    sight.state.role = read_role(output, sight.state);
     sight.commit = node->program->shows_variables
-                       ? program__number(json, answer->top, "commit")
+                       ? program__number(json, output->top, "commit")
                        : UINT64_MAX;
-    if (answer->input->kind != SIM_INPUT_START) {
-        sight.is_unfinished = program__is_true(json, answer->top, "unfinished");
+    if (output->input->kind != SIM_INPUT_START) {
+        sight.is_unfinished = program__is_true(json, output->top, "unfinished");
         sight.is_syncing = node->last_sync > node->last_synced ||
                            node->n_tickets > node->n_tickets_done;
         sight.may_wait_in_change =
@@ -302,7 +302,7 @@ static void note_leftovers(struct program_node *node, const struct sight *sight)
     const struct node_state last = view->last;
     const struct node_state now = sight->state;
     if (now.term > last.term) {
-        /* Between two answers, threads may also have won or voted. */
+        /* Between two outputs, threads may also have won or voted. */
         bool may_have_voted =
             sight->is_unfinished && (now.term > last.term + 1 ||
                                      (last.term > 0 && last.vote == SIM_NONE));
@@ -524,14 +524,14 @@ static bool is_whole_change(const struct program_node *node,
 
 /* Returns whether the node applies an entry that the change may have brought.
  */
-static bool applies_new_entries(const struct program_answer *answer)
+static bool applies_new_entries(const struct program_output *output)
 {
-    uint64_t index = answer->node->log.applied;
-    PROGRAM_FOR_EACH(item, answer->json, answer->top, "apply")
+    uint64_t index = output->node->log.applied;
+    PROGRAM_FOR_EACH(item, output->json, output->top, "apply")
     {
-        if (program__member(answer->json, item, "restore") == NULL) {
-            index = program__number_or(answer->json, item, "index", index + 1);
-            if (index > answer->node->commit) {
+        if (program__member(output->json, item, "restore") == NULL) {
+            index = program__number_or(output->json, item, "index", index + 1);
+            if (index > output->node->commit) {
                 return true;
             }
         }
@@ -539,26 +539,26 @@ static bool applies_new_entries(const struct program_answer *answer)
     return false;
 }
 
-static void take_log(const struct program_answer *answer,
+static void take_log(const struct program_output *output,
                      const struct sight *sight)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct program_change *change = &node->log.change;
     bool has_threads =
         (node->base.type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
     bool may_be_half =
         sight->is_unfinished || (sight->may_wait_in_change && has_threads);
-    if (!program__read_change(answer)) {
+    if (!program__read_change(output)) {
         return;
     }
     if (may_be_half || node->program->shows_variables) {
         program__trim_change(&node->log);
     }
     change->waits = may_be_half && sight->sent_index < change->from &&
-                    !applies_new_entries(answer) &&
+                    !applies_new_entries(output) &&
                     !is_whole_change(node, sight);
     if (!change->waits) {
-        program__take_change(answer);
+        program__take_change(output);
     }
 }
 
@@ -588,11 +588,11 @@ static void take_commit(struct program_node *node, const struct sight *sight)
     program__apply_up_to(node, node->commit);
 }
 
-void program__take_view(const struct program_answer *answer)
+void program__take_view(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
-    const struct sight sight = read_sight(answer);
-    if (answer->input->kind == SIM_INPUT_START) {
+    struct program_node *node = output->node;
+    const struct sight sight = read_sight(output);
+    if (output->input->kind == SIM_INPUT_START) {
         node->view.last = sight.state;
     }
     if (node->view.new_leader_name[0] != '\0' &&
@@ -600,7 +600,7 @@ void program__take_view(const struct program_answer *answer)
         check_leader_name(node, sight.state);
     }
     take_state(node, &sight);
-    take_log(answer, &sight);
+    take_log(output, &sight);
     if (node->program->shows_variables) {
         take_commit(node, &sight);
     }

@@ -127,7 +127,7 @@ static const struct key_rows tables[] = {
     {"inputs", "INPUTS", "`input` | meaning and keys", inputs},
     {"start", "KEYS OF START", "key of `start` | value", start},
     {"answer", "KEYS OF AN ANSWER", "key of an answer | value",
-     program_answer_keys},
+     program_output_keys},
     {"messages", "KINDS OF MESSAGES", "`kind` | required keys", messages},
     {"declaration", "KEYS OF A DECLARATION", "key of `declare` | value",
      program_declaration_keys},

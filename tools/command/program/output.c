@@ -1,4 +1,4 @@
-/* Reads the answer of a program to one input. */
+/* Reads the output of a program to one input. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 /* An error quotes so many bytes of a line. */
 #define QUOTED_SIZE 80
 
-const struct help_line program_answer_keys[] = {
+const struct help_line program_output_keys[] = {
     {"role",
      "String, required: `follower`, `pre-candidate`, `candidate` or `leader`."},
     {"term", "Number, required: the current term."},
@@ -132,19 +132,19 @@ const struct help_line program_answer_keys[] = {
     {NULL, NULL},
 };
 
-static const struct sim_json_value *member(const struct program_answer *answer,
+static const struct sim_json_value *member(const struct program_output *output,
                                            const char *name)
 {
-    return program__member(answer->json, answer->top, name);
+    return program__member(output->json, output->top, name);
 }
 
 /* --- its own data --------------------------------------------------------- */
 
-static void take_change(const struct program_answer *answer,
+static void take_change(const struct program_output *output,
                         const struct sim_json_value *value, bool is_joined)
 {
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
     const struct sim_json_value *key = sim_json_member(json, value, "key");
     const struct sim_json_value *set = sim_json_member(json, value, "set");
     const struct sim_json_value *add = sim_json_member(json, value, "add");
@@ -178,40 +178,40 @@ static void take_change(const struct program_answer *answer,
     node->changes[node->n_changes++] = change;
 }
 
-static void take_data(const struct program_answer *answer)
+static void take_data(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
-    PROGRAM_FOR_EACH(item, json, answer->top, "store")
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
+    PROGRAM_FOR_EACH(item, json, output->top, "store")
     {
         if (item->kind != SIM_JSON_LIST) {
-            take_change(answer, item, false);
+            take_change(output, item, false);
             continue;
         }
         for (const struct sim_json_value *part = sim_json_first(json, item);
              part != NULL; part = sim_json_next(json, part)) {
-            take_change(answer, part, sim_json_next(json, part) != NULL);
+            take_change(output, part, sim_json_next(json, part) != NULL);
         }
     }
-    node->sync = program__number_or(json, answer->top, "sync", 0);
-    if (member(answer, "sync") != NULL && node->sync <= node->last_sync) {
-        sim_json_refuse(json, member(answer, "sync"),
+    node->sync = program__number_or(json, output->top, "sync", 0);
+    if (member(output, "sync") != NULL && node->sync <= node->last_sync) {
+        sim_json_refuse(json, member(output, "sync"),
                         "it has to be above %" PRIu64, node->last_sync);
     }
     node->last_sync = node->sync > 0 ? node->sync : node->last_sync;
     if (node->answers.waits && (node->n_changes > 0 || node->sync > 0)) {
-        sim_json_refuse(json, answer->top,
+        sim_json_refuse(json, output->top,
                         "\"store\" and \"sync\" need a declared \"storage\"");
     }
 }
 
 /* --- messages and the timer ----------------------------------------------- */
 
-static void take_messages(const struct program_answer *answer)
+static void take_messages(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
-    PROGRAM_FOR_EACH(item, json, answer->top, "send")
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
+    PROGRAM_FOR_EACH(item, json, output->top, "send")
     {
         const struct sim_json_value *to = program__member(json, item, "to");
         struct sim_message message;
@@ -226,34 +226,34 @@ static void take_messages(const struct program_answer *answer)
 }
 
 /* Rounds the deadline up, so that it is never early by the program's clock. */
-static void take_deadline(const struct program_answer *answer)
+static void take_deadline(const struct program_output *output)
 {
-    const struct sim_json_value *value = member(answer, "deadline_us");
-    uint64_t speed = answer->node->speed;
+    const struct sim_json_value *value = member(output, "deadline_us");
+    uint64_t speed = output->node->speed;
     uint64_t us = 0;
     if (value == NULL) {
         return;
     }
     if (value->kind != SIM_JSON_NUMBER || value->is_integer) {
-        us = program__number(answer->json, answer->top, "deadline_us");
+        us = program__number(output->json, output->top, "deadline_us");
     } else {
-        double exact = strtod(answer->json->text + value->begin, NULL);
+        double exact = strtod(output->json->text + value->begin, NULL);
         exact = exact < (double)SIM_JSON_MAX_INTEGER
                     ? exact
                     : (double)SIM_JSON_MAX_INTEGER;
         us = exact > 0 ? (uint64_t)exact : 0;
         us += (double)us < exact;
     }
-    sim_answers_timer(&answer->node->answers,
+    sim_answers_timer(&output->node->answers,
                       (us * PROGRAM_SPEED + speed - 1) / speed);
 }
 
-static void take_longest_wait(const struct program_answer *answer)
+static void take_longest_wait(const struct program_output *output)
 {
-    const struct program_node *node = answer->node;
-    if (member(answer, "longest_wait_us") != NULL) {
+    const struct program_node *node = output->node;
+    if (member(output, "longest_wait_us") != NULL) {
         uint64_t us =
-            program__number(answer->json, answer->top, "longest_wait_us") *
+            program__number(output->json, output->top, "longest_wait_us") *
                 PROGRAM_SPEED / node->speed +
             1;
         if (node->longest_wait_us != NULL && us > *node->longest_wait_us) {
@@ -264,26 +264,26 @@ static void take_longest_wait(const struct program_answer *answer)
 
 /* --- requests ------------------------------------------------------------- */
 
-static void accept(const struct program_answer *answer, uint64_t tag)
+static void accept(const struct program_output *output, uint64_t tag)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     struct sim_answers *answers = &node->answers;
-    const struct sim_json_value *value = member(answer, "accepted");
-    if (sim_json_true(value) || answer->input->kind != SIM_INPUT_PROPOSAL ||
+    const struct sim_json_value *value = member(output, "accepted");
+    if (sim_json_true(value) || output->input->kind != SIM_INPUT_PROPOSAL ||
         node->program->traits.hides_log) {
         sim_answers_accept(answers, tag,
                            (struct sim_position){node->hard_state.term, 0});
         return;
     }
-    uint64_t index = program__number(answer->json, answer->top, "accepted");
+    uint64_t index = program__number(output->json, output->top, "accepted");
     uint64_t n = answers->has_write ? answers->n_written : 0;
     uint64_t first = answers->end - n + 1;
     if (n == 0) {
         sim_json_refuse(
-            answer->json, value,
+            output->json, value,
             "this answer appends no entry; write true if that comes later");
     } else if (index < first || index > answers->end) {
-        sim_json_refuse(answer->json, value,
+        sim_json_refuse(output->json, value,
                         "this answer appends entry %" PRIu64 ", not %" PRIu64
                         "; the first entry has the index 1",
                         index < first ? first : answers->end, index);
@@ -294,57 +294,57 @@ static void accept(const struct program_answer *answer, uint64_t tag)
     }
 }
 
-static void reject(const struct program_answer *answer, uint64_t tag)
+static void reject(const struct program_output *output, uint64_t tag)
 {
     static const char *const words[] = {"later", "never"};
-    struct program_node *node = answer->node;
-    const struct sim_json_value *value = member(answer, "rejected");
+    struct program_node *node = output->node;
+    const struct sim_json_value *value = member(output, "rejected");
     if (value != NULL && value->kind == SIM_JSON_STRING) {
-        bool is_later = program__choice(answer->json, value, words, 2) == 0;
+        bool is_later = program__choice(output->json, value, words, 2) == 0;
         sim_answers_reject(&node->answers, tag,
                            is_later ? SIM_LATER : SIM_NEVER_SO, SIM_NONE);
     } else {
         sim_answers_reject(
             &node->answers, tag, SIM_NOT_LEADER,
-            program__node(answer->json, value, node->options.n_nodes));
+            program__node(output->json, value, node->options.n_nodes));
     }
     if (node->n_requests > 0) {
         node->requests[node->n_requests - 1].is_open = false;
     }
 }
 
-static void take_verdict(const struct program_answer *answer)
+static void take_verdict(const struct program_output *output)
 {
-    const struct sim_json_value *accepted = member(answer, "accepted");
+    const struct sim_json_value *accepted = member(output, "accepted");
     bool accepts = accepted != NULL && (accepted->kind != SIM_JSON_BOOLEAN ||
                                         sim_json_true(accepted));
-    bool rejects = member(answer, "rejected") != NULL;
-    bool is_read = answer->input->kind == SIM_INPUT_READ;
+    bool rejects = member(output, "rejected") != NULL;
+    bool is_read = output->input->kind == SIM_INPUT_READ;
     uint64_t tag;
-    if (!sim_input_asks(answer->input, &tag) ||
-        program__is_call(answer->input)) {
+    if (!sim_input_asks(output->input, &tag) ||
+        program__is_call(output->input)) {
         if (accepts || rejects) {
-            sim_json_refuse(answer->json, answer->top,
+            sim_json_refuse(output->json, output->top,
                             "\"accepted\" and \"rejected\" answer a command, "
                             "and this input is none");
         }
     } else if (is_read ? rejects
-                       : !accepts && sim_json_member(answer->json, answer->top,
+                       : !accepts && sim_json_member(output->json, output->top,
                                                      "rejected") != NULL) {
-        reject(answer, tag); /* A null stands for a leader that is not known. */
+        reject(output, tag); /* A null stands for a leader that is not known. */
     } else if (!is_read && accepts == rejects) {
-        sim_json_refuse(answer->json, answer->top,
+        sim_json_refuse(output->json, output->top,
                         "a request needs either \"accepted\" or \"rejected\"");
     } else if (!is_read) {
-        accept(answer, tag);
+        accept(output, tag);
     }
 }
 
 /* Closes and returns the request with this id, or NULL if it is not open. */
 static const struct program_request *
-close_request(const struct program_answer *answer, uint64_t id)
+close_request(const struct program_output *output, uint64_t id)
 {
-    struct program_node *node = answer->node;
+    struct program_node *node = output->node;
     if (id == 0 || id > node->n_requests || !node->requests[id - 1].is_open) {
         return NULL;
     }
@@ -352,14 +352,14 @@ close_request(const struct program_answer *answer, uint64_t id)
     return &node->requests[id - 1];
 }
 
-static void take_late_answers(const struct program_answer *answer)
+static void take_late_results(const struct program_output *output)
 {
-    struct program_node *node = answer->node;
-    struct sim_json *json = answer->json;
-    PROGRAM_FOR_EACH(item, json, answer->top, "ready")
+    struct program_node *node = output->node;
+    struct sim_json *json = output->json;
+    PROGRAM_FOR_EACH(item, json, output->top, "ready")
     {
         const struct program_request *request = close_request(
-            answer, item->is_integer ? (uint64_t)item->integer : 0);
+            output, item->is_integer ? (uint64_t)item->integer : 0);
         if (request == NULL || request->kind != SIM_INPUT_READ) {
             sim_json_unfit(json, item, "the id of a read that is waiting",
                            "answer each read once");
@@ -367,14 +367,14 @@ static void take_late_answers(const struct program_answer *answer)
             sim_answers_ready(&node->answers, request->tag, node->log.applied);
         }
     }
-    PROGRAM_FOR_EACH(item, json, answer->top, "refused")
+    PROGRAM_FOR_EACH(item, json, output->top, "refused")
     {
         const struct program_request *request =
-            close_request(answer, program__number(json, item, "id"));
+            close_request(output, program__number(json, item, "id"));
         uint32_t leader = program__node(
             json, program__member(json, item, "leader"), node->options.n_nodes);
         uint64_t tag = 0;
-        sim_input_asks(answer->input, &tag);
+        sim_input_asks(output->input, &tag);
         if (request != NULL &&
             (request->kind == SIM_INPUT_READ ||
              (request->kind == SIM_INPUT_PROPOSAL && request->tag != tag))) {
@@ -384,64 +384,64 @@ static void take_late_answers(const struct program_answer *answer)
     }
 }
 
-static void take_warning(const struct program_answer *answer)
+static void take_warning(const struct program_output *output)
 {
     const struct sim_json_value *value =
-        program__member(answer->json, answer->top, "warning");
+        program__member(output->json, output->top, "warning");
     if (value != NULL) {
-        const char *text = program__remark(answer, value);
-        sim_answers_add(&answer->node->answers, SIM_OUTPUT_WARNING)->warning =
+        const char *text = program__remark(output, value);
+        sim_answers_add(&output->node->answers, SIM_OUTPUT_WARNING)->warning =
             text;
     }
 }
 
-static void take_held(const struct program_answer *answer)
+static void take_held(const struct program_output *output)
 {
-    const struct sim_json_value *value = member(answer, "held");
+    const struct sim_json_value *value = member(output, "held");
     if (value != NULL) {
-        const char *text = program__remark(answer, value);
-        sim_answers_add(&answer->node->answers, SIM_OUTPUT_HELD)->held_at =
+        const char *text = program__remark(output, value);
+        sim_answers_add(&output->node->answers, SIM_OUTPUT_HELD)->held_at =
             text;
     }
 }
 
-static void take_exit(const struct program_answer *answer)
+static void take_exit(const struct program_output *output)
 {
-    struct sim_program_end *end = &answer->node->child.end;
-    if (member(answer, "exited") != NULL) {
+    struct sim_program_end *end = &output->node->child.end;
+    if (member(output, "exited") != NULL) {
         end->has_exited = true;
         end->exit_code =
-            (uint8_t)program__number(answer->json, answer->top, "exited");
+            (uint8_t)program__number(output->json, output->top, "exited");
     }
 }
 
 /* --- all of it ------------------------------------------------------------ */
 
-static void take_object(const struct program_answer *answer)
+static void take_object(const struct program_output *output)
 {
-    program__refuse_unknown(answer->json, answer->top, program_answer_keys);
-    take_data(answer);
-    const struct program *program = answer->node->program;
+    program__refuse_unknown(output->json, output->top, program_output_keys);
+    take_data(output);
+    const struct program *program = output->node->program;
     if (!program->traits.hides_role) {
-        program__take_view(answer);
+        program__take_view(output);
     } else {
-        program__take_claims(answer);
+        program__take_claims(output);
     }
-    take_messages(answer);
+    take_messages(output);
     if (!program->traits.hides_commits && !program->shows_variables) {
-        program__take_applied(answer);
+        program__take_applied(output);
     }
-    take_verdict(answer);
-    take_late_answers(answer);
-    program__take_results(answer);
-    take_warning(answer);
-    take_held(answer);
-    take_exit(answer);
-    take_deadline(answer);
-    take_longest_wait(answer);
-    if (member(answer, "threads") != NULL && answer->node->threads != NULL) {
-        *answer->node->threads =
-            (uint32_t)program__number(answer->json, answer->top, "threads");
+    take_verdict(output);
+    take_late_results(output);
+    program__take_results(output);
+    take_warning(output);
+    take_held(output);
+    take_exit(output);
+    take_deadline(output);
+    take_longest_wait(output);
+    if (member(output, "threads") != NULL && output->node->threads != NULL) {
+        *output->node->threads =
+            (uint32_t)program__number(output->json, output->top, "threads");
     }
 }
 
@@ -469,10 +469,10 @@ bool program__print_error(const struct program *program,
 
 /* Reports the first problem in the line, with the text around it. */
 static void report_invalid(struct program_child *child, const char *line,
-                           const struct sim_json *json, bool is_answer)
+                           const struct sim_json *json, bool is_output)
 {
     const struct sim_json_problem *first = &json->problems[0];
-    if (!is_answer) {
+    if (!is_output) {
         program_child_fail(child,
                            "printed a line that is no answer: %.*s; print "
                            "anything else to standard error",
@@ -495,7 +495,7 @@ static void report_invalid(struct program_child *child, const char *line,
 
 static bool has_known_key(const struct sim_json *json)
 {
-    const struct help_line *key = program_answer_keys;
+    const struct help_line *key = program_output_keys;
     while (key->term != NULL &&
            sim_json_member(json, sim_json_top(json), key->term) == NULL) {
         key++;
@@ -503,7 +503,7 @@ static bool has_known_key(const struct sim_json *json)
     return key->term != NULL;
 }
 
-bool program__take_answer(struct program_node *node,
+bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line)
 {
     struct sim_json json;
@@ -531,7 +531,7 @@ bool program__take_answer(struct program_node *node,
                            invalid);
         node->child.end.is_invalid = true;
     } else if (is_json && top->kind == SIM_JSON_OBJECT) {
-        take_object(&(struct program_answer){node, input, &json, top});
+        take_object(&(struct program_output){node, input, &json, top});
     } else if (is_json) {
         sim_json_refuse(&json, top, "not an object");
     }
