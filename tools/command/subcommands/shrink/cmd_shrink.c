@@ -23,8 +23,8 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
 

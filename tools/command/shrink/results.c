@@ -5,9 +5,9 @@
 
 #include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/shrink/settings.h"
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/settings.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 /* The first wait for progress takes so many election timeouts. */
 #define SHORT_WAIT 10u

@@ -8,8 +8,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/tree.h"
 
 /* Keys of a nemesis or a step that say when, not what. */
 static const char *const whens[] = {"every", "when",    "after",    "odds",

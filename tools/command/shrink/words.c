@@ -1,5 +1,5 @@
 /* Writes the description that says what happens in a shrunk scenario. */
-#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/shrink/shrink.h"
 
 #include <cjson/cJSON.h>
 #include <inttypes.h>
@@ -11,8 +11,8 @@
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/failure/machine.h"
 #include "tools/command/load/node.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/tree.h"
 
 /* --- steps ---------------------------------------------------------------- */
 

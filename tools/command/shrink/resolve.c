@@ -1,7 +1,7 @@
 /* A scenario with only what one seed has drawn of it. */
-#include "tools/command/subcommands/shrink/nodes.h"
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/nodes.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 /* Returns the alternative that was drawn, or NULL if there was no choice. */
 static cJSON *drawn(const cJSON *value)

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/shrink/shrink.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,8 +9,8 @@
 #include "sim/base/numbers.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/tree.h"
 
 /* A run up to this cost is short: a change gets `seeds_per_change` of them, and
  * fewer of longer ones. */

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "tools/command/subcommands/shrink/trials.h"
+#include "tools/command/shrink/trials.h"
 
 enum control_answer {
     CONTROL_PASSES,

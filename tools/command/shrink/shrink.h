@@ -27,8 +27,8 @@
 
 #include "sim/random/prng.h"
 #include "tools/command/cli/progress_bar.h"
-#include "tools/command/subcommands/shrink/control.h"
-#include "tools/command/subcommands/shrink/trials.h"
+#include "tools/command/shrink/control.h"
+#include "tools/command/shrink/trials.h"
 
 /* A failure of at most this size can be read. */
 #define SHRINK_FEW_STEPS 300u

@@ -3,7 +3,7 @@
 #ifndef TOOLS_SHRINK_VALUES_H
 #define TOOLS_SHRINK_VALUES_H
 
-#include "tools/command/subcommands/shrink/edits.h"
+#include "tools/command/shrink/edits.h"
 
 /* Makes a nemesis never strike. */
 edit_rule values_mute;

@@ -1,6 +1,6 @@
 #define _XOPEN_SOURCE 700
 
-#include "tools/command/subcommands/shrink/trials.h"
+#include "tools/command/shrink/trials.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -16,8 +16,8 @@
 #include "tools/command/process/task_pool.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/runner.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/tree.h"
 
 /* An action takes as long to read as this many steps of the run. */
 #define STEPS_OF_AN_ACTION 10u

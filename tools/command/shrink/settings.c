@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/shrink/settings.h"
+#include "tools/command/shrink/settings.h"
 
 #include <string.h>
 

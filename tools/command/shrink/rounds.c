@@ -1,8 +1,8 @@
 /* Orders the work in rounds of growing effort, each through the three forms
  * of shrink.h. */
 #include "tools/command/cli/wall_clock.h"
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 /* Each change gets so many seeds in the first round and in the last; each round
  * has four times as many as the one before. */

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/shrink/edits.h"
+#include "tools/command/shrink/edits.h"
 
 #include <stdlib.h>
 #include <string.h>

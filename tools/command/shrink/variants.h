@@ -8,7 +8,7 @@
 #ifndef TOOLS_SHRINK_VARIANTS_H
 #define TOOLS_SHRINK_VARIANTS_H
 
-#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/shrink/shrink.h"
 
 /* Unless the best is small or without chance, tries variants until one is
  * lighter. Returns true if one was. */

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/shrink/script.h"
+#include "tools/command/shrink/script.h"
 
 #include <cjson/cJSON.h>
 #include <stdlib.h>
@@ -6,8 +6,8 @@
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/random/recording.h"
-#include "tools/command/subcommands/shrink/times.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/times.h"
+#include "tools/command/shrink/tree.h"
 
 /* --- messages ------------------------------------------------------------- */
 

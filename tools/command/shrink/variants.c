@@ -1,9 +1,9 @@
-#include "tools/command/subcommands/shrink/variants.h"
+#include "tools/command/shrink/variants.h"
 
-#include "tools/command/subcommands/shrink/nodes.h"
-#include "tools/command/subcommands/shrink/settings.h"
-#include "tools/command/subcommands/shrink/times.h"
-#include "tools/command/subcommands/shrink/values.h"
+#include "tools/command/shrink/nodes.h"
+#include "tools/command/shrink/settings.h"
+#include "tools/command/shrink/times.h"
+#include "tools/command/shrink/values.h"
 
 /* The search is given up after the effort of this many changes. */
 #define CHANGES_IN_VAIN 40u

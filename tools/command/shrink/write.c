@@ -3,10 +3,10 @@
 #include <assert.h>
 #include <string.h>
 
-#include "tools/command/subcommands/shrink/nodes.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/nodes.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 /* This many "random_seed"s are tried in a script that nearly always fails. */
 #define SEEDS_OF_NODES 6u

@@ -2,7 +2,7 @@
 #ifndef TOOLS_SHRINK_NODES_H
 #define TOOLS_SHRINK_NODES_H
 
-#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/shrink/shrink.h"
 
 /* Returns the number of nodes of a scenario that does not draw it. */
 unsigned shrink_nodes_of(const struct cJSON *scenario);

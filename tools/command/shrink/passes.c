@@ -1,9 +1,9 @@
 /* Lists the kinds of changes, in the order in which they are tried. */
-#include "tools/command/subcommands/shrink/nodes.h"
-#include "tools/command/subcommands/shrink/settings.h"
-#include "tools/command/subcommands/shrink/times.h"
-#include "tools/command/subcommands/shrink/values.h"
-#include "tools/command/subcommands/shrink/variants.h"
+#include "tools/command/shrink/nodes.h"
+#include "tools/command/shrink/settings.h"
+#include "tools/command/shrink/times.h"
+#include "tools/command/shrink/values.h"
+#include "tools/command/shrink/variants.h"
 
 /* A pass has one of the two functions, or else a rule for single values. */
 struct pass {

@@ -6,8 +6,8 @@
 #ifndef TOOLS_SHRINK_EDITS_H
 #define TOOLS_SHRINK_EDITS_H
 
-#include "tools/command/subcommands/shrink/shrink.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/shrink.h"
+#include "tools/command/shrink/tree.h"
 
 /* A rule gets this about a value in the best scenario. */
 struct place {

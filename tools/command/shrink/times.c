@@ -1,11 +1,11 @@
-#include "tools/command/subcommands/shrink/times.h"
+#include "tools/command/shrink/times.h"
 
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "tools/command/subcommands/shrink/script.h"
-#include "tools/command/subcommands/shrink/tree.h"
+#include "tools/command/shrink/script.h"
+#include "tools/command/shrink/tree.h"
 
 /* This is long enough for what one step sets off in a plain world. */
 #define BEAT_US UINT64_C(10000)

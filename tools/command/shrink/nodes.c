@@ -1,7 +1,7 @@
-#include "tools/command/subcommands/shrink/nodes.h"
+#include "tools/command/shrink/nodes.h"
 
 #include "tools/command/program/program.h"
-#include "tools/command/subcommands/shrink/edits.h"
+#include "tools/command/shrink/edits.h"
 
 struct range {
     unsigned first, last;

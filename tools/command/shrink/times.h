@@ -3,7 +3,7 @@
 #ifndef TOOLS_SHRINK_TIMES_H
 #define TOOLS_SHRINK_TIMES_H
 
-#include "tools/command/subcommands/shrink/shrink.h"
+#include "tools/command/shrink/shrink.h"
 
 /* Sets the duration, and leaves out what would come after it. */
 void shrink_end_at(struct cJSON *scenario, uint64_t duration_us);

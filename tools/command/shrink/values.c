@@ -1,9 +1,9 @@
-#include "tools/command/subcommands/shrink/values.h"
+#include "tools/command/shrink/values.h"
 
 #include <string.h>
 
 #include "sim/scenario/action_table.h"
-#include "tools/command/subcommands/shrink/settings.h"
+#include "tools/command/shrink/settings.h"
 
 /* Shorter times are not worth a change. */
 #define LEAST_US 1000u

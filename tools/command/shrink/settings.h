@@ -3,7 +3,7 @@
 #ifndef TOOLS_SHRINK_SETTINGS_H
 #define TOOLS_SHRINK_SETTINGS_H
 
-#include "tools/command/subcommands/shrink/edits.h"
+#include "tools/command/shrink/edits.h"
 
 /* Gives as many as possible their simplest value, or with a `choice` of 1 the
  * next simplest. Returns true if any. */
