@@ -1,8 +1,8 @@
 /* Checks the text of a history, and gives its verdict. */
 #include <stdlib.h>
 
-#include "tools/command/subcommands/history/formats.h"
-#include "tools/command/subcommands/history/settle.h"
+#include "sim/history_formats/formats.h"
+#include "sim/history_formats/settle.h"
 #include "tools/command/subcommands/history/verdict.h"
 
 /* The default limit of the search. A few steps for each operation are usual,

@@ -5,10 +5,10 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/utf8.h"
+#include "sim/history_formats/number.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/option_types.h"
-#include "tools/command/subcommands/history/number.h"
 #include "tools/command/subcommands/history/verdict.h"
 
 /* Prints the text at once, and frees it. */

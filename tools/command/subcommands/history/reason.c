@@ -2,7 +2,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "tools/command/subcommands/history/value.h"
+#include "sim/history_formats/value.h"
 #include "tools/command/subcommands/history/verdict.h"
 
 /* A longer list would not explain anything. */

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "tools/command/subcommands/history/fields.h"
-#include "tools/command/subcommands/history/value.h"
+#include "sim/history_formats/fields.h"
+#include "sim/history_formats/value.h"
 
 /* A longer list of operations loses its middle. */
 #define SHOWN_OPERATIONS 40u

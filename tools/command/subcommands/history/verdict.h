@@ -3,7 +3,7 @@
 #define TOOLS_HISTORY_VERDICT_H
 
 #include "sim/base/text.h"
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 /* A zeroed struct has the defaults. */
 struct verdict_options {

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "sim/base/json_write.h"
+#include "sim/history_formats/value.h"
 #include "sim/trace/operations.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/history/value.h"
 #include "tools/command/subcommands/history/verdict.h"
 
 static void put_string(struct sim_json_writer *json, const char *name,

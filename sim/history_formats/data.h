@@ -6,8 +6,8 @@
  * read on demand. That is what makes files of a million operations cheap.
  * Comments, commas and what follows `#_` are passed over.
  */
-#ifndef TOOLS_HISTORY_DATA_H
-#define TOOLS_HISTORY_DATA_H
+#ifndef SIM_HISTORY_FORMATS_DATA_H
+#define SIM_HISTORY_FORMATS_DATA_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /* The formats of histories that can be read, a file for each. */
-#ifndef TOOLS_HISTORY_FORMATS_H
-#define TOOLS_HISTORY_FORMATS_H
+#ifndef SIM_HISTORY_FORMATS_FORMATS_H
+#define SIM_HISTORY_FORMATS_FORMATS_H
 
-#include "tools/command/subcommands/history/fields.h"
+#include "sim/history_formats/fields.h"
 
 /* Reads the operations' whole text, whatever its format. Returns false if that
  * is not possible; the reason is noted. */

@@ -1,5 +1,5 @@
 /* Reads the calls and answers in a trace (sim/trace/RECORDS.md). */
-#include "tools/command/subcommands/history/formats.h"
+#include "sim/history_formats/formats.h"
 
 static bool take_call(struct operations *operations,
                       const struct fields *fields, uint64_t number)

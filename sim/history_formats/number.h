@@ -1,8 +1,8 @@
 /* Numbers of JSON and EDN, in one spelling for each value. */
-#ifndef TOOLS_HISTORY_NUMBER_H
-#define TOOLS_HISTORY_NUMBER_H
+#ifndef SIM_HISTORY_FORMATS_NUMBER_H
+#define SIM_HISTORY_FORMATS_NUMBER_H
 
-#include "tools/command/subcommands/history/data.h"
+#include "sim/history_formats/data.h"
 
 /* A spelling is at most this much longer than the word that it is made from. */
 #define NUMBER_MORE_BYTES 64u

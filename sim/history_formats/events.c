@@ -1,9 +1,9 @@
-#include "tools/command/subcommands/history/events.h"
+#include "sim/history_formats/events.h"
 
 #include <ctype.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/subcommands/history/formats.h"
+#include "sim/history_formats/formats.h"
 
 enum event_type events_type(const struct data_value *word)
 {

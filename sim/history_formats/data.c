@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include "tools/command/subcommands/history/data.h"
+#include "sim/history_formats/data.h"
 
 #include <assert.h>
 #include <ctype.h>

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/subcommands/history/formats.h"
-#include "tools/command/subcommands/history/settle.h"
+#include "sim/history_formats/formats.h"
+#include "sim/history_formats/settle.h"
 
 /* --- times ---------------------------------------------------------------- */
 

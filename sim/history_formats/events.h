@@ -9,10 +9,10 @@
  *
  * The result of an operation that never ends is unknown too.
  */
-#ifndef TOOLS_HISTORY_EVENTS_H
-#define TOOLS_HISTORY_EVENTS_H
+#ifndef SIM_HISTORY_FORMATS_EVENTS_H
+#define SIM_HISTORY_FORMATS_EVENTS_H
 
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 enum event_type { EVENT_INVOKE, EVENT_OK, EVENT_FAIL, EVENT_INFO, EVENT_OTHER };
 

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 #include <stdarg.h>
 #include <stdio.h>

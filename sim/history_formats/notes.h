@@ -1,9 +1,9 @@
 /* The notes beside a verdict: all parts of a file that were not checked. */
-#ifndef TOOLS_HISTORY_NOTES_H
-#define TOOLS_HISTORY_NOTES_H
+#ifndef SIM_HISTORY_FORMATS_NOTES_H
+#define SIM_HISTORY_FORMATS_NOTES_H
 
 #include "sim/base/text.h"
-#include "tools/command/subcommands/history/data.h"
+#include "sim/history_formats/data.h"
 
 /* Why a line or a map is skipped. */
 enum skip {

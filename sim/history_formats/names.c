@@ -1,10 +1,10 @@
-#include "tools/command/subcommands/history/names.h"
+#include "sim/history_formats/names.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/subcommands/history/number.h"
+#include "sim/history_formats/number.h"
 
 struct names names_new(void)
 {

@@ -1,9 +1,9 @@
-#include "tools/command/subcommands/history/formats.h"
+#include "sim/history_formats/formats.h"
 
 #include <string.h>
 
 #include "sim/base/json.h"
-#include "tools/command/subcommands/history/events.h"
+#include "sim/history_formats/events.h"
 
 /* Editors on Windows begin a file with it; `cat` puts it between lines. */
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"

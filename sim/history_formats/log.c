@@ -5,8 +5,8 @@
  * but without the logger's. */
 #include <string.h>
 
-#include "tools/command/subcommands/history/events.h"
-#include "tools/command/subcommands/history/formats.h"
+#include "sim/history_formats/events.h"
+#include "sim/history_formats/formats.h"
 
 #define ESCAPE '\x1b'
 

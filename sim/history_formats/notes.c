@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/history/notes.h"
+#include "sim/history_formats/notes.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,10 +1,10 @@
-#include "tools/command/subcommands/history/fields.h"
+#include "sim/history_formats/fields.h"
 
 #include <ctype.h>
 #include <string.h>
 
 #include "sim/base/json.h"
-#include "tools/command/subcommands/history/value.h"
+#include "sim/history_formats/value.h"
 
 /* The formats that use a field. */
 enum { EVENTS = 1, LINES = 2, TRACE = 4 };

@@ -1,11 +1,11 @@
-#include "tools/command/subcommands/history/settle.h"
+#include "sim/history_formats/settle.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/command/subcommands/history/number.h"
-#include "tools/command/subcommands/history/value.h"
+#include "sim/history_formats/number.h"
+#include "sim/history_formats/value.h"
 
 /* --- numbers and strings in JSON Lines ------------------------------------ */
 

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/history/number.h"
+#include "sim/history_formats/number.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -6,10 +6,10 @@
  * history of Jepsen's that has "get" or "append", as Porcupine's do. What is
  * appended is an item on a key that holds lists, and text on any other.
  */
-#ifndef TOOLS_HISTORY_SETTLE_H
-#define TOOLS_HISTORY_SETTLE_H
+#ifndef SIM_HISTORY_FORMATS_SETTLE_H
+#define SIM_HISTORY_FORMATS_SETTLE_H
 
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 /* Does what operations_name() does, for a value in JSON Lines. */
 uint64_t settle_name(struct operations *operations,

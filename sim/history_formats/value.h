@@ -1,9 +1,9 @@
 /* Prints keys, values and clients for people, without control characters. */
-#ifndef TOOLS_HISTORY_VALUE_H
-#define TOOLS_HISTORY_VALUE_H
+#ifndef SIM_HISTORY_FORMATS_VALUE_H
+#define SIM_HISTORY_FORMATS_VALUE_H
 
 #include "sim/base/text.h"
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 /* Appends 5, "two words", [1 2], or nothing. A string of one word has no quotes
  * in the formats that have nothing to confuse it with. What is too long for a

@@ -1,8 +1,8 @@
 /* The fields of a map that has an event, an operation or a record. */
-#ifndef TOOLS_HISTORY_FIELDS_H
-#define TOOLS_HISTORY_FIELDS_H
+#ifndef SIM_HISTORY_FORMATS_FIELDS_H
+#define SIM_HISTORY_FORMATS_FIELDS_H
 
-#include "tools/command/subcommands/history/operations.h"
+#include "sim/history_formats/operations.h"
 
 /* The fields of all formats. */
 enum field {

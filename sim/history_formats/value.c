@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/history/value.h"
+#include "sim/history_formats/value.h"
 
 #include <ctype.h>
 #include <stdlib.h>

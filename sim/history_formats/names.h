@@ -13,11 +13,11 @@
  *   anything else  NAMES_OTHER, and the value in EDN with one spelling for each
  *                  value. So is the empty list, and a list within a list
  */
-#ifndef TOOLS_HISTORY_NAMES_H
-#define TOOLS_HISTORY_NAMES_H
+#ifndef SIM_HISTORY_FORMATS_NAMES_H
+#define SIM_HISTORY_FORMATS_NAMES_H
 
 #include "sim/base/intern.h"
-#include "tools/command/subcommands/history/data.h"
+#include "sim/history_formats/data.h"
 
 /* No text in UTF-8 has these bytes. */
 #define NAMES_ITEM 0xfeu

@@ -5,12 +5,12 @@
  * of an operation, it is skipped with notes_skip(), or the file is refused with
  * operations_refuse().
  */
-#ifndef TOOLS_HISTORY_OPERATIONS_H
-#define TOOLS_HISTORY_OPERATIONS_H
+#ifndef SIM_HISTORY_FORMATS_OPERATIONS_H
+#define SIM_HISTORY_FORMATS_OPERATIONS_H
 
 #include "sim/history/linearizability.h"
-#include "tools/command/subcommands/history/names.h"
-#include "tools/command/subcommands/history/notes.h"
+#include "sim/history_formats/names.h"
+#include "sim/history_formats/notes.h"
 
 enum format {
     FORMAT_UNKNOWN,

@@ -6,7 +6,7 @@
  * whole history, by its invocations. */
 #include <string.h>
 
-#include "tools/command/subcommands/history/events.h"
+#include "sim/history_formats/events.h"
 
 /* Returns whether the value is a tuple, which is then in `tuple`. */
 static bool is_tuple(const struct operation *operation,
