@@ -18,6 +18,7 @@ subdir('view')
 command_sources = [samples, view_sources]
 subdir('cli')
 subdir('process')
+subdir('schema')
 subdir('program')
 subdir('load')
 subdir('compose')

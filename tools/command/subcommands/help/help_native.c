@@ -1,6 +1,6 @@
 /* The page about the file of the native kit. Its tables are also those of
  * tools/manual/native.md. */
-#include "tools/command/subcommands/help/key_tables.h"
+#include "tools/command/schema/key_tables.h"
 
 static const struct help_line description[] = {
     {NULL, "--node FILE.json runs a server's binary as it is, with its "

@@ -1,7 +1,7 @@
 /* The page about the lines that programs read and print. Its tables are also
  * those of tools/manual/protocol.md. */
 #include "tools/command/program/program.h"
-#include "tools/command/subcommands/help/key_tables.h"
+#include "tools/command/schema/key_tables.h"
 
 static const struct help_line description[] = {
     {NULL, "A node that is a program reads one line of JSON for each input, "

@@ -1,7 +1,8 @@
 /* The page about the scenario format: its prose, and which tables it has. */
 #include <string.h>
 
-#include "tools/command/subcommands/help/key_tables.h"
+#include "tools/command/schema/key_tables.h"
+#include "tools/command/schema/schema.h"
 
 static const struct help_line synopsis[] = {
     {"{", NULL},
@@ -170,4 +171,10 @@ const struct help_page help_scenario = {
     .sections = sections,
     .more = print_rest,
     .table = print_table,
+};
+
+const struct help_page help_schema = {
+    .name = "schema",
+    .purpose = "the JSON Schema of scenario files, for editors and programs",
+    .verbatim = schema_print,
 };

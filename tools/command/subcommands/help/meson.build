@@ -6,13 +6,9 @@ command_sources += files(
   'help_nodes.c',
   'help_protocol.c',
   'help_scenario.c',
-  'help_schema.c',
   'help_situations.c',
   'help_template.c',
-  'key_tables.c',
-  'key_words.c',
   'manual.c',
   'markdown.c',
   'pages.c',
-  'schema_parts.c',
 )

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/help/schema_parts.h"
+#include "tools/command/schema/schema_parts.h"
 
 #include <assert.h>
 #include <stdlib.h>

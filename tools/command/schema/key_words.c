@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/help/key_words.h"
+#include "tools/command/schema/key_words.h"
 
 #include <inttypes.h>
 #include <string.h>

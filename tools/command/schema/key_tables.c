@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/help/key_tables.h"
+#include "tools/command/schema/key_tables.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/grid.h"
-#include "tools/command/subcommands/help/key_words.h"
+#include "tools/command/schema/key_words.h"
 
 enum column { TERM, VALUE, MEANING, USUAL, N_COLUMNS };
 

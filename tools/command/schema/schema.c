@@ -1,5 +1,5 @@
-/* Writes the JSON Schema of the scenario format, which editors read. It is made
- * from the rows of sim/scenario/keys.h. */
+#include "tools/command/schema/schema.h"
+
 #include <assert.h>
 #include <ctype.h>
 #include <stdlib.h>
@@ -8,10 +8,9 @@
 #include "sim/base/json.h"
 #include "sim/base/json_pretty.h"
 #include "sim/scenario/action_table.h"
-#include "tools/command/cli/help.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/subcommands/help/key_words.h"
-#include "tools/command/subcommands/help/schema_parts.h"
+#include "tools/command/schema/key_words.h"
+#include "tools/command/schema/schema_parts.h"
 
 #define DEFINITIONS "#/$defs/"
 
@@ -419,7 +418,7 @@ static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open)
 
 /* NOLINTEND(misc-no-recursion) */
 
-static void print_schema(FILE *out)
+void schema_print(FILE *out)
 {
     cJSON *definitions = cJSON_CreateObject();
     cJSON *schema = of_type(definitions, &sim_key_top, false);
@@ -436,9 +435,3 @@ static void print_schema(FILE *out)
     free(text);
     cJSON_Delete(head);
 }
-
-const struct help_page help_schema = {
-    .name = "schema",
-    .purpose = "the JSON Schema of scenario files, for editors and programs",
-    .verbatim = print_schema,
-};
