@@ -45,7 +45,7 @@ static void add_figure(struct sim_text *csv, struct figure figure)
 {
     sim_text_add(csv, "%s%s,", figure.kind == FIGURE_ABOVE ? ">" : "",
                  figure.kind == FIGURE_NONE ? ""
-                                            : measure_exact(figure.value).text);
+                                            : format_exact(figure.value).text);
 }
 
 static void end_line(struct sim_text *csv)

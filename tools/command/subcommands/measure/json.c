@@ -22,7 +22,7 @@ static void put_figures(struct sim_json_writer *json,
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
         struct sim_phrase number = figures[i].kind == FIGURE_NONE
                                        ? sim_phrase("null")
-                                       : measure_exact(figures[i].value);
+                                       : format_exact(figures[i].value);
         sim_json_put_raw(json, statistic_names[i], number.text,
                          strlen(number.text));
     }

@@ -7,7 +7,8 @@
 #include "sim/base/text.h"
 #include "tools/command/jobs/plan.h"
 #include "tools/command/subcommands/measure/axes.h"
-#include "tools/command/subcommands/measure/statistics.h"
+#include "tools/command/subcommands/measure/format.h"
+#include "tools/command/subcommands/measure/plot.h"
 
 /* These are measured. The waits come first, as sim/run/samples.h has them.
  * Values are in thousandths of the unit. */
@@ -23,6 +24,7 @@ struct quantity_words {
     const char *brief; /* It is a short title for the head of a column. */
     const char *meaning;
     const char *if_none; /* It says why there may be no samples. */
+    enum plot_unit unit;
 };
 
 extern const struct quantity_words quantities[QUANTITY_COUNT];
@@ -84,15 +86,6 @@ enum exit_code measure_code(const struct measurement *measurement);
 void measure_clear(struct measurement *measurement);
 
 /* --- words that the outputs share (words.c) ------------------------------- */
-
-/* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
-struct sim_phrase measure_rounded(struct figure figure);
-
-/* Returns the interval of a median: "281..295". */
-struct sim_phrase measure_interval(const struct figure *figures);
-
-/* Returns all digits of a value: "287.125". */
-struct sim_phrase measure_exact(uint64_t value);
 
 /* Returns the command that shows a run of the row, to be freed. */
 char *measure_view_command(const struct measurement *measurement,

@@ -3,6 +3,7 @@ command_sources += files(
   'beside.c',
   'cmd_measure.c',
   'csv.c',
+  'format.c',
   'help.c',
   'json.c',
   'measure.c',

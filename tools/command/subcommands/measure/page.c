@@ -2,9 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "tools/command/report/html.h"
 #include "tools/command/report/report.h"
-#include "tools/command/subcommands/measure/plot.h"
+#include "tools/command/subcommands/measure/measure.h"
 
 /* It holds page.css. */
 extern const char measure_page_style[];
@@ -56,7 +57,7 @@ static void open_row(struct page *page, const char *tag, const struct row *row)
 static void put_figure(struct page *page, struct figure figure)
 {
     put_text(page, figure.kind == FIGURE_ABOVE ? "<b class=\"bad\">" : "<b>",
-             measure_rounded(figure).text, "</b>");
+             format_rounded(figure).text, "</b>");
 }
 
 /* --- the head ------------------------------------------------------------- */
@@ -101,7 +102,7 @@ static void put_figures(struct page *page, const struct row *row,
     struct figure beside = row->beside[quantity][statistic];
     put_figure(page, row->summaries[quantity].figures[statistic]);
     if (measure_has_beside(page->measurement, quantity, statistic)) {
-        put_text(page, "<small class=\"other\">", measure_rounded(beside).text,
+        put_text(page, "<small class=\"other\">", format_rounded(beside).text,
                  "</small>");
     }
 }
@@ -219,10 +220,10 @@ static void open_rows(struct page *page, size_t quantity)
         const struct figure *figures = row->summaries[quantity].figures;
         char *label = measure_label(page->measurement, row);
         widen(&widths[0], label);
-        widen(&widths[1], measure_interval(figures).text);
+        widen(&widths[1], format_interval(figures).text);
         for (size_t k = 0; k < STATISTIC_COUNT; k++) {
-            widen(&widths[2], measure_rounded(figures[k]).text);
-            widen(&widths[2], measure_rounded(row->beside[quantity][k]).text);
+            widen(&widths[2], format_rounded(figures[k]).text);
+            widen(&widths[2], format_rounded(row->beside[quantity][k]).text);
         }
         free(label);
     }
@@ -233,25 +234,26 @@ static void open_rows(struct page *page, size_t quantity)
 }
 
 static void put_row(struct page *page, const struct plot_axis *axis,
-                    const struct row *row)
+                    size_t quantity, size_t index)
 {
-    const struct summary *summary = &row->summaries[axis->quantity];
+    const struct row *row = &page->measurement->rows[index];
+    const struct summary *summary = &row->summaries[quantity];
     open_row(page, "details", row);
     put(page, "<summary class=\"line\"><span>");
     put_label(page, row);
     /* Nearly every run ends with some operation in flight. */
     if (summary->beyond > 0 ||
-        (summary->n_censored > 0 && axis->quantity != SIM_SAMPLED_LATENCY)) {
+        (summary->n_censored > 0 && quantity != SIM_SAMPLED_LATENCY)) {
         put_count(page, "<small class=\"bad\">", summary->n_censored, " of ");
         put_count(page, "", summary->n_samples, " censored</small>");
     }
     put(page, "</span>");
-    plot_add_histogram(&page->html, axis, row);
-    put_cell(page, row, axis->quantity, STATISTIC_MEDIAN);
+    plot_add_histogram(&page->html, axis, &axis->series[index]);
+    put_cell(page, row, quantity, STATISTIC_MEDIAN);
     put_text(page, "<span class=\"cell\"><small>",
-             measure_interval(summary->figures).text, "</small></span>");
-    put_cell(page, row, axis->quantity, STATISTIC_P99);
-    put_cell(page, row, axis->quantity, STATISTIC_WORST);
+             format_interval(summary->figures).text, "</small></span>");
+    put_cell(page, row, quantity, STATISTIC_P99);
+    put_cell(page, row, quantity, STATISTIC_WORST);
     put_count(page, "</summary>\n<p>", summary->n_samples, " samples");
     if (summary->n_samples == 0) {
         put(page, ".</p></details>\n");
@@ -264,20 +266,20 @@ static void put_row(struct page *page, const struct plot_axis *axis,
               "</code></details>\n");
 }
 
-static void put_legend(struct page *page, const struct plot_axis *axis)
+static void put_legend(struct page *page, size_t quantity)
 {
     const struct measurement *measurement = page->measurement;
     bool has_beyond = false;
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        has_beyond = has_beyond ||
-                     measurement->rows[i].summaries[axis->quantity].beyond > 0;
+        has_beyond =
+            has_beyond || measurement->rows[i].summaries[quantity].beyond > 0;
     }
     put(page, "<p class=\"legend\"><span class=\"median\">median, in its 95% "
               "interval</span> <span class=\"p99\">99%</span>");
     if (has_beyond) {
         put(page, " <span class=\"beyond\">still waiting at this time</span>");
     }
-    if (measure_has_beside(measurement, axis->quantity, STATISTIC_MEDIAN)) {
+    if (measure_has_beside(measurement, quantity, STATISTIC_MEDIAN)) {
         put_text(page, " <span class=\"beside other\">",
                  measurement->beside_name, "</span>");
     }
@@ -287,7 +289,15 @@ static void put_legend(struct page *page, const struct plot_axis *axis)
 static void put_quantity(struct page *page, size_t quantity)
 {
     const struct measurement *measurement = page->measurement;
-    const struct plot_axis axis = plot_axis_of(measurement, quantity);
+    struct plot_series *series =
+        sim_calloc(measurement->n_rows, sizeof *series);
+    for (size_t i = 0; i < measurement->n_rows; i++) {
+        const struct row *row = &measurement->rows[i];
+        series[i] = (struct plot_series){
+            &row->summaries[quantity], row->beside[quantity][STATISTIC_MEDIAN]};
+    }
+    const struct plot_axis axis =
+        plot_axis_of(series, measurement->n_rows, quantities[quantity].unit);
     sim_text_add(&page->html,
                  "<section id=\"%s\">\n<h2>%s</h2>\n<p class=\"note\">%s</p>\n"
                  "<div class=\"plots\">\n",
@@ -311,9 +321,10 @@ static void put_quantity(struct page *page, size_t quantity)
               "<span class=\"cell\">99%</span><span "
               "class=\"cell\">worst</span></div>\n");
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        put_row(page, &axis, &measurement->rows[i]);
+        put_row(page, &axis, quantity, i);
     }
-    put_legend(page, &axis);
+    put_legend(page, quantity);
+    free(series);
     put(page, "</div></div></section>\n");
 }
 

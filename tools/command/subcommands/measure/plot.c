@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "tools/command/subcommands/measure/format.h"
+
 /* Both sides of each SVG, in its own units. */
 #define SIDE 1000
 
@@ -63,7 +65,7 @@ static void add_logarithmic_ticks(struct plot_axis *axis)
 /* Adds ticks: each fourth first, then each second. Counts have whole steps. */
 static void add_linear_ticks(struct plot_axis *axis)
 {
-    uint64_t step = axis->quantity == QUANTITY_NEEDLESS ? 1000 : 1;
+    uint64_t step = axis->unit == PLOT_COUNT ? 1000 : 1;
     uint64_t span = axis->high - axis->low;
     for (unsigned i = 0; span / step >= LINEAR_TICKS; i++) {
         step = i % 3 == 1 ? step / 2 * 5 : step * 2;
@@ -101,27 +103,25 @@ static void label_ticks(struct plot_axis *axis)
     }
 }
 
-struct plot_axis plot_axis_of(const struct measurement *measurement,
-                              size_t quantity)
+struct plot_axis plot_axis_of(const struct plot_series *series, size_t n_series,
+                              enum plot_unit unit)
 {
-    struct plot_axis axis = {measurement, quantity, .low = UINT64_MAX};
+    struct plot_axis axis = {series, n_series, unit, .low = UINT64_MAX};
     uint64_t least = UINT64_MAX; /* above 0 */
-    for (size_t i = 0; i < measurement->n_rows; i++) {
-        const struct row *row = &measurement->rows[i];
-        const struct summary *summary = &row->summaries[quantity];
-        const struct figure *beside = &row->beside[quantity][STATISTIC_MEDIAN];
+    for (size_t i = 0; i < n_series; i++) {
+        const struct summary *summary = series[i].summary;
         for (size_t k = 0; k < summary->n_masses; k++) {
             cover(&axis, &least, summary->masses[k].value);
         }
         if (summary->n_samples > 0) {
             cover(&axis, &least, summary->figures[STATISTIC_WORST].value);
         }
-        if (beside->kind != FIGURE_NONE) {
-            cover(&axis, &least, beside->value);
+        if (series[i].baseline.kind != FIGURE_NONE) {
+            cover(&axis, &least, series[i].baseline.value);
         }
     }
     axis.is_logarithmic =
-        quantity < SIM_SAMPLED_COUNT && axis.high / LINEAR_SPAN > least;
+        unit == PLOT_MILLISECONDS && axis.high / LINEAR_SPAN > least;
     if (axis.is_logarithmic) {
         axis.low = least;
         add_logarithmic_ticks(&axis);
@@ -137,12 +137,12 @@ struct plot_axis plot_axis_of(const struct measurement *measurement,
 /* Returns a label, which has room for about seven characters. */
 static struct sim_phrase label_of(const struct plot_axis *axis, uint64_t value)
 {
-    bool is_time = axis->quantity < SIM_SAMPLED_COUNT;
+    bool is_time = axis->unit == PLOT_MILLISECONDS;
     if (value >= 1000000 && value % 10000 == 0) {
-        return sim_phrase("%s%s", measure_exact(value / 1000).text,
+        return sim_phrase("%s%s", format_exact(value / 1000).text,
                           is_time ? " s" : "k");
     }
-    return sim_phrase("%s%s", measure_exact(value).text, is_time ? " ms" : "");
+    return sim_phrase("%s%s", format_exact(value).text, is_time ? " ms" : "");
 }
 
 void plot_add_labels(struct sim_text *html, const struct plot_axis *axis)
@@ -186,8 +186,7 @@ static int y_of(double share)
 static void add_curve(struct sim_text *html, const struct plot_axis *axis,
                       size_t place)
 {
-    const struct summary *summary =
-        &axis->measurement->rows[place].summaries[axis->quantity];
+    const struct summary *summary = axis->series[place].summary;
     double share = 0;
     sim_text_add(html, "<path class=\"curve row%zu\" d=\"M0 %d", place, SIDE);
     for (size_t i = 0; i < summary->n_masses;) {
@@ -214,9 +213,8 @@ void plot_add_curves(struct sim_text *html, const struct plot_axis *axis)
         sim_text_add(html, "M0 %dH%d", y, SIDE);
     }
     sim_text_put(html, "\"/>");
-    for (size_t i = 0; i < axis->measurement->n_rows; i++) {
-        if (axis->measurement->rows[i].summaries[axis->quantity].n_samples >
-            0) {
+    for (size_t i = 0; i < axis->n_series; i++) {
+        if (axis->series[i].summary->n_samples > 0) {
             add_curve(html, axis, i);
         }
     }
@@ -229,9 +227,7 @@ static void add_bar(struct sim_text *html, const struct plot_axis *axis, int x,
                     double share_of_tallest)
 {
     int height = (int)(share_of_tallest * SIDE * 0.9);
-    int width = axis->quantity == QUANTITY_NEEDLESS && axis->high <= 12000
-                    ? 4 * BAR
-                    : BAR;
+    int width = axis->unit == PLOT_COUNT && axis->high <= 12000 ? 4 * BAR : BAR;
     sim_text_add(html, "M%d %dv-%dh%dV%dz", x - width / 2, SIDE,
                  height > LOWEST_BAR ? height : LOWEST_BAR, width, SIDE);
 }
@@ -272,9 +268,9 @@ static void add_mark(struct sim_text *html, const struct plot_axis *axis,
 }
 
 void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
-                        const struct row *row)
+                        const struct plot_series *series)
 {
-    const struct summary *summary = &row->summaries[axis->quantity];
+    const struct summary *summary = series->summary;
     const struct figure *figures = summary->figures;
     begin_svg(html, axis, "histogram", "How the samples are distributed");
     if (figures[STATISTIC_MEDIAN_LOW].kind == FIGURE_EXACT) {
@@ -285,7 +281,6 @@ void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
     add_bars(html, axis, summary);
     add_mark(html, axis, "p99", figures[STATISTIC_P99]);
     add_mark(html, axis, "median", figures[STATISTIC_MEDIAN]);
-    add_mark(html, axis, "beside",
-             row->beside[axis->quantity][STATISTIC_MEDIAN]);
+    add_mark(html, axis, "beside", series->baseline);
     sim_text_put(html, "</svg>");
 }

@@ -4,11 +4,12 @@
 #ifndef TOOLS_PLOT_H
 #define TOOLS_PLOT_H
 
-#include "tools/command/subcommands/measure/measure.h"
+#include "sim/base/text.h"
+#include "tools/command/subcommands/measure/statistics.h"
 
 #define PLOT_MAX_TICKS 64u
 
-/* This many rows have a colour of their own. */
+/* This many series have a colour of their own. */
 #define PLOT_COLOURS 12u
 
 struct plot_tick {
@@ -17,27 +18,39 @@ struct plot_tick {
                       none */
 };
 
-/* The axis that all rows of a quantity share. */
+enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };
+
+/* The data of one curve and one histogram. Values are in thousandths of the
+ * unit. */
+struct plot_series {
+    const struct summary *summary;
+    struct figure baseline; /* A median from another source, to be marked. */
+};
+
+/* The horizontal axis that several series share. */
 struct plot_axis {
-    const struct measurement *measurement;
-    size_t quantity;
+    const struct plot_series *series; /* Borrowed. */
+    size_t n_series;
+    enum plot_unit unit;
     uint64_t low, high;
     bool is_logarithmic;
     struct plot_tick ticks[PLOT_MAX_TICKS];
     size_t n_ticks;
 };
 
-struct plot_axis plot_axis_of(const struct measurement *measurement,
-                              size_t quantity);
+/* Returns an axis that covers all values of the series. */
+struct plot_axis plot_axis_of(const struct plot_series *series, size_t n_series,
+                              enum plot_unit unit);
 
 /* Appends the labels of the axis. */
 void plot_add_labels(struct sim_text *html, const struct plot_axis *axis);
 
-/* Appends a curve for each row: the share of its samples up to each value. */
+/* Appends a curve for each series: the share of its samples up to each value.
+ */
 void plot_add_curves(struct sim_text *html, const struct plot_axis *axis);
 
-/* Appends the histogram of one row, with its figures as marks. */
+/* Appends the histogram of one series, with its figures as marks. */
 void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
-                        const struct row *row);
+                        const struct plot_series *series);
 
 #endif

@@ -69,13 +69,13 @@ static void add_figures(struct grid *grid,
     const struct summary *summary = &row->summaries[quantity];
     for (size_t i = 0; i < N_COLUMNS; i++) {
         enum statistic statistic = columns[i].statistic;
-        grid_add(grid, "%s", measure_rounded(summary->figures[statistic]).text);
+        grid_add(grid, "%s", format_rounded(summary->figures[statistic]).text);
         if (statistic == STATISTIC_MEDIAN) {
-            grid_add(grid, "%s", measure_interval(summary->figures).text);
+            grid_add(grid, "%s", format_interval(summary->figures).text);
         }
         if (measure_has_beside(measurement, quantity, statistic)) {
             grid_add(grid, "(%s)",
-                     measure_rounded(row->beside[quantity][statistic]).text);
+                     format_rounded(row->beside[quantity][statistic]).text);
         }
     }
     if (quantity < SIM_SAMPLED_COUNT) {

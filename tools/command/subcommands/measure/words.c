@@ -1,13 +1,10 @@
 /* Makes the words that the outputs of a measurement share. */
-#include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/report/report.h"
 #include "tools/command/subcommands/measure/measure.h"
 
 const struct quantity_words quantities[QUANTITY_COUNT] = {
@@ -17,30 +14,32 @@ const struct quantity_words quantities[QUANTITY_COUNT] = {
          "For each fault that costs the leader its place: the time until "
          "another one is elected.",
          "no fault cost a leader its place, or the nodes do not show who "
-         "leads"},
+         "leads",
+         PLOT_MILLISECONDS},
     [SIM_SAMPLED_TO_ANSWER] =
         {"to_answer_ms", "From a fault to the next answer, in ms",
          "To an answer",
          "For each fault: the time until a client has an answer to a request "
          "that it sent after the fault.",
-         "no client asked for anything after a fault"},
+         "no client asked for anything after a fault", PLOT_MILLISECONDS},
     [SIM_SAMPLED_LATENCY] =
         {"latency_ms", "Client latency, in ms", "Latency",
          "For each operation: the time from the client's first request until "
          "its answer, retries included.",
-         "no client asked for anything"},
+         "no client asked for anything", PLOT_MILLISECONDS},
     [QUANTITY_COMMITS] =
         {"commits_per_second", "Commits a second (the worst is the lowest)",
          "Commits/s",
          "For each run: the entries that were committed, over its duration. "
          "99% of the runs reach the figure under 99%.",
-         "no run came to a result, or the nodes do not show their commits"},
+         "no run came to a result, or the nodes do not show their commits",
+         PLOT_RATE},
     [QUANTITY_NEEDLESS] =
         {"needless_elections", "Needless elections in a run",
          "Needless elections",
          "For each run: the leaders elected in place of one that was running "
          "and could reach a majority.",
-         "the nodes do not show who leads"},
+         "the nodes do not show who leads", PLOT_COUNT},
 };
 
 const char *const statistic_names[STATISTIC_COUNT] = {
@@ -51,53 +50,6 @@ const char *const statistic_names[STATISTIC_COUNT] = {
     [STATISTIC_WORST] = "worst",
     [STATISTIC_MEAN] = "mean",
 };
-
-/* --- numbers -------------------------------------------------------------- */
-
-struct sim_phrase measure_exact(uint64_t value)
-{
-    struct sim_phrase words =
-        sim_phrase("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
-    char *end = words.text + strlen(words.text);
-    while (end[-1] == '0') {
-        end--;
-    }
-    end[end[-1] == '.' ? -1 : 0] = '\0';
-    return words;
-}
-
-/* Rounds a lower bound down, so that it remains a lower bound. */
-struct sim_phrase measure_rounded(struct figure figure)
-{
-    const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
-    uint64_t step = 1;
-    if (figure.kind == FIGURE_NONE) {
-        return sim_phrase("-");
-    }
-    while (step < 1000 && figure.value >= 1000 * step) {
-        step *= 10;
-    }
-    uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
-    uint64_t value = (figure.value + up) / step * step;
-    if (value >= 100000) {
-        return sim_phrase("%s%s", sign, report_grouped(value / 1000).text);
-    }
-    if (value == figure.value) { /* An exact value needs no zeros at its end. */
-        return sim_phrase("%s%s", sign, measure_exact(value).text);
-    }
-    return sim_phrase("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
-                      step == 10 ? 2 : 1, value % 1000 / step);
-}
-
-struct sim_phrase measure_interval(const struct figure *figures)
-{
-    struct figure low = figures[STATISTIC_MEDIAN_LOW];
-    if (low.kind != FIGURE_EXACT) {
-        return measure_rounded(low);
-    }
-    return sim_phrase("%s..%s", measure_rounded(low).text,
-                      measure_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
-}
 
 /* --- rows ----------------------------------------------------------------- */
 

@@ -1,0 +1,51 @@
+#include "tools/command/subcommands/measure/format.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "tools/command/report/report.h"
+
+struct sim_phrase format_exact(uint64_t value)
+{
+    struct sim_phrase words =
+        sim_phrase("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
+    char *end = words.text + strlen(words.text);
+    while (end[-1] == '0') {
+        end--;
+    }
+    end[end[-1] == '.' ? -1 : 0] = '\0';
+    return words;
+}
+
+/* Rounds a lower bound down, so that it remains a lower bound. */
+struct sim_phrase format_rounded(struct figure figure)
+{
+    const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
+    uint64_t step = 1;
+    if (figure.kind == FIGURE_NONE) {
+        return sim_phrase("-");
+    }
+    while (step < 1000 && figure.value >= 1000 * step) {
+        step *= 10;
+    }
+    uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
+    uint64_t value = (figure.value + up) / step * step;
+    if (value >= 100000) {
+        return sim_phrase("%s%s", sign, report_grouped(value / 1000).text);
+    }
+    if (value == figure.value) { /* An exact value needs no zeros at its end. */
+        return sim_phrase("%s%s", sign, format_exact(value).text);
+    }
+    return sim_phrase("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
+                      step == 10 ? 2 : 1, value % 1000 / step);
+}
+
+struct sim_phrase format_interval(const struct figure *figures)
+{
+    struct figure low = figures[STATISTIC_MEDIAN_LOW];
+    if (low.kind != FIGURE_EXACT) {
+        return format_rounded(low);
+    }
+    return sim_phrase("%s..%s", format_rounded(low).text,
+                      format_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
+}

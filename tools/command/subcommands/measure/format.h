@@ -1,0 +1,17 @@
+/* Formats statistics for people. Values are in thousandths of their unit. */
+#ifndef TOOLS_STATISTICS_FORMAT_H
+#define TOOLS_STATISTICS_FORMAT_H
+
+#include "sim/base/text.h"
+#include "tools/command/subcommands/measure/statistics.h"
+
+/* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
+struct sim_phrase format_rounded(struct figure figure);
+
+/* Returns the interval of a median: "281..295". */
+struct sim_phrase format_interval(const struct figure *figures);
+
+/* Returns all digits of a value: "287.125". */
+struct sim_phrase format_exact(uint64_t value);
+
+#endif
