@@ -1,4 +1,3 @@
 tools_units += files(
   'test_ranges.c',
-  'test_statistics.c',
 )

@@ -6,9 +6,9 @@
 
 #include "sim/base/text.h"
 #include "tools/command/jobs/plan.h"
+#include "tools/command/statistics/format.h"
+#include "tools/command/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
-#include "tools/command/subcommands/measure/format.h"
-#include "tools/command/subcommands/measure/plot.h"
 
 /* These are measured. The waits come first, as sim/run/samples.h has them.
  * Values are in thousandths of the unit. */

@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/measure/format.h"
+#include "tools/command/statistics/format.h"
 
 #include <inttypes.h>
 #include <string.h>

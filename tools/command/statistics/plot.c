@@ -1,8 +1,8 @@
-#include "tools/command/subcommands/measure/plot.h"
+#include "tools/command/statistics/plot.h"
 
 #include <math.h>
 
-#include "tools/command/subcommands/measure/format.h"
+#include "tools/command/statistics/format.h"
 
 /* Both sides of each SVG, in its own units. */
 #define SIDE 1000

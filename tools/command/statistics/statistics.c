@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/measure/statistics.h"
+#include "tools/command/statistics/statistics.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #define TOOLS_PLOT_H
 
 #include "sim/base/text.h"
-#include "tools/command/subcommands/measure/statistics.h"
+#include "tools/command/statistics/statistics.h"
 
 #define PLOT_MAX_TICKS 64u
 

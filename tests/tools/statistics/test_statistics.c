@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/random/prng.h"
-#include "tools/command/subcommands/measure/statistics.h"
+#include "tools/command/statistics/statistics.h"
 
 static void add(struct sample_set *samples, uint32_t run, uint64_t value,
                 bool is_censored)

@@ -3,7 +3,7 @@
 #define TOOLS_STATISTICS_FORMAT_H
 
 #include "sim/base/text.h"
-#include "tools/command/subcommands/measure/statistics.h"
+#include "tools/command/statistics/statistics.h"
 
 /* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
 struct sim_phrase format_rounded(struct figure figure);

@@ -1,0 +1,5 @@
+command_sources += files(
+  'format.c',
+  'plot.c',
+  'statistics.c',
+)
