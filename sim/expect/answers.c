@@ -49,9 +49,9 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
             return;
         }
     }
-    struct sim_question question = {
-        .topic = SIM_TOPIC_SLOW_ANSWER, .wait = wait, .waits = counts};
-    expect__note(tracker, state, "/answered_within", question, NULL,
+    struct sim_symptom symptom = {
+        .kind = SIM_SYMPTOM_SLOW_ANSWER, .wait = wait, .waits = counts};
+    expect__note(tracker, state, "/answered_within", symptom, NULL,
                  "expected an answer to each operation within %s, but %" PRIu64
                  " of %" PRIu64 " missed that; %s: ",
                  sim_duration(within_us).text, counts.late, counts.all,
@@ -62,7 +62,7 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
                              uint64_t now_us)
 {
     for (uint32_t i = 0; i < tracker->n_missed; i++) {
-        if (tracker->missed[i].miss.question.wait != NULL) {
+        if (tracker->missed[i].miss.symptom.wait != NULL) {
             sim_clients_longest_wait(tracker->clients,
                                      tracker->missed[i].watched, now_us);
         }
@@ -75,5 +75,5 @@ void expect__add_wait(struct missed *missed)
     size_t used = strlen(missed->miss.text);
     struct sim_text rest =
         sim_text_in(missed->miss.text + used, sizeof missed->miss.text - used);
-    sim_text_put(&rest, sim_wait_describe(missed->miss.question.wait, wait));
+    sim_text_put(&rest, sim_wait_describe(missed->miss.symptom.wait, wait));
 }

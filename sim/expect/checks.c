@@ -11,7 +11,7 @@
 
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct window_state *state, const char *key,
-                  struct sim_question question, const struct late *late,
+                  struct sim_symptom symptom, const struct late *late,
                   const char *format, ...)
 {
     if (tracker->n_missed == SIM_EXPECT_MAX_MISSES) {
@@ -19,11 +19,11 @@ void expect__note(struct sim_expect_tracker *tracker,
     }
     struct missed *missed = &tracker->missed[tracker->n_missed++];
     struct sim_expect_miss *miss = &missed->miss;
-    question.time.from_us = state->window->from_us;
-    if (question.time.until_us == 0) {
-        question.time.until_us = state->window->until_us;
+    symptom.time.from_us = state->window->from_us;
+    if (symptom.time.until_us == 0) {
+        symptom.time.until_us = state->window->until_us;
     }
-    missed->miss.question = question;
+    missed->miss.symptom = symptom;
     missed->watched = state->watched;
     snprintf(miss->pointer, sizeof miss->pointer, "%s%s", state->pointer, key);
     va_list list;
@@ -61,7 +61,7 @@ struct count {
     const char *what; /* its name in keys: "write_error" */
     uint64_t at_least, at_most;
     size_t field; /* its offset in struct sim_expect_sample */
-    enum sim_topic too_few, too_many;
+    enum sim_symptom_kind too_few, too_many;
 };
 
 static void check_count(struct sim_expect_tracker *tracker,
@@ -78,20 +78,20 @@ static void check_count(struct sim_expect_tracker *tracker,
                             .needs = before + count->at_least,
                             .number = count->at_least,
                             .due_us = end_us};
-        struct sim_question question = {.topic = count->too_few,
-                                        .count = count->at_least};
+        struct sim_symptom symptom = {.kind = count->too_few,
+                                      .count = count->at_least};
         expect__note(
             tracker, state, sim_phrase("/%ss_at_least", count->what).text,
-            question, &late, "expected at least %s, saw %" PRIu64,
+            symptom, &late, "expected at least %s, saw %" PRIu64,
             sim_count(count->at_least, expect__in_words(count->what).text).text,
             seen);
     }
     if (seen > count->at_most) {
-        struct sim_question question = {.topic = count->too_many,
-                                        .count = count->at_most};
+        struct sim_symptom symptom = {.kind = count->too_many,
+                                      .count = count->at_most};
         expect__note(
             tracker, state, sim_phrase("/%ss_at_most", count->what).text,
-            question, NULL, "expected at most %s, saw %" PRIu64,
+            symptom, NULL, "expected at most %s, saw %" PRIu64,
             sim_count(count->at_most, expect__in_words(count->what).text).text,
             seen);
     }
@@ -104,7 +104,7 @@ static void check_terms(struct sim_expect_tracker *tracker,
     uint64_t seen = sample->highest_term - state->start.highest_term;
     if (seen > state->window->terms_at_most) {
         expect__note(tracker, state, "/terms_at_most",
-                     (struct sim_question){.topic = SIM_TOPIC_MANY_ELECTIONS},
+                     (struct sim_symptom){.kind = SIM_SYMPTOM_MANY_ELECTIONS},
                      NULL,
                      "expected the highest term to rise by at most %" PRIu64
                      ", but it rose from %" PRIu64 " to %" PRIu64,
@@ -124,15 +124,15 @@ static void check_leader_within(struct sim_expect_tracker *tracker,
     }
     struct late late = {.kind = LATE_ANY_LEADER,
                         .due_us = due_us < end_us ? due_us : end_us};
-    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
-                                    .time.until_us = late.due_us};
+    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS,
+                                  .time.until_us = late.due_us};
     struct sim_quantity wanted = sim_duration(window->leader_within_us);
     if (!state->had_leader) {
-        expect__note(tracker, state, "/leader_within", question, &late,
+        expect__note(tracker, state, "/leader_within", symptom, &late,
                      "expected a leader within %s, saw none", wanted.text);
     } else if (state->leader_after_us > window->leader_within_us) {
         expect__note(
-            tracker, state, "/leader_within", question, NULL,
+            tracker, state, "/leader_within", symptom, NULL,
             "expected a leader within %s, saw the first after %s: node %" PRIu32
             ", at %s",
             wanted.text, sim_duration(state->leader_after_us).text,
@@ -153,15 +153,15 @@ static void check_new_leader(struct sim_expect_tracker *tracker,
         .needs = state->start.elections + 1,
         .number = 1,
         .due_us = from_us + within_us < end_us ? from_us + within_us : end_us};
-    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS,
-                                    .time.until_us = late.due_us};
+    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS,
+                                  .time.until_us = late.due_us};
     struct sim_quantity wanted = sim_duration(within_us);
     if (state->awaits_election) {
-        expect__note(tracker, state, "/new_leader_within", question, &late,
+        expect__note(tracker, state, "/new_leader_within", symptom, &late,
                      "expected a new leader within %s, but none was elected",
                      wanted.text);
     } else if (within_us > 0 && state->elected_after_us > within_us) {
-        expect__note(tracker, state, "/new_leader_within", question, NULL,
+        expect__note(tracker, state, "/new_leader_within", symptom, NULL,
                      "expected a new leader within %s, saw the first after "
                      "%s: node %" PRIu32 ", at %s",
                      wanted.text, sim_duration(state->elected_after_us).text,
@@ -181,8 +181,8 @@ static void check_leader(struct sim_expect_tracker *tracker,
                         .due_us = end_us};
     if (window->has_leader && window->leader != sample->leader) {
         expect__note(tracker, state, "/leader",
-                     (struct sim_question){.topic = SIM_TOPIC_OTHER_LEADER,
-                                           .node = window->leader},
+                     (struct sim_symptom){.kind = SIM_SYMPTOM_OTHER_LEADER,
+                                          .node = window->leader},
                      &late, "expected %s at the end, saw %s",
                      leader_words(window->leader).text,
                      leader_words(sample->leader).text);
@@ -206,7 +206,7 @@ static void check_voters(struct sim_expect_tracker *tracker,
         sim_configuration_describe(sample->members, text[1]);
     }
     expect__note(tracker, state, "/voters",
-                 (struct sim_question){.topic = SIM_TOPIC_MEMBERS}, &late,
+                 (struct sim_symptom){.kind = SIM_SYMPTOM_MEMBERS}, &late,
                  "expected voters %s at the end, saw %s", text[0], text[1]);
 }
 
@@ -219,13 +219,13 @@ static void check_log(struct sim_expect_tracker *tracker,
                         .window = state->window,
                         .log = place,
                         .due_us = end_us};
-    struct sim_question question = {
-        .topic = SIM_TOPIC_LOG, .node = log->node, .count = 1};
+    struct sim_symptom symptom = {
+        .kind = SIM_SYMPTOM_LOG, .node = log->node, .count = 1};
     char key[24];
     snprintf(key, sizeof key, "/log/%" PRIu32, place);
     sim_tip tip = sample->tips[log->node];
     if (tip == SIM_NO_TIP) {
-        expect__note(tracker, state, key, question, &late,
+        expect__note(tracker, state, key, symptom, &late,
                      "expected a log at node %" PRIu32 ", but it is down",
                      log->node);
         return;
@@ -233,14 +233,14 @@ static void check_log(struct sim_expect_tracker *tracker,
     uint64_t end = sim_log_tree_position(tracker->tree, tip).index;
     for (uint64_t index = 1; index <= log->n_terms; index++) {
         uint64_t wanted = log->terms[index - 1];
-        question.count = index;
+        symptom.count = index;
         bool exists = index <= end;
         sim_tip entry =
             exists ? sim_log_tree_ancestor(tracker->tree, tip, index) : tip;
         uint64_t term = sim_log_tree_position(tracker->tree, entry).term;
         if (!exists || term != wanted) {
             expect__note(
-                tracker, state, key, question, &late,
+                tracker, state, key, symptom, &late,
                 "expected node %" PRIu32 " to hold an entry of term %" PRIu64
                 " at index %" PRIu64 ", but %s %" PRIu64,
                 log->node, wanted, index,
@@ -263,23 +263,25 @@ void expect__check(struct sim_expect_tracker *tracker,
     uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
     const struct count counts[] = {
         {"commit", window->commits_at_least, window->commits_at_most,
-         COUNT(commits), SIM_TOPIC_FEW_COMMITS, SIM_TOPIC_MANY_COMMITS},
+         COUNT(commits), SIM_SYMPTOM_FEW_COMMITS, SIM_SYMPTOM_MANY_COMMITS},
         {"election", window->elections_at_least, window->elections_at_most,
-         COUNT(elections), SIM_TOPIC_FEW_ELECTIONS, SIM_TOPIC_MANY_ELECTIONS},
+         COUNT(elections), SIM_SYMPTOM_FEW_ELECTIONS,
+         SIM_SYMPTOM_MANY_ELECTIONS},
         {"snapshot", window->snapshots_at_least, SIM_UNLIMITED,
-         COUNT(snapshots), SIM_TOPIC_FEW_SNAPSHOTS, SIM_TOPIC_NONE},
+         COUNT(snapshots), SIM_SYMPTOM_FEW_SNAPSHOTS, SIM_SYMPTOM_NONE},
         {"install", window->installs_at_least, window->installs_at_most,
-         COUNT(installs), SIM_TOPIC_FEW_INSTALLS, SIM_TOPIC_MANY_INSTALLS},
+         COUNT(installs), SIM_SYMPTOM_FEW_INSTALLS, SIM_SYMPTOM_MANY_INSTALLS},
         {"read", window->reads_at_least, SIM_UNLIMITED, COUNT(reads),
-         SIM_TOPIC_FEW_READS, SIM_TOPIC_NONE},
+         SIM_SYMPTOM_FEW_READS, SIM_SYMPTOM_NONE},
         {"answer", answers, SIM_UNLIMITED, COUNT(answers),
-         SIM_TOPIC_FEW_ANSWERS, SIM_TOPIC_NONE},
+         SIM_SYMPTOM_FEW_ANSWERS, SIM_SYMPTOM_NONE},
         {"write_error", window->write_errors_at_least, SIM_UNLIMITED,
-         COUNT(write_errors), SIM_TOPIC_FEW_WRITE_ERRORS, SIM_TOPIC_NONE},
+         COUNT(write_errors), SIM_SYMPTOM_FEW_WRITE_ERRORS, SIM_SYMPTOM_NONE},
         {"torn_record", window->torn_records_at_least, SIM_UNLIMITED,
-         COUNT(torn_records), SIM_TOPIC_FEW_TORN_RECORDS, SIM_TOPIC_NONE},
+         COUNT(torn_records), SIM_SYMPTOM_FEW_TORN_RECORDS, SIM_SYMPTOM_NONE},
         {"refused_start", window->refused_starts_at_least, SIM_UNLIMITED,
-         COUNT(refused_starts), SIM_TOPIC_FEW_REFUSED_STARTS, SIM_TOPIC_NONE},
+         COUNT(refused_starts), SIM_SYMPTOM_FEW_REFUSED_STARTS,
+         SIM_SYMPTOM_NONE},
     };
     for (size_t i = tracker->hides_state ? COUNTS_OF_STATE : 0;
          i < sizeof counts / sizeof *counts; i++) {

@@ -211,7 +211,7 @@ static void check_violation(struct sim_expect_tracker *tracker,
         return;
     }
     expect__note(tracker, &tracker->windows[0], "/violation",
-                 (struct sim_question){.topic = SIM_TOPIC_NO_VIOLATION}, NULL,
+                 (struct sim_symptom){.kind = SIM_SYMPTOM_NO_VIOLATION}, NULL,
                  "expected a violation of %s, saw %s",
                  sim_property_name(expect->property),
                  violation != NULL ? sim_property_name(violation->property)
@@ -237,7 +237,7 @@ static void check_cut_short(struct sim_expect_tracker *tracker, uint64_t now_us)
         if (state->phase != CLOSED) {
             expect__note(
                 tracker, state, ahead ? "/from" : "/until",
-                (struct sim_question){.topic = SIM_TOPIC_NONE}, NULL,
+                (struct sim_symptom){.kind = SIM_SYMPTOM_NONE}, NULL,
                 "the run ended at %s, before this time window %s at %s",
                 sim_duration(now_us).text, ahead ? "begins" : "ends",
                 sim_duration(ahead ? state->window->from_us
@@ -268,7 +268,7 @@ uint32_t sim_expect_finish(struct sim_expect_tracker *tracker, uint64_t now_us,
         struct missed *missed = &tracker->missed[i];
         expect__add_lateness(&missed->late, missed->miss.text,
                              sizeof missed->miss.text);
-        if (missed->miss.question.wait != NULL) {
+        if (missed->miss.symptom.wait != NULL) {
             expect__add_wait(missed);
         }
         misses[i] = missed->miss;

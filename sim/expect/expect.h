@@ -43,7 +43,7 @@ struct sim_expect_miss {
     char pointer[64];  /* into the scenario: "/expect/commits_at_least" */
     char text[320];    /* "expected at least 100 commits, saw 3" */
     bool is_cut_short; /* the run ended before the time window did */
-    struct sim_question question; /* its time may end after the run */
+    struct sim_symptom symptom; /* its time may end after the run */
 };
 
 #define SIM_EXPECT_MAX_MISSES 16u

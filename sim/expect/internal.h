@@ -98,7 +98,7 @@ struct sim_expect_tracker {
  * still come true, and is NULL if it cannot. */
 void expect__note(struct sim_expect_tracker *tracker,
                   const struct window_state *state, const char *key,
-                  struct sim_question question, const struct late *late,
+                  struct sim_symptom symptom, const struct late *late,
                   const char *format, ...)
     __attribute__((format(printf, 6, 7)));
 

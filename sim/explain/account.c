@@ -350,11 +350,11 @@ static void add_elections(struct why_account *account)
 /* --- the whole ------------------------------------------------------------ */
 
 static void add_stuck_leader(struct why_account *account,
-                             const struct sim_question *question)
+                             const struct sim_symptom *symptom)
 {
     struct sim_diagnosis diagnosis;
     const struct sim_cause *first = &diagnosis.causes[0];
-    sim_stall_diagnose_leader(account->watch, question, &diagnosis);
+    sim_stall_diagnose_leader(account->watch, symptom, &diagnosis);
     if (diagnosis.count > 0 && first->time.from_us >= account->time.from_us) {
         struct sim_text text =
             add_line_at(account, first->node, first->time.from_us);
@@ -363,11 +363,11 @@ static void add_stuck_leader(struct why_account *account,
 }
 
 void why__take_account(struct why_account *account,
-                       const struct sim_question *questions, size_t count)
+                       const struct sim_symptom *symptoms, size_t count)
 {
     enum why_weight of_changes = WHY_USEFUL;
     for (size_t i = 0; i < count; i++) {
-        of_changes = questions[i].topic == SIM_TOPIC_MEMBERS ? WHY_ESSENTIAL
+        of_changes = symptoms[i].kind == SIM_SYMPTOM_MEMBERS ? WHY_ESSENTIAL
                                                              : of_changes;
     }
     account->n = 0;
@@ -383,6 +383,6 @@ void why__take_account(struct why_account *account,
     add_changes(account, of_changes);
     add_elections(account);
     for (size_t i = 0; i < count; i++) {
-        add_stuck_leader(account, &questions[i]);
+        add_stuck_leader(account, &symptoms[i]);
     }
 }

@@ -33,6 +33,6 @@ struct why_account_line *why__add_line(struct why_account *account,
 /* Replaces the lines of the account with those that the questions need. The
  * caller has set `rec`, `watch`, `time` and `brief`. */
 void why__take_account(struct why_account *account,
-                       const struct sim_question *questions, size_t count);
+                       const struct sim_symptom *symptoms, size_t count);
 
 #endif

@@ -462,8 +462,8 @@ static void put_failure(const struct why_case *failure,
     struct sim_evidence evidence = failure->evidence;
     uint32_t next = (uint32_t)rec->n_records;
     sim_json_open_object(json, "failure");
-    if (failure->question != NULL) {
-        struct sim_interval time = failure->question->time;
+    if (failure->symptom != NULL) {
+        struct sim_interval time = failure->symptom->time;
         sim_json_put_number(json, "from_us", time.from_us);
         sim_json_put_number(json, "until_us", time.until_us);
         next = sim_rec_count_before(rec, time.until_us + 1);

@@ -32,7 +32,7 @@ struct why_case {
     const struct sim_clients *clients;
     const struct sim_why_story *story;
     struct sim_evidence evidence;          /* the violation's, or empty */
-    const struct sim_question *question;   /* a stall's; else NULL */
+    const struct sim_symptom *symptom;     /* a stall's; else NULL */
     const struct sim_diagnosis *diagnosis; /* the answer to that question */
 };
 

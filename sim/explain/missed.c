@@ -82,40 +82,40 @@ static void give_lines(struct why_account *account, size_t max_lines,
 }
 
 static void add_rule(const struct sim_watch *watch,
-                     const struct sim_question *question,
+                     const struct sim_symptom *symptom,
                      struct sim_why_story *story)
 {
     struct sim_diagnosis diagnosis;
     if (story->rule == NULL) {
-        sim_stall_diagnose(watch, question, &diagnosis);
+        sim_stall_diagnose(watch, symptom, &diagnosis);
         story->rule = why__rule_of_causes(&diagnosis);
     }
 }
 
 void why__tell_missed(const struct sim_watch *watch,
-                      const struct sim_question *questions, size_t count,
+                      const struct sim_symptom *symptoms, size_t count,
                       size_t max_lines, struct sim_why_story *story)
 {
     struct why_account account = {.rec = watch->cluster->recorder,
                                   .watch = watch,
-                                  .time = questions[0].time};
+                                  .time = symptoms[0].time};
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
-        add_rule(watch, &questions[i], story);
-        if (questions[i].time.from_us < account.time.from_us) {
-            account.time.from_us = questions[i].time.from_us;
+        add_rule(watch, &symptoms[i], story);
+        if (symptoms[i].time.from_us < account.time.from_us) {
+            account.time.from_us = symptoms[i].time.from_us;
         }
-        if (questions[i].time.until_us > account.time.until_us) {
-            account.time.until_us = questions[i].time.until_us;
+        if (symptoms[i].time.until_us > account.time.until_us) {
+            account.time.until_us = symptoms[i].time.until_us;
         }
     }
-    why__take_account(&account, questions, count);
+    why__take_account(&account, symptoms, count);
     size_t all = account.n;
-    struct sim_interval focus = sim_stall_focus(watch, &questions[0]);
+    struct sim_interval focus = sim_stall_focus(watch, &symptoms[0]);
     if (max_lines > 0 && all > max_lines && sim_length_us(focus) > 0) {
         account.time = focus;
         account.brief = true;
-        why__take_account(&account, questions, count);
+        why__take_account(&account, symptoms, count);
     }
     size_t left_out = all > account.n ? all - account.n : 0;
     give_lines(&account, max_lines, story);
@@ -124,25 +124,24 @@ void why__tell_missed(const struct sim_watch *watch,
 }
 
 void why__add_missed(const struct sim_watch *watch,
-                     const struct sim_question *question, size_t max_lines,
+                     const struct sim_symptom *symptom, size_t max_lines,
                      struct sim_why_story *story)
 {
-    struct why_account account = {.rec = watch->cluster->recorder,
-                                  .watch = watch,
-                                  .time = question->time};
+    struct why_account account = {
+        .rec = watch->cluster->recorder, .watch = watch, .time = symptom->time};
     size_t left_out = story->n_left_out;
-    why__take_account(&account, question, 1);
+    why__take_account(&account, symptom, 1);
     if (max_lines > 0 && account.n + story->n_lines > max_lines) {
         /* Faults that had ended would take the place of the stall itself. */
         size_t all = account.n;
         account.brief = true;
-        why__take_account(&account, question, 1);
+        why__take_account(&account, symptom, 1);
         left_out += all > account.n ? all - account.n : 0;
     }
     for (size_t i = 0; i < story->n_lines; i++) {
-        if (question->topic == SIM_TOPIC_FEW_ELECTIONS &&
+        if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS &&
             !story->lines[i].breach &&
-            story->lines[i].time_us < question->time.until_us) {
+            story->lines[i].time_us < symptom->time.until_us) {
             continue; /* the elections have their lines already */
         }
         struct why_account_line *line =
@@ -153,6 +152,6 @@ void why__add_missed(const struct sim_watch *watch,
     free(story->lines);
     give_lines(&account, max_lines, story);
     story->n_left_out += left_out;
-    add_rule(watch, question, story);
+    add_rule(watch, symptom, story);
     free(account.lines);
 }

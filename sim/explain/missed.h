@@ -10,13 +10,13 @@
 /* Explains all these questions together, in at most `max_lines` lines (0: no
  * limit). The caller frees the result with sim_why_story_free(). */
 void why__tell_missed(const struct sim_watch *watch,
-                      const struct sim_question *questions, size_t count,
+                      const struct sim_symptom *symptoms, size_t count,
                       size_t max_lines, struct sim_why_story *story);
 
 /* Adds the explanation of one question to that of a violation. A line that both
  * have appears once. */
 void why__add_missed(const struct sim_watch *watch,
-                     const struct sim_question *question, size_t max_lines,
+                     const struct sim_symptom *symptom, size_t max_lines,
                      struct sim_why_story *story);
 
 #endif

@@ -110,14 +110,14 @@ static void blame_straggler(struct sim_audit *audit,
                  node, sim_seconds(audit->attempt_us).text,
                  sim_seconds(cluster->now_us).text, last, cluster->leader,
                  applied);
-    struct sim_question question = {.topic = SIM_TOPIC_STRAGGLER,
-                                    .node = node,
-                                    .time.from_us = audit->attempt_us};
+    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_STRAGGLER,
+                                  .node = node,
+                                  .time.from_us = audit->attempt_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_node(evidence, "stays behind", node);
     sim_show_index(evidence, "its log ends at", last);
     sim_show_index(evidence, "the leader has committed", applied);
-    sim_progress_fail(audit->progress, check->violation, question, text);
+    sim_progress_fail(audit->progress, check->violation, symptom, text);
     sim_checker_stall_is(cluster->checker, SIM_STALL_NEVER_CAUGHT_UP, node);
 }
 
@@ -142,10 +142,9 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
         sim_text_add(&text, ", in %" PRIu32 " attempts", audit->attempts);
     }
     sim_text_put(&text, ".");
-    struct sim_question question = {.topic = check->topic,
-                                    .time.from_us = audit->began_us,
-                                    .waited_us =
-                                        audit->began_us - audit->due_us};
+    struct sim_symptom symptom = {.kind = check->symptom,
+                                  .time.from_us = audit->began_us,
+                                  .waited_us = audit->began_us - audit->due_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
     sim_show_words(evidence,
                    audit->progress->tolerance.is_demanded
@@ -154,7 +153,7 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
                    check->what);
     sim_show_node(evidence, "the node", audit->node);
     sim_show_number(evidence, "attempts", audit->attempts);
-    sim_progress_fail(audit->progress, check->violation, question, &text);
+    sim_progress_fail(audit->progress, check->violation, symptom, &text);
 }
 
 static void attempt(struct sim_audit *audit, const struct liveness_check *check)

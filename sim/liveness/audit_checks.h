@@ -26,7 +26,7 @@ struct liveness_check {
      * lacks committed entries, or SIM_NONE. May be NULL. */
     uint32_t (*find_straggler)(const struct sim_audit *audit);
     enum sim_check violation;
-    enum sim_topic topic;
+    enum sim_symptom_kind symptom;
     /* Attempts are a heartbeat apart. With 0, they go on until the deadline. */
     uint32_t max_attempts;
     uint32_t timeouts; /* The deadline is at least so many election timeouts. */

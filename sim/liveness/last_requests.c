@@ -33,9 +33,9 @@ static void fail(struct sim_audit *audit, enum sim_probe_request request,
         return;
     }
     bool reads = request == SIM_PROBE_READ || request == SIM_PROBE_READ_LEASE;
-    struct sim_question question = {.topic = reads ? SIM_TOPIC_FEW_READS
-                                                   : SIM_TOPIC_FEW_COMMITS,
-                                    .time.from_us = audit->began_us};
+    struct sim_symptom symptom = {.kind = reads ? SIM_SYMPTOM_FEW_READS
+                                                : SIM_SYMPTOM_FEW_COMMITS,
+                                  .time.from_us = audit->began_us};
     struct sim_text text = audit__begin_report(audit);
     sim_text_add(&text, ", a client asked %s", sim_probe_request_name(request));
     if (key != NULL) {
@@ -51,7 +51,7 @@ static void fail(struct sim_audit *audit, enum sim_probe_request request,
     sim_text_put(&text, ".");
     sim_show_words(sim_checker_new_evidence(cluster->checker),
                    "a client asked in vain", sim_probe_request_name(request));
-    sim_progress_fail(audit->progress, SIM_CHECK_CLIENTS_NOT_SERVED, question,
+    sim_progress_fail(audit->progress, SIM_CHECK_CLIENTS_NOT_SERVED, symptom,
                       &text);
 }
 

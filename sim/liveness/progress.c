@@ -362,23 +362,23 @@ static bool leads_old_term(const struct sim_cluster *cluster, uint32_t node)
 
 /* Finds what a wait still lacks, as a topic and in words. */
 static void find_missing(const struct sim_progress *progress,
-                         struct sim_question *question, struct sim_text *text)
+                         struct sim_symptom *symptom, struct sim_text *text)
 {
     const struct sim_cluster *cluster = progress->cluster;
     uint32_t straggler = find_straggler(progress);
     uint32_t exited = find_exited(progress, ENDLESS_EXITS);
     if (exited != SIM_NONE) {
-        question->topic = SIM_TOPIC_STRAGGLER;
-        question->node = exited;
+        symptom->kind = SIM_SYMPTOM_STRAGGLER;
+        symptom->node = exited;
         sim_text_add(text,
                      "node %" PRIu32 " has exited %" PRIu32
                      " times, and still does not stay up",
                      exited, cluster->machines[exited].exits);
     } else if (!progress->committed && sim_has_no_leader(cluster)) {
-        question->topic = SIM_TOPIC_FEW_ELECTIONS;
+        symptom->kind = SIM_SYMPTOM_FEW_ELECTIONS;
         sim_text_put(text, "there is no leader");
     } else if (!progress->committed) {
-        question->topic = SIM_TOPIC_FEW_COMMITS;
+        symptom->kind = SIM_SYMPTOM_FEW_COMMITS;
         if (cluster->leader != SIM_NONE) {
             sim_text_add(text, "node %" PRIu32 " leads, but ", cluster->leader);
         }
@@ -387,9 +387,9 @@ static void find_missing(const struct sim_progress *progress,
                                : "no new command was committed");
     } else if (straggler != SIM_NONE) {
         uint64_t applied = cluster->machines[straggler].last_applied;
-        question->topic = sim_has_no_leader(cluster) ? SIM_TOPIC_FEW_ELECTIONS
-                                                     : SIM_TOPIC_STRAGGLER;
-        question->node = straggler;
+        symptom->kind = sim_has_no_leader(cluster) ? SIM_SYMPTOM_FEW_ELECTIONS
+                                                   : SIM_SYMPTOM_STRAGGLER;
+        symptom->node = straggler;
         sim_text_add(text, "node %" PRIu32 " ", straggler);
         if (leads_old_term(cluster, straggler)) {
             sim_text_add(
@@ -408,7 +408,7 @@ static void find_missing(const struct sim_progress *progress,
         sim_text_add(text, " of the first %" PRIu64 " entries",
                      progress->needs_index);
     } else if (sim_has_no_leader(cluster)) {
-        question->topic = SIM_TOPIC_FEW_ELECTIONS;
+        symptom->kind = SIM_SYMPTOM_FEW_ELECTIONS;
         sim_text_put(text, "there is no longer a leader");
     } else {
         sim_text_add(text, "node %" PRIu32 " leads, but %s", cluster->leader,
@@ -452,25 +452,25 @@ static void name_stall(const struct sim_progress *progress)
     enum sim_stall_kind kind = SIM_STALL_UNNAMED;
     if (progress->cluster->traits.hides_commits) {
         kind = SIM_STALL_NO_WRITE_SERVED;
-    } else if (progress->missed.topic == SIM_TOPIC_FEW_ELECTIONS) {
+    } else if (progress->missed.kind == SIM_SYMPTOM_FEW_ELECTIONS) {
         kind = SIM_STALL_NO_LEADER;
-    } else if (progress->missed.topic == SIM_TOPIC_FEW_COMMITS) {
+    } else if (progress->missed.kind == SIM_SYMPTOM_FEW_COMMITS) {
         kind = SIM_STALL_NO_COMMIT;
-    } else if (progress->missed.topic == SIM_TOPIC_STRAGGLER) {
+    } else if (progress->missed.kind == SIM_SYMPTOM_STRAGGLER) {
         kind = SIM_STALL_FOLLOWER_BEHIND;
     }
     sim_checker_stall_is(progress->cluster->checker, kind, SIM_NONE);
 }
 
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
-                       struct sim_question question, struct sim_text *text)
+                       struct sim_symptom symptom, struct sim_text *text)
 {
     struct sim_cluster *cluster = progress->cluster;
-    question.time.until_us = cluster->now_us;
-    question.count = 1;
-    question.stalls = true;
+    symptom.time.until_us = cluster->now_us;
+    symptom.count = 1;
+    symptom.stalls = true;
     if (!progress->missed.stalls) {
-        progress->missed = question;
+        progress->missed = symptom;
     }
     sim_checker_set_time(cluster->checker, cluster->step, cluster->now_us);
     if (check == SIM_CHECK_NOT_RECOVERED_IN_TIME) {
@@ -483,34 +483,34 @@ void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
 
 static void fail_wait(struct sim_progress *progress)
 {
-    struct sim_question question = {.time.from_us = progress->since_us};
+    struct sim_symptom symptom = {.time.from_us = progress->since_us};
     struct sim_text text = {0};
     if (progress->tolerance.is_demanded) {
         sim_text_put(&text, "with ");
         sim_tolerance_add_faults(&text, &progress->tolerance);
         sim_text_put(&text, " and a majority working, ");
     }
-    find_missing(progress, &question, &text);
+    find_missing(progress, &symptom, &text);
     add_time(progress, &text);
     sim_cluster_add_failed_calls(&text, progress->cluster, false);
     if (progress->tolerance.is_demanded) {
         sim_text_put(&text, ".");
         sim_progress_fail(progress,
-                          question.topic == SIM_TOPIC_STRAGGLER
+                          symptom.kind == SIM_SYMPTOM_STRAGGLER
                               ? SIM_CHECK_FOLLOWER_LEFT_BEHIND
                               : SIM_CHECK_MINORITY_NOT_TOLERATED,
-                          question, &text);
+                          symptom, &text);
     } else {
-        sim_progress_fail(progress, SIM_CHECK_NOT_RECOVERED_IN_TIME, question,
+        sim_progress_fail(progress, SIM_CHECK_NOT_RECOVERED_IN_TIME, symptom,
                           &text);
         name_stall(progress);
     }
     if (find_exited(progress, ENDLESS_EXITS) != SIM_NONE) {
         sim_checker_stall_is(progress->cluster->checker,
-                             SIM_STALL_KEEPS_EXITING, question.node);
-    } else if (leads_old_term(progress->cluster, question.node)) {
+                             SIM_STALL_KEEPS_EXITING, symptom.node);
+    } else if (leads_old_term(progress->cluster, symptom.node)) {
         sim_checker_stall_is(progress->cluster->checker, SIM_STALL_OLD_LEADER,
-                             question.node);
+                             symptom.node);
     }
 }
 

@@ -69,7 +69,7 @@ struct sim_progress {
     /* So many entries were uncommitted at the last of them. */
     uint64_t backlog;
     /* This is the first miss of any check of liveness, or all zero. */
-    struct sim_question missed;
+    struct sim_symptom missed;
 };
 
 /* Heals the faults at the end of the scenario's duration, unless they have to
@@ -96,9 +96,9 @@ static inline bool sim_progress_is_due(const struct sim_progress *progress)
            sim_faults_is_calm(progress->faults);
 }
 
-/* Reports a miss that ends now to the checker, and frees `text`. Of `question`,
+/* Reports a miss that ends now to the checker, and frees `text`. Of `symptom`,
  * the topic and the beginning of the time have to be set. */
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
-                       struct sim_question question, struct sim_text *text);
+                       struct sim_symptom symptom, struct sim_text *text);
 
 #endif

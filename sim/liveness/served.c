@@ -76,10 +76,10 @@ static void look_at_elections(struct sim_served *served)
                      sim_seconds(served->since_us).text);
         sim_show_number(sim_checker_new_evidence(cluster->checker),
                         "leaders elected", elections);
-        struct sim_question question = {.topic = SIM_TOPIC_MANY_ELECTIONS,
-                                        .time.from_us = served->since_us};
+        struct sim_symptom symptom = {.kind = SIM_SYMPTOM_MANY_ELECTIONS,
+                                      .time.from_us = served->since_us};
         sim_progress_fail(served->progress, SIM_CHECK_LEADERS_DO_NOT_STAY,
-                          question, &text);
+                          symptom, &text);
     }
 }
 
@@ -103,8 +103,8 @@ static void look_at_clients(struct sim_served *served)
     }
     bool reads = unserved.request == SIM_REQUEST_READ ||
                  unserved.request == SIM_REQUEST_READ_LEASE;
-    struct sim_question question = {
-        .topic = reads ? SIM_TOPIC_FEW_READS : SIM_TOPIC_FEW_COMMITS,
+    struct sim_symptom symptom = {
+        .kind = reads ? SIM_SYMPTOM_FEW_READS : SIM_SYMPTOM_FEW_COMMITS,
         .time.from_us = unserved.since_us > served->since_us
                             ? unserved.since_us
                             : served->since_us};
@@ -117,7 +117,7 @@ static void look_at_clients(struct sim_served *served)
                  sim_seconds(unserved.since_us).text);
     if (cluster->counts.elections == served->elections_before &&
         sim_has_no_leader(cluster)) {
-        question.topic = SIM_TOPIC_FEW_ELECTIONS;
+        symptom.kind = SIM_SYMPTOM_FEW_ELECTIONS;
         kind = SIM_STALL_NO_LEADER;
         sim_text_put(&text, "; there is no leader");
     } else if (cluster->committed == served->committed_before && !reads &&
@@ -128,7 +128,7 @@ static void look_at_clients(struct sim_served *served)
     sim_text_put(&text, ".");
     sim_show_words(sim_checker_new_evidence(cluster->checker),
                    "no client gets a", requests[unserved.request]);
-    sim_progress_fail(served->progress, SIM_CHECK_CLIENTS_NOT_SERVED, question,
+    sim_progress_fail(served->progress, SIM_CHECK_CLIENTS_NOT_SERVED, symptom,
                       &text);
     sim_checker_stall_is(cluster->checker, kind, SIM_NONE);
 }

@@ -8,7 +8,7 @@
 #include "sim/explain/obstacles.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
-#include "sim/run/questions.h"
+#include "sim/run/symptoms.h"
 #include "sim/stall/rejections.h"
 
 void sim_simulation_put_part(const struct sim_simulation *simulation,
@@ -56,7 +56,7 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  struct sim_json_writer *json, const char *name)
 {
     const struct sim_result *result = &simulation->result;
-    struct sim_question question;
+    struct sim_symptom symptom;
     struct sim_diagnosis diagnosis;
     struct why_case failure = {.rec = simulation->cluster->recorder,
                                .clients = simulation->clients,
@@ -67,12 +67,12 @@ void sim_simulation_put_evidence(const struct sim_simulation *simulation,
     sim_simulation_diagnose(simulation,
                             is_stopped ? SIM_OBSTACLE_TO_PROGRESS
                                        : first_missed(result),
-                            &question, &diagnosis);
+                            &symptom, &diagnosis);
     if (result->violated) {
         failure.evidence = *sim_checker_evidence(simulation->cluster->checker);
     }
-    if (question.time.until_us > 0 && (is_stopped || result->rule == NULL)) {
-        failure.question = &question;
+    if (symptom.time.until_us > 0 && (is_stopped || result->rule == NULL)) {
+        failure.symptom = &symptom;
     }
     why__put_case(&failure, json, name);
 }
@@ -90,9 +90,9 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
                            simulation->clients, blame);
     }
     if (result->violated && result->violation.property == SIM_PROGRESS) {
-        struct sim_question question;
+        struct sim_symptom symptom;
         struct sim_diagnosis causes;
-        sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &question,
+        sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &symptom,
                                 &causes);
         blame->clue = why__clue(simulation->cluster->recorder, &causes);
     }

@@ -249,19 +249,19 @@ static void add_series(struct stall *stall, const struct series *series,
     add_state(stall, last->arrived);
 }
 
-bool stall__exchange(struct stall *stall, const struct sim_question *question)
+bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom)
 {
     struct receiver *receiver = sim_calloc(1, sizeof *receiver);
     struct series best = {0};
     struct series snapshots = {0};
     for (uint32_t node = 1; node <= stall->rec->n; node++) {
-        follow(stall->rec, question->time, node, receiver);
+        follow(stall->rec, symptom->time, node, receiver);
         for (uint32_t from = 1; from <= stall->rec->n; from++) {
             for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
                 const struct series *series = &receiver->from[from][purpose];
-                if (matters(stall, series, question->time) &&
+                if (matters(stall, series, symptom->time) &&
                     (best.count == 0 ||
-                     says_more(stall, question->node, series, &best))) {
+                     says_more(stall, symptom->node, series, &best))) {
                     best = *series;
                     snapshots = receiver->from[from][FOR_SNAPSHOT];
                 }

@@ -74,8 +74,7 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time);
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
 
 /* Adds details of the reason that stall__judge_wait() gave. */
-void stall__slow_answer(struct stall *stall,
-                        const struct sim_question *question);
+void stall__slow_answer(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- measure.c: from the records ------------------------------------------ */
 
@@ -137,13 +136,12 @@ void stall__add_message_time(struct stall *stall,
  * installed. */
 bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us);
 
-void stall__no_message(struct stall *stall,
-                       const struct sim_question *question);
+void stall__no_message(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- exchange.c ----------------------------------------------------------- */
 
 /* Adds the request that one node sent to another again and again in vain. */
-bool stall__exchange(struct stall *stall, const struct sim_question *question);
+bool stall__exchange(struct stall *stall, const struct sim_symptom *symptom);
 
 /* --- elections.c, leadership.c -------------------------------------------- */
 
@@ -158,15 +156,14 @@ void stall__other_leader(struct stall *stall, uint32_t node,
 /* --- service.c, leader.c, slow.c ------------------------------------------ */
 
 /* Adds why there were too few commits, reads or answers. */
-void stall__service(struct stall *stall, const struct sim_question *question);
+void stall__service(struct stall *stall, const struct sim_symptom *symptom);
 
 /* Adds why the leader of that time served nothing of that topic. */
-void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
+void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
                          uint32_t leader, struct sim_interval time);
 
 /* Adds why a cluster that works all the time served too little. */
-void stall__slow_service(struct stall *stall,
-                         const struct sim_question *question,
+void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
                          const struct stall_activity *activity);
 
 /* --- logs.c --------------------------------------------------------------- */
@@ -177,8 +174,8 @@ void stall__surroundings(struct stall *stall, uint32_t node,
 void stall__straggler(struct stall *stall, uint32_t node,
                       struct sim_interval time);
 void stall__other_members(struct stall *stall, struct sim_interval time);
-void stall__other_log(struct stall *stall, const struct sim_question *question);
+void stall__other_log(struct stall *stall, const struct sim_symptom *symptom);
 void stall__many_commits(struct stall *stall,
-                         const struct sim_question *question);
+                         const struct sim_symptom *symptom);
 
 #endif

@@ -151,22 +151,23 @@ static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 static const struct {
     enum sim_cause_kind stuck, idle;
 } kinds[] = {
-    [SIM_TOPIC_FEW_COMMITS] = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_NO_COMMANDS},
-    [SIM_TOPIC_FEW_READS] = {SIM_CAUSE_NO_READS, SIM_CAUSE_NO_READ_REQUESTS},
-    [SIM_TOPIC_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
+    [SIM_SYMPTOM_FEW_COMMITS] = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_NO_COMMANDS},
+    [SIM_SYMPTOM_FEW_READS] = {SIM_CAUSE_NO_READS, SIM_CAUSE_NO_READ_REQUESTS},
+    [SIM_SYMPTOM_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
 };
 
 /* Returns since when a request of that topic has waited, or SIM_NEVER. */
-static uint64_t waiting_since(const struct work *work, enum sim_topic topic)
+static uint64_t waiting_since(const struct work *work,
+                              enum sim_symptom_kind kind)
 {
     uint64_t entry_us =
-        topic != SIM_TOPIC_FEW_READS ? work->entry_us : SIM_NEVER;
+        kind != SIM_SYMPTOM_FEW_READS ? work->entry_us : SIM_NEVER;
     uint64_t read_us =
-        topic != SIM_TOPIC_FEW_COMMITS ? work->read_us : SIM_NEVER;
+        kind != SIM_SYMPTOM_FEW_COMMITS ? work->read_us : SIM_NEVER;
     return entry_us < read_us ? entry_us : read_us;
 }
 
-void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
+void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
                          uint32_t leader, struct sim_interval time)
 {
     const struct sim_epoch *epoch =
@@ -176,15 +177,15 @@ void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
         stall, (struct sim_interval){time.from_us + 1, time.until_us});
     uint64_t served = after.commands.served + after.reads.served;
     struct sim_cause cause = {.time = time, .node = leader};
-    if (waiting_since(&work, topic) == SIM_NEVER && served == 0) {
-        topic =
-            SIM_TOPIC_FEW_ANSWERS; /* Clients wait for other answers first. */
+    if (waiting_since(&work, kind) == SIM_NEVER && served == 0) {
+        kind =
+            SIM_SYMPTOM_FEW_ANSWERS; /* Clients wait for other answers first. */
     }
-    if (waiting_since(&work, topic) != SIM_NEVER &&
-        (topic != SIM_TOPIC_FEW_ANSWERS || served == 0)) {
+    if (waiting_since(&work, kind) != SIM_NEVER &&
+        (kind != SIM_SYMPTOM_FEW_ANSWERS || served == 0)) {
         struct sim_set members = sim_configuration_members(&epoch->members);
-        cause.time.from_us = waiting_since(&work, topic);
-        stall__add(stall, kinds[topic].stuck, cause);
+        cause.time.from_us = waiting_since(&work, kind);
+        stall__add(stall, kinds[kind].stuck, cause);
         stall__add_faults(stall, SIM_CAUSE_FAULTS, sim_middle_us(cause.time),
                           &members);
         if (stall__knows_kinds(stall)) {
@@ -192,13 +193,13 @@ void stall__stuck_leader(struct stall *stall, enum sim_topic topic,
         }
         return;
     }
-    if (waiting_since(&work, topic) != SIM_NEVER) {
+    if (waiting_since(&work, kind) != SIM_NEVER) {
         stall__add(stall, SIM_CAUSE_NO_ANSWERS, cause);
-    } else if (work.put_off != REC_NONE && topic != SIM_TOPIC_FEW_READS) {
+    } else if (work.put_off != REC_NONE && kind != SIM_SYMPTOM_FEW_READS) {
         stall__add(stall, SIM_CAUSE_PUTS_OFF, cause);
         cause.other = find_successor(stall->rec, work.put_off);
     } else {
-        stall__add(stall, kinds[topic].idle, cause);
+        stall__add(stall, kinds[kind].idle, cause);
     }
     if (cause.other != SIM_NONE) {
         stall__add(stall, SIM_CAUSE_TRANSFERRING, cause);

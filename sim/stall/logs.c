@@ -96,47 +96,46 @@ void stall__other_members(struct stall *stall, struct sim_interval time)
                       NULL);
 }
 
-void stall__other_log(struct stall *stall, const struct sim_question *question)
+void stall__other_log(struct stall *stall, const struct sim_symptom *symptom)
 {
     const struct sim_recorder *rec = stall->rec;
-    uint32_t node = question->node;
+    uint32_t node = symptom->node;
     const struct rec_record *r =
-        sim_rec_last_before(rec, node, question->time.until_us);
+        sim_rec_last_before(rec, node, symptom->time.until_us);
     sim_tip entry =
         r == NULL || r->kind == REC_CRASH
             ? SIM_NO_TIP
-            : sim_log_tree_ancestor(rec->tree, r->tip, question->count);
+            : sim_log_tree_ancestor(rec->tree, r->tip, symptom->count);
     uint32_t got =
         entry == SIM_NO_TIP
             ? REC_NONE
             : sim_rec_got(rec, node, entry, (uint32_t)(r - rec->records));
     if (got == REC_NONE) {
-        stall__straggler(stall, node, question->time);
+        stall__straggler(stall, node, symptom->time);
         return;
     }
     struct sim_position position = sim_log_tree_position(rec->tree, entry);
     const struct rec_message *sent = sim_rec_input(rec, got);
     STALL_ADD(stall, SIM_CAUSE_HAS_ENTRY,
-              .time = {sim_rec_get(rec, got)->time_us, question->time.until_us},
+              .time = {sim_rec_get(rec, got)->time_us, symptom->time.until_us},
               .node = node, .entry = position);
     if (sent != NULL) {
         STALL_ADD(stall, SIM_CAUSE_FROM_LEADER, .node = sent->from);
     }
 }
 
-void stall__many_commits(struct stall *stall,
-                         const struct sim_question *question)
+void stall__many_commits(struct stall *stall, const struct sim_symptom *symptom)
 {
     uint64_t before = 0; /* This index was committed when that time began. */
-    uint32_t end = sim_rec_count_before(stall->rec, question->time.until_us);
+    uint32_t end = sim_rec_count_before(stall->rec, symptom->time.until_us);
     for (uint32_t at = 0; at < end; at++) {
         const struct rec_record *r = sim_rec_get(stall->rec, at);
         if (r->kind != REC_STEP || r->view.commit_index <= before) {
             continue;
         }
-        if (r->time_us < question->time.from_us) {
+        if (r->time_us < symptom->time.from_us) {
             before = r->view.commit_index;
-        } else if (r->view.commit_index - before > question->count) {
+        } else if (r->view.commit_index - before > symptom->count) {
             STALL_ADD(stall, SIM_CAUSE_EXTRA_COMMIT,
                       .time = {r->time_us, r->time_us}, .node = r->node,
                       .record = at);

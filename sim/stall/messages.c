@@ -108,17 +108,17 @@ bool stall__snapshots(struct stall *stall, uint32_t node, uint64_t until_us)
     return true;
 }
 
-void stall__no_message(struct stall *stall, const struct sim_question *question)
+void stall__no_message(struct stall *stall, const struct sim_symptom *symptom)
 {
-    const struct sim_trigger *trigger = question->trigger;
+    const struct sim_trigger *trigger = symptom->trigger;
     struct stall_traffic traffic =
-        stall__traffic(stall, trigger->from, trigger->to, question->time);
+        stall__traffic(stall, trigger->from, trigger->to, symptom->time);
     const struct stall_counts *counts = &traffic.by_kind[trigger->message];
     if (counts->arrived == 0 && stall__knows_kinds(stall)) {
         STALL_ADD(stall,
                   counts->sent > 0 ? SIM_CAUSE_KIND_NOT_ARRIVED
                                    : SIM_CAUSE_KIND_NOT_SENT,
-                  .time = question->time, .other = trigger->from,
+                  .time = symptom->time, .other = trigger->from,
                   .node = trigger->to, .message = trigger->message,
                   .count = counts->sent);
         stall__add_origin(stall, counts->sample);

@@ -2,45 +2,45 @@
  * none, or they were slow all along. */
 #include "sim/stall/internal.h"
 
-static bool is_about_service(enum sim_topic topic)
+static bool is_about_service(enum sim_symptom_kind kind)
 {
-    return topic == SIM_TOPIC_FEW_COMMITS || topic == SIM_TOPIC_FEW_READS ||
-           topic == SIM_TOPIC_FEW_ANSWERS;
+    return kind == SIM_SYMPTOM_FEW_COMMITS || kind == SIM_SYMPTOM_FEW_READS ||
+           kind == SIM_SYMPTOM_FEW_ANSWERS;
 }
 
-static uint64_t count_served(enum sim_topic topic,
+static uint64_t count_served(enum sim_symptom_kind kind,
                              const struct stall_activity *activity)
 {
-    return (topic != SIM_TOPIC_FEW_READS ? activity->commands.served : 0) +
-           (topic != SIM_TOPIC_FEW_COMMITS ? activity->reads.served : 0);
+    return (kind != SIM_SYMPTOM_FEW_READS ? activity->commands.served : 0) +
+           (kind != SIM_SYMPTOM_FEW_COMMITS ? activity->reads.served : 0);
 }
 
-static struct sim_interval gap_of(enum sim_topic topic,
+static struct sim_interval gap_of(enum sim_symptom_kind kind,
                                   const struct stall_activity *activity)
 {
-    return topic == SIM_TOPIC_FEW_COMMITS ? activity->commands.gap
-           : topic == SIM_TOPIC_FEW_READS ? activity->reads.gap
-                                          : activity->unanswered;
+    return kind == SIM_SYMPTOM_FEW_COMMITS ? activity->commands.gap
+           : kind == SIM_SYMPTOM_FEW_READS ? activity->reads.gap
+                                           : activity->unanswered;
 }
 
 /* Returns whether that part of the time is why too few came: at the pace of the
  * rest, there would have been enough. Half of the time always is. */
-static bool explains(const struct sim_question *question,
+static bool explains(const struct sim_symptom *symptom,
                      const struct stall_activity *activity, uint64_t part_us)
 {
-    uint64_t all_us = sim_length_us(question->time);
+    uint64_t all_us = sim_length_us(symptom->time);
     if (part_us >= all_us / 2) {
         return all_us > 0;
     }
-    uint64_t served = count_served(question->topic, activity);
+    uint64_t served = count_served(symptom->kind, activity);
     uint64_t each_us = served > 0 ? (all_us - part_us) / served : all_us;
     return part_us >= all_us / 8 &&
-           (each_us == 0 || all_us / each_us >= question->count);
+           (each_us == 0 || all_us / each_us >= symptom->count);
 }
 
 /* Adds why none came in the gap. Returns false if the cluster worked, but too
  * slowly for its clients, or if nothing shows which node led. */
-static bool explain_gap(struct stall *stall, enum sim_topic topic,
+static bool explain_gap(struct stall *stall, enum sim_symptom_kind kind,
                         struct sim_interval gap)
 {
     struct sim_extent led;
@@ -60,53 +60,52 @@ static bool explain_gap(struct stall *stall, enum sim_topic topic,
         sim_timeline_at(stall->timeline, sim_middle_us(led.longest));
     struct stall_activity within = stall__activity(stall, led.longest);
     if ((epoch->of[leader].states & SIM_STATE_NO_CLIENTS) == 0 &&
-        topic == SIM_TOPIC_FEW_ANSWERS && count_served(topic, &within) > 1) {
+        kind == SIM_SYMPTOM_FEW_ANSWERS && count_served(kind, &within) > 1) {
         return false;
     }
-    stall__stuck_leader(stall, topic, leader, led.longest);
+    stall__stuck_leader(stall, kind, leader, led.longest);
     return true;
 }
 
 /* Returns whether there were enough reads with those through the log. */
 static bool reads_were_logged(struct stall *stall,
-                              const struct sim_question *question)
+                              const struct sim_symptom *symptom)
 {
     uint64_t logged = sim_clients_count(stall->clients).reads_logged;
-    if (question->topic != SIM_TOPIC_FEW_READS || question->count == 0 ||
-        logged == 0 ||
-        logged + stall->cluster->counts.reads < question->count) {
+    if (symptom->kind != SIM_SYMPTOM_FEW_READS || symptom->count == 0 ||
+        logged == 0 || logged + stall->cluster->counts.reads < symptom->count) {
         return false;
     }
     STALL_ADD(stall, SIM_CAUSE_READS_THROUGH_LOG, .count = logged);
     return true;
 }
 
-void stall__service(struct stall *stall, const struct sim_question *question)
+void stall__service(struct stall *stall, const struct sim_symptom *symptom)
 {
-    struct stall_activity activity = stall__activity(stall, question->time);
-    struct sim_interval gap = gap_of(question->topic, &activity);
+    struct stall_activity activity = stall__activity(stall, symptom->time);
+    struct sim_interval gap = gap_of(symptom->kind, &activity);
     uint64_t leaderless_us =
         stall__knows_leaders(stall)
-            ? sim_timeline_extent(stall->timeline, question->time, SIM_NONE,
+            ? sim_timeline_extent(stall->timeline, symptom->time, SIM_NONE,
                                   SIM_STATE_LEADER)
                   .us
             : 0;
     struct sim_cause leaderless = {.took_us = leaderless_us};
-    bool by_gap = explains(question, &activity, sim_length_us(gap));
+    bool by_gap = explains(symptom, &activity, sim_length_us(gap));
     if (!by_gap && leaderless_us > 0 &&
-        explains(question, &activity, leaderless_us)) {
+        explains(symptom, &activity, leaderless_us)) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
         by_gap = true;
     }
     if ((activity.reads.asked == 0 || !by_gap) &&
-        activity.commands.served > 0 && reads_were_logged(stall, question)) {
+        activity.commands.served > 0 && reads_were_logged(stall, symptom)) {
         return;
     }
-    if (by_gap && explain_gap(stall, question->topic, gap)) {
+    if (by_gap && explain_gap(stall, symptom->kind, gap)) {
         return;
     }
-    stall__slow_service(stall, question, &activity);
-    if (!by_gap && leaderless_us > sim_length_us(question->time) / 8) {
+    stall__slow_service(stall, symptom, &activity);
+    if (!by_gap && leaderless_us > sim_length_us(symptom->time) / 8) {
         stall__add(stall, SIM_CAUSE_LEADERLESS_IN_ALL, leaderless);
     }
     stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, sim_middle_us(gap),
@@ -114,38 +113,38 @@ void stall__service(struct stall *stall, const struct sim_question *question)
 }
 
 void sim_stall_diagnose_leader(const struct sim_watch *watch,
-                               const struct sim_question *question,
+                               const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis)
 {
     struct stall stall = stall__begin(watch, diagnosis);
-    if (!is_about_service(question->topic)) {
+    if (!is_about_service(symptom->kind)) {
         return;
     }
-    struct stall_activity activity = stall__activity(&stall, question->time);
-    struct sim_interval gap = gap_of(question->topic, &activity);
+    struct stall_activity activity = stall__activity(&stall, symptom->time);
+    struct sim_interval gap = gap_of(symptom->kind, &activity);
     struct sim_extent led;
     uint32_t leader = stall__main_leader(&stall, gap, &led);
     if (leader != SIM_NONE && led.us >= sim_length_us(gap) / 8 &&
-        explains(question, &activity, sim_length_us(gap))) {
-        stall__stuck_leader(&stall, question->topic, leader, led.longest);
+        explains(symptom, &activity, sim_length_us(gap))) {
+        stall__stuck_leader(&stall, symptom->kind, leader, led.longest);
     }
 }
 
 struct sim_interval sim_stall_focus(const struct sim_watch *watch,
-                                    const struct sim_question *question)
+                                    const struct sim_symptom *symptom)
 {
     struct sim_diagnosis unused;
     struct stall stall = stall__begin(watch, &unused);
-    struct sim_interval time = question->time;
-    if (is_about_service(question->topic)) {
+    struct sim_interval time = symptom->time;
+    if (is_about_service(symptom->kind)) {
         struct stall_activity activity = stall__activity(&stall, time);
-        return gap_of(question->topic, &activity);
+        return gap_of(symptom->kind, &activity);
     }
-    if (question->topic == SIM_TOPIC_SLOW_ANSWER) {
-        return (struct sim_interval){question->wait->from_us,
-                                     question->wait->until_us};
+    if (symptom->kind == SIM_SYMPTOM_SLOW_ANSWER) {
+        return (struct sim_interval){symptom->wait->from_us,
+                                     symptom->wait->until_us};
     }
-    if (question->topic == SIM_TOPIC_FEW_ELECTIONS) {
+    if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS) {
         return sim_timeline_extent(stall.timeline, time, SIM_NONE,
                                    SIM_STATE_LEADER)
             .longest;

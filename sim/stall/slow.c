@@ -177,45 +177,44 @@ static bool clients_wait(struct stall *stall, const struct pace *pace)
 }
 
 /* Adds how much was requested, and how much of it was served. */
-static void add_demand(struct stall *stall, enum sim_topic topic,
+static void add_demand(struct stall *stall, enum sim_symptom_kind kind,
                        const struct pace *pace)
 {
     const struct stall_activity *activity = pace->activity;
-    if (topic != SIM_TOPIC_FEW_READS) {
+    if (kind != SIM_SYMPTOM_FEW_READS) {
         STALL_ADD(stall, SIM_CAUSE_FEW_COMMANDS,
                   .total = activity->commands.asked,
                   .count = activity->commands.served);
         add_commit_time(stall, pace);
     }
-    if (topic != SIM_TOPIC_FEW_COMMITS) {
+    if (kind != SIM_SYMPTOM_FEW_COMMITS) {
         STALL_ADD(stall, SIM_CAUSE_FEW_READS, .total = activity->reads.asked,
                   .count = activity->reads.served);
     }
 }
 
-void stall__slow_service(struct stall *stall,
-                         const struct sim_question *question,
+void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
                          const struct stall_activity *activity)
 {
     struct sim_extent led;
     struct sim_set all =
-        sim_epoch_nodes(stall__at_end(stall, question->time), 0);
+        sim_epoch_nodes(stall__at_end(stall, symptom->time), 0);
     struct pace pace = {
-        .time = question->time,
+        .time = symptom->time,
         .activity = activity,
         .options = stall__options(
-            stall, stall__main_leader(stall, question->time, &led)),
-        .traffic = stall__traffic(stall, SIM_NONE, SIM_NONE, question->time),
+            stall, stall__main_leader(stall, symptom->time, &led)),
+        .traffic = stall__traffic(stall, SIM_NONE, SIM_NONE, symptom->time),
     };
     pace.round_us = 2 * pace.traffic.mean_us +
                     sim_stall_write_us(stall->rec, &all, pace.time);
     bool explained = clients_are_impatient(stall) ||
-                     (question->topic == SIM_TOPIC_FEW_READS
+                     (symptom->kind == SIM_SYMPTOM_FEW_READS
                           ? leases_are_short(stall, &pace)
                           : commands_were_given_up(stall, &pace)) ||
                      pipeline_is_narrow(stall, &pace) ||
                      clients_wait(stall, &pace);
     if (!explained) {
-        add_demand(stall, question->topic, &pace);
+        add_demand(stall, symptom->kind, &pace);
     }
 }

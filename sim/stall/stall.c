@@ -191,101 +191,101 @@ static void no_violation(struct stall *stall)
 /* -------------------------------------------------------------------------- */
 
 void sim_stall_diagnose(const struct sim_watch *watch,
-                        const struct sim_question *question,
+                        const struct sim_symptom *symptom,
                         struct sim_diagnosis *diagnosis)
 {
     struct stall stall = stall__begin(watch, diagnosis);
     const struct sim_cluster *cluster = watch->cluster;
-    struct sim_interval time = question->time;
-    uint32_t node = question->node;
+    struct sim_interval time = symptom->time;
+    uint32_t node = symptom->node;
     stall.until_us = time.until_us;
-    stall.stalls = question->stalls;
+    stall.stalls = symptom->stalls;
     if ((stall__at_end(&stall, time)->of[node].states & SIM_STATE_REFUSING) !=
         0) {
         STALL_ADD(&stall, SIM_CAUSE_REFUSED_START, .node = node);
         return;
     }
     if (cluster->traits.hides_commits) { /* The other causes need them. */
-        if (question->topic != SIM_TOPIC_NONE &&
+        if (symptom->kind != SIM_SYMPTOM_NONE &&
             !stall__no_majority(&stall, time)) {
             stall__add_faults(&stall, SIM_CAUSE_FAULTS_MEANWHILE,
                               sim_middle_us(time), NULL);
         }
         return;
     }
-    if (question->stalls) {
-        stall__exchange(&stall, question);
+    if (symptom->stalls) {
+        stall__exchange(&stall, symptom);
     }
-    switch (question->topic) {
-    case SIM_TOPIC_NONE:
+    switch (symptom->kind) {
+    case SIM_SYMPTOM_NONE:
         break;
-    case SIM_TOPIC_FEW_ELECTIONS:
+    case SIM_SYMPTOM_FEW_ELECTIONS:
         stall__few_elections(&stall, time);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_MANY_ELECTIONS:
+    case SIM_SYMPTOM_MANY_ELECTIONS:
         stall__many_elections(&stall, time);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_OTHER_LEADER:
+    case SIM_SYMPTOM_OTHER_LEADER:
         stall__other_leader(&stall, node, time);
         break;
-    case SIM_TOPIC_FEW_COMMITS:
-    case SIM_TOPIC_FEW_READS:
-    case SIM_TOPIC_FEW_ANSWERS:
-        stall__service(&stall, question);
+    case SIM_SYMPTOM_FEW_COMMITS:
+    case SIM_SYMPTOM_FEW_READS:
+    case SIM_SYMPTOM_FEW_ANSWERS:
+        stall__service(&stall, symptom);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_MANY_COMMITS:
-        stall__many_commits(&stall, question);
+    case SIM_SYMPTOM_MANY_COMMITS:
+        stall__many_commits(&stall, symptom);
         break;
-    case SIM_TOPIC_SLOW_ANSWER:
-        stall__slow_answer(&stall, question);
+    case SIM_SYMPTOM_SLOW_ANSWER:
+        stall__slow_answer(&stall, symptom);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_MEMBERS:
+    case SIM_SYMPTOM_MEMBERS:
         stall__other_members(&stall, time);
         break;
-    case SIM_TOPIC_NOT_JOINT:
+    case SIM_SYMPTOM_NOT_JOINT:
         STALL_ADD(&stall, SIM_CAUSE_NOT_JOINT, 0);
         break;
-    case SIM_TOPIC_LOG:
-        stall__other_log(&stall, question);
+    case SIM_SYMPTOM_LOG:
+        stall__other_log(&stall, symptom);
         break;
-    case SIM_TOPIC_STRAGGLER:
+    case SIM_SYMPTOM_STRAGGLER:
         stall__straggler(&stall, node, time);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_NO_MESSAGE:
-        stall__no_message(&stall, question);
+    case SIM_SYMPTOM_NO_MESSAGE:
+        stall__no_message(&stall, symptom);
         break;
-    case SIM_TOPIC_FEW_SNAPSHOTS:
+    case SIM_SYMPTOM_FEW_SNAPSHOTS:
         few_snapshots(&stall, time);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_FEW_INSTALLS:
+    case SIM_SYMPTOM_FEW_INSTALLS:
         few_installs(&stall, time);
         break;
-    case SIM_TOPIC_MANY_INSTALLS:
+    case SIM_SYMPTOM_MANY_INSTALLS:
         STALL_ADD(&stall, SIM_CAUSE_SNAPSHOT_NEEDED, 0);
         STALL_ADD(&stall, SIM_CAUSE_ENTRIES_KEPT,
                   .limit = stall.scenario->snapshots.keep);
         late_host(&stall, time);
         break;
-    case SIM_TOPIC_FEW_WRITE_ERRORS:
+    case SIM_SYMPTOM_FEW_WRITE_ERRORS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_WRITE_ERRORS,
                   .count = cluster->counts.write_errors);
         break;
-    case SIM_TOPIC_FEW_TORN_RECORDS:
+    case SIM_SYMPTOM_FEW_TORN_RECORDS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_TORN_RECORDS,
                   .count = cluster->counts.crashes,
                   .restarts = cluster->counts.restarts);
         break;
-    case SIM_TOPIC_FEW_REFUSED_STARTS:
+    case SIM_SYMPTOM_FEW_REFUSED_STARTS:
         STALL_ADD(&stall, SIM_CAUSE_FEW_REFUSED_STARTS,
                   .restarts = cluster->counts.restarts + cluster->n_refused);
         break;
-    case SIM_TOPIC_NO_VIOLATION:
+    case SIM_SYMPTOM_NO_VIOLATION:
         no_violation(&stall);
         break;
     }

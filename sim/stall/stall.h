@@ -13,34 +13,34 @@
 #include "sim/stall/causes.h"
 #include "sim/stall/watch.h"
 
-enum sim_topic {
-    SIM_TOPIC_NONE, /* nothing can be said, unless `node` refuses to start */
-    SIM_TOPIC_FEW_ELECTIONS,  /* no leader was elected, or too few were */
-    SIM_TOPIC_MANY_ELECTIONS, /* or too many terms began */
-    SIM_TOPIC_OTHER_LEADER,   /* `node` does not lead at the end; SIM_NONE: one
-                                 does */
-    SIM_TOPIC_FEW_COMMITS,    /* fewer than `count`, */
-    SIM_TOPIC_FEW_READS,
-    SIM_TOPIC_FEW_ANSWERS,
-    SIM_TOPIC_MANY_COMMITS, /* or more */
-    SIM_TOPIC_SLOW_ANSWER,  /* `wait`, the longest of `waits`, was too long */
-    SIM_TOPIC_MEMBERS,      /* they are other ones at the end */
-    SIM_TOPIC_NOT_JOINT,    /* no change of them was joint */
-    SIM_TOPIC_LOG,          /* that of `node` differs from index `count` on */
-    SIM_TOPIC_STRAGGLER,    /* `node` is behind the others */
-    SIM_TOPIC_NO_MESSAGE,   /* such as `trigger` waits for */
-    SIM_TOPIC_FEW_SNAPSHOTS,
-    SIM_TOPIC_FEW_INSTALLS,
-    SIM_TOPIC_MANY_INSTALLS,
-    SIM_TOPIC_FEW_WRITE_ERRORS,
-    SIM_TOPIC_FEW_TORN_RECORDS,
-    SIM_TOPIC_FEW_REFUSED_STARTS,
-    SIM_TOPIC_NO_VIOLATION, /* the scenario's property was not violated */
+enum sim_symptom_kind {
+    SIM_SYMPTOM_NONE, /* nothing can be said, unless `node` refuses to start */
+    SIM_SYMPTOM_FEW_ELECTIONS,  /* no leader was elected, or too few were */
+    SIM_SYMPTOM_MANY_ELECTIONS, /* or too many terms began */
+    SIM_SYMPTOM_OTHER_LEADER, /* `node` does not lead at the end; SIM_NONE: one
+                               does */
+    SIM_SYMPTOM_FEW_COMMITS,  /* fewer than `count`, */
+    SIM_SYMPTOM_FEW_READS,
+    SIM_SYMPTOM_FEW_ANSWERS,
+    SIM_SYMPTOM_MANY_COMMITS, /* or more */
+    SIM_SYMPTOM_SLOW_ANSWER,  /* `wait`, the longest of `waits`, was too long */
+    SIM_SYMPTOM_MEMBERS,      /* they are other ones at the end */
+    SIM_SYMPTOM_NOT_JOINT,    /* no change of them was joint */
+    SIM_SYMPTOM_LOG,          /* that of `node` differs from index `count` on */
+    SIM_SYMPTOM_STRAGGLER,    /* `node` is behind the others */
+    SIM_SYMPTOM_NO_MESSAGE,   /* such as `trigger` waits for */
+    SIM_SYMPTOM_FEW_SNAPSHOTS,
+    SIM_SYMPTOM_FEW_INSTALLS,
+    SIM_SYMPTOM_MANY_INSTALLS,
+    SIM_SYMPTOM_FEW_WRITE_ERRORS,
+    SIM_SYMPTOM_FEW_TORN_RECORDS,
+    SIM_SYMPTOM_FEW_REFUSED_STARTS,
+    SIM_SYMPTOM_NO_VIOLATION, /* the scenario's property was not violated */
 };
 
 /* What was missed. Whatever finds that out also fills this in. */
-struct sim_question {
-    enum sim_topic topic;
+struct sim_symptom {
+    enum sim_symptom_kind kind;
     struct sim_interval time;
     uint64_t count;
     uint32_t node;
@@ -54,19 +54,19 @@ struct sim_question {
 /* Finds the causes, if any, in a run with a recorder. They point into the
  * question. */
 void sim_stall_diagnose(const struct sim_watch *watch,
-                        const struct sim_question *question,
+                        const struct sim_symptom *symptom,
                         struct sim_diagnosis *diagnosis);
 
 /* Returns the most telling part of the time in question: usually the longest in
  * which nothing came. */
 struct sim_interval sim_stall_focus(const struct sim_watch *watch,
-                                    const struct sim_question *question);
+                                    const struct sim_symptom *symptom);
 
 /* Finds what a leader waited for in that part, whatever the main cause is. The
  * first cause has the leader and the time. There is none if no node led, or the
  * question is not about commits, reads or answers. */
 void sim_stall_diagnose_leader(const struct sim_watch *watch,
-                               const struct sim_question *question,
+                               const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis);
 
 /* Returns how long these nodes took on average to store an entry, from when it

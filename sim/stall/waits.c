@@ -161,10 +161,9 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
     }
 }
 
-void stall__slow_answer(struct stall *stall,
-                        const struct sim_question *question)
+void stall__slow_answer(struct stall *stall, const struct sim_symptom *symptom)
 {
-    const struct sim_wait *wait = question->wait;
+    const struct sim_wait *wait = symptom->wait;
     struct sim_interval time = time_of(stall->timeline, wait);
     if (wait->reason == SIM_WAIT_NO_MAJORITY) {
         stall__no_majority(stall, time);
@@ -177,9 +176,9 @@ void stall__slow_answer(struct stall *stall,
     }
     uint32_t n_reasons = 0;
     for (int i = 0; i < SIM_WAIT_REASON_COUNT; i++) {
-        n_reasons += question->waits.late_by[i] > 0;
+        n_reasons += symptom->waits.late_by[i] > 0;
     }
     if (n_reasons > 1) {
-        STALL_ADD(stall, SIM_CAUSE_LATE_ANSWERS, .waits = &question->waits);
+        STALL_ADD(stall, SIM_CAUSE_LATE_ANSWERS, .waits = &symptom->waits);
     }
 }

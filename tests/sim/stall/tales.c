@@ -102,10 +102,10 @@ static void expect_story(struct sim_simulation *simulation, uint32_t number,
 static bool has_causes(const struct sim_simulation *simulation, uint32_t number,
                        const struct tale *tale)
 {
-    struct sim_question question;
+    struct sim_symptom symptom;
     struct sim_diagnosis diagnosis;
     size_t found = 0;
-    sim_simulation_diagnose(simulation, number, &question, &diagnosis);
+    sim_simulation_diagnose(simulation, number, &symptom, &diagnosis);
     for (size_t i = 0; i < diagnosis.count; i++) {
         found += diagnosis.causes[i].kind == tale->causes[found];
         cr_expect_neq(diagnosis.causes[i].kind, tale->never, "%s", tale->body);

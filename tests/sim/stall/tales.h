@@ -2,7 +2,7 @@
 #ifndef TESTS_TALES_H
 #define TESTS_TALES_H
 
-#include "sim/run/questions.h"
+#include "sim/run/symptoms.h"
 
 #define MAX_LINES 6u
 

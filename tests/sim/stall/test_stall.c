@@ -102,13 +102,13 @@ static bool commits_new_entry(const struct sim_recorder *rec,
 /* Checks that a question has causes, and that nothing new is committed where no
  * majority is said to work. Returns whether that is said. */
 static bool check_diagnosis(struct sim_simulation *simulation, uint32_t number,
-                            const struct sim_question *question,
+                            const struct sim_symptom *symptom,
                             const struct sim_diagnosis *diagnosis,
                             unsigned seed)
 {
     char text[SIM_OBSTACLE_SIZE];
     sim_simulation_tell_obstacle(simulation, number, text);
-    cr_assert(question->wait != NULL || question->topic == SIM_TOPIC_NONE ||
+    cr_assert(symptom->wait != NULL || symptom->kind == SIM_SYMPTOM_NONE ||
                   diagnosis->count > 0,
               "seed %u: %u", seed, number);
     bool claims = diagnosis->count > 0 &&
@@ -131,13 +131,13 @@ Test(stall, diagnoses_hold_under_random_faults)
         struct sim_simulation *recorded = run_to_end(scenario, seed, true);
         const struct sim_result *result = sim_simulation_result(plain);
         for (uint32_t i = 0; i < result->n_unmet; i++) {
-            struct sim_question question;
+            struct sim_symptom symptom;
             struct sim_diagnosis diagnosis;
-            sim_simulation_diagnose(recorded, i, &question, &diagnosis);
+            sim_simulation_diagnose(recorded, i, &symptom, &diagnosis);
             cr_assert_str_eq(result->unmet[i].text,
                              sim_simulation_result(recorded)->unmet[i].text);
-            claims += check_diagnosis(recorded, i, &question, &diagnosis, seed);
-            const struct sim_wait *wait = question.wait;
+            claims += check_diagnosis(recorded, i, &symptom, &diagnosis, seed);
+            const struct sim_wait *wait = symptom.wait;
             if (wait == NULL) {
                 continue;
             }
@@ -149,7 +149,7 @@ Test(stall, diagnoses_hold_under_random_faults)
                 wait->from_us == result->longest_wait.from_us) {
                 cr_assert_eq(wait->reason, result->longest_wait.reason,
                              "seed %u: %s", seed, result->unmet[i].text);
-                compared += wait->until_us > question.time.until_us;
+                compared += wait->until_us > symptom.time.until_us;
             }
         }
         sim_simulation_free(plain);
@@ -313,9 +313,9 @@ Test(stall, no_election_is_missed_in_no_time)
     struct sim_scenario *scenario =
         harness_parse("{'description': 'd', 'duration': '1s'}", 1);
     struct sim_simulation *simulation = run_to_end(scenario, 1, true);
-    struct sim_question question = {.topic = SIM_TOPIC_FEW_ELECTIONS};
+    struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS};
     struct sim_diagnosis diagnosis;
-    sim_stall_diagnose(&simulation->watch, &question, &diagnosis);
+    sim_stall_diagnose(&simulation->watch, &symptom, &diagnosis);
     cr_expect_eq(diagnosis.count, 0);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);

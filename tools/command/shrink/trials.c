@@ -10,7 +10,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
 #include "sim/random/recording.h"
-#include "sim/run/questions.h"
+#include "sim/run/symptoms.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
@@ -235,14 +235,14 @@ static bool stands_still(const struct sim_result *end)
 static void find_stall(struct sim_simulation *simulation,
                        const struct times *times, struct trial_result *run)
 {
-    struct sim_question question;
+    struct sim_symptom symptom;
     struct sim_diagnosis none;
-    sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &question,
+    sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &symptom,
                             &none);
     run->stalls =
-        question.stalls || stands_still(sim_simulation_result(simulation));
-    if (question.stalls) {
-        run->time_us = question.time.from_us - question.waited_us;
+        symptom.stalls || stands_still(sim_simulation_result(simulation));
+    if (symptom.stalls) {
+        run->time_us = symptom.time.from_us - symptom.waited_us;
     }
     if (run->stalls) {
         run->steps = times->count;

@@ -1,14 +1,14 @@
 /* The diagnosis of sim_simulation_tell_obstacle(), as data. */
-#ifndef SIM_RUN_QUESTIONS_H
-#define SIM_RUN_QUESTIONS_H
+#ifndef SIM_RUN_SYMPTOMS_H
+#define SIM_RUN_SYMPTOMS_H
 
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
 /* Finds what was missed and why, for the same `number`. A run without `explain`
- * has no causes. They point into `question`, and that into the run. */
+ * has no causes. They point into `symptom`, and that into the run. */
 void sim_simulation_diagnose(const struct sim_simulation *simulation,
-                             uint32_t number, struct sim_question *question,
+                             uint32_t number, struct sim_symptom *symptom,
                              struct sim_diagnosis *diagnosis);
 
 /* Returns the step that broke the result's `rule`, or 0. */
