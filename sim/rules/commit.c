@@ -397,5 +397,5 @@ static const struct sim_rule rules[] = {
                  ", though the log says otherwise of a command"}}},
 };
 
-const struct sim_rule_topic rules__commit = {
+const struct sim_rule_group rules__commit = {
     "Commits and snapshots", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -269,6 +269,6 @@ static const struct sim_rule rules[] = {
      .step = ignores_snapshot, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
-const struct sim_rule_topic rules__followers = {"What followers owe", rules,
+const struct sim_rule_group rules__followers = {"What followers owe", rules,
                                                 sizeof rules / sizeof *rules,
                                                 is_asked_for_vote};

@@ -1,4 +1,4 @@
-/* This header has the topics, and the arguments of a rule's checks. */
+/* This header has the groups, and the arguments of a rule's checks. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
@@ -38,7 +38,7 @@ struct rule_message {
     struct sim_evidence *evidence;
 };
 
-extern const struct sim_rule_topic rules__votes, rules__log, rules__commit,
+extern const struct sim_rule_group rules__votes, rules__log, rules__commit,
     rules__reads, rules__followers, rules__leaders, rules__messages,
     rules__storage;
 

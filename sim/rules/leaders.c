@@ -283,5 +283,5 @@ static const struct sim_rule rules[] = {
      .off_with = SIM_OFF_LATE_MESSAGES},
 };
 
-const struct sim_rule_topic rules__leaders = {
+const struct sim_rule_group rules__leaders = {
     "What leaders owe", rules, sizeof rules / sizeof *rules, NULL};

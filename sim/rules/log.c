@@ -440,5 +440,5 @@ static const struct sim_rule rules[] = {
                  ", though nobody requested these members"}}},
 };
 
-const struct sim_rule_topic rules__log = {
+const struct sim_rule_group rules__log = {
     "Logs and members", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -389,5 +389,5 @@ static const struct sim_rule rules[] = {
      .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
-const struct sim_rule_topic rules__messages = {
+const struct sim_rule_group rules__messages = {
     "Messages", rules, sizeof rules / sizeof *rules, NULL};

@@ -520,5 +520,5 @@ static const struct sim_rule rules[] = {
      .read = reads_unconfirmed, .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
 };
 
-const struct sim_rule_topic rules__reads = {
+const struct sim_rule_group rules__reads = {
     "Reads", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -1,4 +1,4 @@
-/* This file checks records and messages against the rules of all topics. */
+/* This file checks records and messages against the rules of all groups. */
 #include <assert.h>
 #include <inttypes.h>
 
@@ -6,16 +6,16 @@
 
 #define HOW_SIZE 1024u
 
-/* The topics are in the order in which one thing leads to another in a step. */
-static const struct sim_rule_topic *const topics[] = {
+/* The groups are in the order in which one thing leads to another in a step. */
+static const struct sim_rule_group *const groups[] = {
     &rules__votes,     &rules__log,     &rules__commit,   &rules__reads,
     &rules__followers, &rules__leaders, &rules__messages, &rules__storage,
 };
-#define TOPIC_COUNT (sizeof topics / sizeof topics[0])
+#define GROUP_COUNT (sizeof groups / sizeof groups[0])
 
-const struct sim_rule_topic *sim_rule_topic(size_t number)
+const struct sim_rule_group *sim_rule_group(size_t number)
 {
-    return number < TOPIC_COUNT ? topics[number] : NULL;
+    return number < GROUP_COUNT ? groups[number] : NULL;
 }
 
 bool rules__say(struct sim_text *how, const char *format, ...)
@@ -79,12 +79,12 @@ static bool is_on(const struct sim_rule *rule, const struct sim_recorder *rec,
            NULL;
 }
 
-/* Returns the first broken rule of the topic, or NULL if that rule is off. */
-static const struct sim_rule *check_topic(const struct sim_rule_topic *topic,
+/* Returns the first broken rule of the group, or NULL if that rule is off. */
+static const struct sim_rule *check_group(const struct sim_rule_group *group,
                                           const struct rule_step *s)
 {
-    const struct sim_rule *end = topic->rules + topic->count;
-    for (const struct sim_rule *rule = topic->rules; rule < end; rule++) {
+    const struct sim_rule *end = group->rules + group->count;
+    for (const struct sim_rule *rule = group->rules; rule < end; rule++) {
         if (!is_broken(rule, s)) {
             continue;
         }
@@ -131,13 +131,13 @@ static const struct sim_rule *check_step(const struct sim_recorder *rec,
     s.evidence = evidence;
     bool commits_first = sim_rec_commits_first(rec, record);
     const struct sim_rule *rule = NULL;
-    for (size_t i = 0; rule == NULL && i < TOPIC_COUNT; i++) {
-        const struct sim_rule_topic *topic = topics[i];
+    for (size_t i = 0; rule == NULL && i < GROUP_COUNT; i++) {
+        const struct sim_rule_group *group = groups[i];
         if (commits_first &&
-            (topic == &rules__log || topic == &rules__commit)) {
-            topic = topic == &rules__log ? &rules__commit : &rules__log;
+            (group == &rules__log || group == &rules__commit)) {
+            group = group == &rules__log ? &rules__commit : &rules__log;
         }
-        rule = check_topic(topic, &s);
+        rule = check_group(group, &s);
     }
     return rule;
 }
@@ -156,10 +156,10 @@ static bool names_check(const struct sim_rule *rule, enum sim_check check,
 static const struct sim_rule *rule_of_check(enum sim_check check,
                                             struct sim_text *how)
 {
-    for (size_t t = 0; t < TOPIC_COUNT; t++) {
-        for (size_t i = 0; i < topics[t]->count; i++) {
-            if (names_check(&topics[t]->rules[i], check, how)) {
-                return &topics[t]->rules[i];
+    for (size_t t = 0; t < GROUP_COUNT; t++) {
+        for (size_t i = 0; i < groups[t]->count; i++) {
+            if (names_check(&groups[t]->rules[i], check, how)) {
+                return &groups[t]->rules[i];
             }
         }
     }
@@ -203,9 +203,9 @@ const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
 
 static const struct sim_rule *check_message(const struct rule_message *m)
 {
-    for (size_t t = 0; t < TOPIC_COUNT; t++) {
-        const struct sim_rule *end = topics[t]->rules + topics[t]->count;
-        for (const struct sim_rule *rule = topics[t]->rules; rule < end;
+    for (size_t t = 0; t < GROUP_COUNT; t++) {
+        const struct sim_rule *end = groups[t]->rules + groups[t]->count;
+        for (const struct sim_rule *rule = groups[t]->rules; rule < end;
              rule++) {
             if (rule->message != NULL && is_on(rule, m->rec, m->sent->from) &&
                 rule->message(m)) {
@@ -269,26 +269,26 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
 
 /* --- a whole run --------------------------------------------------------- */
 
-#define MAX_RULES_OF_TOPIC 16u
+#define MAX_RULES_OF_GROUP 16u
 
 /* The filter has the rules about safety, which nearly all steps and messages
  * pass quickly. Only the others are checked against all rules, in their order.
  * Each list ends with NULL. */
 struct safety_filter {
-    const struct sim_rule *of_steps[TOPIC_COUNT][MAX_RULES_OF_TOPIC + 1];
-    const struct sim_rule *of_messages[MAX_RULES_OF_TOPIC + 1];
+    const struct sim_rule *of_steps[GROUP_COUNT][MAX_RULES_OF_GROUP + 1];
+    const struct sim_rule *of_messages[MAX_RULES_OF_GROUP + 1];
     struct sim_text how; /* It is never read. */
 };
 
 static void fill_filter(struct safety_filter *filter)
 {
     size_t n_messages = 0;
-    for (size_t t = 0; t < TOPIC_COUNT; t++) {
+    for (size_t t = 0; t < GROUP_COUNT; t++) {
         size_t n_steps = 0;
-        for (size_t i = 0; i < topics[t]->count; i++) {
-            const struct sim_rule *rule = &topics[t]->rules[i];
-            assert(n_steps < MAX_RULES_OF_TOPIC &&
-                   n_messages < MAX_RULES_OF_TOPIC);
+        for (size_t i = 0; i < groups[t]->count; i++) {
+            const struct sim_rule *rule = &groups[t]->rules[i];
+            assert(n_steps < MAX_RULES_OF_GROUP &&
+                   n_messages < MAX_RULES_OF_GROUP);
             if (rule->kind == SIM_SAFETY &&
                 (rule->step != NULL || rule->by_states != NULL ||
                  rule->read != NULL)) {
@@ -310,10 +310,10 @@ static bool record_passes(const struct sim_recorder *rec, uint32_t record,
     }
     struct rule_step s = step_of(rec, record, &filter->how);
 #pragma GCC unroll 16
-    for (size_t t = 0; t < TOPIC_COUNT; t++) {
+    for (size_t t = 0; t < GROUP_COUNT; t++) {
         const struct sim_rule *const *rule = filter->of_steps[t];
         if (*rule == NULL ||
-            (topics[t]->is_at_stake != NULL && !topics[t]->is_at_stake(&s))) {
+            (groups[t]->is_at_stake != NULL && !groups[t]->is_at_stake(&s))) {
             continue;
         }
         for (; *rule != NULL; rule++) {

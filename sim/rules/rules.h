@@ -4,11 +4,11 @@
  * can break it. It is checked against the records; where they leave a doubt,
  * there is no breach. So a sound implementation has none, whatever happens.
  *
- * Each rule is one row, in the file of its topic. A step breaks at most one
+ * Each rule is one row, in the file of its group. A step breaks at most one
  * rule: the first, because the later ones may only follow from it. So a new row
  * goes after the rules whose breach would break it too. Its function says how
  * the rule was broken, and adds exhibits for the viewer. A rule about safety is
- * asked only at steps that the topic's is_at_stake() lets through. If the steps
+ * asked only at steps that the group's is_at_stake() lets through. If the steps
  * of some nodes do not show whether they keep it, it needs a form `by_states`,
  * or else `off_with` names the reasons. */
 #ifndef SIM_RULES_H
@@ -71,17 +71,17 @@ struct sim_rule {
     bool leases_rely;
 };
 
-struct sim_rule_topic {
+struct sim_rule_group {
     const char *title;
     const struct sim_rule *rules;
     size_t count;
     /* For speed only, this returns false if the step cannot be its node's first
-     * to break a safety rule of the topic. NULL lets all steps through. */
+     * to break a safety rule of the group. NULL lets all steps through. */
     bool (*is_at_stake)(const struct rule_step *);
 };
 
-/* Returns the topics from 0 on, and NULL after the last. */
-const struct sim_rule_topic *sim_rule_topic(size_t number);
+/* Returns the groups from 0 on, and NULL after the last. */
+const struct sim_rule_group *sim_rule_group(size_t number);
 
 /* These return the rule that the record, or the message as it left, breaks, or
  * NULL. Unless `how` is NULL, it gets words that continue a sentence about what

@@ -89,5 +89,5 @@ static const struct sim_rule rules[] = {
      .show = show_snapshot},
 };
 
-const struct sim_rule_topic rules__storage = {
+const struct sim_rule_group rules__storage = {
     "Stable storage", rules, sizeof rules / sizeof *rules, NULL};

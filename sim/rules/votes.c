@@ -470,5 +470,5 @@ static const struct sim_rule rules[] = {
      .step = stays_pre_candidate, .off_with = SIM_OFF_NO_MESSAGE_READ},
 };
 
-const struct sim_rule_topic rules__votes = {
+const struct sim_rule_group rules__votes = {
     "Terms and elections", rules, sizeof rules / sizeof *rules, is_at_stake};

@@ -18,11 +18,11 @@
 /* Returns the first rule of that name, or NULL. */
 static const struct sim_rule *rule_named(const char *name)
 {
-    const struct sim_rule_topic *topic;
-    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
-        for (size_t i = 0; i < topic->count; i++) {
-            if (strcmp(topic->rules[i].name, name) == 0) {
-                return &topic->rules[i];
+    const struct sim_rule_group *group;
+    for (size_t t = 0; (group = sim_rule_group(t)) != NULL; t++) {
+        for (size_t i = 0; i < group->count; i++) {
+            if (strcmp(group->rules[i].name, name) == 0) {
+                return &group->rules[i];
             }
         }
     }
@@ -31,11 +31,11 @@ static const struct sim_rule *rule_named(const char *name)
 
 Test(rules, each_has_its_own_name_a_section_and_a_check)
 {
-    const struct sim_rule_topic *topic;
+    const struct sim_rule_group *group;
     size_t count = 0;
-    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
-        for (size_t i = 0; i < topic->count; i++, count++) {
-            const struct sim_rule *rule = &topic->rules[i];
+    for (size_t t = 0; (group = sim_rule_group(t)) != NULL; t++) {
+        for (size_t i = 0; i < group->count; i++, count++) {
+            const struct sim_rule *rule = &group->rules[i];
             cr_expect_eq(rule_named(rule->name), rule, "%s", rule->name);
             cr_expect_not_null(rule->fault, "%s", rule->name);
             cr_expect(strstr(rule->text, "(paper, ") != NULL ||

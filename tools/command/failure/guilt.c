@@ -49,11 +49,11 @@ struct guilt guilt_find(struct sim_simulation *simulation)
 bool guilt_is_checked(const struct guilt *guilt,
                       const struct sim_result *result)
 {
-    const struct sim_rule_topic *topic;
-    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
-        for (size_t k = 0; k < topic->count; k++) {
-            if (strcmp(topic->rules[k].name, guilt->rule) == 0) {
-                return sim_off_why(&topic->rules[k], result->rules_off) == NULL;
+    const struct sim_rule_group *group;
+    for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
+        for (size_t k = 0; k < group->count; k++) {
+            if (strcmp(group->rules[k].name, guilt->rule) == 0) {
+                return sim_off_why(&group->rules[k], result->rules_off) == NULL;
             }
         }
     }

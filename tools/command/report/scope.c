@@ -133,12 +133,12 @@ const char *scope_limit(enum sim_property property,
 /* Returns the rule of this number, counted from 0 over all groups, or NULL. */
 static const struct sim_rule *rule_at(size_t number)
 {
-    const struct sim_rule_topic *topic;
-    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
-        if (number < topic->count) {
-            return &topic->rules[number];
+    const struct sim_rule_group *group;
+    for (size_t t = 0; (group = sim_rule_group(t)) != NULL; t++) {
+        if (number < group->count) {
+            return &group->rules[number];
         }
-        number -= topic->count;
+        number -= group->count;
     }
     return NULL;
 }

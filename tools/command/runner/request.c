@@ -104,7 +104,7 @@ static const char *const other_failures[] = {"contract", "died",
 static struct strvec list_checks(void)
 {
     struct strvec names = {0};
-    const struct sim_rule_topic *topic;
+    const struct sim_rule_group *group;
     for (size_t i = 0; i < sizeof other_failures / sizeof(char *); i++) {
         strvec_add(&names, "%s", other_failures[i]);
     }
@@ -115,9 +115,9 @@ static struct strvec list_checks(void)
     for (int i = 0; i < SIM_CHECK_COUNT; i++) {
         strvec_add(&names, "%s", sim_check_name((enum sim_check)i));
     }
-    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
-        for (size_t k = 0; k < topic->count; k++) {
-            strvec_add(&names, "%s", topic->rules[k].name);
+    for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
+        for (size_t k = 0; k < group->count; k++) {
+            strvec_add(&names, "%s", group->rules[k].name);
         }
     }
     return names;

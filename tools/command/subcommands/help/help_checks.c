@@ -110,8 +110,8 @@ static void print_rule(const struct sim_rule *rule,
 
 static void print_rules(const struct help_format *format, FILE *out)
 {
-    const struct sim_rule_topic *topic;
-    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+    const struct sim_rule_group *topic;
+    for (size_t t = 0; (topic = sim_rule_group(t)) != NULL; t++) {
         format->heading(topic->title, out);
         for (size_t i = 0; i < topic->count; i++) {
             print_rule(&topic->rules[i], format, out);
@@ -213,9 +213,9 @@ static bool describe_property(const char *name, FILE *out)
  * Returns whether there are any. */
 static bool describe_rules(const char *name, const char *heading, FILE *out)
 {
-    const struct sim_rule_topic *topic;
+    const struct sim_rule_group *topic;
     bool any = false;
-    for (size_t t = 0; (topic = sim_rule_topic(t)) != NULL; t++) {
+    for (size_t t = 0; (topic = sim_rule_group(t)) != NULL; t++) {
         for (const struct sim_rule *rule = topic->rules;
              rule < topic->rules + topic->count; rule++) {
             bool fits = strcmp(name, rule->name) == 0;

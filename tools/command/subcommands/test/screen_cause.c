@@ -21,8 +21,8 @@ size_t test_cause_number(const struct test_verdict *verdict,
 
 static const char *text_of_rule(const char *name)
 {
-    const struct sim_rule_topic *topic;
-    for (size_t i = 0; (topic = sim_rule_topic(i)) != NULL; i++) {
+    const struct sim_rule_group *topic;
+    for (size_t i = 0; (topic = sim_rule_group(i)) != NULL; i++) {
         for (size_t k = 0; k < topic->count; k++) {
             if (strcmp(topic->rules[k].name, name) == 0) {
                 return topic->rules[k].text;
