@@ -129,7 +129,7 @@ static void add_if_done(const struct sim_recorder *rec, uint32_t record,
 }
 
 /* A step can break a rule about an aspect by these changes, the likeliest
- * first. A rule with REC_OF_BREACH is about a change that is missing, unless
+ * first. A rule with REC_OF_VIOLATION is about a change that is missing, unless
  * the step has changed the term. */
 static const struct {
     enum rec_aspect aspect;
@@ -147,7 +147,7 @@ static const struct {
     {REC_OF_APPLY, SIM_STATE_CHANGE_APPLY},
     {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_SNAPSHOT},
     {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_APPLY},
-    {REC_OF_BREACH, SIM_STATE_CHANGE_TERM},
+    {REC_OF_VIOLATION, SIM_STATE_CHANGE_TERM},
 };
 
 static struct sim_state_change sending(const struct sim_recorder *rec,
@@ -369,9 +369,9 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void blame_breach(const struct sim_recorder *rec,
-                         const struct sim_why_story *story,
-                         struct sim_blame *blame)
+static void blame_violation(const struct sim_recorder *rec,
+                            const struct sim_why_story *story,
+                            struct sim_blame *blame)
 {
     const struct sim_why_line *line = &story->breach;
     bool is_message = (line->aspects >> REC_OF_MESSAGE & 1) != 0;
@@ -537,7 +537,7 @@ void sim_why_blame(const struct sim_recorder *rec,
 {
     *blame = (struct sim_blame){.rule = NULL};
     if (story->has_breach) {
-        blame_breach(rec, story, blame);
+        blame_violation(rec, story, blame);
     }
     if (!blame->led_there && violation != NULL &&
         violation->property != SIM_PROGRESS) {

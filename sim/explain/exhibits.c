@@ -242,7 +242,7 @@ static void put_aspects(const struct sim_why_line *line,
         [REC_OF_SNAPSHOT] = "snapshot",
         [REC_OF_QUESTION] = "question",
         [REC_OF_ANSWER] = "answer",
-        [REC_OF_BREACH] = "breach",
+        [REC_OF_VIOLATION] = "breach",
         [REC_OF_MESSAGE] = "message",
         [REC_OF_OPERATION] = "operation",
         [REC_OF_RESULT] = "result",
@@ -283,7 +283,7 @@ static void put_record(const struct sim_recorder *rec,
         put_message(rec, sim_rec_input(rec, line->record), line->record, json,
                     "received");
     }
-    if (line->aspects == 1u << REC_OF_BREACH) {
+    if (line->aspects == 1u << REC_OF_VIOLATION) {
         put_made(rec, line->record, json);
     }
     if (tells(line, REC_OF_ROLE) && r->view.role == SIM_LEADER) {

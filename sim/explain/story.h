@@ -14,19 +14,19 @@ void why__tell(const struct sim_recorder *rec,
 
 /* Walks back from the first step that breaks a safety rule. The run has one.
  */
-void why__tell_first_breach(const struct sim_recorder *rec, size_t max_lines,
-                            struct sim_why_story *story);
+void why__tell_first_violation(const struct sim_recorder *rec, size_t max_lines,
+                               struct sim_why_story *story);
 
-void why__add_breach(const struct sim_recorder *rec, bool safety_only,
-                     struct sim_why_story *story);
+void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
+                             struct sim_why_story *story);
 
 /* Makes the step to blame one of the lines. Call this when the story has all
  * the others. */
-void why__list_breach(size_t max_lines, struct sim_why_story *story);
+void why__list_rule_violation(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */
-void why__tell_breach(const struct sim_recorder *rec,
-                      const struct sim_breach *breach,
-                      struct sim_why_line *line);
+void why__tell_rule_violation(const struct sim_recorder *rec,
+                              const struct sim_rule_violation *broken,
+                              struct sim_why_line *line);
 
 #endif

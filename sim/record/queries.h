@@ -17,7 +17,7 @@ enum rec_aspect {
     REC_OF_SNAPSHOT,  /* A snapshot is made, received or restored. */
     REC_OF_QUESTION,  /* A read is asked for. */
     REC_OF_ANSWER,    /* Reads may be answered. */
-    REC_OF_BREACH,    /* The step only matters because it broke a rule. */
+    REC_OF_VIOLATION, /* The step only matters because it broke a rule. */
     REC_OF_MESSAGE,   /* Message `number` leaves. */
     REC_OF_OPERATION, /* Operation `number` is answered. */
     REC_OF_EVENT,

@@ -382,7 +382,7 @@ static const struct sim_rule rules[] = {
      "(paper, 5.3).",
      .fault = "acknowledges entries that are not the leader's",
      .message = acknowledges_other_entry, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"sends_what_is_missing", SIM_AVAILABILITY, REC_OF_BREACH,
+    {"sends_what_is_missing", SIM_AVAILABILITY, REC_OF_VIOLATION,
      "A leader sends a follower the entries that it lacks until it has stored "
      "them, and goes further back after each rejection (paper, 5.3).",
      .fault = "does not send what a follower lacks", .step = withholds_entries,

@@ -354,20 +354,22 @@ static bool counts(const struct sim_rule *rule, bool safety_only)
 }
 
 /* Adds the breach, unless its rule has one. Returns the new count. */
-static size_t add_breach(struct sim_breach *breaches, size_t count,
-                         struct sim_breach breach)
+static size_t add_violation(struct sim_rule_violation *violations, size_t count,
+                            struct sim_rule_violation broken)
 {
     for (size_t i = 0; i < count; i++) {
-        if (breaches[i].rule == breach.rule) {
+        if (violations[i].rule == broken.rule) {
             return count;
         }
     }
-    breaches[count] = breach;
+    violations[count] = broken;
     return count + 1;
 }
 
-size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
-                               struct sim_breach *breaches, size_t room)
+size_t sim_rules_find_violations(const struct sim_recorder *rec,
+                                 bool safety_only,
+                                 struct sim_rule_violation *violations,
+                                 size_t room)
 {
     char buffer[HOW_SIZE];
     struct safety_filter filter = {.how = sim_text_in(buffer, sizeof buffer)};
@@ -379,8 +381,9 @@ size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
                 ? NULL
                 : sim_rules_check_record(rec, at, NULL);
         if (counts(rule, safety_only)) {
-            count = add_breach(breaches, count,
-                               (struct sim_breach){rule, at, REC_NONE});
+            count =
+                add_violation(violations, count,
+                              (struct sim_rule_violation){rule, at, REC_NONE});
         }
     }
     for (uint32_t i = 0; i < rec->n_messages && count < room; i++) {
@@ -389,17 +392,18 @@ size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
                 ? NULL
                 : sim_rules_check_message(rec, i, NULL);
         if (counts(rule, safety_only)) {
-            count = add_breach(breaches, count,
-                               (struct sim_breach){rule, REC_NONE, i});
+            count =
+                add_violation(violations, count,
+                              (struct sim_rule_violation){rule, REC_NONE, i});
         }
     }
     return count;
 }
 
-struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
-                                      bool safety_only)
+struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
+                                              bool safety_only)
 {
-    struct sim_breach first = {NULL, REC_NONE, REC_NONE};
-    sim_rules_find_breaches(rec, safety_only, &first, 1);
+    struct sim_rule_violation first = {NULL, REC_NONE, REC_NONE};
+    sim_rules_find_violations(rec, safety_only, &first, 1);
     return first;
 }

@@ -99,7 +99,7 @@ const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
                                       uint32_t record, uint32_t number,
                                       struct sim_evidence *evidence);
 
-struct sim_breach {
+struct sim_rule_violation {
     const struct sim_rule *rule; /* It is NULL if all rules were kept. */
     uint32_t record;  /* This record breaks it, unless it is REC_NONE. */
     uint32_t message; /* Otherwise this message breaks it. */
@@ -107,13 +107,15 @@ struct sim_breach {
 
 /* Returns the first record of the run that breaks a rule, or else the first
  * such message. */
-struct sim_breach sim_rules_check_run(const struct sim_recorder *rec,
-                                      bool safety_only);
+struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
+                                              bool safety_only);
 
 /* Finds the first breach of each rule, among records and then messages, up to
  * `room` of them. Returns their number. */
-size_t sim_rules_find_breaches(const struct sim_recorder *rec, bool safety_only,
-                               struct sim_breach *breaches, size_t room);
+size_t sim_rules_find_violations(const struct sim_recorder *rec,
+                                 bool safety_only,
+                                 struct sim_rule_violation *violations,
+                                 size_t room);
 
 /* Returns whether a follower stored a request's entries exactly where the
  * request says, while the leader has the same entries elsewhere. */

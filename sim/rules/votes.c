@@ -422,11 +422,11 @@ static bool is_at_stake(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"term_never_falls", SIM_SAFETY, REC_OF_BREACH,
+    {"term_never_falls", SIM_SAFETY, REC_OF_VIOLATION,
      "A server's current term increases monotonically (paper, 5.1).",
      .fault = "goes back to an older term", .start = term_falls_at_start,
      .step = term_falls},
-    {"higher_term_wins", SIM_SAFETY, REC_OF_BREACH,
+    {"higher_term_wins", SIM_SAFETY, REC_OF_VIOLATION,
      "A server that learns of a higher term adopts it and becomes a follower "
      "(paper, 5.1).",
      .fault = "ignores a higher term", .step = ignores_higher_term,
@@ -463,7 +463,7 @@ static const struct sim_rule rules[] = {
      "that the change which says so is committed (dissertation, 4.2.2).",
      .fault = "leads although it is not a voter", .step = leads_as_non_voter,
      .off_with = SIM_OFF_LATE_MESSAGES},
-    {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_BREACH,
+    {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_VIOLATION,
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",
      .fault = "wins the pre-vote, but does not campaign",

@@ -110,8 +110,9 @@ static uint64_t first_step_of(const struct sim_recorder *rec, uint32_t record)
     return r->step;
 }
 
-uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
-                                     const char *rule)
+uint64_t
+sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
+                                    const char *rule)
 {
     const struct sim_recorder *rec = simulation->cluster->recorder;
     uint64_t ignored = strcmp(rule, SIM_RULE_OF_REJECTIONS) == 0

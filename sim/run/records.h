@@ -35,7 +35,8 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
 
 /* Returns the first step of a run with `explain` that breaks the rule of that
  * name, or 0 if all steps keep it. See also sim/stall/rejections.h. */
-uint64_t sim_simulation_first_breach(const struct sim_simulation *simulation,
-                                     const char *rule);
+uint64_t
+sim_simulation_first_rule_violation(const struct sim_simulation *simulation,
+                                    const char *rule);
 
 #endif

@@ -105,9 +105,9 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
     }
 }
 
-uint64_t sim_simulation_step_of_breach(const struct sim_simulation *simulation)
+uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
 {
-    return simulation->step_of_breach;
+    return simulation->rule_step;
 }
 
 bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
@@ -133,14 +133,16 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
         symptoms[i] = question_of(simulation, i);
     }
     if (result->rule != NULL && result->n_unmet == 1) {
-        why__tell_first_breach(simulation->cluster->recorder, max_lines, story);
+        why__tell_first_violation(simulation->cluster->recorder, max_lines,
+                                  story);
     } else {
         why__tell_missed(&simulation->watch, symptoms, result->n_unmet,
                          max_lines, story);
-        why__add_breach(simulation->cluster->recorder,
-                        simulation->scenario->expect.keeps_rules, story);
+        why__add_rule_violation(simulation->cluster->recorder,
+                                simulation->scenario->expect.keeps_rules,
+                                story);
     }
-    why__list_breach(max_lines, story);
+    why__list_rule_violation(max_lines, story);
     return true;
 }
 

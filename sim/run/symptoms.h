@@ -12,6 +12,6 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              struct sim_diagnosis *diagnosis);
 
 /* Returns the step that broke the result's `rule`, or 0. */
-uint64_t sim_simulation_step_of_breach(const struct sim_simulation *simulation);
+uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation);
 
 #endif

@@ -136,7 +136,7 @@ static void expect_sound_of(const struct sim_node_type *type, const char *name,
         while (sim_simulation_advance(simulation, UINT64_MAX) ==
                SIM_VERDICT_RUNNING) {
         }
-        struct sim_breach breach =
+        struct sim_rule_violation breach =
             sim_rules_check_run(simulation->cluster->recorder, false);
         cr_assert_null(breach.rule, "%s, seed %" PRIu64 ": %s", name, seed,
                        breach.rule != NULL ? breach.rule->name : "");

@@ -39,7 +39,7 @@ struct guilt guilt_find(struct sim_simulation *simulation)
         rule = SIM_RULE_OF_REJECTIONS;
     }
     if (rule != NULL) {
-        guilt.step = sim_simulation_first_breach(simulation, rule);
+        guilt.step = sim_simulation_first_rule_violation(simulation, rule);
         guilt.shown_in = blame.led_there ? blame.step : 0;
         snprintf(guilt.rule, sizeof guilt.rule, "%s", rule);
     }

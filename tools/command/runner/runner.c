@@ -270,7 +270,7 @@ static struct sim_simulation *run_to_end(const struct sim_scenario *scenario,
     live_run_end(&live, sim_simulation_result(simulation), bar, outcome);
     if (options->rule != NULL) {
         outcome->breach_step =
-            sim_simulation_first_breach(simulation, options->rule);
+            sim_simulation_first_rule_violation(simulation, options->rule);
     }
     if (options->remarks != NULL &&
         outcome->result.verdict != SIM_VERDICT_RUNNING) {

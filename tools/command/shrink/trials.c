@@ -207,7 +207,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     const struct sim_result *end = sim_simulation_result(simulation);
     struct trial_result *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
-    uint64_t breach = sim_simulation_step_of_breach(simulation);
+    uint64_t breach = sim_simulation_rule_step(simulation);
     run->steps = sim_greater(breach, run->steps); /* The audit may find it. */
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
     run->all_steps = sim_simulation_whereabouts(simulation).step;
