@@ -396,10 +396,10 @@ static void show_round(const struct sim_recorder *rec, uint32_t record,
                    round.pre ? "granted a pre-vote" : "voted for the candidate",
                    &round.given, sim_rec_members_of(rec, record));
     sim_show_node(evidence, "the candidate", round.node);
-    for (int ballot = SIM_BALLOT_GIVEN + 1; ballot < SIM_BALLOT_COUNT;
-         ballot++) {
-        sim_show_nodes(evidence, why__ballots[ballot].of_voter,
-                       &round.withheld[ballot]);
+    for (int vote = SIM_VOTE_GRANTED + 1; vote < SIM_VOTE_OUTCOME_COUNT;
+         vote++) {
+        sim_show_nodes(evidence, why__vote_texts[vote].of_voter,
+                       &round.withheld[vote]);
     }
 }
 

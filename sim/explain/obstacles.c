@@ -140,8 +140,8 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
         add_way(text, cause);
     } else if (is(field, "message")) {
         sim_text_put(text, sim_message_kind_name(cause->message));
-    } else if (is(field, "ballot")) {
-        sim_text_put(text, why__ballots[cause->ballot].of_many);
+    } else if (is(field, "vote")) {
+        sim_text_put(text, why__vote_texts[cause->vote].of_many);
     } else if (is(field, "waits")) {
         sim_text_put(text, sim_wait_describe_late(cause->waits, waits));
     } else {
@@ -194,7 +194,7 @@ const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis)
                   "majority of the voters (paper, 5.2 and 5.3)."
             : cause->kind == SIM_CAUSE_NO_FULL_VOTER
                 ? "A witness votes, but stores no commands, so it never leads."
-                : why__ballots[cause->ballot].rule;
+                : why__vote_texts[cause->vote].rule;
     }
     return rule;
 }

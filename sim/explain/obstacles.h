@@ -25,13 +25,13 @@ struct sim_clue why__clue(const struct sim_recorder *rec,
 
 /* --- ballots.c ------------------------------------------------------------ */
 
-struct why_ballot_words {
+struct why_vote_text {
     const char *of_voter; /* "down" */
     const char *of_many;  /* "voters were down" */
     const char *rule;     /* or NULL */
 };
 
-extern const struct why_ballot_words why__ballots[SIM_BALLOT_COUNT];
+extern const struct why_vote_text why__vote_texts[SIM_VOTE_OUTCOME_COUNT];
 
 /* Adds "campaigns in term 5 and loses: votes from 1, 2 (2 of 5 voters); none
  * from 4, 5 (down)". */

@@ -27,7 +27,7 @@ struct sim_cause {
     /* These follow from settings, and are shown as a scenario writes them. */
     uint64_t timeout_us, max_timeout_us, period_us, needs_us;
     uint32_t record; /* an index into the recorder */
-    enum sim_ballot ballot;
+    enum sim_vote_outcome vote;
     enum sim_message_kind message;
     const struct sim_wait_counts *waits;
 };

@@ -4,9 +4,9 @@
 /* A tally counts an interval's rounds, and the failed votes for each reason. */
 struct tally {
     uint64_t rounds, lost;
-    uint64_t ballots[SIM_BALLOT_COUNT];
+    uint64_t votes[SIM_VOTE_OUTCOME_COUNT];
     /* The last such round began in this record. */
-    uint32_t last[SIM_BALLOT_COUNT];
+    uint32_t last[SIM_VOTE_OUTCOME_COUNT];
 };
 
 static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
@@ -20,9 +20,9 @@ static struct tally count_rounds(const struct sim_recorder *rec, uint32_t node,
         }
         tally.rounds++;
         tally.lost += !round.won;
-        for (size_t i = 0; i < SIM_BALLOT_COUNT && !round.won; i++) {
+        for (size_t i = 0; i < SIM_VOTE_OUTCOME_COUNT && !round.won; i++) {
             uint32_t voters = sim_set_count(&round.withheld[i]);
-            tally.ballots[i] += voters;
+            tally.votes[i] += voters;
             tally.last[i] = voters > 0 ? round.record : tally.last[i];
         }
     }
@@ -47,28 +47,29 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
                         struct sim_interval time)
 {
     struct tally tally = count_rounds(stall->rec, node, time);
-    enum sim_ballot most = SIM_BALLOT_GIVEN + 1;
-    for (enum sim_ballot i = most; i < SIM_BALLOT_COUNT; i++) {
-        most = tally.ballots[i] > tally.ballots[most] ? i : most;
+    enum sim_vote_outcome most = SIM_VOTE_GRANTED + 1;
+    for (enum sim_vote_outcome i = most; i < SIM_VOTE_OUTCOME_COUNT; i++) {
+        most = tally.votes[i] > tally.votes[most] ? i : most;
     }
-    if (tally.ballots[most] == 0) {
+    if (tally.votes[most] == 0) {
         return false;
     }
     const struct rec_record *last = sim_rec_get(stall->rec, tally.last[most]);
     if (tally.lost > 1) {
-        STALL_ADD(stall, SIM_CAUSE_LOST_ROUNDS, .ballot = most,
+        STALL_ADD(stall, SIM_CAUSE_LOST_ROUNDS, .vote = most,
                   .count = tally.lost, .total = tally.rounds);
     }
-    for (enum sim_ballot i = SIM_BALLOT_GIVEN + 1; i < SIM_BALLOT_COUNT; i++) {
+    for (enum sim_vote_outcome i = SIM_VOTE_GRANTED + 1;
+         i < SIM_VOTE_OUTCOME_COUNT; i++) {
         if (tally.lost > 1 && i != most &&
-            10 * tally.ballots[i] >= 9 * tally.ballots[most]) {
-            STALL_ADD(stall, SIM_CAUSE_OTHER_BALLOTS, .ballot = i);
+            10 * tally.votes[i] >= 9 * tally.votes[most]) {
+            STALL_ADD(stall, SIM_CAUSE_OTHER_VOTES, .vote = i);
         }
     }
     STALL_ADD(stall, SIM_CAUSE_LOST_ROUND,
               .time = {last->time_us, last->time_us}, .node = last->node,
-              .record = tally.last[most], .ballot = most);
-    if (most == SIM_BALLOT_LATE) {
+              .record = tally.last[most], .vote = most);
+    if (most == SIM_VOTE_LATE) {
         const struct sim_node_options *options =
             stall__options(stall, last->node);
         uint64_t message_us =
@@ -77,7 +78,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
                   .timeout_us = options->election_timeout_min_us,
                   .max_timeout_us = options->election_timeout_max_us,
                   .took_us = message_us);
-    } else if (most == SIM_BALLOT_LOST || most == SIM_BALLOT_ANSWER_LOST) {
+    } else if (most == SIM_VOTE_LOST || most == SIM_VOTE_ANSWER_LOST) {
         stall__add_origin(stall, find_lost(stall, tally.last[most]));
     }
     return true;

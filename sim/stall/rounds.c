@@ -82,71 +82,72 @@ static bool asks_again(const struct sim_recorder *rec,
 
 /* Returns why a message came too late: it waited longer for a disk than on its
  * way, the network was slow, or the run ended too soon. */
-static enum sim_ballot ballot_of_delay(const struct sim_recorder *rec,
-                                       const struct sim_round *round,
-                                       const struct rec_message *sent)
+static enum sim_vote_outcome outcome_of_delay(const struct sim_recorder *rec,
+                                              const struct sim_round *round,
+                                              const struct rec_message *sent)
 {
     uint64_t made_us = sim_rec_get(rec, sent->made)->time_us;
     if (sent->left_us == SIM_NEVER) {
-        return SIM_BALLOT_DISK;
+        return SIM_VOTE_DISK;
     }
     uint64_t arrived_us = sent->arrived == REC_NONE
                               ? rec->time_us
                               : sim_rec_get(rec, sent->arrived)->time_us;
     if (sent->left_us - made_us > arrived_us - sent->left_us) {
-        return SIM_BALLOT_DISK;
+        return SIM_VOTE_DISK;
     }
     return sent->arrived == REC_NONE && !asks_again(rec, round)
-               ? SIM_BALLOT_OPEN
-               : SIM_BALLOT_LATE;
+               ? SIM_VOTE_PENDING
+               : SIM_VOTE_LATE;
 }
 
 /* Returns why a request for a vote, or its answer, never came. */
-static enum sim_ballot ballot_of_loss(const struct sim_recorder *rec,
-                                      const struct sim_round *round,
-                                      const struct rec_message *sent)
+static enum sim_vote_outcome outcome_of_loss(const struct sim_recorder *rec,
+                                             const struct sim_round *round,
+                                             const struct rec_message *sent)
 {
     bool is_request = asks_for_votes(sent);
     switch (sent->fate) {
     case REC_UNDER_WAY:
-        return ballot_of_delay(rec, round, sent);
+        return outcome_of_delay(rec, round, sent);
     case REC_LOST_BY_CUT:
-        return is_request ? SIM_BALLOT_CUT : SIM_BALLOT_ANSWER_CUT;
+        return is_request ? SIM_VOTE_CUT : SIM_VOTE_ANSWER_CUT;
     case REC_LOST_BY_CHANCE:
-        return is_request ? SIM_BALLOT_LOST : SIM_BALLOT_ANSWER_LOST;
+        return is_request ? SIM_VOTE_LOST : SIM_VOTE_ANSWER_LOST;
     case REC_FOUND_DOWN:
-        return is_request ? SIM_BALLOT_DOWN : SIM_BALLOT_LATE;
+        return is_request ? SIM_VOTE_DOWN : SIM_VOTE_LATE;
     case REC_NEVER_LEFT: /* Its sender went down before. */
-        return is_request ? SIM_BALLOT_DISK : SIM_BALLOT_DOWN;
+        return is_request ? SIM_VOTE_DISK : SIM_VOTE_DOWN;
     case REC_ABSORBED:
     case REC_ARRIVED:
         break;
     }
-    return SIM_BALLOT_LATE;
+    return SIM_VOTE_LATE;
 }
 
-static enum sim_ballot ballot_of_refusal(const struct sim_recorder *rec,
-                                         const struct sim_round *round,
-                                         const struct rec_message *request)
+static enum sim_vote_outcome
+outcome_of_refusal(const struct sim_recorder *rec,
+                   const struct sim_round *round,
+                   const struct rec_message *request)
 {
     struct sim_view before = sim_rec_view_before(rec, request->arrived);
     struct sim_hard_state after =
         sim_rec_get(rec, request->arrived)->view.hard_state;
     if (after.term > request->message.term ||
         (round->pre && after.term == request->message.term)) {
-        return SIM_BALLOT_TERM;
+        return SIM_VOTE_TERM;
     }
     if (sim_position_compare(before.last, request->message.place) > 0) {
-        return SIM_BALLOT_LOG;
+        return SIM_VOTE_LOG;
     }
     if (!round->pre && after.vote != SIM_NONE && after.vote != round->node) {
         uint32_t voted = sim_rec_voted(rec, request->to, after.term, after.vote,
                                        request->arrived);
         return voted != REC_NONE && sim_rec_keeps_old_vote(rec, voted)
-                   ? SIM_BALLOT_KEPT
-                   : SIM_BALLOT_SPLIT;
+                   ? SIM_VOTE_STALE
+                   : SIM_VOTE_SPLIT;
     }
-    return before.leader != SIM_NONE ? SIM_BALLOT_LEADER : SIM_BALLOT_REFUSED;
+    return before.leader != SIM_NONE ? SIM_VOTE_LEADER : SIM_VOTE_REFUSED;
 }
 
 /* Returns the voter's answer to a request that arrived, or NULL. */
@@ -185,51 +186,51 @@ static bool is_ended_by_message(const struct sim_recorder *rec,
            sim_rec_get(rec, round->end)->input == SIM_INPUT_MESSAGE;
 }
 
-static enum sim_ballot ballot_of(const struct sim_recorder *rec,
-                                 const struct sim_round *round,
-                                 const struct rec_message *request)
+static enum sim_vote_outcome outcome_of(const struct sim_recorder *rec,
+                                        const struct sim_round *round,
+                                        const struct rec_message *request)
 {
     if (request->arrived == REC_NONE) {
-        return ballot_of_loss(rec, round, request);
+        return outcome_of_loss(rec, round, request);
     }
     if (request->arrived > round->end && is_paused(rec, round, request->to)) {
-        return SIM_BALLOT_PAUSED;
+        return SIM_VOTE_PAUSED;
     }
     if (request->arrived > round->end && !is_ended_by_message(rec, round)) {
-        return ballot_of_delay(rec, round, request);
+        return outcome_of_delay(rec, round, request);
     }
     const struct rec_message *answer = answer_to(rec, round, request);
     if (answer == NULL) {
         return sim_rec_view_before(rec, request->arrived).leader != SIM_NONE
-                   ? SIM_BALLOT_LEADER
-                   : SIM_BALLOT_SILENT;
+                   ? SIM_VOTE_LEADER
+                   : SIM_VOTE_SILENT;
     }
     if (!answer->message.granted) {
-        return ballot_of_refusal(rec, round, request);
+        return outcome_of_refusal(rec, round, request);
     }
     if (answer->arrived == REC_NONE) {
-        return ballot_of_loss(rec, round, answer);
+        return outcome_of_loss(rec, round, answer);
     }
     if (answer->arrived <= round->end) {
-        return SIM_BALLOT_GIVEN;
+        return SIM_VOTE_GRANTED;
     }
     return is_ended_by_message(rec, round)
-               ? SIM_BALLOT_OVER
-               : ballot_of_delay(rec, round, answer);
+               ? SIM_VOTE_OVER
+               : outcome_of_delay(rec, round, answer);
 }
 
 static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
 {
     const struct sim_configuration *members =
         sim_rec_members_of(rec, round->record);
-    enum sim_ballot ballots[SIM_MAX_NODES + 1];
+    enum sim_vote_outcome votes[SIM_MAX_NODES + 1];
     struct sim_set asked = {{0}};
     SIM_REC_FOR_EACH_MADE (i, rec, round->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (asks_for_votes(sent)) {
             sim_set_add(&asked, sent->to);
-            ballots[sent->to] = ballot_of(rec, round, sent);
-            if (ballots[sent->to] == SIM_BALLOT_GIVEN) {
+            votes[sent->to] = outcome_of(rec, round, sent);
+            if (votes[sent->to] == SIM_VOTE_GRANTED) {
                 sim_set_add(&round->given, sent->to);
             }
         }
@@ -239,13 +240,13 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
         sim_set_add(&round->given, round->node);
     }
     SIM_SET_FOR_EACH (node, &asked) {
-        bool is_late = ballots[node] == SIM_BALLOT_LATE ||
-                       ballots[node] == SIM_BALLOT_OPEN;
+        bool is_late =
+            votes[node] == SIM_VOTE_LATE || votes[node] == SIM_VOTE_PENDING;
         if (is_late && is_paused(rec, round, node)) {
-            ballots[node] = SIM_BALLOT_PAUSED;
+            votes[node] = SIM_VOTE_PAUSED;
         }
-        if (ballots[node] != SIM_BALLOT_GIVEN) {
-            sim_set_add(&round->withheld[ballots[node]], node);
+        if (votes[node] != SIM_VOTE_GRANTED) {
+            sim_set_add(&round->withheld[votes[node]], node);
         }
     }
 }

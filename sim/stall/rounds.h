@@ -7,27 +7,27 @@
 #include "sim/record/queries.h"
 
 /* A ballot says what became of a vote. */
-enum sim_ballot {
-    SIM_BALLOT_GIVEN,
-    SIM_BALLOT_DOWN,   /* The voter is down, */
-    SIM_BALLOT_PAUSED, /* or paused. */
-    SIM_BALLOT_CUT,    /* The request meets a cut, */
-    SIM_BALLOT_LOST,   /* or is lost by chance. */
-    SIM_BALLOT_ANSWER_CUT,
-    SIM_BALLOT_ANSWER_LOST,
-    SIM_BALLOT_DISK,   /* It waits for a disk until the round is over, */
-    SIM_BALLOT_LATE,   /* or for the network. */
-    SIM_BALLOT_OVER,   /* Another message had already ended the round. */
-    SIM_BALLOT_OPEN,   /* The run ended before it came. */
-    SIM_BALLOT_SPLIT,  /* The voter voted for another node, */
-    SIM_BALLOT_KEPT,   /* or has kept a vote of an older term. */
-    SIM_BALLOT_LOG,    /* The voter's log is more up-to-date. */
-    SIM_BALLOT_LEADER, /* The voter hears a leader. */
+enum sim_vote_outcome {
+    SIM_VOTE_GRANTED,
+    SIM_VOTE_DOWN,   /* The voter is down, */
+    SIM_VOTE_PAUSED, /* or paused. */
+    SIM_VOTE_CUT,    /* The request meets a cut, */
+    SIM_VOTE_LOST,   /* or is lost by chance. */
+    SIM_VOTE_ANSWER_CUT,
+    SIM_VOTE_ANSWER_LOST,
+    SIM_VOTE_DISK,    /* It waits for a disk until the round is over, */
+    SIM_VOTE_LATE,    /* or for the network. */
+    SIM_VOTE_OVER,    /* Another message had already ended the round. */
+    SIM_VOTE_PENDING, /* The run ended before it came. */
+    SIM_VOTE_SPLIT,   /* The voter voted for another node, */
+    SIM_VOTE_STALE,   /* or has kept a vote of an older term. */
+    SIM_VOTE_LOG,     /* The voter's log is more up-to-date. */
+    SIM_VOTE_LEADER,  /* The voter hears a leader. */
     /* The voter is in a newer term, or in the one that a pre-vote is about. */
-    SIM_BALLOT_TERM,
-    SIM_BALLOT_REFUSED,
-    SIM_BALLOT_SILENT, /* The voter got the request, and sent no answer. */
-    SIM_BALLOT_COUNT
+    SIM_VOTE_TERM,
+    SIM_VOTE_REFUSED,
+    SIM_VOTE_SILENT, /* The voter got the request, and sent no answer. */
+    SIM_VOTE_OUTCOME_COUNT
 };
 
 struct sim_round {
@@ -40,7 +40,7 @@ struct sim_round {
     bool won;
     struct sim_set given; /* These nodes have voted for it. */
     /* The other voters are in the set of the reason why they did not. */
-    struct sim_set withheld[SIM_BALLOT_COUNT];
+    struct sim_set withheld[SIM_VOTE_OUTCOME_COUNT];
 };
 
 /* Returns whether the node becomes a candidate in the step, or wins at once. */

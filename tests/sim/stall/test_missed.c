@@ -743,7 +743,7 @@ Test(missed, the_narrowest_place_is_named)
              "{'at': '4100ms', 'restart': 2}], 'expect': {'during': [{'from': "
              "'5s', 'until': '7s', 'commits_at_least': 20}]}",
          .causes = {SIM_CAUSE_LEADERLESS, SIM_CAUSE_LOST_ROUNDS,
-                    SIM_CAUSE_OTHER_BALLOTS, SIM_CAUSE_LOST_ROUND},
+                    SIM_CAUSE_OTHER_VOTES, SIM_CAUSE_LOST_ROUND},
          .words = "most because voters were down and the candidates' logs were "
                   "behind those of the voters",
          .rule = "up-to-date",

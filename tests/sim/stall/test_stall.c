@@ -178,7 +178,7 @@ Test(stall, each_kind_of_cause_has_words)
             .count = 1,
             .causes = {{.kind = (enum sim_cause_kind)kind,
                         .record = round.record,
-                        .ballot = SIM_BALLOT_DOWN,
+                        .vote = SIM_VOTE_DOWN,
                         .waits = &waits}}};
         why__add_causes(&text, rec, &diagnosis, false);
         cr_expect(text.size > 0 && strpbrk(words, "{|}") == NULL, "%d: %s",
