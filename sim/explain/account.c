@@ -354,7 +354,7 @@ static void add_stuck_leader(struct why_account *account,
 {
     struct sim_diagnosis diagnosis;
     const struct sim_cause *first = &diagnosis.causes[0];
-    sim_stall_diagnose_leader(account->watch, symptom, &diagnosis);
+    sim_stall_diagnose_leader(account->observer, symptom, &diagnosis);
     if (diagnosis.count > 0 && first->time.from_us >= account->time.from_us) {
         struct sim_text text =
             add_line_at(account, first->node, first->time.from_us);

@@ -18,7 +18,7 @@ struct why_account_line {
 
 struct why_account {
     const struct sim_recorder *rec;
-    const struct sim_watch *watch;
+    const struct sim_stall_observer *observer;
     struct sim_interval time;
     bool brief;        /* leaves out what came before that time */
     uint64_t began_us; /* what led there begins */
@@ -31,7 +31,7 @@ struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight);
 
 /* Replaces the lines of the account with those that the questions need. The
- * caller has set `rec`, `watch`, `time` and `brief`. */
+ * caller has set `rec`, `observer`, `time` and `brief`. */
 void why__take_account(struct why_account *account,
                        const struct sim_symptom *symptoms, size_t count);
 

@@ -81,27 +81,27 @@ static void give_lines(struct why_account *account, size_t max_lines,
     story->told = account->n > 0;
 }
 
-static void add_rule(const struct sim_watch *watch,
+static void add_rule(const struct sim_stall_observer *observer,
                      const struct sim_symptom *symptom,
                      struct sim_why_story *story)
 {
     struct sim_diagnosis diagnosis;
     if (story->rule == NULL) {
-        sim_stall_diagnose(watch, symptom, &diagnosis);
+        sim_stall_diagnose(observer, symptom, &diagnosis);
         story->rule = why__rule_of_causes(&diagnosis);
     }
 }
 
-void why__tell_missed(const struct sim_watch *watch,
+void why__tell_missed(const struct sim_stall_observer *observer,
                       const struct sim_symptom *symptoms, size_t count,
                       size_t max_lines, struct sim_why_story *story)
 {
-    struct why_account account = {.rec = watch->cluster->recorder,
-                                  .watch = watch,
+    struct why_account account = {.rec = observer->cluster->recorder,
+                                  .observer = observer,
                                   .time = symptoms[0].time};
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
-        add_rule(watch, &symptoms[i], story);
+        add_rule(observer, &symptoms[i], story);
         if (symptoms[i].time.from_us < account.time.from_us) {
             account.time.from_us = symptoms[i].time.from_us;
         }
@@ -111,7 +111,7 @@ void why__tell_missed(const struct sim_watch *watch,
     }
     why__take_account(&account, symptoms, count);
     size_t all = account.n;
-    struct sim_interval focus = sim_stall_focus(watch, &symptoms[0]);
+    struct sim_interval focus = sim_stall_focus(observer, &symptoms[0]);
     if (max_lines > 0 && all > max_lines && sim_length_us(focus) > 0) {
         account.time = focus;
         account.brief = true;
@@ -123,12 +123,13 @@ void why__tell_missed(const struct sim_watch *watch,
     free(account.lines);
 }
 
-void why__add_missed(const struct sim_watch *watch,
+void why__add_missed(const struct sim_stall_observer *observer,
                      const struct sim_symptom *symptom, size_t max_lines,
                      struct sim_why_story *story)
 {
-    struct why_account account = {
-        .rec = watch->cluster->recorder, .watch = watch, .time = symptom->time};
+    struct why_account account = {.rec = observer->cluster->recorder,
+                                  .observer = observer,
+                                  .time = symptom->time};
     size_t left_out = story->n_left_out;
     why__take_account(&account, symptom, 1);
     if (max_lines > 0 && account.n + story->n_lines > max_lines) {
@@ -152,6 +153,6 @@ void why__add_missed(const struct sim_watch *watch,
     free(story->lines);
     give_lines(&account, max_lines, story);
     story->n_left_out += left_out;
-    add_rule(watch, symptom, story);
+    add_rule(observer, symptom, story);
     free(account.lines);
 }

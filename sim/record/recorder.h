@@ -169,7 +169,7 @@ struct sim_recorder {
     size_t n_texts, texts_capacity;
     enum sim_check check; /* It ended the run, unless it is SIM_CHECK_COUNT. */
     uint32_t failed; /* This step failed that check, unless it is REC_NONE. */
-    struct sim_timeline timeline; /* sim/stall/watch.h writes it, whole. */
+    struct sim_timeline timeline; /* sim/stall/observer.h writes it, whole. */
     /* The simulator refused the last step's outputs, so the node's log may
      * differ from what it wrote. */
     bool refused;

@@ -1,5 +1,5 @@
 /* The timeline: what the world around the nodes was like, and which node led,
- * from one change to the next. Every run keeps one (see sim/stall/watch.h).
+ * from one change to the next. Every run keeps one (see sim/stall/observer.h).
  *
  * A recorded run keeps all of it. Any other keeps at least the last
  * SIM_TIMELINE_RECENT epochs; the oldest then stands for all time before it.

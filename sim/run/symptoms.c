@@ -101,7 +101,7 @@ void sim_simulation_diagnose(const struct sim_simulation *simulation,
         *symptom = *progress;
     }
     if (simulation->cluster->recorder != NULL) {
-        sim_stall_diagnose(&simulation->watch, symptom, diagnosis);
+        sim_stall_diagnose(&simulation->observer, symptom, diagnosis);
     }
 }
 
@@ -136,7 +136,7 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
         why__tell_first_violation(simulation->cluster->recorder, max_lines,
                                   story);
     } else {
-        why__tell_missed(&simulation->watch, symptoms, result->n_unmet,
+        why__tell_missed(&simulation->observer, symptoms, result->n_unmet,
                          max_lines, story);
         why__add_rule_violation(simulation->cluster->recorder,
                                 simulation->scenario->expect.keeps_rules,
@@ -151,6 +151,6 @@ void simulation__tell_standstill(const struct sim_simulation *simulation,
 {
     const struct sim_symptom *symptom = question_of_progress(simulation);
     if (symptom != NULL) {
-        why__add_missed(&simulation->watch, symptom, max_lines, story);
+        why__add_missed(&simulation->observer, symptom, max_lines, story);
     }
 }

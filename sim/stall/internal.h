@@ -20,7 +20,7 @@ struct stall {
 /* --- stall.c -------------------------------------------------------------- */
 
 /* Empties the diagnosis, and returns the state for filling it. */
-struct stall stall__begin(const struct sim_watch *watch,
+struct stall stall__begin(const struct sim_stall_observer *observer,
                           struct sim_diagnosis *diagnosis);
 
 /* Returns false if neither the nodes nor their messages show roles. Then it

@@ -112,11 +112,11 @@ void stall__service(struct stall *stall, const struct sim_symptom *symptom)
                       NULL);
 }
 
-void sim_stall_diagnose_leader(const struct sim_watch *watch,
+void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
                                const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis)
 {
-    struct stall stall = stall__begin(watch, diagnosis);
+    struct stall stall = stall__begin(observer, diagnosis);
     if (!is_about_service(symptom->kind)) {
         return;
     }
@@ -130,11 +130,11 @@ void sim_stall_diagnose_leader(const struct sim_watch *watch,
     }
 }
 
-struct sim_interval sim_stall_focus(const struct sim_watch *watch,
+struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
                                     const struct sim_symptom *symptom)
 {
     struct sim_diagnosis unused;
-    struct stall stall = stall__begin(watch, &unused);
+    struct stall stall = stall__begin(observer, &unused);
     struct sim_interval time = symptom->time;
     if (is_about_service(symptom->kind)) {
         struct stall_activity activity = stall__activity(&stall, time);

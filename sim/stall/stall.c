@@ -3,15 +3,15 @@
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"
 
-struct stall stall__begin(const struct sim_watch *watch,
+struct stall stall__begin(const struct sim_stall_observer *observer,
                           struct sim_diagnosis *diagnosis)
 {
     diagnosis->count = 0;
-    return (struct stall){.cluster = watch->cluster,
-                          .scenario = watch->cluster->scenario,
-                          .clients = watch->clients,
-                          .timeline = watch->timeline,
-                          .rec = watch->cluster->recorder,
+    return (struct stall){.cluster = observer->cluster,
+                          .scenario = observer->cluster->scenario,
+                          .clients = observer->clients,
+                          .timeline = observer->timeline,
+                          .rec = observer->cluster->recorder,
                           .diagnosis = diagnosis};
 }
 
@@ -190,12 +190,12 @@ static void no_violation(struct stall *stall)
 
 /* -------------------------------------------------------------------------- */
 
-void sim_stall_diagnose(const struct sim_watch *watch,
+void sim_stall_diagnose(const struct sim_stall_observer *observer,
                         const struct sim_symptom *symptom,
                         struct sim_diagnosis *diagnosis)
 {
-    struct stall stall = stall__begin(watch, diagnosis);
-    const struct sim_cluster *cluster = watch->cluster;
+    struct stall stall = stall__begin(observer, diagnosis);
+    const struct sim_cluster *cluster = observer->cluster;
     struct sim_interval time = symptom->time;
     uint32_t node = symptom->node;
     stall.until_us = time.until_us;

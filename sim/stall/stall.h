@@ -3,15 +3,15 @@
  *
  * A violation has a step to go back from. What never happened has none, so this
  * looks at the time in question. The timeline, which every run has, tells the
- * main cause of a client's wait (sim/stall/watch.h). The records of a recorded
- * run add which elections failed and for want of whose votes, which nodes a
- * leader waited for, and what was slow.
+ * main cause of a client's wait (sim/stall/observer.h). The records of a
+ * recorded run add which elections failed and for want of whose votes, which
+ * nodes a leader waited for, and what was slow.
  */
 #ifndef SIM_STALL_H
 #define SIM_STALL_H
 
 #include "sim/stall/causes.h"
-#include "sim/stall/watch.h"
+#include "sim/stall/observer.h"
 
 enum sim_symptom_kind {
     SIM_SYMPTOM_NONE, /* nothing can be said, unless `node` refuses to start */
@@ -53,19 +53,19 @@ struct sim_symptom {
 
 /* Finds the causes, if any, in a run with a recorder. They point into the
  * question. */
-void sim_stall_diagnose(const struct sim_watch *watch,
+void sim_stall_diagnose(const struct sim_stall_observer *observer,
                         const struct sim_symptom *symptom,
                         struct sim_diagnosis *diagnosis);
 
 /* Returns the most telling part of the time in question: usually the longest in
  * which nothing came. */
-struct sim_interval sim_stall_focus(const struct sim_watch *watch,
+struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
                                     const struct sim_symptom *symptom);
 
 /* Finds what a leader waited for in that part, whatever the main cause is. The
  * first cause has the leader and the time. There is none if no node led, or the
  * question is not about commits, reads or answers. */
-void sim_stall_diagnose_leader(const struct sim_watch *watch,
+void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
                                const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis);
 

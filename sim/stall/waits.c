@@ -120,15 +120,17 @@ static void take_settings(const struct sim_scenario *scenario,
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
 {
     struct sim_diagnosis diagnosis;
-    const struct sim_watch *watch = (const struct sim_watch *)judge;
-    struct stall stall = stall__begin(watch, &diagnosis);
+    const struct sim_stall_observer *observer =
+        (const struct sim_stall_observer *)judge;
+    struct stall stall = stall__begin(observer, &diagnosis);
     const struct sim_timeline *timeline = stall.timeline;
     struct sim_interval time = time_of(timeline, wait);
     uint64_t all_us = sim_length_us(time);
     uint64_t backlog = sim_turn_backlog(stall.cluster);
     struct sim_interval whole = {wait->from_us, wait->until_us};
     wait->leaderless_us =
-        sim_timeline_extent(&watch->led, whole, SIM_NONE, SIM_STATE_LEADER).us;
+        sim_timeline_extent(&observer->led, whole, SIM_NONE, SIM_STATE_LEADER)
+            .us;
     wait->led_until_us =
         sim_timeline_extent(timeline, time, wait->node,
                             SIM_STATE_LEADING | SIM_STATE_CUT_OFF)

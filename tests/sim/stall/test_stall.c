@@ -315,7 +315,7 @@ Test(stall, no_election_is_missed_in_no_time)
     struct sim_simulation *simulation = run_to_end(scenario, 1, true);
     struct sim_symptom symptom = {.kind = SIM_SYMPTOM_FEW_ELECTIONS};
     struct sim_diagnosis diagnosis;
-    sim_stall_diagnose(&simulation->watch, &symptom, &diagnosis);
+    sim_stall_diagnose(&simulation->observer, &symptom, &diagnosis);
     cr_expect_eq(diagnosis.count, 0);
     sim_simulation_free(simulation);
     sim_scenario_free(scenario);

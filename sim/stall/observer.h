@@ -1,12 +1,12 @@
 /* Keeps the timeline of a run, and finds out from it why a client waited. */
-#ifndef SIM_STALL_WATCH_H
-#define SIM_STALL_WATCH_H
+#ifndef SIM_STALL_OBSERVER_H
+#define SIM_STALL_OBSERVER_H
 
 #include "sim/clients/waits.h"
 #include "sim/faults/faults.h"
 #include "sim/record/timeline.h"
 
-struct sim_watch {
+struct sim_stall_observer {
     struct sim_wait_judge base;
     const struct sim_cluster *cluster;
     const struct sim_clients *clients;
@@ -23,13 +23,15 @@ struct sim_watch {
 
 /* Makes the watch the judge of the clients' waits. The other arguments outlive
  * it, and its address must not change. */
-void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
-                    struct sim_clients *clients,
-                    const struct sim_injector *injector,
-                    const struct sim_faults *faults);
-void sim_watch_free(struct sim_watch *watch);
+void sim_stall_observer_init(struct sim_stall_observer *observer,
+                             const struct sim_cluster *cluster,
+                             struct sim_clients *clients,
+                             const struct sim_injector *injector,
+                             const struct sim_faults *faults);
+void sim_stall_observer_free(struct sim_stall_observer *observer);
 
 /* Updates the timeline after an event, in which a fault was `undone` or not. */
-void sim_watch_look(struct sim_watch *watch, bool undone);
+void sim_stall_observer_update(struct sim_stall_observer *observer,
+                               bool undone);
 
 #endif

@@ -1,4 +1,4 @@
-#include "sim/stall/watch.h"
+#include "sim/stall/observer.h"
 
 #include "sim/base/rare.h"
 #include "sim/stall/internal.h"
@@ -9,14 +9,15 @@ static uint32_t when(bool is_so, enum sim_state state)
     return is_so ? (uint32_t)state : 0;
 }
 
-static void note_machines(const struct sim_watch *watch,
+static void note_machines(const struct sim_stall_observer *observer,
                           struct sim_epoch *epoch)
 {
-    struct sim_set disks = sim_injector_nodes(watch->injector, SIM_ACTION_DISK);
+    struct sim_set disks =
+        sim_injector_nodes(observer->injector, SIM_ACTION_DISK);
     struct sim_set clocks =
-        sim_injector_nodes(watch->injector, SIM_ACTION_CLOCK);
+        sim_injector_nodes(observer->injector, SIM_ACTION_CLOCK);
     for (uint32_t node = 1; node <= epoch->n; node++) {
-        const struct sim_machine *machine = &watch->cluster->machines[node];
+        const struct sim_machine *machine = &observer->cluster->machines[node];
         bool up = machine->node != NULL;
         bool busy = machine->host != NULL && !machine->paused &&
                     machine->host->life.stalled_until_us > epoch->from_us;
@@ -81,43 +82,45 @@ static void note_links(const struct sim_cluster *cluster,
     }
 }
 
-SIM_RARE static void note(struct sim_watch *watch)
+SIM_RARE static void note(struct sim_stall_observer *observer)
 {
-    const struct sim_cluster *cluster = watch->cluster;
+    const struct sim_cluster *cluster = observer->cluster;
     struct sim_epoch *epoch =
-        sim_timeline_draft(watch->timeline, cluster->now_us);
+        sim_timeline_draft(observer->timeline, cluster->now_us);
     epoch->leader = cluster->leader;
-    note_machines(watch, epoch);
-    if (sim_injector_has_links(watch->injector)) {
+    note_machines(observer, epoch);
+    if (sim_injector_has_links(observer->injector)) {
         note_links(cluster, epoch);
     }
     stall__note_possible_majority(cluster, epoch);
-    sim_timeline_commit(watch->timeline);
-    sim_timeline_draft(&watch->led, cluster->now_us)->of[SIM_NONE].states =
+    sim_timeline_commit(observer->timeline);
+    sim_timeline_draft(&observer->led, cluster->now_us)->of[SIM_NONE].states =
         when(cluster->leader == SIM_NONE && !cluster->traits.hides_role,
              SIM_STATE_LEADER);
-    sim_timeline_commit(&watch->led);
+    sim_timeline_commit(&observer->led);
 }
 
-void sim_watch_look(struct sim_watch *watch, bool undone)
+void sim_stall_observer_update(struct sim_stall_observer *observer, bool undone)
 {
-    if (watch->is_off) {
+    if (observer->is_off) {
         return;
     }
-    uint64_t seen = sim_faults_count(watch->faults) +
-                    watch->cluster->counts.roles + watch->cluster->counts.views;
-    if (seen != watch->seen || undone) {
-        watch->seen = seen;
-        note(watch);
+    uint64_t seen = sim_faults_count(observer->faults) +
+                    observer->cluster->counts.roles +
+                    observer->cluster->counts.views;
+    if (seen != observer->seen || undone) {
+        observer->seen = seen;
+        note(observer);
     }
 }
 
-void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
-                    struct sim_clients *clients,
-                    const struct sim_injector *injector,
-                    const struct sim_faults *faults)
+void sim_stall_observer_init(struct sim_stall_observer *observer,
+                             const struct sim_cluster *cluster,
+                             struct sim_clients *clients,
+                             const struct sim_injector *injector,
+                             const struct sim_faults *faults)
 {
-    *watch = (struct sim_watch){
+    *observer = (struct sim_stall_observer){
         .base = {stall__judge_wait},
         .cluster = cluster,
         .clients = clients,
@@ -126,13 +129,14 @@ void sim_watch_init(struct sim_watch *watch, const struct sim_cluster *cluster,
         .own = sim_timeline_new(cluster->n, true),
         .led = sim_timeline_new(0, true),
     };
-    watch->timeline =
-        cluster->recorder != NULL ? &cluster->recorder->timeline : &watch->own;
-    sim_clients_judge_waits(clients, &watch->base);
+    observer->timeline = cluster->recorder != NULL
+                             ? &cluster->recorder->timeline
+                             : &observer->own;
+    sim_clients_judge_waits(clients, &observer->base);
 }
 
-void sim_watch_free(struct sim_watch *watch)
+void sim_stall_observer_free(struct sim_stall_observer *observer)
 {
-    sim_timeline_free(&watch->own);
-    sim_timeline_free(&watch->led);
+    sim_timeline_free(&observer->own);
+    sim_timeline_free(&observer->led);
 }
