@@ -29,7 +29,7 @@ static void set_deadline(struct sim_audit *audit,
         within_us = needs_us > within_us ? needs_us : within_us;
     }
     audit->seen = audit->cluster->counts.elections;
-    audit->turn = sim_turn_take(audit->cluster);
+    audit->queued_behind = sim_backlog_mark(audit->cluster);
     audit->deadline_us = SIM_NEVER;
     if (check->state != NULL && !check->in_every_run) {
         audit->deadline_us = audit->cluster->now_us + within_us;
@@ -201,7 +201,7 @@ static void pass_deadline(struct sim_audit *audit,
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->counts.elections != audit->seen ||
-        sim_turn_is_awaited(&audit->turn, cluster) ||
+        sim_backlog_is_draining(&audit->queued_behind, cluster) ||
         (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;
         set_deadline(audit, check);

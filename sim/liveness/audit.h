@@ -39,7 +39,8 @@ struct sim_audit {
     uint32_t node;                  /* The check is about this node. */
     uint64_t due_us;                /* The check first began then. */
     uint64_t began_us, deadline_us; /* These bound its current time limit. */
-    struct sim_turn turn; /* It was sampled when the deadline was set. */
+    struct sim_backlog
+        queued_behind; /* It was sampled when the deadline was set. */
     uint32_t attempts;
     uint64_t elections; /* So many were counted when the audit began. */
     uint64_t seen;      /* So many were counted when the deadline was set. */

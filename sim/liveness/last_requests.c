@@ -129,7 +129,7 @@ static void ask(struct sim_audit *audit, enum sim_probe_request request)
     }
     audit->asked = request;
     audit->began_us = cluster->now_us;
-    audit->turn = sim_turn_take(cluster);
+    audit->queued_behind = sim_backlog_mark(cluster);
     if (request == SIM_PROBE_REQUEST_COUNT) {
         return;
     }
@@ -158,11 +158,11 @@ enum liveness_state audit__last_requests_state(struct sim_audit *audit)
                     !sim_clients_probe_has_session(audit->clients);
         ask(audit, lost ? SIM_PROBE_SESSION : audit->asked + 1);
     } else if (cluster->now_us >= audit->deadline_us) {
-        if (!sim_turn_is_awaited(&audit->turn, cluster)) {
+        if (!sim_backlog_is_draining(&audit->queued_behind, cluster)) {
             fail(audit, audit->asked, NULL, 0);
             return CHECK_PASSED; /* A violation ends the audit anyway. */
         }
-        sim_turn_look(&audit->turn, cluster);
+        sim_backlog_update(&audit->queued_behind, cluster);
         set_deadline(audit);
         audit__wake(audit, audit->deadline_us);
     }

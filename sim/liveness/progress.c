@@ -45,7 +45,7 @@ static void begin(struct sim_progress *progress)
     progress->is_late = false;
     progress->number++;
     progress->committed = false;
-    progress->turn = sim_turn_take(cluster);
+    progress->queued_behind = sim_backlog_mark(cluster);
     sim_cluster_forget_exits(cluster);
     struct sim_client_action action;
     sim_clients_probe_start(progress->clients, cluster->now_us, &action);
@@ -177,7 +177,8 @@ static bool is_overloaded(const struct sim_progress *progress)
         count_answered(progress) > progress->seen_answered;
     return progress->is_late &&
            ((!progress->committed && others_are_answered) ||
-            sim_turn_is_awaited(&progress->turn, progress->cluster));
+            sim_backlog_is_draining(&progress->queued_behind,
+                                    progress->cluster));
 }
 
 /* Returns whether a follower that has to catch up under load is slow, but has
@@ -245,7 +246,7 @@ static void look_at_time(struct sim_progress *progress)
         progress->next_look_us = UINT64_MAX;
         progress->is_late = true;
         progress->seen_answered = count_answered(progress);
-        sim_turn_look(&progress->turn, progress->cluster);
+        sim_backlog_update(&progress->queued_behind, progress->cluster);
         progress->seen_straggler = find_straggler(progress);
         progress->seen_applied =
             progress->cluster->machines[progress->seen_straggler].last_applied;
@@ -345,7 +346,7 @@ static void end_for_overload(struct sim_progress *progress)
         return;
     }
     progress->overloaded++;
-    progress->backlog = sim_turn_backlog(cluster);
+    progress->backlog = sim_backlog_size(cluster);
     sim_cluster_report(cluster,
                        &(struct sim_world_event){.kind = SIM_WORLD_OVERLOAD,
                                                  .number = progress->backlog});

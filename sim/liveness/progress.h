@@ -29,8 +29,8 @@
 #include "sim/faults/faults.h"
 #include "sim/liveness/livelock.h"
 #include "sim/liveness/majority.h"
+#include "sim/stall/backlog.h"
 #include "sim/stall/stall.h"
-#include "sim/stall/turn.h"
 #include "sim/world/cluster.h"
 
 /* The owner sets the pointers; the other fields begin as zero. */
@@ -56,9 +56,9 @@ struct sim_progress {
     uint64_t repeated_last;
     /* sim_livelock_exhausts() keeps these, also between the waits. */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
-    bool is_late;            /* The last quarter of the wait has begun. */
-    uint64_t seen_answered;  /* Other clients had so many answers then. */
-    struct sim_turn turn;    /* The probe's turn was sampled then. */
+    bool is_late;           /* The last quarter of the wait has begun. */
+    uint64_t seen_answered; /* Other clients had so many answers then. */
+    struct sim_backlog queued_behind; /* The probe's turn was sampled then. */
     uint32_t seen_straggler; /* This member was the first one behind then. */
     uint64_t seen_applied;   /* That member had applied up to here. */
     uint64_t seen_faults;    /* So many were counted at the last look. */

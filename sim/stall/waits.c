@@ -1,8 +1,8 @@
 /* Why a client waited: what the timeline says of most of its wait, or else what
  * the scenario's settings make an answer take. */
+#include "sim/stall/backlog.h"
 #include "sim/stall/internal.h"
 #include "sim/stall/pace.h"
-#include "sim/stall/turn.h"
 
 /* What can be wrong with the server that a client waits for. */
 static const struct {
@@ -126,7 +126,7 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
     const struct sim_timeline *timeline = stall.timeline;
     struct sim_interval time = time_of(timeline, wait);
     uint64_t all_us = sim_length_us(time);
-    uint64_t backlog = sim_turn_backlog(stall.cluster);
+    uint64_t backlog = sim_backlog_size(stall.cluster);
     struct sim_interval whole = {wait->from_us, wait->until_us};
     wait->leaderless_us =
         sim_timeline_extent(&observer->led, whole, SIM_NONE, SIM_STATE_LEADER)
