@@ -6,7 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/liveness/audit_checks.h"
-#include "sim/stall/pace.h"
+#include "sim/stall/baseline.h"
 
 /* The checks themselves cause up to seven elections. */
 #define MAX_ELECTIONS 14u
@@ -243,15 +243,15 @@ static bool is_always_late(const struct sim_cluster *cluster, uint32_t node)
     for (uint32_t other = 1; other <= cluster->n; other++) {
         if (other != node) {
             uint64_t us =
-                sim_pace_usual_us(
+                sim_baseline_median_us(
                     sim_network_usual_delay(cluster->network, node, other)) +
-                sim_pace_usual_us(
+                sim_baseline_median_us(
                     sim_network_usual_delay(cluster->network, other, node));
             nearest_us = us < nearest_us ? us : nearest_us;
         }
     }
-    return nearest_us + sim_pace_usual_us(disk.write) +
-               sim_pace_usual_us(disk.fsync) >=
+    return nearest_us + sim_baseline_median_us(disk.write) +
+               sim_baseline_median_us(disk.fsync) >=
            cluster->scenario->raft.election_timeout_min_us;
 }
 

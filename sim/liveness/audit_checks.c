@@ -2,7 +2,7 @@
 
 #include "sim/check/settings.h"
 #include "sim/clients/probe.h"
-#include "sim/stall/pace.h"
+#include "sim/stall/baseline.h"
 
 /* Chance alone makes an attempt slow in fewer than three of four cases, so it
  * does not explain so many in a row. */
@@ -171,7 +171,7 @@ static enum liveness_state read_is_served(struct sim_audit *audit)
 static uint64_t quick_us(const struct sim_audit *audit)
 {
     bool has_witnesses = !sim_set_is_empty(&audit->cluster->witnesses);
-    return sim_pace_round_us(audit->cluster) * (has_witnesses ? 4 : 2);
+    return sim_baseline_round_trip_us(audit->cluster) * (has_witnesses ? 4 : 2);
 }
 
 static bool can_be_quick(struct sim_audit *audit)

@@ -1,8 +1,8 @@
 /* Why a cluster that works all the time serves too little: a setting holds it
  * back, clients wait for slow answers, or they ask for no more. */
 #include "sim/check/settings.h"
+#include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
-#include "sim/stall/pace.h"
 
 #define MILLION UINT64_C(1000000)
 
@@ -81,7 +81,7 @@ static bool commands_were_given_up(struct stall *stall, const struct pace *pace)
 static bool clients_are_impatient(struct stall *stall)
 {
     const struct sim_workload *workload = &stall->scenario->workload;
-    uint64_t needs_us = 2 * sim_pace_usual_us(&workload->delay);
+    uint64_t needs_us = 2 * sim_baseline_median_us(&workload->delay);
     return needs_us >= workload->timeout_us &&
            STALL_ADD(stall, SIM_CAUSE_CLIENTS_IMPATIENT, .needs_us = needs_us,
                      .timeout_us = workload->timeout_us);
@@ -92,7 +92,8 @@ static bool leases_are_short(struct stall *stall, const struct pace *pace)
 {
     uint64_t drift_ppm = pace->options->clock_drift_ppm;
     uint64_t lease_us = sim_settings_lease_us(pace->options);
-    uint64_t needs_us = 2 * sim_pace_usual_us(&stall->scenario->network.delay);
+    uint64_t needs_us =
+        2 * sim_baseline_median_us(&stall->scenario->network.delay);
     return pace->options->lease_reads && needs_us >= lease_us &&
            stall->scenario->workload.weights[SIM_OPERATION_READ_LEASE] > 0 &&
            stall->cluster->counts.read_counts.by_way[SIM_WAY_LEASE] == 0 &&

@@ -1,8 +1,8 @@
 /* Why a client waited: what the timeline says of most of its wait, or else what
  * the scenario's settings make an answer take. */
 #include "sim/stall/backlog.h"
+#include "sim/stall/baseline.h"
 #include "sim/stall/internal.h"
-#include "sim/stall/pace.h"
 
 /* What can be wrong with the server that a client waits for. */
 static const struct {
@@ -96,7 +96,7 @@ static void take_other(const struct stall *stall, struct sim_interval time,
         sim_timeline_nodes(stall->timeline, time, SIM_STATE_DOWN, 0);
     if (!sim_set_has(&members, wait->node)) {
         wait->reason = SIM_WAIT_NOT_MEMBER;
-    } else if (!sim_pace_explains(cluster, &faulty, &absent, wait)) {
+    } else if (!sim_baseline_explains(cluster, &faulty, &absent, wait)) {
         wait->reason =
             wait->entries_before > 0 ? SIM_WAIT_BACKLOG : wait->reason;
         wait->lossy = sim_network_loses(cluster->network);

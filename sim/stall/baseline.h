@@ -6,8 +6,8 @@
  * disks have it. A read needs no disk. A follower asks the leader first. Each
  * part may have to wait until the one before it is done, so it counts twice.
  */
-#ifndef SIM_PACE_H
-#define SIM_PACE_H
+#ifndef SIM_BASELINE_H
+#define SIM_BASELINE_H
 
 #include "sim/clients/waits.h"
 #include "sim/world/cluster.h"
@@ -15,15 +15,15 @@
 /* Returns true, and fills in `reason`, `nodes` and `takes_us`, if the slowest
  * part makes up half of the wait or more. A fault disturbed the disks of
  * `faulty` for most of the wait; `absent` were down for a part of it. */
-bool sim_pace_explains(const struct sim_cluster *cluster,
-                       const struct sim_set *faulty,
-                       const struct sim_set *absent, struct sim_wait *wait);
+bool sim_baseline_explains(const struct sim_cluster *cluster,
+                           const struct sim_set *faulty,
+                           const struct sim_set *absent, struct sim_wait *wait);
 
 /* Returns the duration that about half of all draws stay below. */
-uint64_t sim_pace_usual_us(const struct sim_distribution *distribution);
+uint64_t sim_baseline_median_us(const struct sim_distribution *distribution);
 
 /* Returns what a small command takes in about half of all cases, from a client
  * and back, over the slowest link and with the slowest disk. */
-uint64_t sim_pace_round_us(const struct sim_cluster *cluster);
+uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster);
 
 #endif

@@ -1,4 +1,4 @@
-#include "sim/stall/pace.h"
+#include "sim/stall/baseline.h"
 
 /* A part explains a wait that is at most this many times as long. */
 #define PARTS 4u
@@ -39,7 +39,7 @@ static uint64_t length_of(const struct sim_distribution *distribution,
     return 0;
 }
 
-uint64_t sim_pace_usual_us(const struct sim_distribution *distribution)
+uint64_t sim_baseline_median_us(const struct sim_distribution *distribution)
 {
     return length_of(distribution, false);
 }
@@ -90,7 +90,7 @@ static uint64_t length_of_write(const struct sim_cluster *cluster,
     return length_of(disk.write, at_most) + length_of(disk.fsync, at_most);
 }
 
-uint64_t sim_pace_round_us(const struct sim_cluster *cluster)
+uint64_t sim_baseline_round_trip_us(const struct sim_cluster *cluster)
 {
     uint64_t link_us = 0;
     uint64_t disk_us = 0;
@@ -214,9 +214,9 @@ static bool explains(const struct sim_cluster *cluster,
 }
 
 /* Tries the usual times first, because they say more than the longest ones. */
-bool sim_pace_explains(const struct sim_cluster *cluster,
-                       const struct sim_set *faulty,
-                       const struct sim_set *absent, struct sim_wait *wait)
+bool sim_baseline_explains(const struct sim_cluster *cluster,
+                           const struct sim_set *faulty,
+                           const struct sim_set *absent, struct sim_wait *wait)
 {
     return cluster->leader != SIM_NONE &&
            (explains(cluster, faulty, absent, wait, false) ||
