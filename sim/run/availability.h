@@ -10,12 +10,12 @@
  *
  * This only observes; the run is the same without it.
  */
-#ifndef SIM_SERVICE_H
-#define SIM_SERVICE_H
+#ifndef SIM_AVAILABILITY_H
+#define SIM_AVAILABILITY_H
 
 #include "sim/world/cluster.h"
 
-struct sim_service {
+struct sim_availability {
     uint64_t leaderless_us;
     uint64_t recoveries;
     uint64_t recovery_us; /* their sum */
@@ -28,19 +28,22 @@ struct sim_service {
 };
 
 /* Frees the open faults. The initial state is all zero. */
-void sim_service_free(struct sim_service *service);
+void sim_availability_free(struct sim_availability *availability);
 
 /* Accounts for the time until `time_us`, in which the leader stays the same. */
-void sim_service_pass(struct sim_service *service,
-                      const struct sim_cluster *cluster, uint64_t time_us);
+void sim_availability_advance(struct sim_availability *availability,
+                              const struct sim_cluster *cluster,
+                              uint64_t time_us);
 
 /* Notes recoveries after an event; `disruptions` counts the faults so far. */
-void sim_service_look(struct sim_service *service,
-                      const struct sim_cluster *cluster, uint64_t disruptions);
+void sim_availability_update(struct sim_availability *availability,
+                             const struct sim_cluster *cluster,
+                             uint64_t disruptions);
 
 /* Returns the number of unrecovered faults, and the time since the oldest. */
-uint64_t sim_service_unrecovered(const struct sim_service *service,
-                                 const struct sim_cluster *cluster,
-                                 uint64_t *since_us);
+uint64_t
+sim_availability_unrecovered(const struct sim_availability *availability,
+                             const struct sim_cluster *cluster,
+                             uint64_t *since_us);
 
 #endif
