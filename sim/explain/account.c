@@ -78,7 +78,7 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
     line->line.time_us = time_us;
     line->line.step = sim_rec_get(rec, last)->step;
     line->line.node = node;
-    line->line.aspects = node != SIM_NONE ? 1u << REC_OF_STATE : 0;
+    line->line.aspects = node != SIM_NONE ? 1u << REC_FACT_STATE : 0;
     line->record = node != SIM_NONE ? REC_NONE : last;
     if (node == SIM_NONE) {
         line->line.role = line->line.input = NULL;
@@ -126,7 +126,7 @@ static void add_faults(struct why_account *account, uint64_t until_us)
         }
         answer_lost = answer_lost || answer;
         add_fact(account,
-                 (struct why_fact){.aspect = REC_OF_EVENT, .record = at},
+                 (struct why_fact){.kind = REC_FACT_EVENT, .record = at},
                  answer || ends ? WHY_USEFUL : WHY_ESSENTIAL);
     }
 }
@@ -211,7 +211,7 @@ static void add_step_down(struct why_account *account, uint32_t record)
 static void add_leaders(struct why_account *account)
 {
     const struct sim_recorder *rec = account->rec;
-    struct why_fact before = {.aspect = REC_OF_ROLE, .record = REC_NONE};
+    struct why_fact before = {.kind = REC_FACT_ROLE, .record = REC_NONE};
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_STEP) {
@@ -225,7 +225,7 @@ static void add_leaders(struct why_account *account)
             before.record = elected ? at : before.record;
         } else if (elected) {
             add_fact(account,
-                     (struct why_fact){.aspect = REC_OF_ROLE, .record = at},
+                     (struct why_fact){.kind = REC_FACT_ROLE, .record = at},
                      WHY_ESSENTIAL);
             if (r->time_us > account->time.until_us) {
                 break;
@@ -258,7 +258,7 @@ static void add_changes(struct why_account *account, enum why_weight weight)
             sim_log_tree_configuration(rec->tree, sim_rec_get(rec, at)->tip);
         add_fact(account,
                  (struct why_fact){
-                     .aspect = REC_OF_LOG, .record = at, .entry = entry},
+                     .kind = REC_FACT_LOG, .record = at, .entry = entry},
                  weight);
     }
 }

@@ -129,25 +129,25 @@ static void add_if_done(const struct sim_recorder *rec, uint32_t record,
 }
 
 /* A step can break a rule about an aspect by these changes, the likeliest
- * first. A rule with REC_OF_VIOLATION is about a change that is missing, unless
- * the step has changed the term. */
+ * first. A rule with REC_FACT_VIOLATION is about a change that is missing,
+ * unless the step has changed the term. */
 static const struct {
-    enum rec_aspect aspect;
+    enum rec_fact_kind fact_kind;
     enum sim_state_change_kind kind;
 } suspects[] = {
-    {REC_OF_ROLE, SIM_STATE_CHANGE_ROLE},
-    {REC_OF_ROLE, SIM_STATE_CHANGE_TERM},
-    {REC_OF_VOTE, SIM_STATE_CHANGE_VOTE},
-    {REC_OF_VOTE, SIM_STATE_CHANGE_TERM},
-    {REC_OF_LOG, SIM_STATE_CHANGE_TRUNCATE},
-    {REC_OF_LOG, SIM_STATE_CHANGE_APPEND},
-    {REC_OF_LOG, SIM_STATE_CHANGE_SNAPSHOT},
-    {REC_OF_COMMIT, SIM_STATE_CHANGE_COMMIT},
-    {REC_OF_COMMIT, SIM_STATE_CHANGE_SNAPSHOT},
-    {REC_OF_APPLY, SIM_STATE_CHANGE_APPLY},
-    {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_SNAPSHOT},
-    {REC_OF_SNAPSHOT, SIM_STATE_CHANGE_APPLY},
-    {REC_OF_VIOLATION, SIM_STATE_CHANGE_TERM},
+    {REC_FACT_ROLE, SIM_STATE_CHANGE_ROLE},
+    {REC_FACT_ROLE, SIM_STATE_CHANGE_TERM},
+    {REC_FACT_VOTE, SIM_STATE_CHANGE_VOTE},
+    {REC_FACT_VOTE, SIM_STATE_CHANGE_TERM},
+    {REC_FACT_LOG, SIM_STATE_CHANGE_TRUNCATE},
+    {REC_FACT_LOG, SIM_STATE_CHANGE_APPEND},
+    {REC_FACT_LOG, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_FACT_COMMIT, SIM_STATE_CHANGE_COMMIT},
+    {REC_FACT_COMMIT, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_FACT_APPLY, SIM_STATE_CHANGE_APPLY},
+    {REC_FACT_SNAPSHOT, SIM_STATE_CHANGE_SNAPSHOT},
+    {REC_FACT_SNAPSHOT, SIM_STATE_CHANGE_APPLY},
+    {REC_FACT_VIOLATION, SIM_STATE_CHANGE_TERM},
 };
 
 static struct sim_state_change sending(const struct sim_recorder *rec,
@@ -187,11 +187,11 @@ static void add_vote(const struct sim_recorder *rec, uint32_t voted,
 }
 
 static void add_step(const struct sim_recorder *rec, uint32_t record,
-                     enum rec_aspect aspect, struct sim_blame *blame)
+                     enum rec_fact_kind fact_kind, struct sim_blame *blame)
 {
     place_changes(rec, record, blame);
     for (size_t i = 0; i < sizeof suspects / sizeof *suspects; i++) {
-        if (suspects[i].aspect == aspect) {
+        if (suspects[i].fact_kind == fact_kind) {
             add_if_done(rec, record, suspects[i].kind, blame);
             if (suspects[i].kind == SIM_STATE_CHANGE_VOTE) {
                 add_grant(rec, record, blame);
@@ -219,16 +219,16 @@ static void set_reply(const struct sim_recorder *rec,
  * in which it wins or commits, unless that node supports it, or has sent the
  * message before there was anything to answer. */
 static void add_reply(const struct sim_recorder *rec, uint32_t record,
-                      enum rec_aspect aspect, struct sim_blame *blame)
+                      enum rec_fact_kind fact_kind, struct sim_blame *blame)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     uint32_t asked =
-        aspect == REC_OF_ROLE
+        fact_kind == REC_FACT_ROLE
             ? sim_rec_campaigned(rec, r->node, r->view.hard_state.term, record)
             : sim_rec_got(rec, r->node, sim_rec_commit_tip(rec, record),
                           record);
     const struct sim_set supporters =
-        aspect == REC_OF_ROLE
+        fact_kind == REC_FACT_ROLE
             ? sim_rec_votes(rec, record, NULL)
             : sim_rec_acknowledged(rec, record, r->view.commit_index);
     const struct rec_message *sent = NULL;
@@ -374,7 +374,7 @@ static void blame_violation(const struct sim_recorder *rec,
                             struct sim_blame *blame)
 {
     const struct sim_why_line *line = &story->breach;
-    bool is_message = (line->aspects >> REC_OF_MESSAGE & 1) != 0;
+    bool is_message = (line->aspects >> REC_FACT_MESSAGE & 1) != 0;
     struct sim_evidence evidence;
     const struct sim_rule *rule = sim_rules_show(
         rec, line->record, is_message ? line->number : REC_NONE, &evidence);
@@ -392,7 +392,7 @@ static void blame_violation(const struct sim_recorder *rec,
         add_loss(rec, line->record, blame);
     } else {
         const struct rec_record *r = sim_rec_get(rec, line->record);
-        add_step(rec, line->record, rule->aspect, blame);
+        add_step(rec, line->record, rule->fact_kind, blame);
         if (strcmp(rule->name, "one_vote") == 0) {
             add_vote(rec,
                      sim_rec_voted(rec, r->node, r->view.hard_state.term,
@@ -402,7 +402,7 @@ static void blame_violation(const struct sim_recorder *rec,
     }
     if (rule->counts_majority &&
         sim_rec_get(rec, line->record)->view.role == SIM_LEADER) {
-        add_reply(rec, line->record, rule->aspect, blame);
+        add_reply(rec, line->record, rule->fact_kind, blame);
     }
 }
 
@@ -416,7 +416,7 @@ static void blame_election(const struct sim_recorder *rec, uint32_t record,
                                 .step = sim_rec_get(rec, record)->step};
     place_changes(rec, record, blame);
     add_if_done(rec, record, SIM_STATE_CHANGE_ROLE, blame);
-    add_reply(rec, record, REC_OF_ROLE, blame);
+    add_reply(rec, record, REC_FACT_ROLE, blame);
 }
 
 /* Returns whether the node has sent anything between a change and the start

@@ -223,35 +223,35 @@ static void put_made(const struct sim_recorder *rec, uint32_t record,
 
 /* --- steps ---------------------------------------------------------------- */
 
-static bool tells(const struct sim_why_line *line, enum rec_aspect aspect)
+static bool tells(const struct sim_why_line *line, enum rec_fact_kind fact_kind)
 {
-    return (line->aspects >> aspect & 1) != 0;
+    return (line->aspects >> fact_kind & 1) != 0;
 }
 
-static void put_aspects(const struct sim_why_line *line,
-                        struct sim_json_writer *json)
+static void put_fact_kinds(const struct sim_why_line *line,
+                           struct sim_json_writer *json)
 {
-    static const char *const names[REC_ASPECT_COUNT] = {
-        [REC_OF_START] = "start",
-        [REC_OF_CRASH] = "crash",
-        [REC_OF_ROLE] = "role",
-        [REC_OF_VOTE] = "vote",
-        [REC_OF_LOG] = "log",
-        [REC_OF_COMMIT] = "commit",
-        [REC_OF_APPLY] = "apply",
-        [REC_OF_SNAPSHOT] = "snapshot",
-        [REC_OF_QUESTION] = "question",
-        [REC_OF_ANSWER] = "answer",
-        [REC_OF_VIOLATION] = "breach",
-        [REC_OF_MESSAGE] = "message",
-        [REC_OF_OPERATION] = "operation",
-        [REC_OF_RESULT] = "result",
-        [REC_OF_EVENT] = "event",
-        [REC_OF_STATE] = "state"};
+    static const char *const names[REC_FACT_KIND_COUNT] = {
+        [REC_FACT_START] = "start",
+        [REC_FACT_CRASH] = "crash",
+        [REC_FACT_ROLE] = "role",
+        [REC_FACT_VOTE] = "vote",
+        [REC_FACT_LOG] = "log",
+        [REC_FACT_COMMIT] = "commit",
+        [REC_FACT_APPLY] = "apply",
+        [REC_FACT_SNAPSHOT] = "snapshot",
+        [REC_FACT_READ] = "question",
+        [REC_FACT_READ_READY] = "answer",
+        [REC_FACT_VIOLATION] = "breach",
+        [REC_FACT_MESSAGE] = "message",
+        [REC_FACT_OPERATION] = "operation",
+        [REC_FACT_RESULT] = "result",
+        [REC_FACT_EVENT] = "event",
+        [REC_FACT_STATE] = "state"};
     sim_json_open_list(json, "about");
-    for (int aspect = 0; aspect < REC_ASPECT_COUNT; aspect++) {
-        if (tells(line, (enum rec_aspect)aspect)) {
-            sim_json_put_text(json, NULL, names[aspect]);
+    for (int fact_kind = 0; fact_kind < REC_FACT_KIND_COUNT; fact_kind++) {
+        if (tells(line, (enum rec_fact_kind)fact_kind)) {
+            sim_json_put_text(json, NULL, names[fact_kind]);
         }
     }
     sim_json_close_list(json);
@@ -283,10 +283,10 @@ static void put_record(const struct sim_recorder *rec,
         put_message(rec, sim_rec_input(rec, line->record), line->record, json,
                     "received");
     }
-    if (line->aspects == 1u << REC_OF_VIOLATION) {
+    if (line->aspects == 1u << REC_FACT_VIOLATION) {
         put_made(rec, line->record, json);
     }
-    if (tells(line, REC_OF_ROLE) && r->view.role == SIM_LEADER) {
+    if (tells(line, REC_FACT_ROLE) && r->view.role == SIM_LEADER) {
         put_votes(rec, line->record, json);
     }
 }
@@ -326,22 +326,22 @@ static void put_step(const struct why_case *failure,
     sim_json_put_number(json, "node", line->node);
     sim_json_put_bool(json, "breach", line->breach);
     sim_json_put_text(json, "text", line->text);
-    put_aspects(line, json);
-    if (tells(line, REC_OF_OPERATION)) {
+    put_fact_kinds(line, json);
+    if (tells(line, REC_FACT_OPERATION)) {
         put_operation(failure,
                       sim_history_get(sim_clients_history(failure->clients),
                                       line->number),
                       json);
-    } else if (tells(line, REC_OF_MESSAGE)) {
+    } else if (tells(line, REC_FACT_MESSAGE)) {
         const struct rec_message *sent = &rec->messages[line->number];
         put_state(rec, line->node, sent->made + 1, json, "after");
         put_message(rec, sent, sent->arrived, json, "sent");
-    } else if (tells(line, REC_OF_STATE)) {
+    } else if (tells(line, REC_FACT_STATE)) {
         put_state(rec, line->node, sim_rec_count_before(rec, line->time_us + 1),
                   json, "after");
     } else if (line->node != SIM_NONE) {
         put_record(rec, line, json);
-    } else if (tells(line, REC_OF_EVENT)) {
+    } else if (tells(line, REC_FACT_EVENT)) {
         put_event(rec, line->record, json);
     }
     sim_json_close_object(json);
@@ -371,12 +371,12 @@ static void put_cause(const struct why_case *failure,
     size_t place;
     struct sim_evidence evidence;
     struct sim_why_line line = *find_cause(failure->story, &place);
-    bool is_message = tells(&line, REC_OF_MESSAGE);
+    bool is_message = tells(&line, REC_FACT_MESSAGE);
     const struct sim_rule *rule =
         sim_rules_show(failure->rec, line.record,
                        is_message ? line.number : REC_NONE, &evidence);
-    if (rule != NULL && !is_message && !tells(&line, REC_OF_START)) {
-        line.aspects = 1u << rule->aspect;
+    if (rule != NULL && !is_message && !tells(&line, REC_FACT_START)) {
+        line.aspects = 1u << rule->fact_kind;
     }
     sim_json_open_object(json, "cause");
     put_step(failure, &line, json, "step");

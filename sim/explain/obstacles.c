@@ -109,7 +109,7 @@ static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
         why__add_round(text, rec, &round);
     } else {
         struct why_walk walk = {.rec = rec, .current = REC_NONE};
-        struct why_fact fact = {.aspect = REC_OF_COMMIT,
+        struct why_fact fact = {.kind = REC_FACT_COMMIT,
                                 .record = cause->record};
         assert(is(field, "commit"));
         why__words(&walk, &fact, text);

@@ -123,8 +123,8 @@ void why__rest_on_result(struct why_walk *walk, uint32_t number, uint32_t cost)
     if (record == REC_NONE) {
         return;
     }
-    why__rest_on_number(walk, 0, REC_OF_RESULT, record, number);
-    why__rest_on(walk, cost + 1, REC_OF_ROLE, find_successor(rec, record));
+    why__rest_on_number(walk, 0, REC_FACT_RESULT, record, number);
+    why__rest_on(walk, cost + 1, REC_FACT_ROLE, find_successor(rec, record));
     uint32_t first =
         entry == SIM_NO_TIP ? REC_NONE : sim_rec_first_with(rec, entry);
     if (first != REC_NONE) {

@@ -6,24 +6,24 @@
 #include "sim/record/recorder.h"
 
 /* A line of an explanation is about one of these aspects of a record. */
-enum rec_aspect {
-    REC_OF_START,
-    REC_OF_CRASH,
-    REC_OF_ROLE, /* The node's role or term changes. */
-    REC_OF_VOTE, /* The node votes for another node. */
-    REC_OF_LOG,  /* Entries such as `entry` are appended, stored or cut off. */
-    REC_OF_COMMIT,
-    REC_OF_APPLY,
-    REC_OF_SNAPSHOT,  /* A snapshot is made, received or restored. */
-    REC_OF_QUESTION,  /* A read is asked for. */
-    REC_OF_ANSWER,    /* Reads may be answered. */
-    REC_OF_VIOLATION, /* The step only matters because it broke a rule. */
-    REC_OF_MESSAGE,   /* Message `number` leaves. */
-    REC_OF_OPERATION, /* Operation `number` is answered. */
-    REC_OF_EVENT,
-    REC_OF_STATE,  /* The line shows the final state of node `number`. */
-    REC_OF_RESULT, /* The node's service answers operation `number`. */
-    REC_ASPECT_COUNT
+enum rec_fact_kind {
+    REC_FACT_START,
+    REC_FACT_CRASH,
+    REC_FACT_ROLE, /* The node's role or term changes. */
+    REC_FACT_VOTE, /* The node votes for another node. */
+    REC_FACT_LOG, /* Entries such as `entry` are appended, stored or cut off. */
+    REC_FACT_COMMIT,
+    REC_FACT_APPLY,
+    REC_FACT_SNAPSHOT,   /* A snapshot is made, received or restored. */
+    REC_FACT_READ,       /* A read is asked for. */
+    REC_FACT_READ_READY, /* Reads may be answered. */
+    REC_FACT_VIOLATION,  /* The step only matters because it broke a rule. */
+    REC_FACT_MESSAGE,    /* Message `number` leaves. */
+    REC_FACT_OPERATION,  /* Operation `number` is answered. */
+    REC_FACT_EVENT,
+    REC_FACT_STATE,  /* The line shows the final state of node `number`. */
+    REC_FACT_RESULT, /* The node's service answers operation `number`. */
+    REC_FACT_KIND_COUNT
 };
 
 static inline const struct rec_record *

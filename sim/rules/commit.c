@@ -327,52 +327,52 @@ static bool is_at_stake(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"commit_never_falls", SIM_SAFETY, REC_OF_COMMIT,
+    {"commit_never_falls", SIM_SAFETY, REC_FACT_COMMIT,
      "A server's commit index increases monotonically (paper, Figure 2).",
      .fault = "lowers its commit index", .step = commit_falls,
      .off_with = SIM_OFF_HIDES_COMMIT},
-    {"snapshot_by_term", SIM_SAFETY, REC_OF_COMMIT,
+    {"snapshot_by_term", SIM_SAFETY, REC_FACT_COMMIT,
      "A server that receives a snapshot keeps its log only if the log has the "
      "snapshot's last entry, with the same index and term (dissertation, 5.3).",
      .fault = "keeps a log that conflicts with a snapshot",
      .step = installs_by_index, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"snapshot_never_falls", SIM_SAFETY, REC_OF_SNAPSHOT,
+    {"snapshot_never_falls", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A snapshot replaces only one with a smaller index (paper, Figure 13).",
      .fault = "goes back to an older snapshot", .refused = snapshot_falls},
-    {"begins_with_snapshot", SIM_SAFETY, REC_OF_SNAPSHOT,
+    {"begins_with_snapshot", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A server that starts restores the state of its snapshot and applies its "
      "log from there on (dissertation, 5.1).",
      .fault = "does not start from its snapshot",
      .step = begins_with_other_state},
-    {"commit_within_request", SIM_SAFETY, REC_OF_COMMIT,
+    {"commit_within_request", SIM_SAFETY, REC_FACT_COMMIT,
      "A follower sets its commit index to the leader's, but not beyond the "
      "last entry that the leader's request covers (paper, Figure 2).",
      .fault = "commits more than the leader's request covers",
      .step = commits_beyond_request, .by_states = rules__commits_without_leader,
      .off_with = SIM_OFF_LATE_COMMITS},
-    {"majority_commits", SIM_SAFETY, REC_OF_COMMIT,
+    {"majority_commits", SIM_SAFETY, REC_FACT_COMMIT,
      "A leader commits an entry once it is stored on a majority of the voters "
      "(paper, 5.3), and during joint consensus also on a majority of the old "
      "voters (dissertation, 4.3).",
      .fault = "commits without a majority", .step = commits_by_minority,
      .counts_majority = true,
      .off_with = SIM_OFF_MEMBERS_AT_COMMIT | SIM_OFF_LATE_COMMITS},
-    {"own_term_commits", SIM_SAFETY, REC_OF_COMMIT,
+    {"own_term_commits", SIM_SAFETY, REC_FACT_COMMIT,
      "A leader commits by counting replicas only an entry of its own term; "
      "earlier entries are committed with it (paper, 5.4.2).",
      .fault = "commits an older term's entry by counting replicas",
      .step = commits_old_term, .off_with = SIM_OFF_LATE_COMMITS},
-    {"applies_committed", SIM_SAFETY, REC_OF_APPLY,
+    {"applies_committed", SIM_SAFETY, REC_FACT_APPLY,
      "A server applies an entry only once it is committed (paper, 5.3).",
      .fault = "applies an entry that is not committed",
      .step = applies_uncommitted, .off_with = SIM_OFF_HIDES_COMMIT},
-    {"snapshot_of_applied", SIM_SAFETY, REC_OF_SNAPSHOT,
+    {"snapshot_of_applied", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A server's snapshot covers only entries that it has applied "
      "(dissertation, 5.1).",
      .fault = "puts uncommitted entries in a snapshot",
      .step = snapshots_uncommitted,
      .by_states = rules__compacts_without_leader},
-    {"snapshot_is_replay", SIM_SAFETY, REC_OF_SNAPSHOT,
+    {"snapshot_is_replay", SIM_SAFETY, REC_FACT_SNAPSHOT,
      "A snapshot is the state, with members and sessions, that results from "
      "the committed log up to its position (dissertation, 5.1).",
      .fault = "has a snapshot that differs from the log",
@@ -383,7 +383,7 @@ static const struct sim_rule rules[] = {
                 {SIM_CHECK_RESTORED_DIFFERENT_STATE,
                  ", though that is another state than the log gives"}},
      .off_with = SIM_OFF_HIDES_IMAGES},
-    {"sessions_are_replicated", SIM_SAFETY, REC_OF_APPLY,
+    {"sessions_are_replicated", SIM_SAFETY, REC_FACT_APPLY,
      "Each server keeps the sessions and their latest numbers as part of the "
      "replicated state, also as a follower and across snapshots, so all "
      "servers agree on whether a command was applied before (dissertation, "

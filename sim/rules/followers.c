@@ -238,7 +238,7 @@ static bool ignores_snapshot(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"heeds_leader", SIM_SAFETY, REC_OF_VIOLATION,
+    {"heeds_leader", SIM_SAFETY, REC_FACT_VIOLATION,
      "A server that has heard from its leader within the shortest election "
      "timeout grants no vote and no pre-vote, unless that leader transfers its "
      "leadership (dissertation, 4.2.3 and 9.6). Leases rely on that, also "
@@ -246,23 +246,23 @@ static const struct sim_rule rules[] = {
      .fault = "votes although it has just heard a leader",
      .step = ignores_leader, .leases_rely = true,
      .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
-    {"pre_vote_for_newer_log", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"pre_vote_for_newer_log", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A server denies a pre-vote, like a vote, if its own log is more "
      "up-to-date than the candidate's (dissertation, 9.6).",
      .fault = "grants a pre-vote to an older log",
      .step = pre_votes_for_older_log, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"timer_runs_on", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"timer_runs_on", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A follower's election timeout starts again only when it hears from the "
      "current leader or grants a vote (paper, Figure 2).",
      .fault = "restarts its election timer without a leader",
      .step = restarts_timer,
      .off_with = SIM_OFF_TICKS | SIM_OFF_NO_MESSAGE_READ},
-    {"campaigns_when_told", SIM_AVAILABILITY, REC_OF_ROLE,
+    {"campaigns_when_told", SIM_AVAILABILITY, REC_FACT_ROLE,
      "A server that its leader tells to campaign starts an election at once "
      "(dissertation, 3.10).",
      .fault = "does not campaign when it is told to", .step = ignores_transfer,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"snapshot_is_installed", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"snapshot_is_installed", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A follower stores the snapshot that its leader sends, if that covers "
      "more than it has committed (paper, Figure 13).",
      .fault = "does not install the leader's snapshot",

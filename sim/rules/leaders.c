@@ -258,25 +258,25 @@ static bool leads_removed(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"takes_commands", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"takes_commands", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader appends the commands of its clients to its log (paper, 5.3).",
      .fault = "keeps putting off its clients", .step = takes_no_commands},
-    {"transfer_ends", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"transfer_ends", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader aborts a transfer of its leadership after about an election "
      "timeout, and takes commands again (dissertation, 3.10).",
      .fault = "never gives up a failed transfer", .step = transfers_for_ever},
-    {"transfer_is_carried_out", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"transfer_is_carried_out", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader that transfers its leadership tells the other server to "
      "campaign as soon as that has the leader's whole log (dissertation, "
      "3.10).",
      .fault = "accepts a transfer, and does nothing", .step = never_transfers,
      .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
-    {"steps_down_unheard", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"steps_down_unheard", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader steps down if an election timeout passes without answers from a "
      "majority (dissertation, 6.2).",
      .fault = "leads on without hearing a majority", .step = leads_unheard,
      .off_with = SIM_OFF_LATE_MESSAGES},
-    {"removed_leader_steps_down", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"removed_leader_steps_down", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader that is not among the new voters steps down once that "
      "configuration is committed (dissertation, 4.2.2).",
      .fault = "leads on after its removal", .step = leads_removed,

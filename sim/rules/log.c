@@ -372,59 +372,59 @@ static bool is_at_stake(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"leader_appends", SIM_SAFETY, REC_OF_LOG,
+    {"leader_appends", SIM_SAFETY, REC_FACT_LOG,
      "A leader never overwrites or deletes entries in its own log (paper, "
      "5.3).",
      .fault = "deletes entries as the leader", .step = leader_deletes},
-    {"consistency_check", SIM_SAFETY, REC_OF_LOG,
+    {"consistency_check", SIM_SAFETY, REC_FACT_LOG,
      "A follower rejects new entries if its log has no entry at the preceding "
      "index with the term that the leader names (paper, 5.3).",
      .fault = "accepts a request that does not fit its log",
      .step = skips_consistency_check, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"conflict_is_deleted", SIM_SAFETY, REC_OF_LOG,
+    {"conflict_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes an entry that conflicts with a new one, and all that "
      "follow it, and appends the entries that it lacks (paper, Figure 2).",
      .fault = "does not take over the leader's entries", .step = keeps_conflict,
      .by_states = rules__keeps_other_entry},
-    {"appends_what_is_sent", SIM_SAFETY, REC_OF_LOG,
+    {"appends_what_is_sent", SIM_SAFETY, REC_FACT_LOG,
      "A follower appends the entries of a request that its log does not have, "
      "each at its own index (paper, Figure 2).",
      .fault = "appends more than it was sent", .step = appends_more,
      .by_states = rules__appends_as_follower,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"no_match_is_deleted", SIM_SAFETY, REC_OF_LOG,
+    {"no_match_is_deleted", SIM_SAFETY, REC_FACT_LOG,
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
      .fault = "deletes entries that do not conflict", .step = deletes_match,
      .by_states = rules__deletes_leaders_entry, .is_excused = takes_back},
-    {"committed_stays", SIM_SAFETY, REC_OF_LOG,
+    {"committed_stays", SIM_SAFETY, REC_FACT_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",
      .fault = "deletes a committed entry", .step = deletes_committed,
      .checks = {{SIM_CHECK_COMMITTED_ENTRY_DROPPED,
                  ", though one of the deleted entries was committed"}}},
-    {"change_by_majorities", SIM_SAFETY, REC_OF_LOG,
+    {"change_by_majorities", SIM_SAFETY, REC_FACT_LOG,
      "A membership change adds or removes one voter (dissertation, 4.1), or "
      "enters a joint configuration of the old and new voters and then leaves "
      "it for the new ones (4.3).",
      .fault = "makes an unsafe change of members", .step = changes_too_much},
-    {"changes_one_by_one", SIM_SAFETY, REC_OF_LOG,
+    {"changes_one_by_one", SIM_SAFETY, REC_FACT_LOG,
      "A leader begins a membership change only when the previous one is "
      "committed (dissertation, 4.1).",
      .fault = "changes members while a change is open",
      .step = overlaps_change},
-    {"change_after_own_entry", SIM_SAFETY, REC_OF_LOG,
+    {"change_after_own_entry", SIM_SAFETY, REC_FACT_LOG,
      "A leader begins a membership change only when an entry of its own term "
      "is committed (the correction of 2015 to the dissertation, 4.1).",
      .fault = "changes members before a commit in its term",
      .step = changes_before_own_entry, .off_with = SIM_OFF_MEMBERS_AT_COMMIT},
-    {"latest_members", SIM_SAFETY, REC_OF_LOG,
+    {"latest_members", SIM_SAFETY, REC_FACT_LOG,
      "A server uses the latest configuration in its log, committed or not "
      "(dissertation, 4.1).",
      .fault = "does not use its latest configuration",
      .step = uses_other_members,
      .off_with = SIM_OFF_MEMBERS_AT_COMMIT | SIM_OFF_HIDES_MEMBERS},
-    {"logs_what_is_asked", SIM_SAFETY, REC_OF_LOG,
+    {"logs_what_is_asked", SIM_SAFETY, REC_FACT_LOG,
      "A leader appends a client's command as it was sent, with its session and "
      "number, and appends none that it rejects (dissertation, 6.3).",
      .fault = "logs what no client asked for",
@@ -432,7 +432,7 @@ static const struct sim_rule rules[] = {
                  ", though no client requested that, or it was rejected"},
                 {SIM_CHECK_LOGGED_DIFFERENT_REQUEST,
                  ", though the client requested something else"}}},
-    {"change_as_asked", SIM_SAFETY, REC_OF_LOG,
+    {"change_as_asked", SIM_SAFETY, REC_FACT_LOG,
      "A leader changes the members only as it was asked to (dissertation, "
      "4.1).",
      .fault = "chooses members that were not requested",

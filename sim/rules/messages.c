@@ -349,40 +349,40 @@ static bool withholds_entries(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"leader_replicates", SIM_SAFETY, REC_OF_MESSAGE,
+    {"leader_replicates", SIM_SAFETY, REC_FACT_MESSAGE,
      "Only the leader of a term sends entries, heartbeats and snapshots in "
      "that term (paper, Figures 2 and 13).",
      .fault = "acts as the leader of a term that it has not won",
      .message = sends_without_leading, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"names_previous", SIM_SAFETY, REC_OF_MESSAGE,
+    {"names_previous", SIM_SAFETY, REC_FACT_MESSAGE,
      "A leader's request names the entry that immediately precedes those it "
      "carries (paper, Figure 2).",
      .fault = "names the wrong previous entry", .message = names_other_entry,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"witness_follows", SIM_AVAILABILITY, REC_OF_MESSAGE,
+    {"witness_follows", SIM_AVAILABILITY, REC_FACT_MESSAGE,
      "A witness has no commands to pass on, so a leader sends it only entries "
      "that a voter with the whole log has stored: else they could be lost "
      "while the witness still refuses its vote to everyone without them "
      "(paper, 5.4.1).",
      .fault = "sends a witness entries too early",
      .message = sends_witness_first, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"transfer_to_complete_log", SIM_AVAILABILITY, REC_OF_MESSAGE,
+    {"transfer_to_complete_log", SIM_AVAILABILITY, REC_FACT_MESSAGE,
      "A leader tells a server to campaign only when that server's log is as "
      "long as its own (dissertation, 3.10).",
      .fault = "transfers to a node that lacks entries",
      .message = transfers_too_early, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"durable_first", SIM_SAFETY, REC_OF_MESSAGE,
+    {"durable_first", SIM_SAFETY, REC_FACT_MESSAGE,
      "A server updates its term, vote and log on stable storage before it "
      "answers (paper, Figure 2).",
      .fault = "relies on what is not on its disk yet",
      .message = leaves_too_early, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"acknowledges_match", SIM_SAFETY, REC_OF_MESSAGE,
+    {"acknowledges_match", SIM_SAFETY, REC_FACT_MESSAGE,
      "A follower acknowledges only entries that its log shares with the "
      "leader's: those covered by a request that passed the consistency check "
      "(paper, 5.3).",
      .fault = "acknowledges entries that are not the leader's",
      .message = acknowledges_other_entry, .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"sends_what_is_missing", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"sends_what_is_missing", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A leader sends a follower the entries that it lacks until it has stored "
      "them, and goes further back after each rejection (paper, 5.3).",
      .fault = "does not send what a follower lacks", .step = withholds_entries,

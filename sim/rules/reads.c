@@ -483,37 +483,37 @@ static bool is_at_stake(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"witness_has_no_state", SIM_SAFETY, REC_OF_ANSWER,
+    {"witness_has_no_state", SIM_SAFETY, REC_FACT_READ_READY,
      "Reads are answered from the state machine (dissertation, 6.4), which a "
      "witness does not have.",
      .fault = "answers a read as a witness", .step = witness_reads,
      .checks = {{SIM_CHECK_READY_WITHOUT_STATE,
                  ", though it does not have all commands, like a witness"}}},
-    {"answers_reads", SIM_AVAILABILITY, REC_OF_QUESTION,
+    {"answers_reads", SIM_AVAILABILITY, REC_FACT_READ,
      "A server answers a read once a leader has confirmed it, or rejects it "
      "(dissertation, 6.4).",
      .fault = "never answers a read", .step = never_answers},
-    {"follower_asks", SIM_SAFETY, REC_OF_ANSWER,
+    {"follower_asks", SIM_SAFETY, REC_FACT_READ_READY,
      "A follower answers a read only after it has asked the leader how far it "
      "has to apply the log for that (dissertation, 6.4).",
      .fault = "answers a read without asking the leader", .read = reads_alone,
      .off_with = SIM_OFF_SOME_MESSAGES_UNREAD},
-    {"read_after_own_entry", SIM_SAFETY, REC_OF_ANSWER,
+    {"read_after_own_entry", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader serves reads only once an entry of its own term is committed "
      "(dissertation, 6.4).",
      .fault = "serves a read before the leader's first commit",
      .read = reads_before_own_entry, .message = confirms_before_own_entry},
-    {"read_of_applied", SIM_SAFETY, REC_OF_ANSWER,
+    {"read_of_applied", SIM_SAFETY, REC_FACT_READ_READY,
      "A read waits until the state machine has applied everything that was "
      "committed when the read arrived (dissertation, 6.4).",
      .fault = "answers a read before it has caught up",
      .read = reads_unapplied},
-    {"lease_excludes_leaders", SIM_SAFETY, REC_OF_ANSWER,
+    {"lease_excludes_leaders", SIM_SAFETY, REC_FACT_READ_READY,
      "A lease lasts no longer than other servers certainly refuse to elect "
      "another leader (dissertation, 6.4.1).",
      .fault = "trusts its lease after another was elected",
      .read = outlasts_lease},
-    {"read_confirmed", SIM_SAFETY, REC_OF_ANSWER,
+    {"read_confirmed", SIM_SAFETY, REC_FACT_READ_READY,
      "A leader answers a read only after a majority has answered a message "
      "that it sent after the read arrived (dissertation, 6.4).",
      .fault = "answers a read that no majority confirmed",

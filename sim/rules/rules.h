@@ -32,7 +32,7 @@ struct rule_message;
 struct sim_rule {
     const char *name; /* It never changes, because saved failures hold it. */
     enum sim_rule_kind kind;
-    enum rec_aspect aspect; /* The rule is about this side of a step. */
+    enum rec_fact_kind fact_kind; /* The rule is about this side of a step. */
     /* `text` says what a correct node does, and cites the section. */
     const char *text;
     /* These few words follow "Node 3" to describe a breach. */

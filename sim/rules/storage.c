@@ -64,12 +64,12 @@ static void show_snapshot(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"log_as_written", SIM_SAFETY, REC_OF_LOG,
+    {"log_as_written", SIM_SAFETY, REC_FACT_LOG,
      "A server's log and term are what it has written to stable storage, or is "
      "writing (paper, Figure 2).",
      .fault = "shows another log than it wrote", .start = starts_with_other_log,
      .step = shows_other_log},
-    {"applies_durable", SIM_SAFETY, REC_OF_APPLY,
+    {"applies_durable", SIM_SAFETY, REC_FACT_APPLY,
      "A state machine may keep its state on disk, so it never runs ahead of "
      "the log and the snapshot on the disk of its server (dissertation, 3.8).",
      .fault = "applies what is not on its disk",
@@ -78,7 +78,7 @@ static const struct sim_rule rules[] = {
                 {SIM_CHECK_RESTORE_BEFORE_DURABLE,
                  ", though its disk does not have that snapshot"}},
      .show = show_disk},
-    {"snapshot_replaces_log", SIM_SAFETY, REC_OF_LOG,
+    {"snapshot_replaces_log", SIM_SAFETY, REC_FACT_LOG,
      "A server whose log does not have the last entry of its snapshot discards "
      "the whole log (paper, Figure 13).",
      .fault = "keeps a log that its snapshot replaced",

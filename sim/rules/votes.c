@@ -422,48 +422,48 @@ static bool is_at_stake(const struct rule_step *s)
 }
 
 static const struct sim_rule rules[] = {
-    {"term_never_falls", SIM_SAFETY, REC_OF_VIOLATION,
+    {"term_never_falls", SIM_SAFETY, REC_FACT_VIOLATION,
      "A server's current term increases monotonically (paper, 5.1).",
      .fault = "goes back to an older term", .start = term_falls_at_start,
      .step = term_falls},
-    {"higher_term_wins", SIM_SAFETY, REC_OF_VIOLATION,
+    {"higher_term_wins", SIM_SAFETY, REC_FACT_VIOLATION,
      "A server that learns of a higher term adopts it and becomes a follower "
      "(paper, 5.1).",
      .fault = "ignores a higher term", .step = ignores_higher_term,
      .off_with = SIM_OFF_NO_MESSAGE_READ},
-    {"one_vote", SIM_SAFETY, REC_OF_VOTE,
+    {"one_vote", SIM_SAFETY, REC_FACT_VOTE,
      "A server votes for at most one candidate in a term, also across crashes "
      "(paper, 5.2).",
      .fault = "votes a second time in a term", .start = forgets_vote_at_start,
      .step = changes_vote, .message = sends_second_vote},
-    {"no_vote_in_new_term", SIM_SAFETY, REC_OF_ROLE,
+    {"no_vote_in_new_term", SIM_SAFETY, REC_FACT_ROLE,
      "A server that adopts a new term has not voted in it yet (paper, 5.2).",
      .fault = "carries a vote into a new term", .step = has_unrequested_vote,
      .by_states = rules__carries_vote, .off_with = SIM_OFF_LATE_AND_OPAQUE},
-    {"vote_for_newer_log", SIM_SAFETY, REC_OF_VOTE,
+    {"vote_for_newer_log", SIM_SAFETY, REC_FACT_VOTE,
      "A server denies its vote if its own log is more up-to-date than the "
      "candidate's: if it ends with a later term, or with the same term and is "
      "longer (paper, 5.4.1).",
      .fault = "votes for a candidate with an older log",
      .step = votes_for_older_log, .by_states = rules__elects_older_log},
-    {"told_by_leader", SIM_SAFETY, REC_OF_ROLE,
+    {"told_by_leader", SIM_SAFETY, REC_FACT_ROLE,
      "A candidate asks voters to forget the leader that they hear only if its "
      "leader told it to campaign (dissertation, 3.10 and 4.2.3).",
      .fault = "claims a transfer that did not happen", .step = claims_transfer,
      .leases_rely = true,
      .off_with = SIM_OFF_LATE_MESSAGES | SIM_OFF_NO_MESSAGE_READ},
-    {"majority_elects", SIM_SAFETY, REC_OF_ROLE,
+    {"majority_elects", SIM_SAFETY, REC_FACT_ROLE,
      "A candidate wins an election with votes of its term from a majority of "
      "the voters (paper, 5.2), and during joint consensus also from a majority "
      "of the old voters (dissertation, 4.3).",
      .fault = "leads without a majority of votes", .counts_majority = true,
      .step = miscounts_votes},
-    {"voters_lead", SIM_AVAILABILITY, REC_OF_ROLE,
+    {"voters_lead", SIM_AVAILABILITY, REC_FACT_ROLE,
      "A server that is not a voter campaigns only as long as it does not know "
      "that the change which says so is committed (dissertation, 4.2.2).",
      .fault = "leads although it is not a voter", .step = leads_as_non_voter,
      .off_with = SIM_OFF_LATE_MESSAGES},
-    {"pre_votes_suffice", SIM_AVAILABILITY, REC_OF_VIOLATION,
+    {"pre_votes_suffice", SIM_AVAILABILITY, REC_FACT_VIOLATION,
      "A server that has the pre-votes of a majority of the voters campaigns "
      "(dissertation, 9.6).",
      .fault = "wins the pre-vote, but does not campaign",

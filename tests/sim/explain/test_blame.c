@@ -352,7 +352,7 @@ Test(blame, entries_under_a_snapshot_are_not_said_to_be_deleted)
         struct stage stage = play_all(rows[i].events);
         struct sim_text text = {0};
         why__words_of_log(stage.rec,
-                          &(struct why_fact){REC_OF_LOG, stage.rec->latest[2],
+                          &(struct why_fact){REC_FACT_LOG, stage.rec->latest[2],
                                              .entry = SIM_NO_TIP},
                           &text);
         cr_expect_str_eq(text.bytes, rows[i].words, "%s", text.bytes);

@@ -178,7 +178,7 @@ static void expect_no_crossing(const struct sim_why_story *story,
     for (size_t i = 0; i < story->n_lines; i++) {
         const struct sim_why_line *line = &story->lines[i];
         if (line->input == NULL || line->message != NULL ||
-            (line->aspects >> REC_OF_STATE & 1) != 0 ||
+            (line->aspects >> REC_FACT_STATE & 1) != 0 ||
             line->time_us <= claim->time.from_us ||
             line->time_us >= claim->time.until_us) {
             continue;
