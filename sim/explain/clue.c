@@ -18,7 +18,7 @@ static struct sim_cause detail_of(const struct sim_diagnosis *main_cause,
 }
 
 /* Returns what became of most requests of an exchange. */
-static const char *fate_of(const struct sim_diagnosis *exchange)
+static const char *outcome_of(const struct sim_diagnosis *exchange)
 {
     uint64_t half = exchange->causes[0].count / 2;
     if (detail_of(exchange, SIM_CAUSE_EXCHANGE_DECLINED).count > half) {
@@ -71,7 +71,7 @@ struct sim_clue why__clue(const struct sim_recorder *rec,
     if (is_exchange) {
         snprintf(clue.exchange, sizeof clue.exchange, "%s %s",
                  sim_message_kind_name(main_cause.causes[0].message),
-                 fate_of(&main_cause));
+                 outcome_of(&main_cause));
     }
     if (!is_exchange || !add_rejections(&text, &main_cause)) {
         why__add_causes(&text, rec, &main_cause, false);

@@ -25,11 +25,11 @@ static void put_names(struct sim_json_writer *json)
         [REC_START] = "life",      [REC_CRASH] = "crash", [REC_STEP] = "step",
         [REC_DURABLE] = "durable", [REC_EVENT] = "event",
     };
-    static const char *const fates[] = {
-        [REC_ARRIVED] = "arrived",       [REC_UNDER_WAY] = "under_way",
+    static const char *const outcomes[] = {
+        [REC_ARRIVED] = "arrived",       [REC_IN_FLIGHT] = "under_way",
         [REC_NEVER_LEFT] = "never_left", [REC_LOST_BY_CHANCE] = "lost",
-        [REC_LOST_BY_CUT] = "cut",       [REC_FOUND_DOWN] = "found_down",
-        [REC_ABSORBED] = "absorbed",
+        [REC_LOST_BY_CUT] = "cut",       [REC_RECEIVER_DOWN] = "found_down",
+        [REC_DISCARDED] = "absorbed",
     };
     static const char *const entries[] = {
         [SIM_ENTRY_INTERNAL] = "internal",
@@ -39,7 +39,7 @@ static void put_names(struct sim_json_writer *json)
     };
     sim_json_open_object(json, "names");
     put_words(json, "record", records, sizeof records / sizeof *records);
-    put_words(json, "fate", fates, sizeof fates / sizeof *fates);
+    put_words(json, "fate", outcomes, sizeof outcomes / sizeof *outcomes);
     put_words(json, "entry", entries, sizeof entries / sizeof *entries);
     sim_json_open_list(json, "input");
     for (int kind = 0; kind <= SIM_INPUT_SNAPSHOT; kind++) {
@@ -211,7 +211,7 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
             (int64_t)left_us,
             has_arrived ? (int64_t)arrived->step : 0,
             (int64_t)end_us,
-            (int64_t)sent->fate,
+            (int64_t)sent->outcome,
             (int64_t)message->kind,
             (int64_t)message->term,
             message->granted,

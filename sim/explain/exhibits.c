@@ -180,7 +180,7 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_put_number(json, "log", made->tip);
     sim_json_put_number(json, "made_us", made->time_us);
     sim_json_put_bool(json, "lost",
-                      sent->fate > REC_NEVER_LEFT ||
+                      sent->outcome > REC_NEVER_LEFT ||
                           (arrived == REC_NONE && is_cut));
     if (arrived != REC_NONE) {
         sim_json_put_number(json, "arrived_us",

@@ -146,15 +146,15 @@ static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
         return;
     }
     uint32_t committed = find_commit(rec, entry);
-    const char *fate = "is committed";
+    const char *outcome = "is committed";
     if (committed > fact->record) {
-        fate = committed == REC_NONE ? "is never committed"
-                                     : "is not committed yet";
+        outcome = committed == REC_NONE ? "is never committed"
+                                        : "is not committed yet";
     }
     sim_text_add(
         text, "; v%" PRIu64 " is %s, which %s", value_of(operation),
         sim_phrase_position(sim_log_tree_position(rec->tree, entry)).text,
-        fate);
+        outcome);
     if (reads_refused(walk, operation)) {
         sim_text_put(text, ", although its write was refused");
     }

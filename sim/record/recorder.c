@@ -386,7 +386,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
     }
     if (received != REC_NONE) {
         struct rec_message *sent = &rec->messages[received];
-        sent->fate = REC_ARRIVED;
+        sent->outcome = REC_ARRIVED;
         if (sent->arrived == REC_NONE) {
             sent->arrived = (uint32_t)rec->n_records - 1;
         }
@@ -412,7 +412,7 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
         .arrived = REC_NONE,
         .left_us = SIM_NEVER,
         .lost_us = SIM_NEVER,
-        .fate = REC_NEVER_LEFT,
+        .outcome = REC_NEVER_LEFT,
         .message = *message,
     };
     rec->has_opaque_messages |= message->kind == SIM_MESSAGE_OTHER;
@@ -429,16 +429,16 @@ void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
     sent->left_us = rec->time_us;
     sent->left_step = rec->step;
     sent->left = (uint32_t)rec->n_records;
-    sent->fate = REC_UNDER_WAY;
+    sent->outcome = REC_IN_FLIGHT;
 }
 
 /* Keeps the fate if another copy has already arrived. */
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
-                       enum rec_fate fate)
+                       enum rec_outcome outcome)
 {
     struct rec_message *sent = &rec->messages[number];
-    if (sent->fate != REC_ARRIVED) {
-        sent->fate = fate;
+    if (sent->outcome != REC_ARRIVED) {
+        sent->outcome = outcome;
         sent->lost_us = rec->time_us;
     }
 }

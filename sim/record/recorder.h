@@ -109,14 +109,14 @@ struct rec_machine {
     uint8_t excuses;      /* It is a sum of enum sim_excuse. */
 };
 
-enum rec_fate {
+enum rec_outcome {
     REC_ARRIVED,        /* It was the input of a step. */
-    REC_UNDER_WAY,      /* It is in flight. */
+    REC_IN_FLIGHT,      /* It is in flight. */
     REC_NEVER_LEFT,     /* Its sender crashed while it waited for a write. */
     REC_LOST_BY_CHANCE, /* The link dropped it. */
     REC_LOST_BY_CUT,    /* The link was blocked. */
-    REC_FOUND_DOWN,     /* Its receiver was down. */
-    REC_ABSORBED,       /* Its receiver's kernel had no use for it. */
+    REC_RECEIVER_DOWN,  /* Its receiver was down. */
+    REC_DISCARDED,      /* Its receiver's kernel had no use for it. */
 };
 
 struct rec_message {
@@ -126,7 +126,7 @@ struct rec_message {
     uint64_t left_us;   /* It is SIM_NEVER if the message did not leave. */
     uint64_t left_step; /* It left after this step. */
     uint32_t left;      /* There were so many records when it left. */
-    enum rec_fate fate;
+    enum rec_outcome outcome;
     uint64_t lost_us;
     struct sim_message message;
 };
@@ -217,7 +217,7 @@ uint32_t sim_recorder_send(struct sim_recorder *rec, uint32_t node, uint32_t to,
                            const struct sim_message *message);
 void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number);
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
-                       enum rec_fate fate);
+                       enum rec_outcome outcome);
 
 /* Keeps a copy. The actions that it points to outlive the recorder. */
 void sim_recorder_event(struct sim_recorder *rec,

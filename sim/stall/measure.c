@@ -10,7 +10,7 @@ static void count(struct stall_counts *counts, const struct rec_message *sent)
 {
     counts->sent++;
     counts->arrived += sent->arrived != REC_NONE;
-    if (sent->fate == REC_LOST_BY_CHANCE) {
+    if (sent->outcome == REC_LOST_BY_CHANCE) {
         counts->lost++;
         counts->sample = sent;
     }
@@ -36,7 +36,7 @@ struct stall_traffic stall__traffic(const struct stall *stall, uint32_t from,
             took_us += arrived_us - sent->left_us;
             traffic.in_flight += arrived_us >= time.until_us;
         }
-        traffic.in_flight += sent->fate == REC_UNDER_WAY;
+        traffic.in_flight += sent->outcome == REC_IN_FLIGHT;
         if (sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST &&
             (traffic.snapshot == NULL ||
              sent->message.place.index >

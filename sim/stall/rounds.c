@@ -107,18 +107,18 @@ static enum sim_vote_outcome outcome_of_loss(const struct sim_recorder *rec,
                                              const struct rec_message *sent)
 {
     bool is_request = asks_for_votes(sent);
-    switch (sent->fate) {
-    case REC_UNDER_WAY:
+    switch (sent->outcome) {
+    case REC_IN_FLIGHT:
         return outcome_of_delay(rec, round, sent);
     case REC_LOST_BY_CUT:
         return is_request ? SIM_VOTE_CUT : SIM_VOTE_ANSWER_CUT;
     case REC_LOST_BY_CHANCE:
         return is_request ? SIM_VOTE_LOST : SIM_VOTE_ANSWER_LOST;
-    case REC_FOUND_DOWN:
+    case REC_RECEIVER_DOWN:
         return is_request ? SIM_VOTE_DOWN : SIM_VOTE_LATE;
     case REC_NEVER_LEFT: /* Its sender went down before. */
         return is_request ? SIM_VOTE_DISK : SIM_VOTE_DOWN;
-    case REC_ABSORBED:
+    case REC_DISCARDED:
     case REC_ARRIVED:
         break;
     }

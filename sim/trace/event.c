@@ -172,7 +172,7 @@ static void add_fault(struct sim_text *text,
 static void add_departure(struct sim_text *text, const char *how,
                           const struct sim_world_event *event)
 {
-    static const char *const fates[] = {
+    static const char *const outcomes[] = {
         [SIM_UNFINISHED_USUAL] = "partly lost",
         [SIM_UNFINISHED_RANDOM] = "partly lost",
         [SIM_UNFINISHED_LOST] = "lost",
@@ -186,7 +186,8 @@ static void add_departure(struct sim_text *text, const char *how,
                      event->term);
     }
     if (event->has_unfinished) {
-        sim_text_add(text, ", unfinished writes %s", fates[event->unfinished]);
+        sim_text_add(text, ", unfinished writes %s",
+                     outcomes[event->unfinished]);
     }
 }
 
