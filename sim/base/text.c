@@ -80,13 +80,13 @@ char *sim_format(const char *format, ...)
 
 struct sim_phrase sim_phrase(const char *format, ...)
 {
-    struct sim_phrase words;
-    struct sim_text text = sim_text_in(words.text, sizeof words.text);
+    struct sim_phrase phrase;
+    struct sim_text text = sim_text_in(phrase.text, sizeof phrase.text);
     va_list list;
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
-    return words;
+    return phrase;
 }
 
 struct sim_phrase sim_count(uint64_t count, const char *noun)
@@ -102,11 +102,11 @@ struct sim_quantity sim_seconds_cut(uint64_t us, unsigned decimals)
     for (unsigned i = decimals; i < 6; i++) {
         fraction /= 10;
     }
-    struct sim_quantity figure;
-    struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
+    struct sim_quantity quantity;
+    struct sim_text text = sim_text_in(quantity.text, sizeof quantity.text);
     sim_text_add(&text, "%" PRIu64 ".%0*" PRIu64 " s", us / US_PER_S,
                  (int)decimals, fraction);
-    return figure;
+    return quantity;
 }
 
 struct sim_quantity sim_seconds(uint64_t us)
@@ -124,12 +124,12 @@ struct sim_quantity sim_duration(uint64_t us)
 {
     const char *unit = us >= US_PER_S ? "s" : us >= 1000 ? "ms" : "us";
     uint64_t one = us >= US_PER_S ? US_PER_S : us >= 1000 ? 1000 : 1;
-    struct sim_quantity figure;
-    struct sim_text text = sim_text_in(figure.text, sizeof figure.text);
+    struct sim_quantity quantity;
+    struct sim_text text = sim_text_in(quantity.text, sizeof quantity.text);
     sim_text_add(&text, "%" PRIu64 "%s", us / one, us % one == 0 ? "" : ".");
     for (uint64_t rest = us % one; rest > 0; rest = rest * 10 % one) {
         sim_text_add(&text, "%" PRIu64, rest * 10 / one);
     }
     sim_text_add(&text, "%s", unit);
-    return figure;
+    return quantity;
 }

@@ -40,7 +40,7 @@ static void add_fact(struct why_account *account, struct why_fact fact,
     struct why_account_line *line = why__add_line(account, fact.record, weight);
     struct sim_text text = text_of(line);
     why__note_fact(&line->line, &fact);
-    why__words(&walk, &fact, &text);
+    why__describe(&walk, &fact, &text);
     why__add_wait(&text, account->rec, fact.record);
 }
 

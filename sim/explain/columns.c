@@ -9,12 +9,12 @@
 
 /* --- words ---------------------------------------------------------------- */
 
-static void put_words(struct sim_json_writer *json, const char *name,
-                      const char *const *words, size_t count)
+static void put_strings(struct sim_json_writer *json, const char *name,
+                        const char *const *string, size_t count)
 {
     sim_json_open_list(json, name);
     for (size_t i = 0; i < count; i++) {
-        sim_json_put_text(json, NULL, words[i]);
+        sim_json_put_text(json, NULL, string[i]);
     }
     sim_json_close_list(json);
 }
@@ -38,9 +38,9 @@ static void put_names(struct sim_json_writer *json)
         [SIM_ENTRY_SESSION] = "session",
     };
     sim_json_open_object(json, "names");
-    put_words(json, "record", records, sizeof records / sizeof *records);
-    put_words(json, "fate", outcomes, sizeof outcomes / sizeof *outcomes);
-    put_words(json, "entry", entries, sizeof entries / sizeof *entries);
+    put_strings(json, "record", records, sizeof records / sizeof *records);
+    put_strings(json, "fate", outcomes, sizeof outcomes / sizeof *outcomes);
+    put_strings(json, "entry", entries, sizeof entries / sizeof *entries);
     sim_json_open_list(json, "input");
     for (int kind = 0; kind <= SIM_INPUT_SNAPSHOT; kind++) {
         sim_json_put_text(json, NULL,
@@ -174,10 +174,10 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
     sim_json_open_list(json, "events");
     for (uint32_t i = part->first; i < part->end; i++) {
         if (rec->records[i].kind == REC_EVENT) {
-            char words[SIM_WHY_LINE_SIZE];
-            struct sim_text text = sim_text_in(words, sizeof words);
+            char string[SIM_WHY_LINE_SIZE];
+            struct sim_text text = sim_text_in(string, sizeof string);
             sim_world_event_describe(&text, rec->records[i].rare->event);
-            sim_json_put_text(json, NULL, words);
+            sim_json_put_text(json, NULL, string);
         }
     }
     sim_json_close_list(json);
@@ -362,7 +362,7 @@ static void put_operations(const struct sim_recorder *rec,
                                         "node", NULL};
     const struct sim_history *history = sim_clients_history(clients);
     struct sim_columns columns = {.names = names};
-    struct sim_json_writer words = {0};
+    struct sim_json_writer string = {0};
     for (uint32_t i = 0; i < rec->n_operations; i++) {
         const struct rec_operation *operation = &rec->operations[i];
         const int64_t row[] = {operation->client, (int64_t)operation->called_us,
@@ -375,21 +375,21 @@ static void put_operations(const struct sim_recorder *rec,
         }
         sim_columns_add(&columns, row);
         if (operation->text != SIZE_MAX) {
-            sim_json_put_text(&words, NULL, rec->texts + operation->text);
+            sim_json_put_text(&string, NULL, rec->texts + operation->text);
         } else if (sim_history_next(history, i) == i) {
-            sim_json_put_text(&words, NULL,
+            sim_json_put_text(&string, NULL,
                               sim_clients_describe(clients, i, text));
         } else {
-            sim_json_put_text(&words, NULL, text);
+            sim_json_put_text(&string, NULL, text);
         }
     }
     sim_columns_put(&columns, json, "operations");
     sim_json_open_list(json, "requests");
-    if (words.size > 0) {
-        sim_json_put_raw(json, NULL, words.text, words.size);
+    if (string.size > 0) {
+        sim_json_put_raw(json, NULL, string.text, string.size);
     }
     sim_json_close_list(json);
-    sim_json_writer_clear(&words);
+    sim_json_writer_clear(&string);
 }
 
 /* --- the world ------------------------------------------------------------ */

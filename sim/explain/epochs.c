@@ -123,11 +123,11 @@ static void add_cuts(struct sim_text *text, const char *before,
     }
 }
 
-static void add_clients(struct sim_text *text, const char *words,
+static void add_clients(struct sim_text *text, const char *string,
                         const struct sim_set *nodes)
 {
     if (!sim_set_is_empty(nodes)) {
-        sim_text_put(text, words);
+        sim_text_put(text, string);
         sim_rec_add_set(text, nodes);
     }
 }

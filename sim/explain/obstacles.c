@@ -112,7 +112,7 @@ static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
         struct why_fact fact = {.kind = REC_FACT_COMMIT,
                                 .record = cause->record};
         assert(is(field, "commit"));
-        why__words(&walk, &fact, text);
+        why__describe(&walk, &fact, text);
     }
 }
 

@@ -160,7 +160,7 @@ static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
     }
 }
 
-void why__words_of_result(const struct why_walk *walk,
+void why__describe_result(const struct why_walk *walk,
                           const struct why_fact *fact, struct sim_text *text)
 {
     const struct sim_recorder *rec = walk->rec;

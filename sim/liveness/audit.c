@@ -171,7 +171,7 @@ static void attempt(struct sim_audit *audit, const struct liveness_check *check)
         sim_cluster_report(
             cluster, &(struct sim_world_event){.kind = SIM_WORLD_LIVENESS_CHECK,
                                                .node = audit->node,
-                                               .words = check->what});
+                                               .text = check->what});
     }
     if (check->attempt != NULL) {
         check->attempt(audit);

@@ -65,10 +65,10 @@ void sim_rec_add_share(struct sim_text *text, const struct sim_set *set,
 void sim_rec_add_members(struct sim_text *text,
                          const struct sim_configuration *members)
 {
-    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    char string[SIM_CONFIGURATION_TEXT_SIZE];
     if (members != NULL) {
-        sim_configuration_describe(members, words);
-        sim_text_add(text, "%s", words);
+        sim_configuration_describe(members, string);
+        sim_text_add(text, "%s", string);
     }
 }
 
@@ -83,14 +83,14 @@ void sim_rec_add_voters(struct sim_text *text,
 }
 
 void sim_rec_add_way(struct sim_text *text, const struct sim_recorder *rec,
-                     uint32_t record, const char *words)
+                     uint32_t record, const char *string)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent == NULL || sent->left_us == SIM_NEVER ||
         sim_rec_get(rec, record)->time_us < sent->left_us + LONG_WAY_US) {
         return;
     }
-    sim_text_add(text, ", %s at %s", words, sim_seconds(sent->left_us).text);
+    sim_text_add(text, ", %s at %s", string, sim_seconds(sent->left_us).text);
 }
 
 void sim_rec_add_indexes(struct sim_text *text, uint64_t first, uint64_t last)

@@ -53,13 +53,13 @@ static struct rec_rare *rare_of(struct sim_recorder *rec,
 }
 
 /* Copies the text into `texts`, and returns its offset. */
-static size_t keep_text(struct sim_recorder *rec, const char *words,
+static size_t keep_text(struct sim_recorder *rec, const char *string,
                         size_t size)
 {
     size_t place = rec->n_texts;
     rec->texts =
         sim_grow(rec->texts, &rec->texts_capacity, place + size + 1, 1);
-    memcpy(rec->texts + place, words, size);
+    memcpy(rec->texts + place, string, size);
     rec->texts[place + size] = '\0';
     rec->n_texts += size + 1;
     return place;

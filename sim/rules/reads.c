@@ -115,7 +115,7 @@ static void add_basis(const struct rule_step *s)
     uint32_t record = s->record;
     uint32_t basis = find_basis(rec, record);
     char clock[128];
-    struct sim_text words = sim_text_in(clock, sizeof clock);
+    struct sim_text phrase = sim_text_in(clock, sizeof clock);
     if (basis == REC_NONE) {
         return;
     }
@@ -127,14 +127,14 @@ static void add_basis(const struct rule_step *s)
         sim_show_duration(s->evidence, "shortest election timeout",
                           r->options->election_timeout_min_us);
     }
-    sim_rec_add_clock(&words, rec, r->node, r->time_us);
+    sim_rec_add_clock(&phrase, rec, r->node, r->time_us);
     sim_text_add(
         s->how,
         "; it had sent the latest message that a majority answered %s "
         "earlier (%s by its own clock%s%s)",
         sim_seconds(r->time_us - sim_rec_get(rec, basis)->time_us).text,
         sim_seconds(r->local_us - sim_rec_get(rec, basis)->local_us).text,
-        words.size > 0 ? ", which " : "", clock);
+        phrase.size > 0 ? ", which " : "", clock);
 }
 
 static bool spoils_leases(const struct sim_recorder *rec, uint32_t record)

@@ -176,12 +176,12 @@ static const struct sim_rule *check_record(const struct sim_recorder *rec,
         return NULL;
     }
     char buffer[HOW_SIZE];
-    struct sim_text words = sim_text_in(buffer, sizeof buffer);
-    const struct sim_rule *rule = check_step(rec, record, &words, evidence);
+    struct sim_text phrase = sim_text_in(buffer, sizeof buffer);
+    const struct sim_rule *rule = check_step(rec, record, &phrase, evidence);
     if (rule == NULL && record == rec->failed) {
-        rule = rule_of_check(rec->check, &words);
+        rule = rule_of_check(rec->check, &phrase);
         if (rule != NULL && rule->show != NULL && evidence != NULL) {
-            struct rule_step s = step_of(rec, record, &words);
+            struct rule_step s = step_of(rec, record, &phrase);
             s.evidence = evidence;
             rule->show(&s);
         }
@@ -225,12 +225,12 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
         return NULL;
     }
     char buffer[HOW_SIZE];
-    struct sim_text words = sim_text_in(buffer, sizeof buffer);
+    struct sim_text phrase = sim_text_in(buffer, sizeof buffer);
     struct rule_message m = {rec,
                              sent,
                              sim_rec_get(rec, sent->made),
                              sim_rec_disk(rec, sent->from, sent->left),
-                             &words,
+                             &phrase,
                              evidence};
     const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
     /* A message of a step that is wrong is not a breach of its own. */

@@ -252,9 +252,9 @@ static bool claims_transfer(const struct rule_step *s)
            sim_show_words(s->evidence, "told by a leader", "no");
 }
 
-/* Returns whether the votes are a majority, and then says so after `words`. */
+/* Returns whether the votes are a majority, and then says so after `string`. */
 static bool suffice(const struct rule_step *s, const struct sim_set *votes,
-                    const char *words)
+                    const char *string)
 {
     const struct sim_configuration *members =
         sim_rec_members_of(s->rec, s->record);
@@ -262,7 +262,7 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
         return false;
     }
     sim_show_tally(s->evidence, "voted for it", votes, members);
-    sim_text_put(s->how, words);
+    sim_text_put(s->how, string);
     sim_rec_add_set(s->how, votes);
     sim_text_put(s->how, " (");
     sim_rec_add_share(s->how, votes, members);

@@ -5,7 +5,7 @@
 #include "sim/record/phrases.h"
 
 /* A longer key or value is cut. */
-#define WORDS_SIZE 96u
+#define TEXT_SIZE 96u
 
 /* Returns the next operation from `*id` on that has its answer, or NULL. */
 static const struct sim_history_operation *
@@ -113,7 +113,7 @@ sim_lost_write_find(const struct sim_cluster *cluster,
 static void add_value(struct sim_text *text,
                       const struct sim_history_words *words, uint64_t value)
 {
-    char room[WORDS_SIZE];
+    char room[TEXT_SIZE];
     sim_text_put(text, value == 0
                            ? "no value"
                            : words->value(words, value, room, sizeof room));
@@ -139,7 +139,7 @@ void sim_lost_write_describe(const struct sim_lost_write *lost,
                              const struct sim_history_words *words,
                              struct sim_text *text)
 {
-    char room[WORDS_SIZE];
+    char room[TEXT_SIZE];
     const struct sim_history_operation *write = lost->write;
     sim_text_add(text, "node %" PRIu32 " acknowledged the write of ",
                  write->result.node);

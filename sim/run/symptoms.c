@@ -113,11 +113,11 @@ uint64_t sim_simulation_rule_step(const struct sim_simulation *simulation)
 bool sim_simulation_tell_obstacle(const struct sim_simulation *simulation,
                                   uint32_t number, char text[SIM_OBSTACLE_SIZE])
 {
-    struct sim_text words = sim_text_in(text, SIM_OBSTACLE_SIZE);
+    struct sim_text phrase = sim_text_in(text, SIM_OBSTACLE_SIZE);
     struct sim_symptom symptom;
     struct sim_diagnosis diagnosis;
     sim_simulation_diagnose(simulation, number, &symptom, &diagnosis);
-    why__add_causes(&words, simulation->cluster->recorder, &diagnosis, false);
+    why__add_causes(&phrase, simulation->cluster->recorder, &diagnosis, false);
     return diagnosis.count > 0;
 }
 

@@ -161,15 +161,15 @@ const struct sim_key *sim_key_find(const char *path)
     return key;
 }
 
-size_t sim_key_words(const struct sim_key_type *type,
-                     struct sim_word words[SIM_MAX_KEYS])
+size_t sim_key_keywords(const struct sim_key_type *type,
+                        struct sim_keyword words[SIM_MAX_KEYS])
 {
-    const struct sim_word *word = type->words;
+    const struct sim_keyword *word = type->keywords;
     const char *name;
     size_t count = 0;
     while (type->name_of != NULL && (name = type->name_of(count)) != NULL) {
         assert(count + 1 < SIM_MAX_KEYS);
-        words[count] = (struct sim_word){.name = name, .value = count};
+        words[count] = (struct sim_keyword){.name = name, .value = count};
         count++;
     }
     for (; word != NULL && word->name != NULL; word++) {

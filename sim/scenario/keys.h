@@ -17,7 +17,7 @@ enum sim_form {
     SIM_FORM_COUNT,
     SIM_FORM_SEED,
     SIM_FORM_TEXT,         /* It has `min` to `max` bytes. */
-    SIM_FORM_WORD,         /* Only the type's words are allowed. */
+    SIM_FORM_KEYWORD,      /* Only the type's words are allowed. */
     SIM_FORM_NODE,         /* It is a node's number. */
     SIM_FORM_DURATION,     /* The unit is a microsecond. */
     SIM_FORM_SHIFT,        /* It is a duration with a sign. */
@@ -84,7 +84,7 @@ struct sim_key {
     const char *text;
 };
 
-struct sim_word {
+struct sim_keyword {
     const char *name;
     uint64_t value;
     const char *text; /* It may be NULL. */
@@ -109,8 +109,8 @@ struct sim_key_type {
 
     /* These words may stand in place of what the form allows, in this order. */
     const char *(*name_of)(size_t value); /* NULL follows the last. */
-    const struct sim_word *words;         /* An empty one ends them. */
-    struct sim_word extra;
+    const struct sim_keyword *keywords;   /* An empty one ends them. */
+    struct sim_keyword extra;
     bool is_single; /* It takes only words that select at most one node. */
 
     const struct sim_key *keys;
@@ -179,8 +179,8 @@ bool sim_keys_have(const struct sim_keys *keys, const char *name);
 bool sim_keys_hold(const struct sim_keys *keys, const struct sim_key *key);
 
 /* Lists all words of a type, and returns their number. */
-size_t sim_key_words(const struct sim_key_type *type,
-                     struct sim_word words[SIM_MAX_KEYS]);
+size_t sim_key_keywords(const struct sim_key_type *type,
+                        struct sim_keyword words[SIM_MAX_KEYS]);
 
 static inline bool sim_key_is_end(const struct sim_key *key)
 {

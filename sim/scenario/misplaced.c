@@ -124,7 +124,7 @@ static const struct sim_key *variant_of(const struct sim_key *outer,
     return NULL;
 }
 
-static struct sim_phrase where_words(const struct place *place)
+static struct sim_phrase describe_location(const struct place *place)
 {
     if (place->count == 1) {
         return sim_phrase("at the top level");
@@ -184,8 +184,8 @@ char *scenario__where(const struct scenario_reader *reader,
                               : member->kind == SIM_JSON_OBJECT
                                   ? sim_phrase("{...}")
                                   : sim_json_found(&reader->json, member);
-    struct sim_phrase where = where_words(&places[0]);
-    struct sim_phrase other = where_words(&places[count - 1]);
+    struct sim_phrase where = describe_location(&places[0]);
+    struct sim_phrase other = describe_location(&places[count - 1]);
     sim_text_add(&text, "it belongs %s", where.text);
     if (strcmp(where.text, other.text) != 0) {
         sim_text_add(&text, " or %s", other.text);

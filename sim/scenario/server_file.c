@@ -96,8 +96,9 @@ static void read_each(struct scenario_reader *reader,
 
 #define WORDS(...)                                                             \
     {                                                                          \
-        SIM_FORM_WORD, .words = (const struct sim_word[]){__VA_ARGS__, {0}},   \
-                       .parse = scenario__parse_word                           \
+        SIM_FORM_KEYWORD,                                                      \
+            .keywords = (const struct sim_keyword[]){__VA_ARGS__, {0}},        \
+            .parse = scenario__parse_keyword                                   \
     }
 #define LIST_OF(type, how)                                                     \
     {                                                                          \
@@ -328,8 +329,8 @@ static void check_protocol(struct scenario_reader *reader,
                            const struct sim_json_value *setting,
                            const char *name)
 {
-    for (const struct sim_word *other = protocol.words; other->name != NULL;
-         other++) {
+    for (const struct sim_keyword *other = protocol.keywords;
+         other->name != NULL; other++) {
         if (setting != NULL && strcmp(other->name, name) != 0 &&
             speaks(reader, other->name)) {
             sim_json_refuse_key(&reader->json, setting,
@@ -345,9 +346,9 @@ static void check_client(struct scenario_reader *reader,
     const struct sim_json_value *encoded =
         get(reader, get(reader, client, "read"), "encoding");
     if (encoded != NULL && encoded->string != NULL) {
-        scenario__parse_word(reader, encoded,
-                             &(struct sim_key){.type = &encoding},
-                             &(uint64_t){0});
+        scenario__parse_keyword(reader, encoded,
+                                &(struct sim_key){.type = &encoding},
+                                &(uint64_t){0});
     }
     check_protocol(reader, get(reader, client, "frame"), "raw");
     check_protocol(reader, is_true(pipelines) ? pipelines : NULL, "redis");

@@ -22,12 +22,12 @@ sim_world_event_copy(const struct sim_world_event *event)
 {
     size_t links = event->n_links * sizeof *event->links;
     size_t nodes = event->n_nodes * sizeof *event->nodes;
-    size_t words = event->words == NULL ? 0 : strlen(event->words) + 1;
-    char *end = sim_calloc(1, sizeof *event + links + nodes + words);
+    size_t string = event->text == NULL ? 0 : strlen(event->text) + 1;
+    char *end = sim_calloc(1, sizeof *event + links + nodes + string);
     struct sim_world_event *copy = append(&end, event, sizeof *event);
     copy->links = append(&end, event->links, links);
     copy->nodes = append(&end, event->nodes, nodes);
-    copy->words = append(&end, event->words, words);
+    copy->text = append(&end, event->text, string);
     return copy;
 }
 
@@ -222,11 +222,11 @@ static const struct {
 static void add_refusal(struct sim_text *text,
                         const struct sim_world_event *event)
 {
-    if (event->words != NULL) {
+    if (event->text != NULL) {
         sim_text_add(text,
                      "node %" PRIu32
                      " gives up after it has read a corrupted byte: %s",
-                     event->node, event->words);
+                     event->node, event->text);
         return;
     }
     sim_text_add(text, "node %" PRIu32 " refuses to start: wrong checksum in ",
@@ -252,7 +252,7 @@ static void add_slowness(struct sim_text *text,
 static void add_claim(struct sim_text *text,
                       const struct sim_world_event *event)
 {
-    const char *done = event->words != NULL ? event->words : "is done";
+    const char *done = event->text != NULL ? event->text : "is done";
     sim_text_add(text, "node %" PRIu32 " says that it %s", event->node,
                  event->kind == SIM_WORLD_CLAIM ? "leads" : done);
     if (event->term > 0) {
@@ -260,14 +260,14 @@ static void add_claim(struct sim_text *text,
     }
 }
 
-static const char *words_or(const struct sim_world_event *event,
-                            const char *otherwise)
+static const char *text_or(const struct sim_world_event *event,
+                           const char *otherwise)
 {
-    return event->words != NULL ? event->words : otherwise;
+    return event->text != NULL ? event->text : otherwise;
 }
 
-static void add_words(struct sim_text *text,
-                      const struct sim_world_event *event, bool briefly)
+static void add_description(struct sim_text *text,
+                            const struct sim_world_event *event, bool briefly)
 {
     enum sim_world_event_kind kind = event->kind;
     unsigned node = event->node;
@@ -290,7 +290,7 @@ static void add_words(struct sim_text *text,
                      node, event->term, number);
     } else if (kind == SIM_WORLD_FILES) {
         sim_text_add(text, "files of node %u: %s", node,
-                     words_or(event, "changed"));
+                     text_or(event, "changed"));
     } else if (kind == SIM_WORLD_CLAIM || kind == SIM_WORLD_ORDER_DONE) {
         add_claim(text, event);
     } else if (kind == SIM_WORLD_TORN_RECORD) {
@@ -306,12 +306,12 @@ static void add_words(struct sim_text *text,
                      number);
     } else if (kind == SIM_WORLD_LIVENESS_CHECK) {
         sim_text_add(text, "audit: node %u has to %s", node,
-                     words_or(event, "go on"));
+                     text_or(event, "go on"));
     } else if (node != SIM_NONE) {
         sim_text_add(text, "%s%u%s", plain[kind].before, node,
                      plain[kind].after);
     } else {
-        sim_text_add(text, "%s%s", plain[kind].before, words_or(event, ""));
+        sim_text_add(text, "%s%s", plain[kind].before, text_or(event, ""));
     }
 }
 
@@ -325,14 +325,14 @@ void sim_origin_describe(struct sim_text *text, const struct sim_action *origin)
 void sim_world_event_describe(struct sim_text *text,
                               const struct sim_world_event *event)
 {
-    add_words(text, event, false);
+    add_description(text, event, false);
     sim_origin_describe(text, event->origin);
 }
 
 void sim_world_event_summarize(struct sim_text *text,
                                const struct sim_world_event *event)
 {
-    add_words(text, event, true);
+    add_description(text, event, true);
     sim_origin_describe(text, event->origin);
 }
 
@@ -340,9 +340,9 @@ void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event)
 {
     if (sim_trace_wants_text(trace)) {
-        char words[TRACE_LINE_SIZE];
-        struct sim_text text = sim_text_in(words, sizeof words);
-        add_words(&text, event, false);
-        trace__tell_world(trace, time_us, event->origin, words);
+        char string[TRACE_LINE_SIZE];
+        struct sim_text text = sim_text_in(string, sizeof string);
+        add_description(&text, event, false);
+        trace__tell_world(trace, time_us, event->origin, string);
     }
 }

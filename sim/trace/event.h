@@ -69,7 +69,7 @@ struct sim_world_event {
     enum sim_unfinished unfinished;
     enum sim_record record;
     uint64_t term, number;
-    const char *words;
+    const char *text;
 };
 
 /* Returns a copy with its own nodes, links and words, in one block to

@@ -72,7 +72,7 @@ static void report(void *context, uint32_t node, const char *words)
     crashes__add_files(context, node, words);
     sim_cluster_report(
         context, &(struct sim_world_event){
-                     .kind = SIM_WORLD_FILES, .node = node, .words = words});
+                     .kind = SIM_WORLD_FILES, .node = node, .text = words});
 }
 
 uint64_t sim_cluster_second_us(const struct sim_cluster *cluster)

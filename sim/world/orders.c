@@ -121,14 +121,14 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
         cluster->machines[each].members = orders->next;
     }
     cluster->counts.views++;
-    sim_cluster_report(cluster,
-                       &(struct sim_world_event){
-                           .kind = SIM_WORLD_ORDER_DONE,
-                           .node = node,
-                           .words = sim_phrase("has %s node %u",
-                                               is_added ? "added" : "removed",
-                                               (unsigned)changed)
-                                        .text});
+    sim_cluster_report(
+        cluster,
+        &(struct sim_world_event){
+            .kind = SIM_WORLD_ORDER_DONE,
+            .node = node,
+            .text = sim_phrase("has %s node %u", is_added ? "added" : "removed",
+                               (unsigned)changed)
+                        .text});
     cluster__note(cluster, &(struct sim_happening){.kind = SIM_EVENT_CONFIGURED,
                                                    .node = node});
     /* A Raft may stop itself when it is removed, so the node starts again. */
@@ -167,7 +167,7 @@ static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
         sim_cluster_report(
             cluster, &(struct sim_world_event){.kind = SIM_WORLD_ORDER_DONE,
                                                .node = node,
-                                               .words = words});
+                                               .text = words});
     }
 }
 

@@ -351,7 +351,7 @@ Test(blame, entries_under_a_snapshot_are_not_said_to_be_deleted)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct stage stage = play_all(rows[i].events);
         struct sim_text text = {0};
-        why__words_of_log(stage.rec,
+        why__describe_log(stage.rec,
                           &(struct why_fact){REC_FACT_LOG, stage.rec->latest[2],
                                              .entry = SIM_NO_TIP},
                           &text);

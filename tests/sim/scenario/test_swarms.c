@@ -115,10 +115,10 @@ static struct use *use_of_word(struct survey *survey,
 {
     bool is_extra =
         type->extra.name != NULL && strcmp(type->extra.name, word) == 0;
-    if (is_extra || type->words == NULL) {
+    if (is_extra || type->keywords == NULL) {
         return use_of(survey, type, word);
     }
-    return use_of(survey, type->words, word);
+    return use_of(survey, type->keywords, word);
 }
 
 /* --- what the swarms have ------------------------------------------------- */
@@ -157,8 +157,8 @@ static void note_amount(struct use *use, uint64_t amount)
 static void note_word(struct survey *survey, const struct sim_key_type *type,
                       const char *text)
 {
-    struct sim_word words[SIM_MAX_KEYS];
-    for (size_t i = sim_key_words(type, words); i-- > 0;) {
+    struct sim_keyword words[SIM_MAX_KEYS];
+    for (size_t i = sim_key_keywords(type, words); i-- > 0;) {
         if (strcmp(words[i].name, text) == 0) {
             use_of_word(survey, type, words[i].name)->is_drawn = true;
         }
@@ -259,8 +259,8 @@ static void expect_excuse(struct survey *survey, struct use *use,
 static void judge_words(struct survey *survey, const struct sim_key_type *type,
                         const char *path)
 {
-    struct sim_word words[SIM_MAX_KEYS];
-    size_t count = sim_key_words(type, words);
+    struct sim_keyword words[SIM_MAX_KEYS];
+    size_t count = sim_key_keywords(type, words);
     for (size_t i = 0; i < count; i++) {
         struct use *use = use_of_word(survey, type, words[i].name);
         char word[192];

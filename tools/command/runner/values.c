@@ -18,7 +18,7 @@
 #define EXACT_DIGITS 15u
 
 /* A key that the format lacks has this type. The reader will refuse it. */
-static const struct sim_key_type any_type = {.form = SIM_FORM_WORD};
+static const struct sim_key_type any_type = {.form = SIM_FORM_KEYWORD};
 
 static struct sim_key key_of_member(const struct sim_key *key, const char *name)
 {
@@ -209,7 +209,7 @@ static bool is_plain(const cJSON *value)
         text[strspn(text, characters)] != '\0' || strstr(text, "..") != NULL) {
         return false;
     }
-    cJSON *again = read_word(SIM_FORM_WORD, text);
+    cJSON *again = read_word(SIM_FORM_KEYWORD, text);
     bool is_string = cJSON_IsString(again);
     cJSON_Delete(again);
     return is_string;

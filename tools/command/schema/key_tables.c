@@ -89,8 +89,8 @@ static void put_value(struct sim_text *text, const struct sim_key *key)
     const struct sim_key_type *type = key->type;
     const char *name =
         type->name != NULL ? type->name : key_form_name(type->form);
-    struct sim_word words[SIM_MAX_KEYS];
-    size_t count = type->name != NULL ? 0 : sim_key_words(type, words);
+    struct sim_keyword words[SIM_MAX_KEYS];
+    size_t count = type->name != NULL ? 0 : sim_key_keywords(type, words);
     size_t first = name != NULL ? 1 : 0;
     if (type->spread > 0) {
         sim_text_put(text, key_form_name(type->item->form));
@@ -192,8 +192,9 @@ static void add_keys(struct table *table, const struct sim_key *parent,
 
 static void add_words(struct table *table, const struct sim_key_type *type)
 {
-    struct sim_word words[SIM_MAX_KEYS];
-    size_t count = sim_key_words(type->item != NULL ? type->item : type, words);
+    struct sim_keyword words[SIM_MAX_KEYS];
+    size_t count =
+        sim_key_keywords(type->item != NULL ? type->item : type, words);
     for (size_t i = 0; i < count; i++) {
         struct entry *entry = add_entry(table);
         sim_text_add(&entry->cells[TERM], "\"%s\"", words[i].name);

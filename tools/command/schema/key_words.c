@@ -60,8 +60,8 @@ static cJSON *share(uint64_t ppm)
 /* Returns the value that a number stands for in this type, or NULL. */
 static cJSON *written(const struct sim_key_type *type, uint64_t number)
 {
-    struct sim_word words[SIM_MAX_KEYS];
-    for (size_t i = sim_key_words(type, words); i > 0; i--) {
+    struct sim_keyword words[SIM_MAX_KEYS];
+    for (size_t i = sim_key_keywords(type, words); i > 0; i--) {
         if (words[i - 1].value == number) {
             return cJSON_CreateString(words[i - 1].name);
         }
@@ -88,7 +88,7 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
     case SIM_FORM_FREQUENCY:
         return with_unit(number / 1000, "/s");
     case SIM_FORM_TEXT:
-    case SIM_FORM_WORD:
+    case SIM_FORM_KEYWORD:
     case SIM_FORM_NODE:
     case SIM_FORM_PERCENTILES:
     case SIM_FORM_RANGE:

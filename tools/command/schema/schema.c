@@ -185,8 +185,8 @@ static cJSON *of_quantity(cJSON *definitions, const struct sim_key *key,
 /* Returns the schema of the type's words, or NULL if it has none. */
 static cJSON *of_words(const struct sim_key_type *type)
 {
-    struct sim_word words[SIM_MAX_KEYS];
-    size_t count = sim_key_words(type, words);
+    struct sim_keyword words[SIM_MAX_KEYS];
+    size_t count = sim_key_keywords(type, words);
     cJSON *schema = count > 0 ? cJSON_CreateObject() : NULL;
     for (size_t i = 0; i < count; i++) {
         if (type->is_single &&
@@ -349,7 +349,7 @@ static cJSON *of_form(cJSON *definitions, const struct sim_key *key, bool open)
     const struct sim_key item = sim_key_item(key);
     cJSON *schema = NULL;
     switch (type->form) {
-    case SIM_FORM_WORD:
+    case SIM_FORM_KEYWORD:
         return NULL;
     case SIM_FORM_COUNT:
         schema = of_kind("integer");

@@ -17,7 +17,7 @@ static void add_payload(struct sim_text *text, const struct sim_recorder *rec,
                         sim_tip tip)
 {
     struct sim_entry entry = sim_log_tree_entry(rec->tree, tip);
-    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    char string[SIM_CONFIGURATION_TEXT_SIZE];
     switch (entry.kind) {
     case SIM_ENTRY_INTERNAL:
         sim_text_add(text, " (a no-op)");
@@ -26,15 +26,15 @@ static void add_payload(struct sim_text *text, const struct sim_recorder *rec,
         if (entry.omitted) {
             break;
         }
-        sim_command_describe(entry.data, entry.size, words);
-        sim_text_add(text, " (%s)", words);
+        sim_command_describe(entry.data, entry.size, string);
+        sim_text_add(text, " (%s)", string);
         break;
     case SIM_ENTRY_CONFIGURATION:
         if (sim_rec_members(rec, tip) != NULL) {
-            sim_configuration_describe(sim_rec_members(rec, tip), words);
+            sim_configuration_describe(sim_rec_members(rec, tip), string);
             sim_text_add(text, " (%s%s)",
                          is_plain(sim_rec_members(rec, tip)) ? "members " : "",
-                         words);
+                         string);
         }
         break;
     case SIM_ENTRY_SESSION:
@@ -100,7 +100,7 @@ static bool installs(const struct sim_recorder *rec, uint32_t record)
 }
 
 /* Describes a command where the leader appends it, not where it is stored. */
-void why__words_of_log(const struct sim_recorder *rec,
+void why__describe_log(const struct sim_recorder *rec,
                        const struct why_fact *fact, struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, fact->record);

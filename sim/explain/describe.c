@@ -333,8 +333,8 @@ void why__add_wait(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
-void why__words(const struct why_walk *walk, const struct why_fact *fact,
-                struct sim_text *text)
+void why__describe(const struct why_walk *walk, const struct why_fact *fact,
+                   struct sim_text *text)
 {
     const struct sim_recorder *rec = walk->rec;
     char room[SIM_OPERATION_TEXT_SIZE];
@@ -352,7 +352,7 @@ void why__words(const struct why_walk *walk, const struct why_fact *fact,
         describe_vote(walk, fact->record, text);
         break;
     case REC_FACT_LOG:
-        why__words_of_log(rec, fact, text);
+        why__describe_log(rec, fact, text);
         break;
     case REC_FACT_COMMIT:
         describe_commit(rec, fact->record, text);
@@ -364,29 +364,29 @@ void why__words(const struct why_walk *walk, const struct why_fact *fact,
         describe_snapshot(rec, fact->record, text);
         break;
     case REC_FACT_READ:
-        why__words_of_read(rec, fact->record, text);
+        why__describe_read(rec, fact->record, text);
         break;
     case REC_FACT_READ_READY:
-        why__words_of_read_ready(rec, fact->record, text);
+        why__describe_read_ready(rec, fact->record, text);
         break;
     case REC_FACT_RESULT:
-        why__words_of_result(walk, fact, text);
+        why__describe_result(walk, fact, text);
         break;
     case REC_FACT_VIOLATION:
-        why__words_of_violation(rec, fact->record, text);
+        why__describe_violation(rec, fact->record, text);
         break;
     case REC_FACT_MESSAGE:
-        why__words_of_message(rec, fact->number, text);
+        why__describe_message(rec, fact->number, text);
         break;
     case REC_FACT_OPERATION:
         sim_text_add(text, "%s",
                      sim_clients_describe(walk->clients, fact->number, room));
         break;
     case REC_FACT_EVENT:
-        why__words_of_event(rec, fact->record, text);
+        why__describe_event(rec, fact->record, text);
         break;
     case REC_FACT_STATE:
-        why__words_of_state(rec, fact->number, text);
+        why__describe_state(rec, fact->number, text);
         break;
     case REC_FACT_KIND_COUNT:
         break;

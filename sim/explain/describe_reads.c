@@ -12,7 +12,7 @@ static void add_standing(struct sim_text *text, const struct rec_record *r)
                  r->view.commit_index, r->view.last_applied);
 }
 
-void why__words_of_read_ready(const struct sim_recorder *rec, uint32_t record,
+void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
                               struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -41,7 +41,7 @@ void why__words_of_read_ready(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-void why__words_of_read(const struct sim_recorder *rec, uint32_t record,
+void why__describe_read(const struct sim_recorder *rec, uint32_t record,
                         struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);

@@ -93,7 +93,7 @@ static void add_times(struct sim_text *text, const struct sim_recorder *rec,
     }
 }
 
-void why__words_of_message(const struct sim_recorder *rec, uint32_t number,
+void why__describe_message(const struct sim_recorder *rec, uint32_t number,
                            struct sim_text *text)
 {
     const struct rec_message *sent = &rec->messages[number];
@@ -127,7 +127,7 @@ void why__words_of_message(const struct sim_recorder *rec, uint32_t number,
 }
 
 /* Describes the input of a step whose effects have no words of their own. */
-void why__words_of_violation(const struct sim_recorder *rec, uint32_t record,
+void why__describe_violation(const struct sim_recorder *rec, uint32_t record,
                              struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
@@ -190,7 +190,7 @@ static void add_warnings(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-void why__words_of_state(const struct sim_recorder *rec, uint32_t node,
+void why__describe_state(const struct sim_recorder *rec, uint32_t node,
                          struct sim_text *text)
 {
     uint32_t record = sim_rec_at(rec, node, (uint32_t)rec->n_records);
