@@ -165,8 +165,8 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
 }
 
 /* Returns whether the node told the other one to campaign while it led. */
-static bool has_told(const struct sim_recorder *rec, uint32_t record,
-                     uint32_t other)
+static bool has_shown(const struct sim_recorder *rec, uint32_t record,
+                      uint32_t other)
 {
     for (uint32_t at = sim_rec_get(rec, record)->before;
          at != REC_NONE && sim_rec_get(rec, at)->view.role == SIM_LEADER;
@@ -192,7 +192,7 @@ static void add_step_down(struct why_account *account, uint32_t record)
         sent->message.term > sim_rec_view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, sent->from,
                      sent->message.term);
-        if (has_told(rec, record, sent->from)) {
+        if (has_shown(rec, record, sent->from)) {
             sim_text_add(&text, "; it had told that one to campaign");
         }
     } else if (is_removed(rec, record)) {

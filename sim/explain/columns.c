@@ -105,7 +105,7 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
     return part;
 }
 
-static bool is_told(const struct part *part, uint32_t record)
+static bool is_shown(const struct part *part, uint32_t record)
 {
     for (size_t i = 0; i < part->n_held && record < part->first; i++) {
         if (part->held[i] == record) {
@@ -158,7 +158,7 @@ static void put_records(const struct part *part, struct sim_json_writer *json)
     int64_t row[SIM_MAX_COLUMNS] = {0};
     for (uint32_t i = 0; i < part->end; i++) {
         const struct rec_record *r = &rec->records[i];
-        if (!is_told(part, i)) {
+        if (!is_shown(part, i)) {
             continue;
         }
         row[0] = (int64_t)r->kind;

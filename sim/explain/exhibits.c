@@ -223,7 +223,8 @@ static void put_made(const struct sim_recorder *rec, uint32_t record,
 
 /* --- steps ---------------------------------------------------------------- */
 
-static bool tells(const struct sim_why_line *line, enum rec_fact_kind fact_kind)
+static bool describes(const struct sim_why_line *line,
+                      enum rec_fact_kind fact_kind)
 {
     return (line->aspects >> fact_kind & 1) != 0;
 }
@@ -250,7 +251,7 @@ static void put_fact_kinds(const struct sim_why_line *line,
         [REC_FACT_STATE] = "state"};
     sim_json_open_list(json, "about");
     for (int fact_kind = 0; fact_kind < REC_FACT_KIND_COUNT; fact_kind++) {
-        if (tells(line, (enum rec_fact_kind)fact_kind)) {
+        if (describes(line, (enum rec_fact_kind)fact_kind)) {
             sim_json_put_text(json, NULL, names[fact_kind]);
         }
     }
@@ -286,7 +287,7 @@ static void put_record(const struct sim_recorder *rec,
     if (line->aspects == 1u << REC_FACT_VIOLATION) {
         put_made(rec, line->record, json);
     }
-    if (tells(line, REC_FACT_ROLE) && r->view.role == SIM_LEADER) {
+    if (describes(line, REC_FACT_ROLE) && r->view.role == SIM_LEADER) {
         put_votes(rec, line->record, json);
     }
 }
@@ -327,21 +328,21 @@ static void put_step(const struct why_case *failure,
     sim_json_put_bool(json, "breach", line->breach);
     sim_json_put_text(json, "text", line->text);
     put_fact_kinds(line, json);
-    if (tells(line, REC_FACT_OPERATION)) {
+    if (describes(line, REC_FACT_OPERATION)) {
         put_operation(failure,
                       sim_history_get(sim_clients_history(failure->clients),
                                       line->number),
                       json);
-    } else if (tells(line, REC_FACT_MESSAGE)) {
+    } else if (describes(line, REC_FACT_MESSAGE)) {
         const struct rec_message *sent = &rec->messages[line->number];
         put_state(rec, line->node, sent->made + 1, json, "after");
         put_message(rec, sent, sent->arrived, json, "sent");
-    } else if (tells(line, REC_FACT_STATE)) {
+    } else if (describes(line, REC_FACT_STATE)) {
         put_state(rec, line->node, sim_rec_count_before(rec, line->time_us + 1),
                   json, "after");
     } else if (line->node != SIM_NONE) {
         put_record(rec, line, json);
-    } else if (tells(line, REC_FACT_EVENT)) {
+    } else if (describes(line, REC_FACT_EVENT)) {
         put_event(rec, line->record, json);
     }
     sim_json_close_object(json);
@@ -371,11 +372,11 @@ static void put_cause(const struct why_case *failure,
     size_t place;
     struct sim_evidence evidence;
     struct sim_why_line line = *find_cause(failure->story, &place);
-    bool is_message = tells(&line, REC_FACT_MESSAGE);
+    bool is_message = describes(&line, REC_FACT_MESSAGE);
     const struct sim_rule *rule =
         sim_rules_show(failure->rec, line.record,
                        is_message ? line.number : REC_NONE, &evidence);
-    if (rule != NULL && !is_message && !tells(&line, REC_FACT_START)) {
+    if (rule != NULL && !is_message && !describes(&line, REC_FACT_START)) {
         line.aspects = 1u << rule->fact_kind;
     }
     sim_json_open_object(json, "cause");

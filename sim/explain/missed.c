@@ -92,9 +92,9 @@ static void add_rule(const struct sim_stall_observer *observer,
     }
 }
 
-void why__tell_missed(const struct sim_stall_observer *observer,
-                      const struct sim_symptom *symptoms, size_t count,
-                      size_t max_lines, struct sim_why_story *story)
+void why__explain_symptoms(const struct sim_stall_observer *observer,
+                           const struct sim_symptom *symptoms, size_t count,
+                           size_t max_lines, struct sim_why_story *story)
 {
     struct why_account account = {.rec = observer->cluster->recorder,
                                   .observer = observer,
@@ -123,9 +123,9 @@ void why__tell_missed(const struct sim_stall_observer *observer,
     free(account.lines);
 }
 
-void why__add_missed(const struct sim_stall_observer *observer,
-                     const struct sim_symptom *symptom, size_t max_lines,
-                     struct sim_why_story *story)
+void why__add_symptom(const struct sim_stall_observer *observer,
+                      const struct sim_symptom *symptom, size_t max_lines,
+                      struct sim_why_story *story)
 {
     struct why_account account = {.rec = observer->cluster->recorder,
                                   .observer = observer,

@@ -7,15 +7,16 @@
 #include "sim/rules/rules.h"
 
 /* Call these after sim_recorder_end(). */
-void why__tell(const struct sim_recorder *rec,
-               const struct sim_violation *violation,
-               const struct sim_clients *clients, size_t max_lines,
-               struct sim_why_story *story);
+void why__explain(const struct sim_recorder *rec,
+                  const struct sim_violation *violation,
+                  const struct sim_clients *clients, size_t max_lines,
+                  struct sim_why_story *story);
 
 /* Walks back from the first step that breaks a safety rule. The run has one.
  */
-void why__tell_first_violation(const struct sim_recorder *rec, size_t max_lines,
-                               struct sim_why_story *story);
+void why__explain_first_violation(const struct sim_recorder *rec,
+                                  size_t max_lines,
+                                  struct sim_why_story *story);
 
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story);
@@ -25,8 +26,8 @@ void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
 void why__list_rule_violation(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */
-void why__tell_rule_violation(const struct sim_recorder *rec,
-                              const struct sim_rule_violation *broken,
-                              struct sim_why_line *line);
+void why__explain_rule_violation(const struct sim_recorder *rec,
+                                 const struct sim_rule_violation *broken,
+                                 struct sim_why_line *line);
 
 #endif

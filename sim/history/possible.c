@@ -75,10 +75,11 @@ static void try_first(struct candidates *candidates, uint32_t *first)
 static void try_needed(struct candidates *candidates,
                        const struct linear_op *op)
 {
-    const struct sim_history_operation *told =
+    const struct sim_history_operation *shown =
         sim_history_get(candidates->history, op->id);
-    bool saw = told->request.kind == SIM_HISTORY_READ || told->result.saw_value;
-    if (add(candidates, saw ? told->result.value : told->request.expected,
+    bool saw =
+        shown->request.kind == SIM_HISTORY_READ || shown->result.saw_value;
+    if (add(candidates, saw ? shown->result.value : shown->request.expected,
             op->needed)) {
         try_it(candidates, op->needed);
     }

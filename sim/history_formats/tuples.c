@@ -170,10 +170,10 @@ static bool read_values(struct operations *operations,
                         const struct operation_values *values)
 {
     bool reads = operation->request.kind == SIM_HISTORY_READ;
-    bool is_told = values->ok.begin != NULL ||
-                   (reads && operation->outcome == SIM_HISTORY_RETURNED);
+    bool is_shown = values->ok.begin != NULL ||
+                    (reads && operation->outcome == SIM_HISTORY_RETURNED);
     const char *at = operations->text +
-                     (is_told ? operation->ended_at : operation->began_at);
+                     (is_shown ? operation->ended_at : operation->began_at);
     if (is_transaction(&values->invoked)) {
         return operations_refuse(
             operations, operations->text + operation->began_at,
@@ -181,11 +181,11 @@ static bool read_values(struct operations *operations,
     }
     if (reads) {
         operation->result.value = operations_name(operations, &values->ok);
-        return !is_told || values->ok.begin != NULL ||
+        return !is_shown || values->ok.begin != NULL ||
                operations_refuse(operations, at,
                                  "a read that is ok needs a value");
     }
-    return read_change(operations, is_told ? &values->ok : &values->invoked,
+    return read_change(operations, is_shown ? &values->ok : &values->invoked,
                        &operation->request) ||
            operations_refuse(operations, at, "%s",
                              operation->request.kind == SIM_HISTORY_WRITE

@@ -17,8 +17,8 @@ static bool is_request(const struct rec_message *sent, uint64_t term)
            sim_rec_is_replication(&sent->message);
 }
 
-static bool was_told(const struct sim_recorder *rec, uint32_t node,
-                     uint64_t term, uint32_t record)
+static bool was_notified(const struct sim_recorder *rec, uint32_t node,
+                         uint64_t term, uint32_t record)
 {
     uint32_t at = sim_rec_campaigned(rec, node, term, record);
     const struct rec_message *sent =
@@ -72,7 +72,8 @@ static bool ignores_leader(const struct rule_step *s)
         !(rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) ||
           rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)) ||
         !is_bound(s) || s->input->message.granted || is_repeated(s) ||
-        was_told(s->rec, s->input->from, s->input->message.term, s->record)) {
+        was_notified(s->rec, s->input->from, s->input->message.term,
+                     s->record)) {
         return false;
     }
     uint64_t since_us = since_leader_us(s->rec, s->record);

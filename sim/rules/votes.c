@@ -44,7 +44,7 @@ static bool may_ignore_candidates(const struct rule_step *s)
  * is about a term that no node is in yet, and its refusal may name the same
  * term. An order to campaign counts only from the leader that the node
  * knows. */
-static bool tells_term(const struct rule_step *s)
+static bool reveals_term(const struct rule_step *s)
 {
     const struct sim_message *message = &s->input->message;
     switch (message->kind) {
@@ -107,7 +107,8 @@ static bool answers_newer_leader(const struct rule_step *s)
 static bool ignores_higher_term(const struct rule_step *s)
 {
     uint64_t term = s->after->hard_state.term;
-    return s->input != NULL && s->input->message.term > term && tells_term(s) &&
+    return s->input != NULL && s->input->message.term > term &&
+           reveals_term(s) &&
            (!s->machine->traits.batches_events || answers_newer_leader(s)) &&
            rules__say(s->how,
                       ", and stays in term %" PRIu64

@@ -133,11 +133,11 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
         symptoms[i] = question_of(simulation, i);
     }
     if (result->rule != NULL && result->n_unmet == 1) {
-        why__tell_first_violation(simulation->cluster->recorder, max_lines,
-                                  story);
+        why__explain_first_violation(simulation->cluster->recorder, max_lines,
+                                     story);
     } else {
-        why__tell_missed(&simulation->observer, symptoms, result->n_unmet,
-                         max_lines, story);
+        why__explain_symptoms(&simulation->observer, symptoms, result->n_unmet,
+                              max_lines, story);
         why__add_rule_violation(simulation->cluster->recorder,
                                 simulation->scenario->expect.keeps_rules,
                                 story);
@@ -146,11 +146,11 @@ bool sim_simulation_tell_missed(const struct sim_simulation *simulation,
     return true;
 }
 
-void simulation__tell_standstill(const struct sim_simulation *simulation,
-                                 size_t max_lines, struct sim_why_story *story)
+void simulation__explain_stall(const struct sim_simulation *simulation,
+                               size_t max_lines, struct sim_why_story *story)
 {
     const struct sim_symptom *symptom = question_of_progress(simulation);
     if (symptom != NULL) {
-        why__add_missed(&simulation->observer, symptom, max_lines, story);
+        why__add_symptom(&simulation->observer, symptom, max_lines, story);
     }
 }

@@ -138,7 +138,7 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
               .node = r->node, .term = term);
     if (order != NULL && order->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
         struct sim_set both = stall__pair(r->node, order->from);
-        STALL_ADD(stall, SIM_CAUSE_TOLD_TO_CAMPAIGN,
+        STALL_ADD(stall, SIM_CAUSE_TRANSFER_CAMPAIGN,
                   .time = moment(order->left_us), .node = order->from);
         stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, r->time_us, &both);
     } else if (led != REC_NONE && (heard == NULL || heard->arrived < led)) {
@@ -180,12 +180,12 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
     if (led == REC_NONE || end->leader == SIM_NONE) {
         return false;
     }
-    uint64_t told_us = find_handover(rec, node, end->leader, time);
-    if (told_us == SIM_NEVER) {
+    uint64_t transfer_us = find_handover(rec, node, end->leader, time);
+    if (transfer_us == SIM_NEVER) {
         add_no_pre_vote(stall, add_step_down(stall, led));
         return true;
     }
-    struct sim_cause cause = {.time = moment(told_us),
+    struct sim_cause cause = {.time = moment(transfer_us),
                               .node = node,
                               .other = end->leader,
                               .priority = priorities[node - 1],

@@ -224,7 +224,7 @@ Test(missed, too_many_leaders_terms_and_commits)
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
                  "'leader', 'hangs': true}, 'for': '3s'}], 'expect': "
                  "{'elections_at_most': 1}",
-         .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_TOLD_TO_CAMPAIGN,
+         .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_TRANSFER_CAMPAIGN,
                     SIM_CAUSE_FAULTS_MEANWHILE},
          .words = "node 2 campaigned in term 2 at # s, because leader 1 told "
                   "it to at # s; meanwhile, 1 has a disk that hangs",
