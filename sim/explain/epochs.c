@@ -1,7 +1,7 @@
 /* What was wrong in an epoch of the timeline, in words. */
 #include <inttypes.h>
 
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
 
 /* So many directions of links are named; "and others" stands for the rest. */

@@ -1,7 +1,7 @@
 /* Puts the rounds of an election into words. */
 #include <inttypes.h>
 
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 #include "sim/record/phrases.h"
 
 const struct why_vote_text why__vote_texts[SIM_VOTE_OUTCOME_COUNT] = {

@@ -3,9 +3,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include "sim/explain/cause_text.h"
 #include "sim/explain/columns.h"
-#include "sim/explain/exhibits.h"
-#include "sim/explain/obstacles.h"
+#include "sim/explain/evidence_json.h"
 #include "sim/rules/rules.h"
 #include "sim/run/internal.h"
 #include "sim/run/symptoms.h"

@@ -22,7 +22,7 @@ void sim_simulation_put_timers(const struct sim_simulation *simulation,
                                struct sim_json_writer *json, const char *name);
 
 /* Writes the explanation of a failed run with its evidence: see
- * sim/explain/exhibits.h. */
+ * sim/explain/evidence_json.h. */
 void sim_simulation_put_evidence(const struct sim_simulation *simulation,
                                  const struct sim_why_story *story,
                                  struct sim_json_writer *json,

@@ -2,9 +2,9 @@
  * no progress, and puts the answers into words. */
 #include "sim/run/symptoms.h"
 
-#include "sim/explain/missed.h"
-#include "sim/explain/obstacles.h"
-#include "sim/explain/story.h"
+#include "sim/explain/cause_text.h"
+#include "sim/explain/explanation.h"
+#include "sim/explain/symptoms.h"
 #include "sim/run/internal.h"
 
 /* Returns the topic under which a missing event is diagnosed. */

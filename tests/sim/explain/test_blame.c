@@ -7,8 +7,8 @@
 
 #include "sim/builtin/raft_node.h"
 #include "sim/explain/blame.h"
+#include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"
-#include "sim/explain/story.h"
 #include "sim/model/memberships.h"
 
 #define MAX_EVENTS 10u

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 #include "sim/run/internal.h"
 #include "tests/sim/stall/tales.h"
 #include "tests/support/effort.h"

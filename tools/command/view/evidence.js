@@ -1,5 +1,5 @@
 /**
- * A failure and what led to it, as plain data. sim/explain/exhibits.h and
+ * A failure and what led to it, as plain data. sim/explain/evidence_json.h and
  * sim/check/evidence.h say what each field means.
  */
 

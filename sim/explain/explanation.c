@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/explain/explanation.h"
 #include "sim/explain/internal.h"
-#include "sim/explain/story.h"
 
 /* Facts that are further away get no line, even where there is room. */
 #define FAR 6u

@@ -1,7 +1,7 @@
-#include "sim/explain/exhibits.h"
+#include "sim/explain/evidence_json.h"
 
+#include "sim/explain/cause_text.h"
 #include "sim/explain/internal.h"
-#include "sim/explain/obstacles.h"
 #include "sim/node/set_json.h"
 #include "sim/trace/operations.h"
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/explain/account.h"
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
+#include "sim/explain/event_log.h"
 
 static int compare_lines(const void *left, const void *right)
 {

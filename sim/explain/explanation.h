@@ -1,7 +1,7 @@
 /* Explanations from a recorder, as sim_why_tell() and sim_why_add_breach() of
  * sim/explain/why.h describe them. */
-#ifndef SIM_WHY_STORY_H
-#define SIM_WHY_STORY_H
+#ifndef SIM_WHY_EXPLANATION_H
+#define SIM_WHY_EXPLANATION_H
 
 #include "sim/explain/why.h"
 #include "sim/rules/rules.h"

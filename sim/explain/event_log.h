@@ -1,10 +1,10 @@
 /* What happened in the time in question, line by line: faults, leaders, changes
  * of the members, lost elections, and what a leader waited for. */
-#ifndef SIM_WHY_ACCOUNT_H
-#define SIM_WHY_ACCOUNT_H
+#ifndef SIM_WHY_EVENT_LOG_H
+#define SIM_WHY_EVENT_LOG_H
 
 #include "sim/explain/internal.h"
-#include "sim/explain/missed.h"
+#include "sim/explain/symptoms.h"
 
 /* How much a line says; what says least is left out first. */
 enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };

@@ -1,11 +1,11 @@
-#include "sim/explain/account.h"
+#include "sim/explain/event_log.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 
 struct why_account_line *why__add_line(struct why_account *account,
                                        uint32_t record, enum why_weight weight)

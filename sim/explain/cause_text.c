@@ -1,5 +1,5 @@
 /* Fills the fields of a cause into its sentence. */
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 
 #include <assert.h>
 #include <inttypes.h>

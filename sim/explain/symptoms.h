@@ -1,8 +1,8 @@
 /* Explains what did not happen, or happened too often, by the faults, leaders,
  * changes of the members and lost elections of that time. It needs a
  * recorder. */
-#ifndef SIM_WHY_MISSED_H
-#define SIM_WHY_MISSED_H
+#ifndef SIM_WHY_SYMPTOMS_H
+#define SIM_WHY_SYMPTOMS_H
 
 #include "sim/explain/why.h"
 #include "sim/stall/stall.h"

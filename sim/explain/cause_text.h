@@ -1,6 +1,6 @@
 /* The causes that sim/stall/ finds, in words. */
-#ifndef SIM_WHY_OBSTACLES_H
-#define SIM_WHY_OBSTACLES_H
+#ifndef SIM_WHY_CAUSE_TEXT_H
+#define SIM_WHY_CAUSE_TEXT_H
 
 #include "sim/base/text.h"
 #include "sim/explain/blame.h"

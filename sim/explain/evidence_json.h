@@ -20,8 +20,8 @@
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a
  * message, which is that of its sender.
  */
-#ifndef SIM_EXPLAIN_EXHIBITS_H
-#define SIM_EXPLAIN_EXHIBITS_H
+#ifndef SIM_WHY_EVIDENCE_JSON_H
+#define SIM_WHY_EVIDENCE_JSON_H
 
 #include "sim/base/json_write.h"
 #include "sim/explain/why.h"

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "sim/explain/obstacles.h"
+#include "sim/explain/cause_text.h"
 
 /* Returns the detail of that kind, or one that is all zero. */
 static struct sim_cause detail_of(const struct sim_diagnosis *main_cause,
