@@ -7,41 +7,41 @@
 #include "sim/base/memory.h"
 #include "sim/explain/cause_text.h"
 
-struct why_account_line *why__add_line(struct why_account *account,
-                                       uint32_t record, enum why_weight weight)
+struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
+                                     enum why_weight weight)
 {
-    const struct rec_record *r = sim_rec_get(account->rec, record);
-    account->lines = sim_grow(account->lines, &account->capacity,
-                              account->n + 1, sizeof *account->lines);
-    struct why_account_line *line = &account->lines[account->n];
-    *line = (struct why_account_line){
+    const struct rec_record *r = sim_rec_get(log->rec, record);
+    log->lines =
+        sim_grow(log->lines, &log->capacity, log->n + 1, sizeof *log->lines);
+    struct why_event_line *line = &log->lines[log->n];
+    *line = (struct why_event_line){
         .line = {.step = r->step,
                  .time_us = r->time_us,
                  .node = r->node,
                  .record = record},
         .weight = weight,
         .record = record,
-        .number = (uint32_t)account->n,
+        .number = (uint32_t)log->n,
     };
-    why__name_actor(account->rec, record, &line->line);
-    account->n++;
+    why__name_actor(log->rec, record, &line->line);
+    log->n++;
     return line;
 }
 
-static struct sim_text text_of(struct why_account_line *line)
+static struct sim_text text_of(struct why_event_line *line)
 {
     return (struct sim_text){line->line.text, 0, sizeof line->line.text, true};
 }
 
-static void add_fact(struct why_account *account, struct why_fact fact,
+static void add_fact(struct why_event_log *log, struct why_fact fact,
                      enum why_weight weight)
 {
-    struct why_walk walk = {.rec = account->rec, .current = REC_NONE};
-    struct why_account_line *line = why__add_line(account, fact.record, weight);
+    struct why_walk walk = {.rec = log->rec, .current = REC_NONE};
+    struct why_event_line *line = why__add_line(log, fact.record, weight);
     struct sim_text text = text_of(line);
     why__note_fact(&line->line, &fact);
     why__describe(&walk, &fact, &text);
-    why__add_wait(&text, account->rec, fact.record);
+    why__add_wait(&text, log->rec, fact.record);
 }
 
 /* --- faults --------------------------------------------------------------- */
@@ -67,13 +67,13 @@ static uint64_t find_beginning(const struct sim_timeline *timeline,
 
 /* Adds a line after the steps of that time, and returns its text. For SIM_NONE
  * the line is about the world. */
-static struct sim_text add_line_at(struct why_account *account, uint32_t node,
+static struct sim_text add_line_at(struct why_event_log *log, uint32_t node,
                                    uint64_t time_us)
 {
-    const struct sim_recorder *rec = account->rec;
+    const struct sim_recorder *rec = log->rec;
     uint32_t last = sim_rec_count_before(rec, time_us + 1) - 1;
-    struct why_account_line *line = why__add_line(
-        account, node != SIM_NONE ? sim_rec_at(rec, node, last) : last,
+    struct why_event_line *line = why__add_line(
+        log, node != SIM_NONE ? sim_rec_at(rec, node, last) : last,
         WHY_ESSENTIAL);
     line->line.time_us = time_us;
     line->line.step = sim_rec_get(rec, last)->step;
@@ -87,32 +87,32 @@ static struct sim_text add_line_at(struct why_account *account, uint32_t node,
 }
 
 /* Adds the clocks that are wrong without a fault, and so have no event. */
-static void add_clocks(struct why_account *account)
+static void add_clocks(struct why_event_log *log)
 {
-    uint64_t from_us = account->time.from_us;
+    uint64_t from_us = log->time.from_us;
     const struct sim_epoch *epoch =
-        sim_timeline_at(&account->rec->timeline, from_us);
+        sim_timeline_at(&log->rec->timeline, from_us);
     for (uint32_t node = 1; node <= epoch->n; node++) {
         if (sim_epoch_has_wrong_clock(epoch, node) &&
             (epoch->of[node].states & SIM_STATE_CLOCK_FAULTY) == 0) {
-            struct sim_text text = add_line_at(account, SIM_NONE, from_us);
+            struct sim_text text = add_line_at(log, SIM_NONE, from_us);
             sim_text_add(&text, "at this time, the clock of %" PRIu32 " ",
                          node);
-            sim_rec_add_clock(&text, account->rec, node, from_us);
+            sim_rec_add_clock(&text, log->rec, node, from_us);
         }
     }
 }
 
 /* Adds the events of the account's time, and the faults that last into it. */
-static void add_faults(struct why_account *account, uint64_t until_us)
+static void add_faults(struct why_event_log *log, uint64_t until_us)
 {
-    const struct sim_recorder *rec = account->rec;
+    const struct sim_recorder *rec = log->rec;
     bool answer_lost = false; /* Only the first lost answer gets a line. */
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_EVENT || r->time_us > until_us ||
-            (r->time_us < account->began_us &&
-             why__until_us(rec, at) <= account->began_us)) {
+            (r->time_us < log->began_us &&
+             why__until_us(rec, at) <= log->began_us)) {
             continue;
         }
         enum sim_world_event_kind kind = r->rare->event->kind;
@@ -125,8 +125,7 @@ static void add_faults(struct why_account *account, uint64_t until_us)
             continue;
         }
         answer_lost = answer_lost || answer;
-        add_fact(account,
-                 (struct why_fact){.kind = REC_FACT_EVENT, .record = at},
+        add_fact(log, (struct why_fact){.kind = REC_FACT_EVENT, .record = at},
                  answer || ends ? WHY_USEFUL : WHY_ESSENTIAL);
     }
 }
@@ -178,14 +177,13 @@ static bool has_shown(const struct sim_recorder *rec, uint32_t record,
     return false;
 }
 
-static void add_step_down(struct why_account *account, uint32_t record)
+static void add_step_down(struct why_event_log *log, uint32_t record)
 {
-    const struct sim_recorder *rec = account->rec;
+    const struct sim_recorder *rec = log->rec;
     const struct rec_record *r = sim_rec_get(rec, record);
     const struct rec_message *sent = sim_rec_input(rec, record);
     uint32_t successor = find_successor(rec, record);
-    struct sim_text text =
-        text_of(why__add_line(account, record, WHY_ESSENTIAL));
+    struct sim_text text = text_of(why__add_line(log, record, WHY_ESSENTIAL));
     sim_text_add(&text, "steps down as leader of term %" PRIu64,
                  sim_rec_view_before(rec, record).hard_state.term);
     if (sent != NULL &&
@@ -208,9 +206,9 @@ static void add_step_down(struct why_account *account, uint32_t record)
 }
 
 /* Adds the leaders, from the last before that time to the first after it. */
-static void add_leaders(struct why_account *account)
+static void add_leaders(struct why_event_log *log)
 {
-    const struct sim_recorder *rec = account->rec;
+    const struct sim_recorder *rec = log->rec;
     struct why_fact before = {.kind = REC_FACT_ROLE, .record = REC_NONE};
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
@@ -221,24 +219,23 @@ static void add_leaders(struct why_account *account)
         bool elected =
             r->view.role == SIM_LEADER &&
             !sim_rec_has_role(&was, SIM_LEADER, r->view.hard_state.term);
-        if (r->time_us < account->began_us) {
+        if (r->time_us < log->began_us) {
             before.record = elected ? at : before.record;
         } else if (elected) {
-            add_fact(account,
+            add_fact(log,
                      (struct why_fact){.kind = REC_FACT_ROLE, .record = at},
                      WHY_ESSENTIAL);
-            if (r->time_us > account->time.until_us) {
+            if (r->time_us > log->time.until_us) {
                 break;
             }
         } else if (was.role == SIM_LEADER && r->view.role != SIM_LEADER &&
-                   r->time_us <= account->time.until_us) {
-            add_step_down(account, at);
+                   r->time_us <= log->time.until_us) {
+            add_step_down(log, at);
         }
     }
     if (before.record != REC_NONE &&
-        sim_timeline_at(&rec->timeline, account->began_us)->leader !=
-            SIM_NONE) {
-        add_fact(account, before, WHY_ESSENTIAL);
+        sim_timeline_at(&rec->timeline, log->began_us)->leader != SIM_NONE) {
+        add_fact(log, before, WHY_ESSENTIAL);
     }
 }
 
@@ -246,17 +243,17 @@ static void add_leaders(struct why_account *account)
 
 /* Adds the changes within that time. If there are none, adds the last one
  * before it, because that made the members. */
-static void add_changes(struct why_account *account, enum why_weight weight)
+static void add_changes(struct why_event_log *log, enum why_weight weight)
 {
-    const struct sim_recorder *rec = account->rec;
-    uint32_t first = sim_rec_count_before(rec, account->began_us);
+    const struct sim_recorder *rec = log->rec;
+    uint32_t first = sim_rec_count_before(rec, log->began_us);
     uint32_t last = sim_rec_last_change(
-        rec, sim_rec_count_before(rec, account->time.until_us + 1));
+        rec, sim_rec_count_before(rec, log->time.until_us + 1));
     for (uint32_t at = last; at != REC_NONE && (at == last || at >= first);
          at = sim_rec_last_change(rec, at)) {
         sim_tip entry =
             sim_log_tree_configuration(rec->tree, sim_rec_get(rec, at)->tip);
-        add_fact(account,
+        add_fact(log,
                  (struct why_fact){
                      .kind = REC_FACT_LOG, .record = at, .entry = entry},
                  weight);
@@ -305,14 +302,14 @@ static size_t find_kind(const struct kind_of_round *kinds, size_t n,
     return n;
 }
 
-static void add_elections(struct why_account *account)
+static void add_elections(struct why_event_log *log)
 {
-    const struct sim_recorder *rec = account->rec;
+    const struct sim_recorder *rec = log->rec;
     struct kind_of_round *kinds = NULL;
     size_t n = 0;
     size_t capacity = 0;
     struct sim_round round = {0};
-    struct sim_interval time = {account->began_us, account->time.until_us};
+    struct sim_interval time = {log->began_us, log->time.until_us};
     while (sim_round_next(rec, time, &round)) {
         size_t i = find_kind(kinds, n, &round);
         if (round.won) {
@@ -326,15 +323,14 @@ static void add_elections(struct why_account *account)
             continue;
         }
         kinds = sim_grow(kinds, &capacity, n + 1, sizeof *kinds);
-        kinds[n++] = (struct kind_of_round){.first = round, .line = account->n};
-        struct sim_text text =
-            text_of(why__add_line(account, round.record,
-                                  n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
+        kinds[n++] = (struct kind_of_round){.first = round, .line = log->n};
+        struct sim_text text = text_of(why__add_line(
+            log, round.record, n <= MAX_KINDS ? WHY_ESSENTIAL : WHY_USEFUL));
         why__add_round(&text, rec, &round);
         why__add_wait(&text, rec, round.record);
     }
     for (size_t i = 0; i < n; i++) {
-        struct why_account_line *line = &account->lines[kinds[i].line];
+        struct why_event_line *line = &log->lines[kinds[i].line];
         struct sim_text text = text_of(line);
         text.size = strlen(line->line.text);
         if (kinds[i].more > 0) {
@@ -349,40 +345,39 @@ static void add_elections(struct why_account *account)
 
 /* --- the whole ------------------------------------------------------------ */
 
-static void add_stuck_leader(struct why_account *account,
+static void add_stuck_leader(struct why_event_log *log,
                              const struct sim_symptom *symptom)
 {
     struct sim_diagnosis diagnosis;
     const struct sim_cause *first = &diagnosis.causes[0];
-    sim_stall_diagnose_leader(account->observer, symptom, &diagnosis);
-    if (diagnosis.count > 0 && first->time.from_us >= account->time.from_us) {
+    sim_stall_diagnose_leader(log->observer, symptom, &diagnosis);
+    if (diagnosis.count > 0 && first->time.from_us >= log->time.from_us) {
         struct sim_text text =
-            add_line_at(account, first->node, first->time.from_us);
-        why__add_causes(&text, account->rec, &diagnosis, true);
+            add_line_at(log, first->node, first->time.from_us);
+        why__add_causes(&text, log->rec, &diagnosis, true);
     }
 }
 
-void why__take_account(struct why_account *account,
-                       const struct sim_symptom *symptoms, size_t count)
+void why__fill_event_log(struct why_event_log *log,
+                         const struct sim_symptom *symptoms, size_t count)
 {
     enum why_weight of_changes = WHY_USEFUL;
     for (size_t i = 0; i < count; i++) {
         of_changes = symptoms[i].kind == SIM_SYMPTOM_MEMBERS ? WHY_ESSENTIAL
                                                              : of_changes;
     }
-    account->n = 0;
-    account->began_us = account->time.from_us;
-    if (account->brief) {
-        add_clocks(account);
+    log->n = 0;
+    log->began_us = log->time.from_us;
+    if (log->brief) {
+        add_clocks(log);
     } else {
-        account->began_us =
-            find_beginning(&account->rec->timeline, account->began_us);
+        log->began_us = find_beginning(&log->rec->timeline, log->began_us);
     }
-    add_faults(account, account->time.until_us);
-    add_leaders(account);
-    add_changes(account, of_changes);
-    add_elections(account);
+    add_faults(log, log->time.until_us);
+    add_leaders(log);
+    add_changes(log, of_changes);
+    add_elections(log);
     for (size_t i = 0; i < count; i++) {
-        add_stuck_leader(account, &symptoms[i]);
+        add_stuck_leader(log, &symptoms[i]);
     }
 }

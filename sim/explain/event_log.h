@@ -9,30 +9,30 @@
 /* How much a line says; what says least is left out first. */
 enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 
-struct why_account_line {
+struct why_event_line {
     struct sim_why_line line;
     enum why_weight weight;
     uint32_t record; /* its place; REC_NONE: behind all of its time, */
     uint32_t number; /* and among others of the same record */
 };
 
-struct why_account {
+struct why_event_log {
     const struct sim_recorder *rec;
     const struct sim_stall_observer *observer;
     struct sim_interval time;
     bool brief;        /* leaves out what came before that time */
     uint64_t began_us; /* what led there begins */
-    struct why_account_line *lines;
+    struct why_event_line *lines;
     size_t n, capacity;
 };
 
 /* Adds a line, and returns it. It is valid until the next one is added. */
-struct why_account_line *why__add_line(struct why_account *account,
-                                       uint32_t record, enum why_weight weight);
+struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
+                                     enum why_weight weight);
 
 /* Replaces the lines of the account with those that the questions need. The
  * caller has set `rec`, `observer`, `time` and `brief`. */
-void why__take_account(struct why_account *account,
-                       const struct sim_symptom *symptoms, size_t count);
+void why__fill_event_log(struct why_event_log *log,
+                         const struct sim_symptom *symptoms, size_t count);
 
 #endif

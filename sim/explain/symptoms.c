@@ -8,8 +8,8 @@
 
 static int compare_lines(const void *left, const void *right)
 {
-    const struct why_account_line *a = left;
-    const struct why_account_line *b = right;
+    const struct why_event_line *a = left;
+    const struct why_event_line *b = right;
     if (a->line.time_us != b->line.time_us) {
         return a->line.time_us < b->line.time_us ? -1 : 1;
     }
@@ -20,28 +20,27 @@ static int compare_lines(const void *left, const void *right)
 }
 
 /* Leaves out the least important lines, the last ones first. */
-static void leave_out(struct why_account *account, size_t max)
+static void leave_out(struct why_event_log *log, size_t max)
 {
-    while (account->n > max) {
+    while (log->n > max) {
         size_t least = 0;
-        for (size_t i = 0; i < account->n; i++) {
-            least = account->lines[i].weight >= account->lines[least].weight
-                        ? i
-                        : least;
+        for (size_t i = 0; i < log->n; i++) {
+            least =
+                log->lines[i].weight >= log->lines[least].weight ? i : least;
         }
-        account->n--;
-        memmove(account->lines + least, account->lines + least + 1,
-                (account->n - least) * sizeof *account->lines);
+        log->n--;
+        memmove(log->lines + least, log->lines + least + 1,
+                (log->n - least) * sizeof *log->lines);
     }
 }
 
 /* Returns whether one of the first lines says the same about the same
  * moment. */
-static bool has_line(const struct why_account *account, size_t count,
+static bool has_line(const struct why_event_log *log, size_t count,
                      const struct sim_why_line *line)
 {
     for (size_t i = count; i > 0; i--) {
-        const struct sim_why_line *other = &account->lines[i - 1].line;
+        const struct sim_why_line *other = &log->lines[i - 1].line;
         if (other->time_us != line->time_us) {
             break;
         }
@@ -52,33 +51,32 @@ static bool has_line(const struct why_account *account, size_t count,
     return false;
 }
 
-static void give_lines(struct why_account *account, size_t max_lines,
+static void give_lines(struct why_event_log *log, size_t max_lines,
                        struct sim_why_story *story)
 {
-    size_t all = account->n;
+    size_t all = log->n;
     size_t n = 0;
-    if (account->n > 0) {
-        qsort(account->lines, account->n, sizeof *account->lines,
-              compare_lines);
+    if (log->n > 0) {
+        qsort(log->lines, log->n, sizeof *log->lines, compare_lines);
     }
-    for (size_t i = 0; i < account->n; i++) {
-        if (!has_line(account, n, &account->lines[i].line)) {
-            account->lines[n++] = account->lines[i];
+    for (size_t i = 0; i < log->n; i++) {
+        if (!has_line(log, n, &log->lines[i].line)) {
+            log->lines[n++] = log->lines[i];
         } else {
             all--;
         }
     }
-    account->n = n;
+    log->n = n;
     if (max_lines > 0) {
-        leave_out(account, max_lines);
+        leave_out(log, max_lines);
     }
-    story->lines = sim_calloc(account->n + 1, sizeof *story->lines);
-    for (size_t i = 0; i < account->n; i++) {
-        story->lines[i] = account->lines[i].line;
+    story->lines = sim_calloc(log->n + 1, sizeof *story->lines);
+    for (size_t i = 0; i < log->n; i++) {
+        story->lines[i] = log->lines[i].line;
     }
-    story->n_lines = account->n;
-    story->n_left_out = all - account->n;
-    story->told = account->n > 0;
+    story->n_lines = log->n;
+    story->n_left_out = all - log->n;
+    story->told = log->n > 0;
 }
 
 static void add_rule(const struct sim_stall_observer *observer,
@@ -96,48 +94,48 @@ void why__explain_symptoms(const struct sim_stall_observer *observer,
                            const struct sim_symptom *symptoms, size_t count,
                            size_t max_lines, struct sim_why_story *story)
 {
-    struct why_account account = {.rec = observer->cluster->recorder,
-                                  .observer = observer,
-                                  .time = symptoms[0].time};
+    struct why_event_log log = {.rec = observer->cluster->recorder,
+                                .observer = observer,
+                                .time = symptoms[0].time};
     *story = (struct sim_why_story){0};
     for (size_t i = 0; i < count; i++) {
         add_rule(observer, &symptoms[i], story);
-        if (symptoms[i].time.from_us < account.time.from_us) {
-            account.time.from_us = symptoms[i].time.from_us;
+        if (symptoms[i].time.from_us < log.time.from_us) {
+            log.time.from_us = symptoms[i].time.from_us;
         }
-        if (symptoms[i].time.until_us > account.time.until_us) {
-            account.time.until_us = symptoms[i].time.until_us;
+        if (symptoms[i].time.until_us > log.time.until_us) {
+            log.time.until_us = symptoms[i].time.until_us;
         }
     }
-    why__take_account(&account, symptoms, count);
-    size_t all = account.n;
+    why__fill_event_log(&log, symptoms, count);
+    size_t all = log.n;
     struct sim_interval focus = sim_stall_focus(observer, &symptoms[0]);
     if (max_lines > 0 && all > max_lines && sim_length_us(focus) > 0) {
-        account.time = focus;
-        account.brief = true;
-        why__take_account(&account, symptoms, count);
+        log.time = focus;
+        log.brief = true;
+        why__fill_event_log(&log, symptoms, count);
     }
-    size_t left_out = all > account.n ? all - account.n : 0;
-    give_lines(&account, max_lines, story);
+    size_t left_out = all > log.n ? all - log.n : 0;
+    give_lines(&log, max_lines, story);
     story->n_left_out += left_out;
-    free(account.lines);
+    free(log.lines);
 }
 
 void why__add_symptom(const struct sim_stall_observer *observer,
                       const struct sim_symptom *symptom, size_t max_lines,
                       struct sim_why_story *story)
 {
-    struct why_account account = {.rec = observer->cluster->recorder,
-                                  .observer = observer,
-                                  .time = symptom->time};
+    struct why_event_log log = {.rec = observer->cluster->recorder,
+                                .observer = observer,
+                                .time = symptom->time};
     size_t left_out = story->n_left_out;
-    why__take_account(&account, symptom, 1);
-    if (max_lines > 0 && account.n + story->n_lines > max_lines) {
+    why__fill_event_log(&log, symptom, 1);
+    if (max_lines > 0 && log.n + story->n_lines > max_lines) {
         /* Faults that had ended would take the place of the stall itself. */
-        size_t all = account.n;
-        account.brief = true;
-        why__take_account(&account, symptom, 1);
-        left_out += all > account.n ? all - account.n : 0;
+        size_t all = log.n;
+        log.brief = true;
+        why__fill_event_log(&log, symptom, 1);
+        left_out += all > log.n ? all - log.n : 0;
     }
     for (size_t i = 0; i < story->n_lines; i++) {
         if (symptom->kind == SIM_SYMPTOM_FEW_ELECTIONS &&
@@ -145,14 +143,13 @@ void why__add_symptom(const struct sim_stall_observer *observer,
             story->lines[i].time_us < symptom->time.until_us) {
             continue; /* the elections have their lines already */
         }
-        struct why_account_line *line =
-            why__add_line(&account, 0, WHY_ESSENTIAL);
+        struct why_event_line *line = why__add_line(&log, 0, WHY_ESSENTIAL);
         line->line = story->lines[i];
         line->record = REC_NONE;
     }
     free(story->lines);
-    give_lines(&account, max_lines, story);
+    give_lines(&log, max_lines, story);
     story->n_left_out += left_out;
     add_rule(observer, symptom, story);
-    free(account.lines);
+    free(log.lines);
 }
