@@ -35,7 +35,7 @@ struct sim_state_change {
 #define SIM_BLAME_MAX_CHANGES 4u
 
 /* A clue is the most telling fact about a stall. */
-struct sim_clue {
+struct sim_stall_summary {
     char text[320]; /* It is a sentence, or empty. */
     /* Stalls in which the same kind of request keeps failing in the same way
      * have the same words here, such as "append_request rejected". It is empty
@@ -88,7 +88,7 @@ struct sim_blame {
     /* A lock that is held since then is not just slow. */
     uint64_t stuck_since_us;
 
-    struct sim_clue clue; /* sim_simulation_blame() sets it. */
+    struct sim_stall_summary summary; /* sim_simulation_blame() sets it. */
 };
 
 /* Returns the word of the protocol of programs, such as "truncate". */

@@ -20,8 +20,9 @@ const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 /* --- clue.c --------------------------------------------------------------- */
 
 /* Returns the main cause of a stall as a sentence of its own. */
-struct sim_clue why__clue(const struct sim_recorder *rec,
-                          const struct sim_diagnosis *diagnosis);
+struct sim_stall_summary
+why__summarize_stall(const struct sim_recorder *rec,
+                     const struct sim_diagnosis *diagnosis);
 
 /* --- ballots.c ------------------------------------------------------------ */
 

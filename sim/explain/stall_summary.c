@@ -57,19 +57,20 @@ static bool add_rejections(struct sim_text *text,
     return true;
 }
 
-struct sim_clue why__clue(const struct sim_recorder *rec,
-                          const struct sim_diagnosis *diagnosis)
+struct sim_stall_summary
+why__summarize_stall(const struct sim_recorder *rec,
+                     const struct sim_diagnosis *diagnosis)
 {
-    struct sim_clue clue = {.text = ""};
-    struct sim_text text = sim_text_in(clue.text, sizeof clue.text);
+    struct sim_stall_summary summary = {.text = ""};
+    struct sim_text text = sim_text_in(summary.text, sizeof summary.text);
     struct sim_diagnosis main_cause = *diagnosis;
     main_cause.count = why__count_main(diagnosis);
     if (main_cause.count == 0) {
-        return clue;
+        return summary;
     }
     bool is_exchange = main_cause.causes[0].kind == SIM_CAUSE_EXCHANGE;
     if (is_exchange) {
-        snprintf(clue.exchange, sizeof clue.exchange, "%s %s",
+        snprintf(summary.exchange, sizeof summary.exchange, "%s %s",
                  sim_message_kind_name(main_cause.causes[0].message),
                  outcome_of(&main_cause));
     }
@@ -77,6 +78,6 @@ struct sim_clue why__clue(const struct sim_recorder *rec,
         why__add_causes(&text, rec, &main_cause, false);
     }
     sim_text_put(&text, ".");
-    clue.text[0] = (char)toupper((unsigned char)clue.text[0]);
-    return clue;
+    summary.text[0] = (char)toupper((unsigned char)summary.text[0]);
+    return summary;
 }

@@ -94,7 +94,8 @@ void sim_simulation_blame(const struct sim_simulation *simulation,
         struct sim_diagnosis causes;
         sim_simulation_diagnose(simulation, SIM_OBSTACLE_TO_PROGRESS, &symptom,
                                 &causes);
-        blame->clue = why__clue(simulation->cluster->recorder, &causes);
+        blame->summary =
+            why__summarize_stall(simulation->cluster->recorder, &causes);
     }
 }
 

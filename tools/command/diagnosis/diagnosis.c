@@ -35,12 +35,13 @@ struct diagnosis diagnosis__find(const struct sim_blame *blame,
                                  const struct watched_steps *watched)
 {
     struct diagnosis diagnosis = {.node = SIM_NONE};
-    if (blame->clue.text[0] != '\0') {
-        diagnosis.clue = diagnosis__copy(&diagnosis.memory, blame->clue.text);
+    if (blame->summary.text[0] != '\0') {
+        diagnosis.clue =
+            diagnosis__copy(&diagnosis.memory, blame->summary.text);
     }
-    if (blame->clue.exchange[0] != '\0') {
+    if (blame->summary.exchange[0] != '\0') {
         diagnosis.exchange =
-            diagnosis__copy(&diagnosis.memory, blame->clue.exchange);
+            diagnosis__copy(&diagnosis.memory, blame->summary.exchange);
     }
     if (!diagnosis__find_crash(&diagnosis, watched)) {
         diagnosis__find_statement(&diagnosis, blame, watched);

@@ -75,7 +75,7 @@ struct diagnosis {
     /* The failure was traced back to the step. If not, the step has broken a
      * rule, but may have nothing to do with the failure. */
     bool led_there;
-    /* These describe a stall as struct sim_clue does, or are NULL. */
+    /* These describe a stall as struct sim_stall_summary does, or are NULL. */
     const char *clue, *exchange;
     struct diagnosis_statement statement;
     struct diagnosis_thread *threads; /* The most suspect ones come first. */
