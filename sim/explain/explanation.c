@@ -288,13 +288,13 @@ static void make_lines(struct why_walk *walk, size_t max,
 
 /* --- the first breach of the run ------------------------------------------ */
 
-static void rest_on_violation(struct why_walk *walk,
-                              const struct sim_rule_violation *broken)
+static void depend_on_violation(struct why_walk *walk,
+                                const struct sim_rule_violation *broken)
 {
     if (broken->record != REC_NONE) {
-        why__rest_on_step(walk, 0, broken->record);
+        why__depend_on_step(walk, 0, broken->record);
     } else {
-        why__rest_on_message(walk, 0, broken->message);
+        why__depend_on_message(walk, 0, broken->message);
     }
 }
 
@@ -303,7 +303,7 @@ void why__explain_rule_violation(const struct sim_recorder *rec,
                                  struct sim_why_line *line)
 {
     struct why_walk walk = {.rec = rec, .current = REC_NONE};
-    rest_on_violation(&walk, broken);
+    depend_on_violation(&walk, broken);
     make_violation_line(&walk, broken->rule, walk.facts, walk.n, line);
     free(walk.facts);
 }
@@ -334,7 +334,7 @@ void why__explain_first_violation(const struct sim_recorder *rec,
                                     .breach_on_path = true,
                                     .rule = broken.rule->text};
     why__explain_rule_violation(rec, &broken, &story->breach);
-    rest_on_violation(&walk, &broken);
+    depend_on_violation(&walk, &broken);
     why__walk(&walk);
     why__find_world(&walk);
     make_lines(&walk, max_lines, story);
@@ -394,7 +394,7 @@ static void add_last_step(struct why_walk *walk)
 {
     for (uint32_t at = (uint32_t)walk->rec->n_records; at > 0; at--) {
         if (sim_rec_get(walk->rec, at - 1)->kind == REC_STEP) {
-            why__rest_on_step(walk, 0, at - 1);
+            why__depend_on_step(walk, 0, at - 1);
             return;
         }
     }
