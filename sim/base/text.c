@@ -114,10 +114,10 @@ struct sim_quantity sim_seconds(uint64_t us)
     return sim_seconds_cut(us, 6);
 }
 
-const char *sim_or_separator(size_t place, size_t count)
+const char *sim_or_separator(size_t index, size_t count)
 {
-    const char *between = place + 1 == count ? " or " : ", ";
-    return place == 0 ? "" : between;
+    const char *between = index + 1 == count ? " or " : ", ";
+    return index == 0 ? "" : between;
 }
 
 struct sim_quantity sim_duration(uint64_t us)

@@ -44,8 +44,8 @@ struct sim_phrase sim_phrase(const char *format, ...)
 /* Returns "1 step" or "2 steps". */
 struct sim_phrase sim_count(uint64_t count, const char *noun);
 
-/* Returns what comes before the item at `place` in "a, b or c". */
-const char *sim_or_separator(size_t place, size_t count);
+/* Returns what comes before the item at `index` in "a, b or c". */
+const char *sim_or_separator(size_t index, size_t count);
 
 /* A number with its unit is returned by value, like struct sim_phrase. */
 struct sim_quantity {

@@ -111,8 +111,8 @@ static bool did(const struct sim_recorder *rec, uint32_t record,
     return false;
 }
 
-static void place_changes(const struct sim_recorder *rec, uint32_t record,
-                          struct sim_blame *blame)
+static void locate_changes(const struct sim_recorder *rec, uint32_t record,
+                           struct sim_blame *blame)
 {
     blame->change_step = blame->until_step = sim_rec_get(rec, record)->step;
     blame->from_step = step_before(rec, record, STEPS_HELD_BACK, 0);
@@ -189,7 +189,7 @@ static void add_vote(const struct sim_recorder *rec, uint32_t voted,
 static void add_step(const struct sim_recorder *rec, uint32_t record,
                      enum rec_fact_kind fact_kind, struct sim_blame *blame)
 {
-    place_changes(rec, record, blame);
+    locate_changes(rec, record, blame);
     for (size_t i = 0; i < sizeof suspects / sizeof *suspects; i++) {
         if (suspects[i].fact_kind == fact_kind) {
             add_if_done(rec, record, suspects[i].kind, blame);
@@ -203,7 +203,7 @@ static void add_step(const struct sim_recorder *rec, uint32_t record,
 static void add_message(const struct sim_recorder *rec, uint32_t number,
                         struct sim_blame *blame)
 {
-    place_changes(rec, rec->messages[number].made, blame);
+    locate_changes(rec, rec->messages[number].made, blame);
     blame->changes[blame->n_changes++] = sending(rec, number);
 }
 
@@ -340,7 +340,7 @@ static void add_loss(const struct sim_recorder *rec, uint32_t start,
     if (record == REC_NONE) {
         return;
     }
-    place_changes(rec, record, blame);
+    locate_changes(rec, record, blame);
     add_if_done(rec, record, kind, blame);
     uint32_t steps = 0;
     for (uint32_t at = record + 1; at < start && steps < STEPS_OF_A_SAVE;
@@ -414,7 +414,7 @@ static void blame_election(const struct sim_recorder *rec, uint32_t record,
     *blame = (struct sim_blame){.led_there = true,
                                 .node = sim_rec_get(rec, record)->node,
                                 .step = sim_rec_get(rec, record)->step};
-    place_changes(rec, record, blame);
+    locate_changes(rec, record, blame);
     add_if_done(rec, record, SIM_STATE_CHANGE_ROLE, blame);
     add_reply(rec, record, REC_FACT_ROLE, blame);
 }
@@ -500,7 +500,7 @@ static void blame_entry(const struct sim_recorder *rec, uint32_t second,
         *blame = (struct sim_blame){.led_there = true,
                                     .node = sim_rec_get(rec, record)->node,
                                     .step = sim_rec_get(rec, record)->step};
-        place_changes(rec, record, blame);
+        locate_changes(rec, record, blame);
         add_if_done(rec, record, SIM_STATE_CHANGE_APPEND, blame);
     }
 }
@@ -569,7 +569,7 @@ static void blame_change(const struct sim_recorder *rec, uint32_t record,
                                 .step = sim_rec_get(rec, record)->step,
                                 .changes = {change},
                                 .n_changes = 1};
-    place_changes(rec, record, blame);
+    locate_changes(rec, record, blame);
 }
 
 static void blame_answer(const struct sim_recorder *rec,

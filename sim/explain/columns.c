@@ -330,10 +330,10 @@ static void put_entries(const struct sim_recorder *rec,
     const int64_t none[SIM_MAX_COLUMNS] = {0};
     sim_columns_add(&columns, none);
     for (sim_tip tip = 1; tip < sim_log_tree_count(rec->tree); tip++) {
-        struct sim_position place = sim_log_tree_position(rec->tree, tip);
+        struct sim_position position = sim_log_tree_position(rec->tree, tip);
         const int64_t row[] = {
-            sim_log_tree_parent(rec->tree, tip), (int64_t)place.index,
-            (int64_t)place.term,
+            sim_log_tree_parent(rec->tree, tip), (int64_t)position.index,
+            (int64_t)position.term,
             (int64_t)sim_log_tree_entry(rec->tree, tip).kind};
         sim_columns_add(&columns, row);
     }

@@ -93,10 +93,10 @@ static void describe_install(const struct sim_recorder *rec, uint32_t record,
 static bool installs(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    struct sim_position place = r->rare->snapshot;
-    return place.index > 0 && r->view.role != SIM_LEADER &&
-           place.index <= sim_log_tree_position(rec->tree, r->tip).index &&
-           !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record), place);
+    struct sim_position position = r->rare->snapshot;
+    return position.index > 0 && r->view.role != SIM_LEADER &&
+           position.index <= sim_log_tree_position(rec->tree, r->tip).index &&
+           !sim_rec_has_entry(rec, sim_rec_tip_before(rec, record), position);
 }
 
 /* Describes a command where the leader appends it, not where it is stored. */

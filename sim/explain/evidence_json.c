@@ -352,11 +352,11 @@ static void put_step(const struct why_case *failure,
 
 /* Returns the line of the step to blame, and stores its position. */
 static const struct sim_why_line *find_cause(const struct sim_why_story *story,
-                                             size_t *place)
+                                             size_t *index)
 {
-    for (*place = story->n_lines; *place > 0; --*place) {
-        if (why__is_same_step(&story->lines[*place - 1], &story->breach)) {
-            return &story->lines[*place - 1];
+    for (*index = story->n_lines; *index > 0; --*index) {
+        if (why__is_same_step(&story->lines[*index - 1], &story->breach)) {
+            return &story->lines[*index - 1];
         }
     }
     return &story->breach;
@@ -369,9 +369,9 @@ static void put_cause(const struct why_case *failure,
         sim_json_put_null(json, "cause");
         return;
     }
-    size_t place;
+    size_t index;
     struct sim_evidence evidence;
-    struct sim_why_line line = *find_cause(failure->story, &place);
+    struct sim_why_line line = *find_cause(failure->story, &index);
     bool is_message = describes(&line, REC_FACT_MESSAGE);
     const struct sim_rule *rule =
         sim_rules_show(failure->rec, line.record,
@@ -381,8 +381,8 @@ static void put_cause(const struct why_case *failure,
     }
     sim_json_open_object(json, "cause");
     put_step(failure, &line, json, "step");
-    if (place > 0) {
-        sim_json_put_number(json, "line", place - 1);
+    if (index > 0) {
+        sim_json_put_number(json, "line", index - 1);
     }
     put_evidence(failure, &evidence, line.record + !is_message, json);
     sim_json_close_object(json);

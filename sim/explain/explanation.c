@@ -90,8 +90,8 @@ void why__note_fact(struct sim_why_line *line, const struct why_fact *fact)
     }
 }
 
-static void place_line(const struct why_walk *walk, const struct why_fact *fact,
-                       struct sim_why_line *line)
+static void locate_line(const struct why_walk *walk,
+                        const struct why_fact *fact, struct sim_why_line *line)
 {
     const struct sim_recorder *rec = walk->rec;
     line->step = rec->step;
@@ -136,7 +136,7 @@ static void make_line(const struct why_walk *walk, const struct why_fact *facts,
     char how[SIM_WHY_LINE_SIZE];
     struct sim_text text = sim_text_in(line->text, sizeof line->text);
     struct sim_text broken = sim_text_in(how, sizeof how);
-    place_line(walk, &facts[0], line);
+    locate_line(walk, &facts[0], line);
     for (size_t i = 0; i < n; i++) {
         why__note_fact(line, &facts[i]);
     }
@@ -248,7 +248,7 @@ static bool takes_blame(const struct why_walk *walk,
         return false;
     }
     struct sim_why_line line = {.node = SIM_NONE};
-    place_line(walk, fact, &line);
+    locate_line(walk, fact, &line);
     return (line.node == walk->named || broken->node != walk->named) &&
            strcmp(why__rule_of(walk->rec, fact, NULL)->name, broken->rule) == 0;
 }

@@ -134,13 +134,13 @@ static void index_strings(struct builder *builder)
 /* --- how values grow ------------------------------------------------------ */
 
 /* Returns the value of a prefix of the text, and queues it if it is new. */
-static uint32_t value_at(struct builder *builder, uint32_t place)
+static uint32_t value_at(struct builder *builder, uint32_t slot)
 {
-    if (builder->at[place] == 0) {
-        builder->at[place] = builder->appends->n_values++;
-        builder->open[builder->n_open++] = place;
+    if (builder->at[slot] == 0) {
+        builder->at[slot] = builder->appends->n_values++;
+        builder->open[builder->n_open++] = slot;
     }
-    return builder->at[place];
+    return builder->at[slot];
 }
 
 static void add_step(struct builder *builder, uint32_t appended, uint32_t from,
@@ -162,11 +162,11 @@ static void go_back(struct builder *builder, const struct text *text)
 {
     value_at(builder, text->size);
     while (builder->n_open > 0) {
-        uint32_t place = builder->open[--builder->n_open];
-        for (uint32_t i = 0; i < builder->n_sizes && builder->sizes[i] <= place;
+        uint32_t slot = builder->open[--builder->n_open];
+        for (uint32_t i = 0; i < builder->n_sizes && builder->sizes[i] <= slot;
              i++) {
             uint32_t size = (uint32_t)builder->sizes[i];
-            uint32_t from = place - size;
+            uint32_t from = slot - size;
             const uint8_t *number;
             uint32_t number_size;
             if (sim_table_get(&builder->strings, text->bytes + from, size,
@@ -174,7 +174,7 @@ static void go_back(struct builder *builder, const struct text *text)
                 uint32_t appended;
                 memcpy(&appended, number, sizeof(appended));
                 add_step(builder, appended, value_at(builder, from),
-                         builder->at[place]);
+                         builder->at[slot]);
             }
         }
     }
@@ -217,16 +217,16 @@ static void number_values(struct builder *builder, const uint64_t *asked,
                     by_value) != NULL) {
             go_back(builder, &texts[i]);
         }
-        const uint64_t *place = bsearch(&texts[i].value, appends->known, n,
-                                        sizeof(*appends->known), by_value);
-        appends->numbers[place - appends->known] = builder->at[texts[i].size];
+        const uint64_t *slot = bsearch(&texts[i].value, appends->known, n,
+                                       sizeof(*appends->known), by_value);
+        appends->numbers[slot - appends->known] = builder->at[texts[i].size];
     }
     free(texts);
 }
 
 static void index_steps(struct linear_appends *appends)
 {
-    uint32_t place = 0;
+    uint32_t slot = 0;
     appends->first_step = sim_calloc((size_t)appends->n_appended + 2,
                                      sizeof(*appends->first_step));
     if (appends->n_steps > 0) {
@@ -235,11 +235,11 @@ static void index_steps(struct linear_appends *appends)
     }
     for (uint32_t appended = 0; appended <= appends->n_appended + 1;
          appended++) {
-        while (place < appends->n_steps &&
-               appends->steps[place].appended < appended) {
-            place++;
+        while (slot < appends->n_steps &&
+               appends->steps[slot].appended < appended) {
+            slot++;
         }
-        appends->first_step[appended] = place;
+        appends->first_step[appended] = slot;
     }
 }
 

@@ -2,19 +2,20 @@
 
 #include <inttypes.h>
 
-struct sim_phrase sim_phrase_entry(struct sim_position place)
+struct sim_phrase sim_phrase_entry(struct sim_position position)
 {
-    if (place.index == 0) {
+    if (position.index == 0) {
         return sim_phrase("no entry");
     }
-    return place.term == 0 ? sim_phrase("entry %" PRIu64, place.index)
-                           : sim_phrase("entry %" PRIu64 " of term %" PRIu64,
-                                        place.index, place.term);
+    return position.term == 0 ? sim_phrase("entry %" PRIu64, position.index)
+                              : sim_phrase("entry %" PRIu64 " of term %" PRIu64,
+                                           position.index, position.term);
 }
 
-struct sim_phrase sim_phrase_position(struct sim_position place)
+struct sim_phrase sim_phrase_position(struct sim_position position)
 {
-    return place.index == 0 ? sim_phrase("the start") : sim_phrase_entry(place);
+    return position.index == 0 ? sim_phrase("the start")
+                               : sim_phrase_entry(position);
 }
 
 struct sim_phrase sim_phrase_entry_at(const struct sim_log_tree *tree,

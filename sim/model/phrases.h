@@ -8,8 +8,8 @@
 
 /* Return "entry 8 of term 3"; for {0, 0}, "no entry" and "the start". The
  * term 0 is that of a log which is not shown, and is left out. */
-struct sim_phrase sim_phrase_entry(struct sim_position place);
-struct sim_phrase sim_phrase_position(struct sim_position place);
+struct sim_phrase sim_phrase_entry(struct sim_position position);
+struct sim_phrase sim_phrase_position(struct sim_position position);
 
 /* Returns what the log `tip` has at `index`: "entry 8 of term 3", "no entry 8
  * (its log ends at 7)", or, if it was freed, "entry 8 of an unknown term". */

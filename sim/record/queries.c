@@ -335,11 +335,11 @@ struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
 }
 
 bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
-                       struct sim_position place)
+                       struct sim_position position)
 {
-    sim_tip own = sim_log_tree_ancestor(rec->tree, tip, place.index);
+    sim_tip own = sim_log_tree_ancestor(rec->tree, tip, position.index);
     return own != SIM_NO_TIP &&
-           sim_log_tree_position(rec->tree, own).term == place.term;
+           sim_log_tree_position(rec->tree, own).term == position.term;
 }
 
 const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,

@@ -73,7 +73,7 @@ static inline bool sim_rec_has_role(const struct sim_view *view,
 
 /* Returns whether the log `tip` has an entry with that index and term. */
 bool sim_rec_has_entry(const struct sim_recorder *rec, sim_tip tip,
-                       struct sim_position place);
+                       struct sim_position position);
 
 /* Returns the node's last START, CRASH or STEP that is not after `record`,
  * which may be any number; or REC_NONE. */

@@ -56,13 +56,13 @@ static struct rec_rare *rare_of(struct sim_recorder *rec,
 static size_t keep_text(struct sim_recorder *rec, const char *string,
                         size_t size)
 {
-    size_t place = rec->n_texts;
+    size_t offset = rec->n_texts;
     rec->texts =
-        sim_grow(rec->texts, &rec->texts_capacity, place + size + 1, 1);
-    memcpy(rec->texts + place, string, size);
-    rec->texts[place + size] = '\0';
+        sim_grow(rec->texts, &rec->texts_capacity, offset + size + 1, 1);
+    memcpy(rec->texts + offset, string, size);
+    rec->texts[offset + size] = '\0';
     rec->n_texts += size + 1;
-    return place;
+    return offset;
 }
 
 void sim_recorder_event(struct sim_recorder *rec,

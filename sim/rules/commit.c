@@ -249,12 +249,13 @@ static bool snapshots_uncommitted(const struct rule_step *s)
 
 static bool snapshot_falls(const struct rule_step *s)
 {
-    struct sim_position place = s->r->rare->snapshot;
+    struct sim_position position = s->r->rare->snapshot;
     struct sim_position had = s->before->snapshot;
-    return place.index > 0 && place.index < had.index &&
+    return position.index > 0 && position.index < had.index &&
            rules__say(s->how, ", though it had one up to %s",
                       sim_phrase_entry(had).text) &&
-           sim_show_entry(s->evidence, "the new snapshot ends with", place) &&
+           sim_show_entry(s->evidence, "the new snapshot ends with",
+                          position) &&
            sim_show_entry(s->evidence, "the one that it had", had);
 }
 
@@ -264,23 +265,24 @@ static bool installs_by_index(const struct rule_step *s)
     if (!rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST)) {
         return false;
     }
-    struct sim_position place = s->input->message.place;
+    struct sim_position position = s->input->message.place;
     if (s->input->message.term != s->after->hard_state.term ||
-        s->after->commit_index < place.index ||
-        sim_log_tree_ancestor(s->rec->tree, s->r->tip, place.index) ==
+        s->after->commit_index < position.index ||
+        sim_log_tree_ancestor(s->rec->tree, s->r->tip, position.index) ==
             SIM_NO_TIP ||
-        sim_rec_has_entry(s->rec, s->r->tip, place)) {
+        sim_rec_has_entry(s->rec, s->r->tip, position)) {
         return false;
     }
-    return rules__say(s->how,
-                      ", though the snapshot from %" PRIu32
-                      " ends with %s, and its own log has %s",
-                      s->input->from, sim_phrase_entry(place).text,
-                      sim_phrase_entry_at(s->rec->tree, s->r->tip, place.index)
-                          .text) &&
+    return rules__say(
+               s->how,
+               ", though the snapshot from %" PRIu32
+               " ends with %s, and its own log has %s",
+               s->input->from, sim_phrase_entry(position).text,
+               sim_phrase_entry_at(s->rec->tree, s->r->tip, position.index)
+                   .text) &&
            sim_show_entry_at(s->evidence, "it keeps", s->rec->tree, s->r->tip,
-                             place.index) &&
-           sim_show_entry(s->evidence, "the snapshot ends with", place);
+                             position.index) &&
+           sim_show_entry(s->evidence, "the snapshot ends with", position);
 }
 
 /* Returns whether the entries after `from` up to `to` have no commands. A

@@ -317,20 +317,21 @@ static bool overlaps_change(const struct rule_step *s)
     if (!begins_change(s, &change)) {
         return false;
     }
-    struct sim_position place;
+    struct sim_position position;
     do {
-        place = sim_log_tree_position(s->rec->tree, change.former);
-        if (place.index <= s->after->commit_index) {
+        position = sim_log_tree_position(s->rec->tree, change.former);
+        if (position.index <= s->after->commit_index) {
             return false;
         }
     } while (!changes_voters(s->rec, change.former, &change));
     return rules__say(s->how,
                       ", though the previous change, %s, is not committed "
                       "(commit index %" PRIu64 ")",
-                      sim_phrase_entry(place).text, s->after->commit_index) &&
+                      sim_phrase_entry(position).text,
+                      s->after->commit_index) &&
            sim_show_tip(s->evidence, "new change", s->rec->tree,
                         sim_log_tree_configuration(s->rec->tree, s->r->tip)) &&
-           sim_show_entry(s->evidence, "change before it", place) &&
+           sim_show_entry(s->evidence, "change before it", position) &&
            sim_show_index(s->evidence, "its commit index",
                           s->after->commit_index);
 }

@@ -371,10 +371,10 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
         !may_have_promised(s, entry)) {
         return false;
     }
-    struct sim_position place = sim_log_tree_position(tree, entry);
-    if (length_of(s->rec, s->r->tip) < place.index) {
+    struct sim_position position = sim_log_tree_position(tree, entry);
+    if (length_of(s->rec, s->r->tip) < position.index) {
         return rules__say(s->how, ", though the leader has %s too",
-                          sim_phrase_entry(place).text) &&
+                          sim_phrase_entry(position).text) &&
                sim_show_tip(s->evidence, "it deletes from", tree, entry) &&
                sim_show_words(s->evidence, "the leader has", "the same entry");
     }
@@ -382,13 +382,13 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
     return rules__say(s->how,
                       ", though it is in term %" PRIu64 ", whose leader has %s",
                       s->after->hard_state.term,
-                      sim_phrase_entry(place).text) &&
+                      sim_phrase_entry(position).text) &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " takes entries that are not from "
                              "the leader of its term",
                              s->r->node) &&
            sim_show_entry_at(s->evidence, "it takes", tree, s->r->tip,
-                             place.index) &&
+                             position.index) &&
            sim_show_tip(s->evidence, "that leader has", tree, entry);
 }
 
@@ -399,21 +399,23 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
 bool rules__keeps_log_after_snapshot(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    struct sim_position place = s->r->rare->snapshot;
-    if (place.index == 0 || sim_rec_has_entry(rec, s->tip_before, place)) {
+    struct sim_position position = s->r->rare->snapshot;
+    if (position.index == 0 ||
+        sim_rec_has_entry(rec, s->tip_before, position)) {
         return false;
     }
-    uint64_t next = term_at(rec, s->tip_before, place.index + 1);
-    return next > 0 && next == term_at(rec, s->r->tip, place.index + 1) &&
-           rules__say(s->how,
-                      ", though the snapshot ends with %s, where its own log "
-                      "had %s",
-                      sim_phrase_entry(place).text,
-                      sim_phrase_entry_at(rec->tree, s->tip_before, place.index)
-                          .text) &&
+    uint64_t next = term_at(rec, s->tip_before, position.index + 1);
+    return next > 0 && next == term_at(rec, s->r->tip, position.index + 1) &&
+           rules__say(
+               s->how,
+               ", though the snapshot ends with %s, where its own log "
+               "had %s",
+               sim_phrase_entry(position).text,
+               sim_phrase_entry_at(rec->tree, s->tip_before, position.index)
+                   .text) &&
            sim_show_entry_at(s->evidence, "its log had", rec->tree,
-                             s->tip_before, place.index) &&
-           sim_show_entry(s->evidence, "the snapshot ends with", place);
+                             s->tip_before, position.index) &&
+           sim_show_entry(s->evidence, "the snapshot ends with", position);
 }
 
 /* Returns whether too few logs have the entry for any leader to have committed

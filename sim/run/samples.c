@@ -304,7 +304,7 @@ void sim_sampler_end(struct sim_sampler *sampler)
             add(sampler, SIM_SAMPLED_TO_ANSWER, sampler->faults_us[i], true);
         }
     }
-    for (size_t place = 0; sim_histogram_next(&sampler->latencies, &place,
+    for (size_t index = 0; sim_histogram_next(&sampler->latencies, &index,
                                               &sample.us, &sample.count);) {
         sim_sample_list_add(&samples->waits[SIM_SAMPLED_LATENCY], sample);
     }

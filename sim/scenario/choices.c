@@ -59,25 +59,25 @@ bool scenario__duration_range(const struct scenario_reader *reader,
     return *low <= *high;
 }
 
-static uint64_t read_place(struct scenario_reader *reader,
+static uint64_t read_index(struct scenario_reader *reader,
                            const struct sim_json_value *value,
                            const struct sim_json_value *list)
 {
-    int64_t place = 0;
-    if (!sim_json_integer(value, &place) || place < 0 ||
-        place >= (int64_t)list->n_values) {
+    int64_t index = 0;
+    if (!sim_json_integer(value, &index) || index < 0 ||
+        index >= (int64_t)list->n_values) {
         sim_json_refuse(
             &reader->json, value,
             "this is not a position in the list of \"one_of\", counted from 0");
         return 0;
     }
-    return (uint64_t)place;
+    return (uint64_t)index;
 }
 
 /* Returns the position of the chosen alternative. "drawn" fixes it, or lists
  * those to draw from. The list's own stream draws, because that of the value
  * may have something else to draw. */
-static uint64_t drawn_place(struct scenario_reader *reader,
+static uint64_t drawn_index(struct scenario_reader *reader,
                             const struct sim_json_value *value,
                             const struct sim_json_value *list)
 {
@@ -85,31 +85,31 @@ static uint64_t drawn_place(struct scenario_reader *reader,
         sim_json_member(&reader->json, value, "drawn");
     if (drawn != NULL &&
         (drawn->kind != SIM_JSON_LIST || drawn->n_values == 0)) {
-        return read_place(reader, drawn, list);
+        return read_index(reader, drawn, list);
     }
     struct sim_prng prng = scenario__stream(reader, list);
     if (drawn == NULL) {
         return sim_prng_below(&prng, list->n_values);
     }
     uint64_t nth = sim_prng_below(&prng, drawn->n_values);
-    uint64_t place = 0;
+    uint64_t index = 0;
     const struct sim_json_value *each = sim_json_first(&reader->json, drawn);
     for (; each != NULL; each = sim_json_next(&reader->json, each)) {
-        uint64_t own = read_place(reader, each, list);
-        place = each->place == nth ? own : place;
+        uint64_t own = read_index(reader, each, list);
+        index = each->place == nth ? own : index;
     }
-    return place;
+    return index;
 }
 
 bool scenario__draws(struct scenario_reader *reader,
-                     const struct sim_json_value *value, uint64_t *place)
+                     const struct sim_json_value *value, uint64_t *index)
 {
     const struct sim_json_value *list =
         sim_json_member(&reader->json, value, "one_of");
     if (list == NULL || list->kind != SIM_JSON_LIST || list->n_values == 0) {
         return false;
     }
-    *place = drawn_place(reader, value, list);
+    *index = drawn_index(reader, value, list);
     return true;
 }
 
@@ -134,10 +134,10 @@ static void read_one_of(struct scenario_reader *reader,
         list->n_values == 0) {
         return;
     }
-    uint64_t place = drawn_place(reader, value, list);
+    uint64_t index = drawn_index(reader, value, list);
     const struct sim_json_value *each = sim_json_first(&reader->json, list);
     for (; each != NULL; each = sim_json_next(&reader->json, each)) {
-        if (each->place == place) {
+        if (each->place == index) {
             drawn = each;
         } else if (!reader->judged) {
             scenario__read(reader, each, key, out);
@@ -150,18 +150,18 @@ static void refuse_one_of(struct scenario_reader *reader,
                           const struct sim_json_value *value)
 {
     struct sim_keys top;
-    struct sim_text places = {0};
+    struct sim_text indexes = {0};
     sim_keys_below(&sim_key_top, &top);
     for (size_t i = 0; i < top.count; i++) {
         if (top.rows[i]->drawn) {
-            sim_text_add(&places, "/%s, ", top.names[i]);
+            sim_text_add(&indexes, "/%s, ", top.names[i]);
         }
     }
     sim_json_refuse(&reader->json, value,
                     "\"one_of\" cannot be used here, only under %sin place of "
                     "a single value",
-                    places.bytes);
-    free(places.bytes);
+                    indexes.bytes);
+    free(indexes.bytes);
 }
 
 void scenario__read_value(struct scenario_reader *reader,

@@ -50,11 +50,11 @@ static void note(struct scenario_reader *reader,
 }
 
 static void note_choice(struct scenario_reader *reader,
-                        const struct sim_json_value *value, uint64_t place)
+                        const struct sim_json_value *value, uint64_t index)
 {
     const struct sim_json_value *one =
         scenario__alternative(reader, value, NULL);
-    while (one->place != place) {
+    while (one->place != index) {
         one = sim_json_next(&reader->json, one);
     }
     note(reader, value, reader->json.text + one->begin, one->end - one->begin);

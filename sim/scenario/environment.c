@@ -7,9 +7,9 @@
 #define AS_NETWORK "as for all links"
 
 static const struct sim_key link_keys[] = {
-    {"from", &scenario__places, AT(from), .required = true,
+    {"from", &scenario__node_numbers, AT(from), .required = true,
      .text = "The senders."},
-    {"to", &scenario__places, AT(to), .required = true,
+    {"to", &scenario__node_numbers, AT(to), .required = true,
      .text = "The receivers."},
     {"both_ways", &scenario__flag, AT(both_ways),
      .text = "Also in the opposite direction."},
@@ -117,7 +117,7 @@ static const struct sim_key disk_settings[] = {
 
 static const struct sim_key exception_keys[] = {
     {NULL, NULL, AT(disk), .with = disk_settings, .changes = true},
-    {"nodes", &scenario__places, AT(nodes), .required = true,
+    {"nodes", &scenario__node_numbers, AT(nodes), .required = true,
      .text = "The nodes with such a disk."},
     {0},
 };
@@ -170,7 +170,7 @@ const struct sim_key_type scenario__disk = {SIM_FORM_OBJECT, .keys = disk_keys};
 #define AT(field) SIM_FIELD(struct sim_clock_setting, field)
 
 static const struct sim_key clock_keys[] = {
-    {"nodes", &scenario__places, AT(nodes), .required = true,
+    {"nodes", &scenario__node_numbers, AT(nodes), .required = true,
      .text = "The nodes with such a clock."},
     {"offset", &scenario__duration, AT(offset_us), .changes = true,
      .text = "How far the clock is ahead."},

@@ -26,7 +26,7 @@ static const struct sim_key settings[] = {
 
 static const struct sim_key exception_keys[] = {
     {NULL, NULL, AT(host), .with = settings, .changes = true},
-    {"nodes", &scenario__places, AT(nodes), .required = true,
+    {"nodes", &scenario__node_numbers, AT(nodes), .required = true,
      .text = "The nodes with such a host."},
     {0},
 };

@@ -116,7 +116,7 @@ struct sim_key_type {
     const struct sim_key *keys;
     bool is_whole; /* Its keys' defaults hold only if it is left out itself. */
     bool inherits; /* Its keys' defaults are what the object above has. */
-    const struct sim_key *(*variant)(size_t place); /* NULL follows the last. */
+    const struct sim_key *(*variant)(size_t index); /* NULL follows the last. */
     const struct sim_key_type *item;
     struct sim_array array; /* A list is stored here. */
     bool draws_items;       /* "one_of" may stand for an item of the list. */

@@ -11,7 +11,7 @@
 #define MAX_SEARCHES 100u
 
 /* A place is the rows from the top down to a key. */
-struct place {
+struct location {
     const struct sim_key *rows[MAX_LEVELS];
     size_t count;
     size_t n_shared; /* the levels in common with the unknown key's object */
@@ -21,49 +21,50 @@ struct search {
     const char *name;
     const char *above[SIM_JSON_MAX_DEPTH]; /* the keys that lead to it */
     size_t n_above;
-    const struct place *first; /* a place that the result is unlike, or NULL */
-    struct place best;
+    const struct location
+        *first; /* a place that the result is unlike, or NULL */
+    struct location best;
 };
 
-static const struct sim_key *last_of(const struct place *place)
+static const struct sim_key *last_of(const struct location *location)
 {
-    return place->rows[place->count - 1];
+    return location->rows[location->count - 1];
 }
 
 /* Prefers a place near the unknown key, and then one near the top. */
-static void consider(struct search *search, struct place place)
+static void consider(struct search *search, struct location location)
 {
-    const struct place *first = search->first;
-    const struct place *best = &search->best;
-    if (first != NULL && (first->rows[0] == place.rows[0] ||
-                          last_of(first) == last_of(&place))) {
+    const struct location *first = search->first;
+    const struct location *best = &search->best;
+    if (first != NULL && (first->rows[0] == location.rows[0] ||
+                          last_of(first) == last_of(&location))) {
         return;
     }
-    while (place.n_shared < search->n_above &&
-           place.n_shared + 1 < place.count &&
-           strcmp(search->above[place.n_shared],
-                  place.rows[place.n_shared]->name) == 0) {
-        place.n_shared++;
+    while (location.n_shared < search->n_above &&
+           location.n_shared + 1 < location.count &&
+           strcmp(search->above[location.n_shared],
+                  location.rows[location.n_shared]->name) == 0) {
+        location.n_shared++;
     }
-    if (best->count == 0 || place.n_shared > best->n_shared ||
-        (place.n_shared == best->n_shared && place.count < best->count)) {
-        search->best = place;
+    if (best->count == 0 || location.n_shared > best->n_shared ||
+        (location.n_shared == best->n_shared && location.count < best->count)) {
+        search->best = location;
     }
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): keys are nested. */
 static void walk(struct search *search, const struct sim_key *key,
-                 struct place place)
+                 struct location location)
 {
     struct sim_keys keys;
     sim_keys_below(key, &keys);
-    place.count++;
-    for (size_t i = 0; i < keys.count && place.count <= MAX_LEVELS; i++) {
-        place.rows[place.count - 1] = keys.rows[i];
+    location.count++;
+    for (size_t i = 0; i < keys.count && location.count <= MAX_LEVELS; i++) {
+        location.rows[location.count - 1] = keys.rows[i];
         if (sim_json_same_key(keys.names[i], search->name)) {
-            consider(search, place);
+            consider(search, location);
         }
-        walk(search, keys.rows[i], place);
+        walk(search, keys.rows[i], location);
     }
 }
 
@@ -83,7 +84,7 @@ static void list_above(const struct sim_json *json,
 /* Returns a search whose best place has no rows if there is none. */
 static struct search find(const struct scenario_reader *reader,
                           const struct sim_json_value *member,
-                          const struct place *first)
+                          const struct location *first)
 {
     const struct sim_json *json = &reader->json;
     const char *dot = strrchr(member->name, '.'); /* as --set names a key */
@@ -91,7 +92,7 @@ static struct search find(const struct scenario_reader *reader,
                             .first = first};
     if (json->n_problems < MAX_SEARCHES) {
         list_above(json, &json->values[member->parent], &search);
-        walk(&search, scenario__format(reader)->top, (struct place){0});
+        walk(&search, scenario__format(reader)->top, (struct location){0});
     }
     return search;
 }
@@ -100,7 +101,7 @@ const char *scenario__holder(const struct scenario_reader *reader,
                              const struct sim_json_value *member)
 {
     const struct search search = find(reader, member, NULL);
-    const struct place *best = &search.best;
+    const struct location *best = &search.best;
     return best->n_shared == search.n_above && best->count > search.n_above + 1
                ? best->rows[search.n_above]->name
                : NULL;
@@ -124,13 +125,13 @@ static const struct sim_key *variant_of(const struct sim_key *outer,
     return NULL;
 }
 
-static struct sim_phrase describe_location(const struct place *place)
+static struct sim_phrase describe_location(const struct location *location)
 {
-    if (place->count == 1) {
+    if (location->count == 1) {
         return sim_phrase("at the top level");
     }
-    const struct sim_key *outer = place->rows[place->count - 2];
-    const struct sim_key *variant = variant_of(outer, last_of(place));
+    const struct sim_key *outer = location->rows[location->count - 2];
+    const struct sim_key *variant = variant_of(outer, last_of(location));
     return variant != NULL ? sim_phrase("beside \"%s\"", variant->name)
                            : sim_phrase("in \"%s\"", outer->name);
 }
@@ -153,46 +154,47 @@ static void add_needed(struct sim_text *text, const struct sim_key *key,
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): a place has few levels. */
-static void add_example(struct sim_text *text, const struct place *place,
+static void add_example(struct sim_text *text, const struct location *location,
                         size_t level, const char *value)
 {
-    const struct sim_key *key = place->rows[level];
+    const struct sim_key *key = location->rows[level];
     bool is_list = key->type->form == SIM_FORM_LIST;
     sim_text_add(text, "\"%s\": ", key->name);
-    if (level + 1 == place->count) {
+    if (level + 1 == location->count) {
         sim_text_put(text, value);
         return;
     }
     sim_text_put(text, is_list ? "[{" : "{");
-    add_needed(text, key, place->rows[level + 1]);
-    add_example(text, place, level + 1, value);
+    add_needed(text, key, location->rows[level + 1]);
+    add_example(text, location, level + 1, value);
     sim_text_put(text, is_list ? ", ...}]" : "}");
 }
 
 char *scenario__where(const struct scenario_reader *reader,
                       const struct sim_json_value *member)
 {
-    const struct place first = find(reader, member, NULL).best;
+    const struct location first = find(reader, member, NULL).best;
     if (first.count == 0) {
         return NULL;
     }
-    const struct place places[2] = {first, find(reader, member, &first).best};
-    size_t count = places[1].count > 0 ? 2 : 1;
+    const struct location locations[2] = {first,
+                                          find(reader, member, &first).best};
+    size_t count = locations[1].count > 0 ? 2 : 1;
     struct sim_text text = {0};
     struct sim_phrase value = member->kind == SIM_JSON_LIST
                                   ? sim_phrase("[...]")
                               : member->kind == SIM_JSON_OBJECT
                                   ? sim_phrase("{...}")
                                   : sim_json_found(&reader->json, member);
-    struct sim_phrase where = describe_location(&places[0]);
-    struct sim_phrase other = describe_location(&places[count - 1]);
+    struct sim_phrase where = describe_location(&locations[0]);
+    struct sim_phrase other = describe_location(&locations[count - 1]);
     sim_text_add(&text, "it belongs %s", where.text);
     if (strcmp(where.text, other.text) != 0) {
         sim_text_add(&text, " or %s", other.text);
     }
     for (size_t i = 0; i < count; i++) {
         sim_text_put(&text, i == 0 ? ", as in " : " or ");
-        add_example(&text, &places[i], 0, value.text);
+        add_example(&text, &locations[i], 0, value.text);
     }
     return text.bytes;
 }
