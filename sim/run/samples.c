@@ -8,7 +8,7 @@
 /* The leader that was elected last. */
 struct leadership {
     uint32_t node; /* It is SIM_NONE if the node no longer leads. */
-    uint32_t life;
+    uint32_t incarnation;
     uint64_t term;       /* It is 0 before the first leader. */
     bool was_needless;   /* The leader lost its role needlessly. */
     uint64_t struck_us;  /* No leader has worked since then, or SIM_NEVER. */
@@ -127,7 +127,7 @@ static bool leader_reaches_majority(const struct sim_sampler *sampler)
     uint32_t leader = leadership->node;
     struct sim_set reached = {0};
     if (!runs(cluster, leader) ||
-        cluster->machines[leader].lives != leadership->life ||
+        cluster->machines[leader].lives != leadership->incarnation ||
         sim_injector_is_stopping(sampler->injector, leader)) {
         return false;
     }
@@ -194,11 +194,11 @@ static void note_election(struct sim_sampler *sampler)
         add(sampler, SIM_SAMPLED_TO_LEADER, leadership->struck_us, false);
     }
     sampler->samples->needless_elections += leadership->was_needless ? 1 : 0;
-    *leadership =
-        (struct leadership){.node = cluster->leader,
-                            .life = cluster->machines[cluster->leader].lives,
-                            .term = term_of_leader(cluster),
-                            .struck_us = SIM_NEVER};
+    *leadership = (struct leadership){
+        .node = cluster->leader,
+        .incarnation = cluster->machines[cluster->leader].lives,
+        .term = term_of_leader(cluster),
+        .struck_us = SIM_NEVER};
     look_at_leadership(sampler);
 }
 
