@@ -30,9 +30,9 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
     if (asked == record) {
         sim_text_add(text, " at once");
     } else {
-        struct sim_set doubtful;
+        struct sim_set unmatched;
         struct sim_set heard =
-            sim_rec_heard_from(rec, asked, record, &doubtful);
+            sim_rec_heard_from(rec, asked, record, &unmatched);
         sim_set_remove(&heard, r->node);
         sim_text_add(text, ", after ");
         sim_rec_add_set(text, &heard);

@@ -557,10 +557,10 @@ uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
 }
 
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
-                                  uint32_t to, struct sim_set *doubtful)
+                                  uint32_t to, struct sim_set *unmatched)
 {
     struct sim_set heard = {{0}};
-    *doubtful = heard;
+    *unmatched = heard;
     sim_set_add(&heard, sim_rec_get(rec, to)->node);
     for (uint32_t at = to; at != REC_NONE && at > from;
          at = sim_rec_get(rec, at)->before) {
@@ -577,10 +577,10 @@ struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
         } else if (!own ||
                    (answer->message.kind == SIM_MESSAGE_READ_RESPONSE &&
                     question->message.kind != SIM_MESSAGE_READ_REQUEST)) {
-            sim_set_add(doubtful, answer->from);
+            sim_set_add(unmatched, answer->from);
         }
     }
-    *doubtful = sim_set_without(doubtful, &heard);
+    *unmatched = sim_set_without(unmatched, &heard);
     return heard;
 }
 

@@ -239,10 +239,10 @@ uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
                        size_t nth);
 
 /* Returns the node itself, and the nodes that answered, between the two
- * records, a message that it made in `from` or later. `doubtful` gets the
+ * records, a message that it made in `from` or later. `unmatched` gets the
  * senders of answers that cannot be matched, because a later step made them. */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
-                                  uint32_t to, struct sim_set *doubtful);
+                                  uint32_t to, struct sim_set *unmatched);
 
 /* Returns the number of records before that time. */
 uint32_t sim_rec_count_before(const struct sim_recorder *rec, uint64_t time_us);

@@ -380,9 +380,9 @@ static bool confirms_before_own_entry(const struct rule_message *m)
 static struct sim_set heard_at_most(const struct sim_recorder *rec,
                                     uint32_t asked, uint32_t record)
 {
-    struct sim_set doubtful;
-    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &doubtful);
-    return sim_set_union(&heard, &doubtful);
+    struct sim_set unmatched;
+    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &unmatched);
+    return sim_set_union(&heard, &unmatched);
 }
 
 static bool reads_alone(const struct rule_step *s, uint32_t asked)
@@ -448,8 +448,8 @@ static bool was_possible(const struct sim_recorder *rec, uint32_t asked,
         uint32_t first = sim_rec_sent_from(rec, asked);
         return first == rec->n_messages || rec->messages[first].made != asked;
     }
-    struct sim_set doubtful;
-    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &doubtful);
+    struct sim_set unmatched;
+    struct sim_set heard = sim_rec_heard_from(rec, asked, record, &unmatched);
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
     return sim_rec_has_role(&last->view, SIM_LEADER, r->view.hard_state.term) &&
            last->view.last_applied >= last->view.last.index &&
