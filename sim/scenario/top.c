@@ -107,8 +107,8 @@ static void check_duration(struct scenario_reader *reader,
 }
 
 /* Completes what has to hold whichever keys the file has. */
-static void settle(struct scenario_reader *reader,
-                   const struct sim_json_value *value, void *out)
+static void finalize(struct scenario_reader *reader,
+                     const struct sim_json_value *value, void *out)
 {
     struct scenario_whole *whole = out;
     struct sim_scenario *scenario = reader->scenario;
@@ -123,7 +123,7 @@ static void settle(struct scenario_reader *reader,
     scenario->disk_fsync_lie_ppm = whole->disk.fsync_lie_ppm;
     scenario->unfinished_writes = whole->disk.unfinished_writes;
     scenario->expect.whole.until_us = SIM_UNLIMITED;
-    scenario__settle_workload(whole);
+    scenario__finalize_workload(whole);
 }
 
 /* The command replaces a file that has nothing else, before it is read here. */
@@ -220,6 +220,6 @@ static const struct sim_key top_keys[] = {
 };
 
 static const struct sim_key_type top = {SIM_FORM_OBJECT, .keys = top_keys,
-                                        .check = settle};
+                                        .check = finalize};
 
 const struct sim_key sim_key_top = {.type = &top};
