@@ -1,7 +1,7 @@
 /* Finds why the leader changed, and why it is not the one that was expected. */
 #include "sim/stall/internal.h"
 
-static struct sim_interval moment(uint64_t time_us)
+static struct sim_interval instant(uint64_t time_us)
 {
     return (struct sim_interval){time_us, time_us};
 }
@@ -40,7 +40,7 @@ static uint32_t add_step_down(struct stall *stall, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(stall->rec, record);
     const struct rec_message *got = sim_rec_input(stall->rec, record);
-    STALL_ADD(stall, SIM_CAUSE_LED_UNTIL, .time = moment(r->time_us),
+    STALL_ADD(stall, SIM_CAUSE_LED_UNTIL, .time = instant(r->time_us),
               .node = r->node);
     if (got == NULL ||
         got->message.term <=
@@ -134,12 +134,12 @@ void stall__many_elections(struct stall *stall, struct sim_interval time)
     const struct rec_message *order = sim_rec_input(rec, record);
     const struct rec_message *heard = last_from_leader(rec, record);
     uint32_t led = find_step_down(rec, record);
-    STALL_ADD(stall, SIM_CAUSE_CAMPAIGN, .time = moment(r->time_us),
+    STALL_ADD(stall, SIM_CAUSE_CAMPAIGN, .time = instant(r->time_us),
               .node = r->node, .term = term);
     if (order != NULL && order->message.kind == SIM_MESSAGE_TIMEOUT_NOW) {
         struct sim_set both = stall__pair(r->node, order->from);
         STALL_ADD(stall, SIM_CAUSE_TRANSFER_CAMPAIGN,
-                  .time = moment(order->left_us), .node = order->from);
+                  .time = instant(order->left_us), .node = order->from);
         stall__add_faults(stall, SIM_CAUSE_FAULTS_MEANWHILE, r->time_us, &both);
     } else if (led != REC_NONE && (heard == NULL || heard->arrived < led)) {
         add_step_down(stall, led);
@@ -185,7 +185,7 @@ static bool lost_leadership(struct stall *stall, uint32_t node,
         add_no_pre_vote(stall, add_step_down(stall, led));
         return true;
     }
-    struct sim_cause cause = {.time = moment(transfer_us),
+    struct sim_cause cause = {.time = instant(transfer_us),
                               .node = node,
                               .other = end->leader,
                               .priority = priorities[node - 1],
@@ -208,7 +208,7 @@ static void add_last_campaign(struct stall *stall, uint32_t node,
          at = sim_campaign_next(rec, ever, at + 1)) {
         if (sim_rec_get(rec, at)->node == node) {
             kind = SIM_CAUSE_NO_CAMPAIGN_SINCE;
-            cause.time = moment(sim_rec_get(rec, at)->time_us);
+            cause.time = instant(sim_rec_get(rec, at)->time_us);
         }
     }
     stall__add(stall, kind, cause);
@@ -225,7 +225,7 @@ static void add_transfer(struct stall *stall, uint32_t node,
         if (r->kind == REC_STEP && r->input == SIM_INPUT_TRANSFER &&
             r->accepted && r->rare->transfer_to == node) {
             STALL_ADD(stall, SIM_CAUSE_TRANSFER_FAILED,
-                      .time = moment(r->time_us), .node = node,
+                      .time = instant(r->time_us), .node = node,
                       .other = r->node);
             stall__snapshots(stall, node, r->time_us);
             return;
