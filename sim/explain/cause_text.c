@@ -41,17 +41,17 @@ static void add_way(struct sim_text *text, const struct sim_cause *cause)
 }
 
 /* A number of a cause, and how it is written. */
-struct figure {
+struct metric {
     const char *name;
     uint64_t value;
     enum { AS_NUMBER, AS_SECONDS, AS_DURATION, AS_PERCENT } form;
 };
 
 /* Returns the figure that the field names, or one whose name is NULL. */
-static struct figure find_figure(const struct sim_cause *cause,
+static struct metric find_metric(const struct sim_cause *cause,
                                  struct field field)
 {
-    const struct figure figures[] = {
+    const struct metric metrics[] = {
         {"node", cause->node, AS_NUMBER},
         {"other", cause->other, AS_NUMBER},
         {"count", cause->count, AS_NUMBER},
@@ -72,25 +72,25 @@ static struct figure find_figure(const struct sim_cause *cause,
         {"from", cause->time.from_us, AS_SECONDS},
         {"until", cause->time.until_us, AS_SECONDS},
     };
-    for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
-        if (is(field, figures[i].name)) {
-            return figures[i];
+    for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++) {
+        if (is(field, metrics[i].name)) {
+            return metrics[i];
         }
     }
-    return (struct figure){0};
+    return (struct metric){0};
 }
 
-static void add_figure(struct sim_text *text, struct figure figure)
+static void add_metric(struct sim_text *text, struct metric metric)
 {
     char percent[SIM_PERCENT_SIZE];
-    if (figure.form == AS_SECONDS) {
-        sim_text_put(text, sim_seconds(figure.value).text);
-    } else if (figure.form == AS_DURATION) {
-        sim_text_put(text, sim_duration(figure.value).text);
-    } else if (figure.form == AS_PERCENT) {
-        sim_text_put(text, sim_percent((uint32_t)figure.value, percent));
+    if (metric.form == AS_SECONDS) {
+        sim_text_put(text, sim_seconds(metric.value).text);
+    } else if (metric.form == AS_DURATION) {
+        sim_text_put(text, sim_duration(metric.value).text);
+    } else if (metric.form == AS_PERCENT) {
+        sim_text_put(text, sim_percent((uint32_t)metric.value, percent));
     } else {
-        sim_text_add(text, "%" PRIu64, figure.value);
+        sim_text_add(text, "%" PRIu64, metric.value);
     }
 }
 
@@ -120,16 +120,16 @@ static void add_field(struct sim_text *text, const struct sim_recorder *rec,
                       const struct sim_cause *cause, struct field field)
 {
     char waits[SIM_WAIT_TEXT_SIZE];
-    struct figure figure = find_figure(cause, field);
+    struct metric metric = find_metric(cause, field);
     const char *choice = field.name + field.length;
     if (*choice == '?') {
-        assert(figure.name != NULL || is(field, "nodes"));
+        assert(metric.name != NULL || is(field, "nodes"));
         uint64_t count =
-            figure.name != NULL ? figure.value : sim_set_count(&cause->nodes);
+            metric.name != NULL ? metric.value : sim_set_count(&cause->nodes);
         const char *word = count == 1 ? choice + 1 : strchr(choice, '|') + 1;
         sim_text_add(text, "%.*s", (int)strcspn(word, "|}"), word);
-    } else if (figure.name != NULL) {
-        add_figure(text, figure);
+    } else if (metric.name != NULL) {
+        add_metric(text, metric);
     } else if (is(field, "nodes")) {
         sim_rec_add_set(text, &cause->nodes);
     } else if (is(field, "log")) {
