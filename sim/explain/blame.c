@@ -8,7 +8,7 @@
 
 /* A kit holds a change back while the thread that makes it is held up. So its
  * statement may have run some of the node's steps before the change shows. */
-#define STEPS_HELD_BACK 16u
+#define STEPS_DELAYED 16u
 
 /* A save waits for the disk before it renames its file, and the node takes
  * other steps meanwhile. */
@@ -115,7 +115,7 @@ static void locate_changes(const struct sim_recorder *rec, uint32_t record,
                            struct sim_blame *blame)
 {
     blame->change_step = blame->until_step = sim_rec_get(rec, record)->step;
-    blame->from_step = step_before(rec, record, STEPS_HELD_BACK, 0);
+    blame->from_step = step_before(rec, record, STEPS_DELAYED, 0);
 }
 
 static void add_if_done(const struct sim_recorder *rec, uint32_t record,

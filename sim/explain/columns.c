@@ -70,14 +70,14 @@ struct part {
     uint32_t first, end;
     /* Those records made these messages. */
     uint32_t first_message, end_message;
-    uint32_t held[2 * SIM_MAX_NODES];
-    size_t n_held;
+    uint32_t pending[2 * SIM_MAX_NODES];
+    size_t n_pending;
 };
 
-static void hold(struct part *part, uint32_t record)
+static void defer(struct part *part, uint32_t record)
 {
     if (record != REC_NONE && record < part->first) {
-        part->held[part->n_held++] = record;
+        part->pending[part->n_pending++] = record;
     }
 }
 
@@ -95,11 +95,11 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
     part.end_message = sim_rec_sent_from(rec, part.end);
     for (uint32_t node = 1; node <= rec->n && part.first > 0; node++) {
         uint32_t memory = sim_rec_at(rec, node, part.first - 1);
-        hold(&part, memory);
+        defer(&part, memory);
         const struct rec_record *disk = sim_rec_disk(rec, node, part.first);
         if (disk != NULL && memory != REC_NONE &&
             disk > sim_rec_get(rec, memory)) {
-            hold(&part, (uint32_t)(disk - rec->records));
+            defer(&part, (uint32_t)(disk - rec->records));
         }
     }
     return part;
@@ -107,8 +107,8 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
 
 static bool is_shown(const struct part *part, uint32_t record)
 {
-    for (size_t i = 0; i < part->n_held && record < part->first; i++) {
-        if (part->held[i] == record) {
+    for (size_t i = 0; i < part->n_pending && record < part->first; i++) {
+        if (part->pending[i] == record) {
             return true;
         }
     }

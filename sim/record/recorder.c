@@ -152,7 +152,7 @@ void sim_recorder_free(struct sim_recorder *rec)
         if (rec->records[i].rare != &rec->nothing_rare) {
             free(rec->records[i].rare->event);
             free(rec->records[i].rare->warning);
-            free(rec->records[i].rare->held_at);
+            free(rec->records[i].rare->preempted_at);
             free(rec->records[i].rare);
         }
     }
@@ -334,7 +334,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         rare_of(rec, record)->warning = sim_strdup(output->warning);
         break;
     case SIM_OUTPUT_HELD:
-        rare_of(rec, record)->held_at = sim_strdup(output->held_at);
+        rare_of(rec, record)->preempted_at = sim_strdup(output->held_at);
         break;
     case SIM_OUTPUT_TIMER:
         record->deadline_us = output->timer.deadline_us;

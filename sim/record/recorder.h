@@ -45,7 +45,7 @@ struct rec_rare {
     uint32_t transfer_to; /* A TRANSFER's SIM_NONE means the best suited. */
     uint64_t closed;      /* An applied entry closed this session. */
     char *warning;        /* It gave this warning, which the record owns. */
-    char *held_at;        /* A thread was held up here. The record owns it. */
+    char *preempted_at;   /* A thread was held up here. The record owns it. */
 };
 
 struct rec_record {

@@ -248,15 +248,15 @@ static bool deletes_committed(const struct rule_step *s)
     if (!changes_log(s) || s->before->commit_index == 0) {
         return false;
     }
-    sim_tip held = sim_rec_commit_tip(s->rec, s->r->before);
-    if (sim_log_tree_contains(s->rec->tree, s->r->tip, held)) {
+    sim_tip committed = sim_rec_commit_tip(s->rec, s->r->before);
+    if (sim_log_tree_contains(s->rec->tree, s->r->tip, committed)) {
         return false;
     }
     return rules__say(
                s->how, ", though %s was already committed",
-               sim_phrase_entry(sim_log_tree_position(s->rec->tree, held))
+               sim_phrase_entry(sim_log_tree_position(s->rec->tree, committed))
                    .text) &&
-           sim_show_tip(s->evidence, "it deletes", s->rec->tree, held) &&
+           sim_show_tip(s->evidence, "it deletes", s->rec->tree, committed) &&
            sim_show_index(s->evidence, "its commit index",
                           s->before->commit_index);
 }

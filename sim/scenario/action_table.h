@@ -30,7 +30,7 @@ enum sim_effect {
     SIM_EFFECT_DISK,
     SIM_EFFECT_CLOCK,
     SIM_EFFECT_CUT,     /* links lose every message, */
-    SIM_EFFECT_HELD,    /* hold them back, */
+    SIM_EFFECT_CLOGGED, /* hold them back, */
     SIM_EFFECT_LINK,    /* or change them in another way */
     SIM_EFFECT_HEAL,    /* other faults end */
     SIM_EFFECT_CLIENT,  /* no fault: a client sends a request */
@@ -85,7 +85,7 @@ static inline enum sim_effect sim_action_effect(const struct sim_action *action)
 static inline bool sim_action_is_on_links(const struct sim_action *action)
 {
     enum sim_effect effect = sim_action_effect(action);
-    return effect == SIM_EFFECT_CUT || effect == SIM_EFFECT_HELD ||
+    return effect == SIM_EFFECT_CUT || effect == SIM_EFFECT_CLOGGED ||
            effect == SIM_EFFECT_LINK;
 }
 

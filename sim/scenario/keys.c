@@ -15,7 +15,7 @@ bool sim_keys_have(const struct sim_keys *keys, const char *name)
     return i < keys->count;
 }
 
-bool sim_keys_hold(const struct sim_keys *keys, const struct sim_key *key)
+bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key)
 {
     size_t i = 0;
     while (i < keys->count && keys->rows[i] != key) {
@@ -117,7 +117,7 @@ void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
     for (size_t i = 0; (variant = type->variant(i)) != NULL; i++) {
         struct sim_keys beside;
         sim_keys_list(variant->with, &beside);
-        if (sim_keys_hold(&beside, key)) {
+        if (sim_keys_have_row(&beside, key)) {
             append(keys, variant);
         }
     }

@@ -176,7 +176,7 @@ void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
 
 /* Return whether a key of this name is among them, and whether this row is. */
 bool sim_keys_have(const struct sim_keys *keys, const char *name);
-bool sim_keys_hold(const struct sim_keys *keys, const struct sim_key *key);
+bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key);
 
 /* Lists all words of a type, and returns their number. */
 size_t sim_key_keywords(const struct sim_key_type *type,

@@ -97,8 +97,8 @@ static struct search find(const struct scenario_reader *reader,
     return search;
 }
 
-const char *scenario__holder(const struct scenario_reader *reader,
-                             const struct sim_json_value *member)
+const char *scenario__parent_key(const struct scenario_reader *reader,
+                                 const struct sim_json_value *member)
 {
     const struct search search = find(reader, member, NULL);
     const struct location *best = &search.best;
@@ -118,7 +118,7 @@ static const struct sim_key *variant_of(const struct sim_key *outer,
     sim_keys_below(outer, &keys);
     for (size_t i = 0; i < keys.count; i++) {
         sim_keys_list(keys.rows[i]->with, &beside);
-        if (sim_keys_hold(&beside, inner)) {
+        if (sim_keys_have_row(&beside, inner)) {
             return keys.rows[i];
         }
     }

@@ -153,7 +153,7 @@ static bool is_listed(const struct sim_key *key)
 {
     struct sim_keys of_actions;
     sim_keys_below(&sim_key_actions, &of_actions);
-    return key != &sim_key_comment && !sim_keys_hold(&of_actions, key);
+    return key != &sim_key_comment && !sim_keys_have_row(&of_actions, key);
 }
 
 /* Adds the keys in the value of `parent`, except those that `shown` has. */
@@ -166,7 +166,8 @@ static void add_nested(struct table *table, const struct sim_key *parent,
     }
     sim_keys_below(parent, &keys);
     for (size_t i = 0; i < keys.count; i++) {
-        if (is_listed(keys.rows[i]) && !sim_keys_hold(shown, keys.rows[i])) {
+        if (is_listed(keys.rows[i]) &&
+            !sim_keys_have_row(shown, keys.rows[i])) {
             struct entry *entry =
                 add_key(table, keys.rows[i], object_of(parent));
             entry->parent = parent->name;
