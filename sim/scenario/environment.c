@@ -14,16 +14,16 @@ static const struct sim_key link_keys[] = {
     {"both_ways", &scenario__flag, AT(both_ways),
      .text = "Also in the opposite direction."},
     {"delay", &scenario__distribution, AT(settings.delay), AT(has_delay),
-     .changes = true, .otherwise = AS_NETWORK,
+     .changes = true, .default_text = AS_NETWORK,
      .text = "The time that a message takes, one way."},
     {"drop", &scenario__chance, AT(settings.drop_ppm), AT(has_drop),
-     .changes = true, .otherwise = AS_NETWORK,
+     .changes = true, .default_text = AS_NETWORK,
      .text = "The chance that a message is lost."},
     {"duplicate", &scenario__chance, AT(settings.duplicate_ppm),
-     AT(has_duplicate), .changes = true, .otherwise = AS_NETWORK,
+     AT(has_duplicate), .changes = true, .default_text = AS_NETWORK,
      .text = "The chance that a message arrives twice."},
     {"bandwidth", &scenario__bandwidth, AT(settings.bandwidth),
-     AT(has_bandwidth), .changes = true, .otherwise = AS_NETWORK,
+     AT(has_bandwidth), .changes = true, .default_text = AS_NETWORK,
      .text = "Bytes per second, such as `\"10MB/s\"`."},
     {0},
 };
@@ -41,18 +41,18 @@ static const struct sim_key_type links = {
 #define AT(field) SIM_FIELD(struct sim_scenario, field)
 
 static const struct sim_key network_keys[] = {
-    {"delay", &scenario__distribution, AT(network.delay), .usual = SCENARIO_MS,
-     .usual_high = 5 * SCENARIO_MS,
+    {"delay", &scenario__distribution, AT(network.delay),
+     .default_value = SCENARIO_MS, .default_high = 5 * SCENARIO_MS,
      .text = "The time that a message takes, one way."},
     {"drop", &scenario__chance, AT(network.drop_ppm),
      .text = "The chance that a message is lost."},
     {"duplicate", &scenario__chance, AT(network.duplicate_ppm),
      .text = "The chance that a message arrives twice."},
     {"bandwidth", &scenario__bandwidth, AT(network.bandwidth),
-     .otherwise = "unlimited",
+     .default_text = "unlimited",
      .text = "Bytes per second on each link, such as `\"10MB/s\"`."},
     {"fifo", &scenario__flag, AT(fifo), AT(has_fifo),
-     .otherwise =
+     .default_text =
          "what the implementation assumes; `false` for the built-in one",
      .text = "Messages from one node to another arrive in order and at most "
              "once, as over TCP; they may still be lost."},
@@ -91,10 +91,10 @@ const struct sim_key_type scenario__unfinished = {
 #define AT(field) SIM_FIELD(struct sim_disk_settings, field)
 
 static const struct sim_key disk_settings[] = {
-    {"write", &scenario__distribution, AT(write), .usual = 20,
+    {"write", &scenario__distribution, AT(write), .default_value = 20,
      .text = "The time that each write takes before the fsync."},
-    {"fsync", &scenario__distribution, AT(fsync), .usual = 500,
-     .usual_high = 2 * SCENARIO_MS,
+    {"fsync", &scenario__distribution, AT(fsync), .default_value = 500,
+     .default_high = 2 * SCENARIO_MS,
      .text = "The time until a write is durable."},
     {"fsync_errors", &scenario__chance, AT(fsync_error_ppm),
      .text = "The chance that a batch of writes [fails](#failed-writes)."},
@@ -102,7 +102,7 @@ static const struct sim_key disk_settings[] = {
      .text = "The chance that a batch of writes is reported as durable, but a "
              "crash can [lose it](#lost-writes)."},
     {"unfinished_writes", &scenario__unfinished, AT(unfinished_writes),
-     .usual = SIM_UNFINISHED_RANDOM,
+     .default_value = SIM_UNFINISHED_RANDOM,
      .text = "What survives of [unfinished writes](#unfinished-writes) after a "
              "failed write, or after a crash that does not set "
              "`unfinished_writes` itself."},

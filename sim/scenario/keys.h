@@ -71,9 +71,9 @@ struct sim_key {
     struct sim_field at;    /* Without it, the reader gets the whole struct. */
     struct sim_field given; /* This bool says that the key is in the file. */
     uint64_t min, max;      /* A `max` of 0 is no bound; sizes need one. */
-    uint64_t usual;         /* This is the default. */
-    uint64_t usual_high;    /* A default range or distribution ends here. */
-    const char *otherwise;  /* It is the default in words; "" means none. */
+    uint64_t default_value; /* This is the default. */
+    uint64_t default_high;  /* A default range or distribution ends here. */
+    const char *default_text; /* It is the default in words; "" means none. */
     bool required;
     bool is_upper_bound; /* A run that does less meets this expectation. */
     bool changes;        /* Its object needs at least one key with this mark. */

@@ -168,21 +168,22 @@ static const struct sim_key top_keys[] = {
              "runs the file, raftsim says so and prints the command with that "
              "`--node`."},
     {"machine_version", &scenario__count, AT(machine_version), .min = 1,
-     .max = UINT32_MAX, .otherwise = "",
+     .max = UINT32_MAX, .default_text = "",
      .text = "For a Raft behind a kit: the version of the simulated machine "
              "that `raftsim shrink` made this file on. If raftsim cannot "
              "simulate that version, it says that a pass proves little."},
-    {"compose", &compose, .otherwise = "`false`",
+    {"compose", &compose, .default_text = "`false`",
      .text = "With `true`, each seed [composes](scenarios.md#composed-faults) "
              "the whole scenario for the node. The file then has no other key "
              "that changes a run."},
-    {"seed", &seed, AT(seed), AT(has_seed), .usual = 1,
+    {"seed", &seed, AT(seed), AT(has_seed), .default_value = 1,
      .text = "The seed of everything random in the run: a number up to 2^53 - "
              "1, or a string with up to 64 bits, such as "
              "`\"18446744073709551615\"` or `\"0x1f\"`."},
-    {"nodes", &nodes, AT(nodes), .min = 1, .max = SIM_MAX_NODES, .usual = 3,
-     .drawn = true, .text = "The number of nodes."},
-    {"duration", &duration, AT(duration_us), .min = 1, .usual = 10 * SCENARIO_S,
+    {"nodes", &nodes, AT(nodes), .min = 1, .max = SIM_MAX_NODES,
+     .default_value = 3, .drawn = true, .text = "The number of nodes."},
+    {"duration", &duration, AT(duration_us), .min = 1,
+     .default_value = 10 * SCENARIO_S,
      .text = "How long clients and faults go on, in virtual time. At its end "
              "`expect` is checked; then all faults heal, unless it has "
              "`despite_faults`, and the run waits for "
@@ -190,17 +191,17 @@ static const struct sim_key top_keys[] = {
     {"raft", &scenario__raft, .drawn = true,
      .text = "The [settings of the nodes](#raft)."},
     {"members", &scenario__members, .drawn = true,
-     .otherwise = "all nodes are voters",
+     .default_text = "all nodes are voters",
      .text =
          "The [members](#members) at the start, as node numbers or objects. At "
          "least one must be a full voter; all other nodes wait to be added."},
-    {"snapshots", &scenario__snapshots, .drawn = true, .otherwise = "never",
+    {"snapshots", &scenario__snapshots, .drawn = true, .default_text = "never",
      .text = "When nodes make [snapshots](#snapshots) and compact their logs."},
     {"network", &scenario__network, .drawn = true,
      .text = "Delay, loss and bandwidth of the [network](#network)."},
     {"disk", &scenario__disk, .drawn = true,
      .text = "Speed and errors of the [disks](#disk)."},
-    {"host", &scenario__host, .drawn = true, .otherwise = "never late",
+    {"host", &scenario__host, .drawn = true, .default_text = "never late",
      .text = "How late the [hosts](#host) of the nodes are."},
     {"clocks", &scenario__clocks, .drawn = true,
      .text = "The [clocks](#clocks) that are wrong; the others are exact."},
@@ -214,7 +215,7 @@ static const struct sim_key top_keys[] = {
     {"nemeses", &scenario__nemeses, .drawn = true,
      .text = "[Random, recurring faults](#nemeses)."},
     {"expect", &scenario__expect, AT(expect),
-     .otherwise = "violate no property",
+     .default_text = "violate no property",
      .text = "What the run [must do](#expect)."},
     {0},
 };

@@ -99,10 +99,10 @@ static void expect_sound(const struct sim_key *key, const char *path)
         cr_expect(key->at.size == sizeof(uint64_t) ||
                       (key->max > 0 && key->max >> (8 * key->at.size) == 0),
                   "the range of %s does not fit its field", path);
-        cr_expect(key->required || key->otherwise != NULL ||
+        cr_expect(key->required || key->default_text != NULL ||
                       key->example != NULL ||
-                      (key->usual >= key->min &&
-                       (key->max == 0 || key->usual <= key->max)),
+                      (key->default_value >= key->min &&
+                       (key->max == 0 || key->default_value <= key->max)),
                   "the default of %s is outside its range", path);
     }
 }

@@ -225,7 +225,8 @@ static const char *lack_of(const struct sim_key *key, const struct use *use,
         return NULL;
     }
     if (form == SIM_FORM_FLAG) {
-        bool differs = key->otherwise == NULL && use->amounts[0] != key->usual;
+        bool differs =
+            key->default_text == NULL && use->amounts[0] != key->default_value;
         return use->n_amounts == 2 || differs ? NULL : "is always the same";
     }
     if (form != SIM_FORM_COUNT &&

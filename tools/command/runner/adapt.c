@@ -43,8 +43,8 @@ static cJSON *new_duration(uint64_t us)
 static cJSON *new_range(const struct sim_key *key)
 {
     cJSON *range = cJSON_CreateArray();
-    cJSON_AddItemToArray(range, new_duration(key->usual));
-    cJSON_AddItemToArray(range, new_duration(key->usual_high));
+    cJSON_AddItemToArray(range, new_duration(key->default_value));
+    cJSON_AddItemToArray(range, new_duration(key->default_high));
     return range;
 }
 
@@ -52,10 +52,11 @@ static cJSON *new_range(const struct sim_key *key)
 static cJSON *new_default(const struct sim_key *key)
 {
     enum sim_form form = key->type->form;
-    if (key->usual == 0 || key->otherwise != NULL || key->usual == UINT64_MAX) {
+    if (key->default_value == 0 || key->default_text != NULL ||
+        key->default_value == UINT64_MAX) {
         return NULL;
     }
-    if (form == SIM_FORM_DISTRIBUTION && key->usual_high > 0) {
+    if (form == SIM_FORM_DISTRIBUTION && key->default_high > 0) {
         cJSON *shape = cJSON_CreateObject();
         cJSON_AddItemToObject(shape, "uniform", new_range(key));
         return shape;
@@ -64,10 +65,10 @@ static cJSON *new_default(const struct sim_key *key)
         return new_range(key);
     }
     if (form == SIM_FORM_FREQUENCY) {
-        return cJSON_CreateString(frequency_text(key->usual).text);
+        return cJSON_CreateString(frequency_text(key->default_value).text);
     }
     return form == SIM_FORM_DURATION || form == SIM_FORM_DISTRIBUTION
-               ? new_duration(key->usual)
+               ? new_duration(key->default_value)
                : NULL;
 }
 
@@ -106,7 +107,7 @@ static void add_all_defaults(cJSON *scenario)
 
 uint64_t adapt_usual_timeout_us(void)
 {
-    return sim_key_find("raft.election_timeout")->usual;
+    return sim_key_find("raft.election_timeout")->default_value;
 }
 
 struct ratio {
@@ -317,11 +318,11 @@ static void limit_rate(cJSON *scenario, cJSON *workload, uint64_t commands)
         }
     }
     if (duration == NULL) {
-        longest_us = sim_key_find("duration")->usual;
+        longest_us = sim_key_find("duration")->default_value;
     }
     uint64_t most = multiply(commands, (struct ratio){1000000000, longest_us},
                              MAX_TIMES_IN_1000_S);
-    if (rate == NULL && sim_key_find("workload.rate")->usual > most) {
+    if (rate == NULL && sim_key_find("workload.rate")->default_value > most) {
         cJSON_AddStringToObject(workload, "rate", frequency_text(most).text);
     }
     FOR_EACH_DRAW(each, rate)
@@ -338,7 +339,8 @@ static void limit_values(cJSON *workload, uint64_t most)
 {
     cJSON *size = json_member(workload, "value_bytes");
     uint64_t bytes;
-    if (size == NULL && sim_key_find("workload.value_bytes")->usual > most) {
+    if (size == NULL &&
+        sim_key_find("workload.value_bytes")->default_value > most) {
         cJSON_AddNumberToObject(workload, "value_bytes", (double)most);
     }
     FOR_EACH_DRAW(each, size)
@@ -384,7 +386,8 @@ static void limit_nodes(cJSON *scenario, struct program_limits limits)
 {
     cJSON *nodes = json_member(scenario, "nodes");
     double least = (double)limits.min_nodes;
-    if (nodes == NULL && limits.min_nodes > sim_key_find("nodes")->usual) {
+    if (nodes == NULL &&
+        limits.min_nodes > sim_key_find("nodes")->default_value) {
         cJSON_AddNumberToObject(scenario, "nodes", least);
     }
     FOR_EACH_DRAW(each, nodes)

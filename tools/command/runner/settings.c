@@ -60,8 +60,8 @@ static cJSON *new_list(const struct sim_key *key, const cJSON *old)
 {
     const struct sim_key_type *type = key->type;
     uint64_t us = 0;
-    if (type->form == SIM_FORM_RANGE && old == NULL && key->usual_high > 0) {
-        return new_range(key->usual, key->usual_high);
+    if (type->form == SIM_FORM_RANGE && old == NULL && key->default_high > 0) {
+        return new_range(key->default_value, key->default_high);
     }
     if (type->spread > 0 && sim_read_duration(cJSON_GetStringValue(old),
                                               SIM_MAX_SCENARIO_US, &us)) {
@@ -85,7 +85,7 @@ static cJSON *new_container(const struct sim_key *key, const cJSON *old,
     /* A distribution has one shape. */
     bool is_other_shape = key->type->form == SIM_FORM_DISTRIBUTION &&
                           json_member(old, part->name) == NULL &&
-                          part->key.otherwise != NULL;
+                          part->key.default_text != NULL;
     bool is_other_table = part->key.type->form == SIM_FORM_PERCENTILES &&
                           json_member(old, part->name) == NULL;
     if (cJSON_IsObject(old) && json_member(old, "one_of") == NULL &&

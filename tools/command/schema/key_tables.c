@@ -140,9 +140,9 @@ static struct entry *add_key(struct table *table, const struct sim_key *key,
     put_meaning(&entry->cells[MEANING], key);
     if (usual != NULL) {
         put_json(&entry->cells[USUAL], usual);
-    } else if (key->required || key->otherwise != NULL) {
+    } else if (key->required || key->default_text != NULL) {
         sim_text_put(&entry->cells[USUAL],
-                     key->required ? "required" : key->otherwise);
+                     key->required ? "required" : key->default_text);
     }
     return entry;
 }

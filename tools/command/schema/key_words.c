@@ -104,22 +104,22 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
 static cJSON *range(const struct sim_key *key, const struct sim_key_type *item)
 {
     cJSON *ends = cJSON_CreateArray();
-    cJSON_AddItemToArray(ends, written(item, key->usual));
-    cJSON_AddItemToArray(ends, written(item, key->usual_high));
+    cJSON_AddItemToArray(ends, written(item, key->default_value));
+    cJSON_AddItemToArray(ends, written(item, key->default_high));
     return ends;
 }
 
 cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
 {
     const struct sim_key_type *type = key->type;
-    if (key->required || key->otherwise != NULL || key->example != NULL ||
+    if (key->required || key->default_text != NULL || key->example != NULL ||
         owner->inherits || owner->is_whole) {
         return NULL;
     }
     if (type->form == SIM_FORM_RANGE) {
         return range(key, type->item);
     }
-    if (type->form == SIM_FORM_DISTRIBUTION && key->usual_high > 0) {
+    if (type->form == SIM_FORM_DISTRIBUTION && key->default_high > 0) {
         cJSON *shape = cJSON_CreateObject();
         cJSON_AddItemToObject(shape, "uniform", range(key, type));
         return shape;
@@ -127,14 +127,14 @@ cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
     if (type->is_whole) {
         cJSON *object = cJSON_CreateObject();
         for (key = type->keys; !sim_key_is_end(key); key++) {
-            if (key->usual != 0) {
+            if (key->default_value != 0) {
                 cJSON_AddItemToObject(object, key->name,
-                                      written(key->type, key->usual));
+                                      written(key->type, key->default_value));
             }
         }
         return object;
     }
-    return written(type, key->usual);
+    return written(type, key->default_value);
 }
 
 /* --- texts ---------------------------------------------------------------- */

@@ -221,7 +221,7 @@ static cJSON *of_key(cJSON *definitions, const struct sim_key *key,
                      const struct sim_key_type *owner, bool above)
 {
     cJSON *schema =
-        object_with("description", plain_string(key->text, key->otherwise));
+        object_with("description", plain_string(key->text, key->default_text));
     cJSON *usual = key_default(key, owner);
     cJSON *value = of_value(definitions, key, above);
     if (usual != NULL) {

@@ -55,8 +55,9 @@ static bool keep(cJSON *value, const struct sim_key *key, unsigned depth,
 unsigned shrink_nodes_of(const cJSON *scenario)
 {
     const cJSON *nodes = get(scenario, "nodes");
-    return cJSON_IsNumber(nodes) ? (unsigned)nodes->valueint
-                                 : (unsigned)sim_key_find("nodes")->usual;
+    return cJSON_IsNumber(nodes)
+               ? (unsigned)nodes->valueint
+               : (unsigned)sim_key_find("nodes")->default_value;
 }
 
 void shrink_remove_nodes(cJSON *scenario, unsigned first, unsigned last)

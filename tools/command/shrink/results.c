@@ -65,7 +65,7 @@ static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
     struct shrunk shorter = {0};
     shrunk_assign(&shorter, stall);
     put_time(section_of(shorter.scenario, "expect"), key->name, wait_us);
-    if (wait_us == key->usual) {
+    if (wait_us == key->default_value) {
         drop_setting(shorter.scenario, "expect", key->name);
     }
     if (run_again(shrink, &shorter, 0) &&
@@ -151,7 +151,7 @@ void shrink_begin_results(struct shrink *shrink)
 
 void shrink_wait_as_usual(struct shrink *shrink)
 {
-    uint64_t usual_us = sim_key_find("expect.progress_within")->usual;
+    uint64_t usual_us = sim_key_find("expect.progress_within")->default_value;
     struct waits waits = waits_of(&shrink->result);
     shrunk_assign(&shrink->best, &shrink->result);
     if (waits.short_us <= usual_us && usual_us < waits.whole_us &&

@@ -26,10 +26,10 @@ static struct setting setting_of(const cJSON *scenario, const char *section,
                                  const struct sim_key *key)
 {
     struct setting setting = {section, key->name, .needs_clients = false};
-    if (key->type->form == SIM_FORM_FLAG && key->usual != 0) {
+    if (key->type->form == SIM_FORM_FLAG && key->default_value != 0) {
         setting.values[0] = "false";
     } else if (key->type->form == SIM_FORM_DISTRIBUTION &&
-               key->usual_high > 0) {
+               key->default_high > 0) {
         setting.values[0] = PLAIN_TIME;
     }
     for (size_t i = 0; i < sizeof named / sizeof *named; i++) {

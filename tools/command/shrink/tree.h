@@ -58,8 +58,9 @@ static inline void drop_setting(cJSON *scenario, const char *section,
 
 static inline uint64_t duration_of(const cJSON *scenario)
 {
-    return get(scenario, "duration") != NULL ? time_of(scenario, "duration")
-                                             : sim_key_find("duration")->usual;
+    return get(scenario, "duration") != NULL
+               ? time_of(scenario, "duration")
+               : sim_key_find("duration")->default_value;
 }
 
 /* Returns whether it has a workload, beside the clients of its script. */

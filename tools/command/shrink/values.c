@@ -85,7 +85,8 @@ static bool is_needed(const struct place *place)
 {
     const char *name = place->item->string;
     if (place->depth == 1) {
-        return place->key.otherwise == NULL && !has_form(place, SIM_FORM_LIST);
+        return place->key.default_text == NULL &&
+               !has_form(place, SIM_FORM_LIST);
     }
     if (is_of_action(place) && place->depth == 3) {
         return sim_action_named(name) != SIM_ACTION_KIND_COUNT ||
@@ -122,7 +123,7 @@ cJSON *values_tidy(const struct place *place)
     }
     /* No timeout of the default range is over by then. */
     bool ends_early = place->shrink->best.run.end_us <
-                      sim_key_find("raft.election_timeout")->usual;
+                      sim_key_find("raft.election_timeout")->default_value;
     bool adds_chance =
         has_form(place, SIM_FORM_DISTRIBUTION) || is_named(place, "clients");
     return (pins_elections(place) ? ends_early
