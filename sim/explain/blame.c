@@ -162,7 +162,7 @@ static void add_grant(const struct sim_recorder *rec, uint32_t record,
                       struct sim_blame *blame)
 {
     uint32_t vote = sim_rec_get(rec, record)->view.hard_state.vote;
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->to == vote) {
@@ -224,9 +224,10 @@ static void add_reply(const struct sim_recorder *rec, uint32_t record,
     const struct rec_record *r = sim_rec_get(rec, record);
     uint32_t asked =
         fact_kind == REC_FACT_ROLE
-            ? sim_rec_campaigned(rec, r->node, r->view.hard_state.term, record)
-            : sim_rec_got(rec, r->node, sim_rec_commit_tip(rec, record),
-                          record);
+            ? sim_rec_find_campaign(rec, r->node, r->view.hard_state.term,
+                                    record)
+            : sim_rec_find_append(rec, r->node, sim_rec_commit_tip(rec, record),
+                                  record);
     const struct sim_set supporters =
         fact_kind == REC_FACT_ROLE
             ? sim_rec_votes(rec, record, NULL)
@@ -276,7 +277,7 @@ static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
     uint32_t first = REC_NONE;
     if (kept < sim_log_tree_position(rec->tree, crash->tip).index) {
         *kind = SIM_STATE_CHANGE_APPEND;
-        first = sim_rec_got(
+        first = sim_rec_find_append(
             rec, after->node,
             sim_log_tree_ancestor(rec->tree, crash->tip, kept + 1), start - 1);
     }
@@ -395,8 +396,8 @@ static void blame_violation(const struct sim_recorder *rec,
         add_step(rec, line->record, rule->fact_kind, blame);
         if (strcmp(rule->name, "one_vote") == 0) {
             add_vote(rec,
-                     sim_rec_voted(rec, r->node, r->view.hard_state.term,
-                                   SIM_NONE, r->before),
+                     sim_rec_find_vote(rec, r->node, r->view.hard_state.term,
+                                       SIM_NONE, r->before),
                      line->record, blame);
         }
     }

@@ -204,7 +204,7 @@ static void add_new_term(struct sim_text *text, const struct sim_recorder *rec,
 {
     sim_text_add(text, "adopts term %" PRIu64,
                  sim_rec_get(rec, record)->view.hard_state.term);
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         const struct rec_message *answer = &rec->messages[i];
         if (answer->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             !answer->message.granted) {
@@ -225,7 +225,7 @@ static void describe_vote(const struct why_walk *walk, uint32_t record,
     }
     sim_text_add(text, "votes for %" PRIu32 " in term %" PRIu64,
                  r->view.hard_state.vote, r->view.hard_state.term);
-    sim_rec_add_way(text, rec, record, "requested");
+    sim_rec_add_send_time(text, rec, record, "requested");
     if (sent != NULL && sent->message.kind == SIM_MESSAGE_VOTE_REQUEST) {
         sim_text_add(
             text, "; the candidate's log %s, its own %s",
@@ -266,7 +266,7 @@ static void describe_commit(const struct sim_recorder *rec, uint32_t record,
         sim_rec_add_set(text, &set);
         sim_text_add(text, " (");
         sim_rec_add_share(
-            text, &set, sim_rec_members(rec, sim_rec_ruling_tip(rec, record)));
+            text, &set, sim_rec_members(rec, sim_rec_quorum_tip(rec, record)));
         sim_text_add(text, ")");
     }
 }

@@ -142,6 +142,6 @@ void why__describe_log(const struct sim_recorder *rec,
         if (is_installed) {
             sim_text_add(text, " in a snapshot");
         }
-        sim_rec_add_way(text, rec, fact->record, "sent");
+        sim_rec_add_send_time(text, rec, fact->record, "sent");
     }
 }

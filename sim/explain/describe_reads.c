@@ -16,7 +16,7 @@ void why__describe_read_ready(const struct sim_recorder *rec, uint32_t record,
                               struct sim_text *text)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    uint32_t asked = sim_rec_asked(rec, record, 0);
+    uint32_t asked = sim_rec_find_read(rec, record, 0);
     sim_text_add(text, "answers %sread of client %" PRIu32,
                  r->lease ? "the lease " : "the ",
                  sim_clients_number(rec->tags[r->ready]));

@@ -147,7 +147,7 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_message *order =
-        sim_rec_made(rec, record, SIM_MESSAGE_TIMEOUT_NOW);
+        sim_rec_first_sent(rec, record, SIM_MESSAGE_TIMEOUT_NOW);
     return order != NULL ? order->to : SIM_NONE;
 }
 

@@ -82,8 +82,9 @@ void sim_rec_add_voters(struct sim_text *text,
     }
 }
 
-void sim_rec_add_way(struct sim_text *text, const struct sim_recorder *rec,
-                     uint32_t record, const char *string)
+void sim_rec_add_send_time(struct sim_text *text,
+                           const struct sim_recorder *rec, uint32_t record,
+                           const char *string)
 {
     const struct rec_message *sent = sim_rec_input(rec, record);
     if (sent == NULL || sent->left_us == SIM_NEVER ||

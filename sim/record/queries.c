@@ -57,11 +57,11 @@ uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record)
     return at;
 }
 
-const struct rec_message *sim_rec_made(const struct sim_recorder *rec,
-                                       uint32_t record,
-                                       enum sim_message_kind kind)
+const struct rec_message *sim_rec_first_sent(const struct sim_recorder *rec,
+                                             uint32_t record,
+                                             enum sim_message_kind kind)
 {
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         if (rec->messages[i].message.kind == kind) {
             return &rec->messages[i];
         }
@@ -182,7 +182,7 @@ sim_rec_members_before(const struct sim_recorder *rec, uint32_t record)
                                     sim_rec_tip_before(rec, record), &before));
 }
 
-sim_tip sim_rec_ruling_tip(const struct sim_recorder *rec, uint32_t record)
+sim_tip sim_rec_quorum_tip(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     struct sim_view before = sim_rec_view_before(rec, record);
@@ -192,20 +192,20 @@ sim_tip sim_rec_ruling_tip(const struct sim_recorder *rec, uint32_t record)
                : in_force(rec, r->node, r->tip, &r->view);
 }
 
-uint32_t sim_rec_led(const struct sim_recorder *rec, uint32_t node,
-                     uint64_t term, uint32_t record)
+uint32_t sim_rec_find_election(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term, uint32_t record)
 {
     return became(rec, node, SIM_LEADER, term, record);
 }
 
-uint32_t sim_rec_campaigned(const struct sim_recorder *rec, uint32_t node,
-                            uint64_t term, uint32_t record)
+uint32_t sim_rec_find_campaign(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term, uint32_t record)
 {
     return became(rec, node, SIM_CANDIDATE, term, record);
 }
 
-uint32_t sim_rec_voted(const struct sim_recorder *rec, uint32_t node,
-                       uint64_t term, uint32_t candidate, uint32_t record)
+uint32_t sim_rec_find_vote(const struct sim_recorder *rec, uint32_t node,
+                           uint64_t term, uint32_t candidate, uint32_t record)
 {
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
         struct sim_hard_state before = sim_rec_view_before(rec, at).hard_state;
@@ -263,14 +263,14 @@ static uint32_t turned(const struct sim_recorder *rec, uint32_t node,
     return REC_NONE;
 }
 
-uint32_t sim_rec_got(const struct sim_recorder *rec, uint32_t node,
-                     sim_tip entry, uint32_t record)
+uint32_t sim_rec_find_append(const struct sim_recorder *rec, uint32_t node,
+                             sim_tip entry, uint32_t record)
 {
     return turned(rec, node, entry, record, true);
 }
 
-uint32_t sim_rec_lost(const struct sim_recorder *rec, uint32_t node,
-                      sim_tip entry, uint32_t record)
+uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
+                               sim_tip entry, uint32_t record)
 {
     return turned(rec, node, entry, record, false);
 }
@@ -287,8 +287,8 @@ uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry)
     return REC_NONE;
 }
 
-uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
-                           uint64_t index, uint32_t record)
+uint32_t sim_rec_find_commit(const struct sim_recorder *rec, uint32_t node,
+                             uint64_t index, uint32_t record)
 {
     uint32_t found = REC_NONE;
     SIM_REC_FOR_EACH_BACK (at, rec, sim_rec_at(rec, node, record)) {
@@ -411,8 +411,8 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
     return votes;
 }
 
-uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
-                            uint32_t *first)
+uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
+                                    uint32_t record, uint32_t *first)
 {
     uint64_t term = sim_rec_get(rec, record)->view.hard_state.term;
     uint32_t later[SIM_MAX_NODES + 1] = {0}; /* 0 means none: it is a start. */
@@ -541,8 +541,8 @@ uint32_t sim_rec_last_majority(const struct sim_recorder *rec, uint32_t record,
 
 /* --- reads ---------------------------------------------------------------- */
 
-uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
-                       size_t nth)
+uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
+                           size_t nth)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     uint64_t tag = rec->tags[r->ready + nth];

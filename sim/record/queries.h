@@ -40,7 +40,7 @@ sim_rec_get(const struct sim_recorder *rec, uint32_t record)
 
 /* This is the head of a loop over the numbers of the messages that the record
  * made. */
-#define SIM_REC_FOR_EACH_MADE(i, rec, record)                                  \
+#define SIM_REC_FOR_EACH_SENT(i, rec, record)                                  \
     for (uint32_t i = sim_rec_sent_from(rec, record);                          \
          (i) < (rec)->n_messages && (rec)->messages[i].made == (record);       \
          (i)++)
@@ -53,7 +53,8 @@ static inline bool sim_rec_is_replication(const struct sim_message *message)
 }
 
 /* Returns whether it is a follower's answer to such a message. */
-static inline bool sim_rec_answers_leader(const struct sim_message *message)
+static inline bool
+sim_rec_is_follower_response(const struct sim_message *message)
 {
     return message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
            message->kind == SIM_MESSAGE_INSTALL_RESPONSE;
@@ -62,7 +63,7 @@ static inline bool sim_rec_answers_leader(const struct sim_message *message)
 /* Returns whether a follower says that it has entries or a snapshot. */
 static inline bool sim_rec_is_acknowledgement(const struct sim_message *message)
 {
-    return message->granted && sim_rec_answers_leader(message);
+    return message->granted && sim_rec_is_follower_response(message);
 }
 
 static inline bool sim_rec_has_role(const struct sim_view *view,
@@ -113,19 +114,19 @@ sim_rec_members_before(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns the log by whose members the leader counts its commit in the
  * record. */
-sim_tip sim_rec_ruling_tip(const struct sim_recorder *rec, uint32_t record);
+sim_tip sim_rec_quorum_tip(const struct sim_recorder *rec, uint32_t record);
 
 /* Return the record, not after `record`, in which the node became leader or
  * candidate of `term`; or REC_NONE. */
-uint32_t sim_rec_led(const struct sim_recorder *rec, uint32_t node,
-                     uint64_t term, uint32_t record);
-uint32_t sim_rec_campaigned(const struct sim_recorder *rec, uint32_t node,
-                            uint64_t term, uint32_t record);
+uint32_t sim_rec_find_election(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term, uint32_t record);
+uint32_t sim_rec_find_campaign(const struct sim_recorder *rec, uint32_t node,
+                               uint64_t term, uint32_t record);
 
 /* Returns the last record, not after `record`, in which the node voted in
  * memory for the candidate of `term` (SIM_NONE: for any); or REC_NONE. */
-uint32_t sim_rec_voted(const struct sim_recorder *rec, uint32_t node,
-                       uint64_t term, uint32_t candidate, uint32_t record);
+uint32_t sim_rec_find_vote(const struct sim_recorder *rec, uint32_t node,
+                           uint64_t term, uint32_t candidate, uint32_t record);
 
 /* Returns whether the node adopts a newer term in the step, but keeps its old
  * vote for another node, which has not asked for it again. */
@@ -133,18 +134,18 @@ bool sim_rec_keeps_old_vote(const struct sim_recorder *rec, uint32_t record);
 
 /* Return the last record, not after `record`, in which the node's log got
  * `entry`, or lost it; or REC_NONE. */
-uint32_t sim_rec_got(const struct sim_recorder *rec, uint32_t node,
-                     sim_tip entry, uint32_t record);
-uint32_t sim_rec_lost(const struct sim_recorder *rec, uint32_t node,
-                      sim_tip entry, uint32_t record);
+uint32_t sim_rec_find_append(const struct sim_recorder *rec, uint32_t node,
+                             sim_tip entry, uint32_t record);
+uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
+                               sim_tip entry, uint32_t record);
 
 /* Returns the first record in which any log has the entry, or REC_NONE. */
 uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry);
 
 /* Returns the record, not after `record` and in the same life, in which the
  * node's commit index reached `index`; or REC_NONE. */
-uint32_t sim_rec_committed(const struct sim_recorder *rec, uint32_t node,
-                           uint64_t index, uint32_t record);
+uint32_t sim_rec_find_commit(const struct sim_recorder *rec, uint32_t node,
+                             uint64_t index, uint32_t record);
 
 /* Returns the index that the node's state machine has reached by `record`, from
  * the entries and snapshots that it was given in this life. */
@@ -186,9 +187,9 @@ bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
 uint32_t sim_rec_sent_from(const struct sim_recorder *rec, uint32_t record);
 
 /* Returns the first message of this kind that the record made, or NULL. */
-const struct rec_message *sim_rec_made(const struct sim_recorder *rec,
-                                       uint32_t record,
-                                       enum sim_message_kind kind);
+const struct rec_message *sim_rec_first_sent(const struct sim_recorder *rec,
+                                             uint32_t record,
+                                             enum sim_message_kind kind);
 
 /* Returns the term of the vote that `sent` grants; 0 if it grants none, or is
  * NULL. An unreadable message may carry the vote that its sender had given. */
@@ -202,8 +203,8 @@ struct sim_set sim_rec_votes(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns a step, in the term of `record` and not after it, in which its node
  * got a readable vote again, or REC_NONE. `*first` gets the earlier step. */
-uint32_t sim_rec_vote_again(const struct sim_recorder *rec, uint32_t record,
-                            uint32_t *first);
+uint32_t sim_rec_find_repeated_vote(const struct sim_recorder *rec,
+                                    uint32_t record, uint32_t *first);
 
 /* Returns the nodes that have acknowledged `index` to the leader of `record` in
  * its term so far; itself included if its disk holds that entry. */
@@ -235,8 +236,8 @@ const struct sim_configuration *sim_rec_members(const struct sim_recorder *rec,
 
 /* Returns the record in which the node was asked for the `nth` read that
  * `record` may answer; or REC_NONE. */
-uint32_t sim_rec_asked(const struct sim_recorder *rec, uint32_t record,
-                       size_t nth);
+uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
+                           size_t nth);
 
 /* Returns the node itself, and the nodes that answered, between the two
  * records, a message that it made in `from` or later. `unmatched` gets the

@@ -149,7 +149,7 @@ static bool commits_by_minority(const struct rule_step *s)
     sim_show_entry(s->evidence, "it commits",
                    sim_rec_last_committed(rec, s->record));
     const struct sim_configuration *members =
-        sim_rec_members(rec, sim_rec_ruling_tip(rec, s->record));
+        sim_rec_members(rec, sim_rec_quorum_tip(rec, s->record));
     sim_show_tally(s->evidence, "acknowledged it", &set, members);
     if (members != NULL && sim_configuration_is_joint(members)) {
         sim_show_headline(

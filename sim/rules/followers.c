@@ -20,7 +20,7 @@ static bool is_request(const struct rec_message *sent, uint64_t term)
 static bool was_notified(const struct sim_recorder *rec, uint32_t node,
                          uint64_t term, uint32_t record)
 {
-    uint32_t at = sim_rec_campaigned(rec, node, term, record);
+    uint32_t at = sim_rec_find_campaign(rec, node, term, record);
     const struct rec_message *sent =
         at == REC_NONE ? NULL : sim_rec_input(rec, at);
     return sent != NULL && sent->message.kind == SIM_MESSAGE_TIMEOUT_NOW;
@@ -100,7 +100,7 @@ static int64_t pre_votes_owed(const struct sim_recorder *rec, uint32_t record,
     const struct rec_message *got = sim_rec_input(rec, record);
     int64_t owed = got != NULL && got->from == asker &&
                    got->message.kind == SIM_MESSAGE_PRE_VOTE_REQUEST;
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         owed -= rec->messages[i].to == asker &&
                 rec->messages[i].message.kind == SIM_MESSAGE_PRE_VOTE_RESPONSE;
     }
@@ -146,7 +146,7 @@ asks_with_older_log(const struct rule_step *s, const struct rec_message *grant)
 static bool pre_votes_for_older_log(const struct rule_step *s)
 {
     const struct rec_message *grant =
-        sim_rec_made(s->rec, s->record, SIM_MESSAGE_PRE_VOTE_RESPONSE);
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_PRE_VOTE_RESPONSE);
     const struct rec_message *request = grant != NULL && grant->message.granted
                                             ? asks_with_older_log(s, grant)
                                             : NULL;
@@ -218,7 +218,7 @@ static bool ignores_snapshot(const struct rule_step *s)
     }
     const struct sim_message *request = &s->input->message;
     const struct rec_message *answer =
-        sim_rec_made(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
     if (request->chunk_size == 0 || request->offset > 0 ||
         request->place.index <= s->before->commit_index || answer == NULL ||
         answer->message.granted || answer->arrived == REC_NONE) {

@@ -28,7 +28,7 @@ static bool leads(const struct sim_recorder *rec, uint32_t record,
 /* Returns whether the step tells another server to campaign. */
 static bool hands_over(const struct sim_recorder *rec, uint32_t record)
 {
-    return sim_rec_made(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
+    return sim_rec_first_sent(rec, record, SIM_MESSAGE_TIMEOUT_NOW) != NULL;
 }
 
 /* --- commands ------------------------------------------------------------ */
@@ -243,7 +243,7 @@ static bool leads_removed(const struct rule_step *s)
         index > r->view.commit_index) {
         return false;
     }
-    uint32_t at = sim_rec_committed(rec, r->node, index, s->record);
+    uint32_t at = sim_rec_find_commit(rec, r->node, index, s->record);
     if (at == REC_NONE || !leads(rec, at, r->view.hard_state.term) ||
         r->local_us - sim_rec_get(rec, at)->local_us <= 2 * limit_us(s)) {
         return false;

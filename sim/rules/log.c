@@ -61,7 +61,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
 static int count_answers(const struct sim_recorder *rec, uint32_t record)
 {
     int count = 0;
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         count += rec->messages[i].message.kind == SIM_MESSAGE_APPEND_RESPONSE;
     }
     return count;

@@ -148,7 +148,7 @@ static bool sends_without_leading(const struct rule_message *m)
     if (!sim_rec_is_replication(&sent->message) ||
         sim_rec_has_role(&m->made->view, SIM_LEADER, term) || term == 0 ||
         (type != NULL && (type->shows & SIM_SHOWS_ROLE) == 0) ||
-        sim_rec_led(rec, sent->from, term, sent->made) != REC_NONE ||
+        sim_rec_find_election(rec, sent->from, term, sent->made) != REC_NONE ||
         rules__may_have_won(rec, sent->made, term, SIM_NONE)) {
         return false;
     }
@@ -251,7 +251,7 @@ static const struct rec_message *answer_to(const struct sim_recorder *rec,
     if (request->arrived == REC_NONE || request->arrived > record) {
         return NULL;
     }
-    SIM_REC_FOR_EACH_MADE (i, rec, request->arrived) {
+    SIM_REC_FOR_EACH_SENT (i, rec, request->arrived) {
         const struct rec_message *answer = &rec->messages[i];
         if (answer->to == request->from && answer->arrived <= record &&
             answer->message.term == request->message.term &&
@@ -335,7 +335,7 @@ static bool withholds_entries(const struct rule_step *s)
         s->r->options == NULL) {
         return false;
     }
-    SIM_REC_FOR_EACH_MADE (i, rec, s->record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, s->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
             sent->message.n_entries == 0 &&

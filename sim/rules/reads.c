@@ -170,7 +170,7 @@ static void show_transfer(const struct rule_step *s)
          s->evidence != NULL && at != REC_NONE && sim_rec_leads(s->rec, at);
          at = sim_rec_get(s->rec, at)->before) {
         const struct rec_message *order =
-            sim_rec_made(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
+            sim_rec_first_sent(s->rec, at, SIM_MESSAGE_TIMEOUT_NOW);
         if (order != NULL) {
             sim_show_node(s->evidence, "it had ordered to campaign", order->to);
             sim_show_duration(s->evidence, "since that order",
@@ -188,7 +188,8 @@ static bool outlasts_lease(const struct rule_step *s, uint32_t asked)
     uint64_t term;
     uint32_t other = later_leader(s->rec, asked, &term);
     if (other == SIM_NONE ||
-        was_elected_early(s->rec, sim_rec_led(s->rec, other, term, asked))) {
+        was_elected_early(s->rec,
+                          sim_rec_find_election(s->rec, other, term, asked))) {
         return false;
     }
     sim_text_add(s->how, ", though %" PRIu32 " already leads term %" PRIu64,
@@ -342,7 +343,7 @@ static bool is_used_too_early(const struct sim_recorder *rec,
             break;
         }
         for (size_t i = 0; i < r->n_ready; i++) {
-            uint32_t asked = sim_rec_asked(rec, at, i);
+            uint32_t asked = sim_rec_find_read(rec, at, i);
             if (at == sent->arrived ||
                 (asked < sent->made && allowing_term(rec, at, asked) == term)) {
                 return true;

@@ -30,7 +30,7 @@ bool rules__say(struct sim_text *how, const char *format, ...)
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 {
     const struct sim_recorder *rec = s->rec;
-    SIM_REC_FOR_EACH_MADE (i, rec, s->record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, s->record) {
         if (rec->messages[i].message.kind == kind &&
             rec->messages[i].message.granted) {
             return true;
@@ -64,7 +64,7 @@ static bool is_broken(const struct sim_rule *rule, const struct rule_step *s)
         return true;
     }
     for (size_t i = 0; rule->read != NULL && i < s->r->n_ready; i++) {
-        uint32_t asked = sim_rec_asked(s->rec, s->record, i);
+        uint32_t asked = sim_rec_find_read(s->rec, s->record, i);
         if (asked != REC_NONE && rule->read(s, asked)) {
             return true;
         }

@@ -45,7 +45,7 @@ static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
 static bool refuses_candidate(const struct rule_step *s)
 {
     const struct rec_message *answer =
-        sim_rec_made(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) && answer != NULL &&
            !answer->message.granted && answer->to == s->input->from &&
            answer->message.term == s->after->hard_state.term &&
@@ -184,7 +184,7 @@ static bool is_vote_given(const struct rule_step *s)
         sim_rec_get(rec, at)->view.hard_state.vote != has.vote) {
         return true;
     }
-    uint32_t won = sim_rec_led(rec, has.vote, has.term, REC_NONE);
+    uint32_t won = sim_rec_find_election(rec, has.vote, has.term, REC_NONE);
     return won != REC_NONE &&
            rules__may_have_won(rec, won, has.term, SIM_NONE) &&
            !rules__may_have_won(rec, won, has.term, s->r->node);
@@ -303,7 +303,8 @@ bool rules__appends_as_follower(const struct rule_step *s)
     return s->r->input == SIM_INPUT_PROPOSAL && s->r->accepted &&
            takes_entries(s) && s->after->last.term == has.term &&
            s->after->last.index > s->before->last.index &&
-           sim_rec_led(rec, s->r->node, has.term, s->record) == REC_NONE &&
+           sim_rec_find_election(rec, s->r->node, has.term, s->record) ==
+               REC_NONE &&
            !rules__may_have_won(rec, s->record, has.term, SIM_NONE) &&
            sim_rec_first_with(rec, s->r->tip) == s->record &&
            rules__say(s->how, ", though it is not the leader, and no leader "
@@ -321,7 +322,7 @@ bool rules__appends_as_follower(const struct rule_step *s)
 static bool may_have_promised(const struct rule_step *s, sim_tip entry)
 {
     const struct sim_recorder *rec = s->rec;
-    uint32_t got = sim_rec_got(rec, s->r->node, entry, s->r->before);
+    uint32_t got = sim_rec_find_append(rec, s->r->node, entry, s->r->before);
     for (uint32_t i = sim_rec_sent_from(rec, got);
          i < rec->n_messages && rec->messages[i].made < s->record; i++) {
         if (rec->messages[i].from == s->r->node) {

@@ -80,7 +80,8 @@ static bool answers_newer_leader(const struct rule_step *s)
     uint32_t leader = s->input->from;
     int64_t surplus = 0;
     if (!rules__receives(s, SIM_MESSAGE_APPEND_REQUEST) ||
-        sim_rec_made(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) == NULL) {
+        sim_rec_first_sent(rec, s->record, SIM_MESSAGE_APPEND_RESPONSE) ==
+            NULL) {
         return false;
     }
     for (uint32_t at = s->record; sim_rec_get(rec, at)->kind == REC_STEP;
@@ -88,7 +89,7 @@ static bool answers_newer_leader(const struct rule_step *s)
         const struct rec_message *got = sim_rec_input(rec, at);
         surplus -= got != NULL && got->from == leader &&
                    got->message.term <= s->after->hard_state.term;
-        SIM_REC_FOR_EACH_MADE (i, rec, at) {
+        SIM_REC_FOR_EACH_SENT (i, rec, at) {
             const struct rec_message *sent = &rec->messages[i];
             if (sent->to != leader ||
                 sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE) {
@@ -140,7 +141,7 @@ static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
                         struct sim_hard_state vote)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
-    SIM_REC_FOR_EACH_MADE (i, rec, record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, record) {
         const struct rec_message *sent = &rec->messages[i];
         if (sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
             sent->message.granted && sent->message.term == vote.term &&
@@ -243,7 +244,7 @@ static bool claims_transfer(const struct rule_step *s)
         return false;
     }
     const struct rec_message *request =
-        sim_rec_made(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
+        sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
     return request != NULL && request->message.granted &&
            rules__say(s->how,
                       "; it tells the voters that its leader told it to "
@@ -319,7 +320,7 @@ static void show_pre_votes(const struct rule_step *s,
 static void say_copies(const struct rule_step *s)
 {
     uint32_t first;
-    uint32_t at = sim_rec_vote_again(s->rec, s->record, &first);
+    uint32_t at = sim_rec_find_repeated_vote(s->rec, s->record, &first);
     if (at == REC_NONE) {
         return;
     }
@@ -399,7 +400,7 @@ static bool stays_pre_candidate(const struct rule_step *s)
     sim_set_add(&votes, s->r->node);
     for (uint32_t at = s->record;
          at != REC_NONE &&
-         sim_rec_made(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
+         sim_rec_first_sent(rec, at, SIM_MESSAGE_PRE_VOTE_REQUEST) == NULL;
          at = sim_rec_get(rec, at)->before) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL && sent->message.granted &&

@@ -16,7 +16,7 @@ static const struct rec_message *last_answer(const struct sim_recorder *rec,
          at != REC_NONE; at = sim_rec_get(rec, at)->before) {
         const struct rec_message *got = sim_rec_input(rec, at);
         if (got != NULL && got->from == node &&
-            sim_rec_answers_leader(&got->message)) {
+            sim_rec_is_follower_response(&got->message)) {
             return got;
         }
     }

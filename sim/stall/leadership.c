@@ -241,9 +241,9 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     if (end->leader != SIM_NONE) {
         const struct rec_record *r = sim_rec_last_before(
             stall->rec, end->leader, stall__last_us(time) + 1);
-        uint32_t led =
-            sim_rec_led(stall->rec, end->leader, r->view.hard_state.term,
-                        (uint32_t)(r - stall->rec->records));
+        uint32_t led = sim_rec_find_election(
+            stall->rec, end->leader, r->view.hard_state.term,
+            (uint32_t)(r - stall->rec->records));
         uint64_t since_us = led != REC_NONE
                                 ? sim_rec_get(stall->rec, led)->time_us
                                 : end->from_us;

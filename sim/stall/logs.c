@@ -106,10 +106,10 @@ void stall__other_log(struct stall *stall, const struct sim_symptom *symptom)
         r == NULL || r->kind == REC_CRASH
             ? SIM_NO_TIP
             : sim_log_tree_ancestor(rec->tree, r->tip, symptom->count);
-    uint32_t got =
-        entry == SIM_NO_TIP
-            ? REC_NONE
-            : sim_rec_got(rec, node, entry, (uint32_t)(r - rec->records));
+    uint32_t got = entry == SIM_NO_TIP
+                       ? REC_NONE
+                       : sim_rec_find_append(rec, node, entry,
+                                             (uint32_t)(r - rec->records));
     if (got == REC_NONE) {
         stall__straggler(stall, node, symptom->time);
         return;

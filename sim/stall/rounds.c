@@ -9,8 +9,9 @@ static bool asks_for_votes(const struct rec_message *sent)
 /* Returns whether the step sends requests for votes. */
 static bool begins_round(const struct sim_recorder *rec, uint32_t record)
 {
-    return sim_rec_made(rec, record, SIM_MESSAGE_VOTE_REQUEST) != NULL ||
-           sim_rec_made(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) != NULL;
+    return sim_rec_first_sent(rec, record, SIM_MESSAGE_VOTE_REQUEST) != NULL ||
+           sim_rec_first_sent(rec, record, SIM_MESSAGE_PRE_VOTE_REQUEST) !=
+               NULL;
 }
 
 bool sim_campaign_begins(const struct sim_recorder *rec, uint32_t record)
@@ -141,8 +142,8 @@ outcome_of_refusal(const struct sim_recorder *rec,
         return SIM_VOTE_LOG;
     }
     if (!round->pre && after.vote != SIM_NONE && after.vote != round->node) {
-        uint32_t voted = sim_rec_voted(rec, request->to, after.term, after.vote,
-                                       request->arrived);
+        uint32_t voted = sim_rec_find_vote(rec, request->to, after.term,
+                                           after.vote, request->arrived);
         return voted != REC_NONE && sim_rec_keeps_old_vote(rec, voted)
                    ? SIM_VOTE_STALE
                    : SIM_VOTE_SPLIT;
@@ -225,7 +226,7 @@ static void count_votes(const struct sim_recorder *rec, struct sim_round *round)
         sim_rec_members_of(rec, round->record);
     enum sim_vote_outcome votes[SIM_MAX_NODES + 1];
     struct sim_set asked = {{0}};
-    SIM_REC_FOR_EACH_MADE (i, rec, round->record) {
+    SIM_REC_FOR_EACH_SENT (i, rec, round->record) {
         const struct rec_message *sent = &rec->messages[i];
         if (asks_for_votes(sent)) {
             sim_set_add(&asked, sent->to);
