@@ -146,7 +146,7 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
 void fs__resize(struct sim_fs_content *content, size_t size)
 {
     content->size = size;
-    content->n_stored = (size_t)sim_lesser(content->n_stored, size);
+    content->n_stored = (size_t)sim_min(content->n_stored, size);
 }
 
 void fs__store(struct sim_fs_content *content, size_t offset,
@@ -171,7 +171,7 @@ void sim_fs_read(const struct sim_inode *file, size_t offset, uint8_t *bytes,
     memset(bytes, 0, size);
     if (offset < live->n_stored) {
         memcpy(bytes, live->bytes + offset,
-               (size_t)sim_lesser(size, live->n_stored - offset));
+               (size_t)sim_min(size, live->n_stored - offset));
     }
 }
 
@@ -269,7 +269,7 @@ void sim_fs_write(struct sim_fs *fs, struct sim_inode *file, size_t offset,
     assert(!file->is_folder);
     assert(size > 0);
     fs->stored_estimate +=
-        offset + size - sim_lesser(offset + size, file->live.n_stored);
+        offset + size - sim_min(offset + size, file->live.n_stored);
     make(fs,
          (struct fs_change){
              .kind = FS_WRITE, .inode = file, .offset = offset, .size = size},

@@ -25,7 +25,7 @@ void fs__note_extent(const struct sim_fs *fs, const struct fs_change *change)
         size_t n_left = 0;
         for (size_t i = 0; i < file->n_extents; i++) {
             struct sim_fs_extent extent = file->extents[i];
-            extent.end = (size_t)sim_lesser(extent.end, change->offset);
+            extent.end = (size_t)sim_min(extent.end, change->offset);
             file->extents[n_left] = extent;
             n_left += extent.offset < extent.end;
         }
@@ -43,7 +43,7 @@ bool sim_fs_has_batches(const struct sim_inode *file)
 static size_t end_of_data(const uint8_t *bytes, size_t size,
                           const struct sim_fs_extent *extent)
 {
-    size_t end = (size_t)sim_lesser(extent->end, size);
+    size_t end = (size_t)sim_min(extent->end, size);
     while (end > extent->offset && bytes[end - 1] == 0) {
         end--;
     }
@@ -90,8 +90,7 @@ static void spare_last(const struct sim_inode *file, uint8_t *bytes,
 static size_t draw_byte(const struct sim_inode *file, size_t most,
                         struct sim_prng *prng, size_t *at)
 {
-    size_t size =
-        (size_t)sim_lesser(file->live.n_stored, file->durable.n_stored);
+    size_t size = (size_t)sim_min(file->live.n_stored, file->durable.n_stored);
     if (file->n_links == 0 || file->damaged_byte != 0 || size == 0) {
         return 0;
     }

@@ -87,8 +87,8 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
     }
     uint64_t second_us = sim_cluster_second_us(cluster);
     uint64_t grown_us = cluster->now_us - growth->since_us;
-    uint64_t timeout_us = sim_lesser(cluster->counts.longest_wait_us,
-                                     LONGEST_TIMEOUT_S * second_us);
+    uint64_t timeout_us =
+        sim_min(cluster->counts.longest_wait_us, LONGEST_TIMEOUT_S * second_us);
     bool has_streams =
         census_of(cluster, node).live > (count - growth->first) / 8;
     bool is_idle = resource == SIM_DESCRIPTORS && !has_streams;

@@ -60,7 +60,7 @@ static uint64_t longest_log(const struct sim_cluster *cluster)
 {
     uint64_t entries = 0;
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        entries = sim_greater(entries, cluster->machines[node].view.last.index);
+        entries = sim_max(entries, cluster->machines[node].view.last.index);
     }
     return entries;
 }
@@ -140,8 +140,8 @@ static uint64_t flood_bytes(const struct sim_cluster *cluster)
     uint64_t entries = longest_log(cluster);
     uint64_t log_bytes =
         cluster->counts.request_bytes + entries * BYTES_OF_FRAME;
-    return sim_greater(LEAST_FLOOD_BYTES, (entries / 2 + SPARE_LOGS) *
-                                              log_bytes * ENCODING_FACTOR);
+    return sim_max(LEAST_FLOOD_BYTES,
+                   (entries / 2 + SPARE_LOGS) * log_bytes * ENCODING_FACTOR);
 }
 
 uint64_t sim_laggard_position(const struct sim_machine *machine)
@@ -198,12 +198,12 @@ bool sim_livelock_exhausts(struct sim_laggard *nodes,
     if (within_us == SIM_UNLIMITED) {
         return false;
     }
-    uint64_t least_us = sim_greater(within_us, LEAST_WITHIN_US);
+    uint64_t least_us = sim_max(within_us, LEAST_WITHIN_US);
     uint64_t needed = flood_bytes(cluster) / BYTES_OF_MESSAGE;
     uint64_t furthest = 0;
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        furthest = sim_greater(furthest,
-                               sim_laggard_position(&cluster->machines[node]));
+        furthest =
+            sim_max(furthest, sim_laggard_position(&cluster->machines[node]));
     }
     for (uint32_t node = 1; node <= cluster->n; node++) {
         struct sim_laggard *then = &nodes[node];
@@ -216,8 +216,7 @@ bool sim_livelock_exhausts(struct sim_laggard *nodes,
         if (now.position != then->position || !(waits || is_behind)) {
             *then = now;
         }
-        uint64_t still_us =
-            sim_greater(now.since_us - then->since_us, least_us);
+        uint64_t still_us = sim_max(now.since_us - then->since_us, least_us);
         if (now.messages - then->messages +
                 (now.bytes - then->bytes) / BYTES_OF_MESSAGE >
             needed + still_us / MESSAGE_INTERVAL_US) {

@@ -12,8 +12,8 @@ static bool commits(const struct rule_step *s)
 static bool commit_falls(const struct rule_step *s)
 {
     return s->after->commit_index < s->before->commit_index &&
-           rules__say(s->how, ", though its commit index was %" PRIu64,
-                      s->before->commit_index) &&
+           rules__report(s->how, ", though its commit index was %" PRIu64,
+                         s->before->commit_index) &&
            sim_show_index(s->evidence, "its commit index",
                           s->after->commit_index) &&
            sim_show_index(s->evidence, "it was", s->before->commit_index);
@@ -22,8 +22,8 @@ static bool commit_falls(const struct rule_step *s)
 static bool is_uncommitted(const struct rule_step *s, uint64_t index)
 {
     return index > s->after->commit_index &&
-           rules__say(s->how, ", though its commit index is only %" PRIu64,
-                      s->after->commit_index) &&
+           rules__report(s->how, ", though its commit index is only %" PRIu64,
+                         s->after->commit_index) &&
            sim_show_index(s->evidence, "it goes up to", index) &&
            sim_show_index(s->evidence, "its commit index",
                           s->after->commit_index);
@@ -172,8 +172,8 @@ static bool commits_old_term(const struct rule_step *s)
     uint64_t term = sim_rec_last_committed(s->rec, s->record).term;
     return term != s->after->hard_state.term && !applies_late(s) &&
            !repeats_commit(s) &&
-           rules__say(s->how, ", though it leads term %" PRIu64,
-                      s->after->hard_state.term) &&
+           rules__report(s->how, ", though it leads term %" PRIu64,
+                         s->after->hard_state.term) &&
            sim_show_entry(s->evidence, "it commits",
                           sim_rec_last_committed(s->rec, s->record)) &&
            sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
@@ -185,8 +185,8 @@ bool rules__lacks_own_commit(const struct rule_step *s)
     if (committed.term == s->after->hard_state.term) {
         return false;
     }
-    return rules__say(s->how, ", though its last committed entry is %s",
-                      sim_phrase_entry(committed).text) &&
+    return rules__report(s->how, ", though its last committed entry is %s",
+                         sim_phrase_entry(committed).text) &&
            sim_show_entry(s->evidence, "its last committed entry", committed) &&
            sim_show_term(s->evidence, "it leads", s->after->hard_state.term);
 }
@@ -204,8 +204,8 @@ static bool commits_beyond_request(const struct rule_step *s)
         return false;
     }
     if (index > s->after->last.index) {
-        return rules__say(s->how, ", though its log ends at %" PRIu64,
-                          s->after->last.index) &&
+        return rules__report(s->how, ", though its log ends at %" PRIu64,
+                             s->after->last.index) &&
                sim_show_index(s->evidence, "it commits", index) &&
                sim_show_entry(s->evidence, "its log ends with", s->after->last);
     }
@@ -227,7 +227,7 @@ static bool commits_beyond_request(const struct rule_step *s)
         at = starts ? REC_NONE : r->before;
     }
     return best < index &&
-           rules__say(
+           rules__report(
                s->how,
                ", though the requests that it received cover at most %" PRIu64,
                best) &&
@@ -252,8 +252,8 @@ static bool snapshot_falls(const struct rule_step *s)
     struct sim_position position = s->r->rare->snapshot;
     struct sim_position had = s->before->snapshot;
     return position.index > 0 && position.index < had.index &&
-           rules__say(s->how, ", though it had one up to %s",
-                      sim_phrase_entry(had).text) &&
+           rules__report(s->how, ", though it had one up to %s",
+                         sim_phrase_entry(had).text) &&
            sim_show_entry(s->evidence, "the new snapshot ends with",
                           position) &&
            sim_show_entry(s->evidence, "the one that it had", had);
@@ -273,7 +273,7 @@ static bool installs_by_index(const struct rule_step *s)
         sim_rec_has_entry(s->rec, s->r->tip, position)) {
         return false;
     }
-    return rules__say(
+    return rules__report(
                s->how,
                ", though the snapshot from %" PRIu32
                " ends with %s, and its own log has %s",
@@ -319,7 +319,7 @@ static bool begins_with_other_state(const struct rule_step *s)
     return true;
 }
 
-static bool is_at_stake(const struct rule_step *s)
+static bool may_violate(const struct rule_step *s)
 {
     return s->after->commit_index != s->before->commit_index ||
            s->after->commit_index > s->after->last.index ||
@@ -400,4 +400,4 @@ static const struct sim_rule rules[] = {
 };
 
 const struct sim_rule_group rules__commit = {
-    "Commits and snapshots", rules, sizeof rules / sizeof *rules, is_at_stake};
+    "Commits and snapshots", rules, sizeof rules / sizeof *rules, may_violate};

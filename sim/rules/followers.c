@@ -78,13 +78,14 @@ static bool ignores_leader(const struct rule_step *s)
     }
     uint64_t since_us = since_leader_us(s->rec, s->record);
     return since_us < options->election_timeout_min_us &&
-           rules__say(s->how,
-                      ", and grants the %s, though it heard from a leader %s "
-                      "before, and its shortest election timeout is %s",
-                      rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) ? "vote"
-                                                                   : "pre-vote",
-                      sim_seconds(since_us).text,
-                      sim_seconds(options->election_timeout_min_us).text) &&
+           rules__report(
+               s->how,
+               ", and grants the %s, though it heard from a leader %s "
+               "before, and its shortest election timeout is %s",
+               rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) ? "vote"
+                                                            : "pre-vote",
+               sim_seconds(since_us).text,
+               sim_seconds(options->election_timeout_min_us).text) &&
            sim_show_duration(s->evidence, "since it heard a leader",
                              since_us) &&
            sim_show_duration(s->evidence, "shortest election timeout",
@@ -151,10 +152,10 @@ static bool pre_votes_for_older_log(const struct rule_step *s)
                                             ? asks_with_older_log(s, grant)
                                             : NULL;
     return request != NULL &&
-           rules__say(s->how,
-                      ", and grants %" PRIu32
-                      " a pre-vote, though its own log is more up-to-date",
-                      request->from) &&
+           rules__report(s->how,
+                         ", and grants %" PRIu32
+                         " a pre-vote, though its own log is more up-to-date",
+                         request->from) &&
            sim_show_entry(s->evidence, "the candidate ends with",
                           request->message.place) &&
            sim_show_entry(s->evidence, "the voter ends with", s->after->last);
@@ -169,10 +170,10 @@ static bool restarts_timer(const struct rule_step *s)
            s->before->role == SIM_FOLLOWER && s->after->role == SIM_FOLLOWER &&
            sim_rec_get(s->rec, s->r->before)->deadline_us < s->r->deadline_us &&
            !rules__grants(s, SIM_MESSAGE_VOTE_RESPONSE) &&
-           rules__say(s->how, ", and waits anew for a leader, though it %s",
-                      rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
-                          ? "only granted a pre-vote"
-                          : "refused the vote") &&
+           rules__report(s->how, ", and waits anew for a leader, though it %s",
+                         rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
+                             ? "only granted a pre-vote"
+                             : "refused the vote") &&
            sim_show_duration(s->evidence, "its timer now runs",
                              s->r->deadline_us - s->r->local_us) &&
            sim_show_words(s->evidence, "it granted",
@@ -186,8 +187,8 @@ static bool ignores_transfer(const struct rule_step *s)
     return rules__receives(s, SIM_MESSAGE_TIMEOUT_NOW) &&
            s->after->role == SIM_PRE_CANDIDATE &&
            s->before->role == SIM_FOLLOWER &&
-           rules__say(s->how, ", though %" PRIu32 " tells it to campaign",
-                      s->input->from) &&
+           rules__report(s->how, ", though %" PRIu32 " tells it to campaign",
+                         s->input->from) &&
            sim_show_words(s->evidence, "it asks for", "pre-votes") &&
            sim_show_node(s->evidence, "told to campaign by", s->input->from);
 }
@@ -228,10 +229,10 @@ static bool ignores_snapshot(const struct rule_step *s)
     return next != NULL && next->message.offset == 0 &&
            next->message.term == request->term &&
            next->message.place.index == request->place.index &&
-           rules__say(s->how,
-                      ", and stores nothing of the snapshot up to %" PRIu64
-                      ", though it has committed only up to %" PRIu64,
-                      request->place.index, s->before->commit_index) &&
+           rules__report(s->how,
+                         ", and stores nothing of the snapshot up to %" PRIu64
+                         ", though it has committed only up to %" PRIu64,
+                         request->place.index, s->before->commit_index) &&
            sim_show_entry(s->evidence, "it refuses a snapshot to",
                           request->place) &&
            sim_show_index(s->evidence, "its commit index",

@@ -43,7 +43,7 @@ extern const struct sim_rule_group rules__votes, rules__log, rules__commit,
     rules__storage;
 
 /* Adds words for a breach, and returns true. */
-bool rules__say(struct sim_text *how, const char *format, ...)
+bool rules__report(struct sim_text *how, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 static inline bool rules__receives(const struct rule_step *s,
@@ -65,7 +65,7 @@ struct rule_request rules__find_request(const struct rule_step *s);
 bool rules__lacks_vote(const struct rule_message *m);
 
 /* Adds ", though its disk has term 3 and no vote". Returns true. */
-bool rules__say_disk(const struct rule_message *m);
+bool rules__report_disk(const struct rule_message *m);
 
 /* --- states.c ------------------------------------------------------------ */
 

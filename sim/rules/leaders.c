@@ -87,7 +87,7 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
         s->r->in_session ? "commands in sessions" : "commands";
     uint64_t since_us = puts_off_for_us(s, &transfers);
     return since_us > 4 * limit_us(s) && transfers == after_transfer &&
-           rules__say(
+           rules__report(
                s->how,
                ", and puts off the %s of its clients, as it has done for %s, "
                "though %s",
@@ -138,7 +138,7 @@ static bool never_transfers(const struct rule_step *s)
             return false;
         }
         if (step->local_us - r->local_us > limit_us(s)) {
-            return rules__say(
+            return rules__report(
                        s->how,
                        ", and accepts to transfer its leadership to %" PRIu32
                        ", but never tells it to campaign, though that has the "
@@ -181,7 +181,7 @@ static bool say_unheard(const struct rule_step *s,
         sim_show_duration(s->evidence, "no majority for",
                           s->r->local_us - since->local_us);
     }
-    return rules__say(s->how, ")") &&
+    return rules__report(s->how, ")") &&
            sim_show_duration(s->evidence, "longest election timeout",
                              s->r->options->election_timeout_max_us);
 }
@@ -254,7 +254,8 @@ static bool leads_removed(const struct rule_step *s)
                       r->local_us - sim_rec_get(rec, at)->local_us);
     sim_text_put(s->how, ", and leads on, though it is not among the voters (");
     sim_rec_add_voters(s->how, members);
-    return rules__say(s->how, ") since entry %" PRIu64 " was committed", index);
+    return rules__report(s->how, ") since entry %" PRIu64 " was committed",
+                         index);
 }
 
 static const struct sim_rule rules[] = {

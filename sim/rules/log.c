@@ -183,8 +183,8 @@ static bool keeps_conflict(const struct rule_step *s)
     } else {
         say_match(s, index);
     }
-    return rules__say(s->how, "%s",
-                      sim_phrase_entry_at(rec->tree, expected, index).text);
+    return rules__report(s->how, "%s",
+                         sim_phrase_entry_at(rec->tree, expected, index).text);
 }
 
 static bool appends_more(const struct rule_step *s)
@@ -195,9 +195,10 @@ static bool appends_more(const struct rule_step *s)
     uint64_t last = sim_log_tree_position(s->rec->tree, s->r->tip).index;
     return last > s->request.end &&
            last > sim_log_tree_position(s->rec->tree, s->tip_before).index &&
-           rules__say(s->how,
-                      ", though the request has entries up to %" PRIu64 " only",
-                      s->request.end) &&
+           rules__report(s->how,
+                         ", though the request has entries up to %" PRIu64
+                         " only",
+                         s->request.end) &&
            sim_show_index(s->evidence, "it appends up to", last) &&
            sim_show_index(s->evidence, "the request ends at", s->request.end);
 }
@@ -221,8 +222,8 @@ static bool deletes_match(const struct rule_step *s)
     end = s->request.end < end ? s->request.end : end;
     return sim_log_tree_ancestor(tree, s->tip_before, end) ==
                sim_log_tree_ancestor(tree, s->request.expected, end) &&
-           rules__say(s->how,
-                      ", though none of them conflicted with the request") &&
+           rules__report(s->how,
+                         ", though none of them conflicted with the request") &&
            sim_show_tip(s->evidence, "it deletes up to", tree, s->tip_before) &&
            sim_show_tip(s->evidence, "the request ends with", tree,
                         s->request.expected) &&
@@ -236,7 +237,7 @@ static bool leader_deletes(const struct rule_step *s)
     return changes_log(s) && s->after->role == SIM_LEADER &&
            sim_rec_has_role(s->before, SIM_LEADER, s->after->hard_state.term) &&
            !sim_log_tree_contains(s->rec->tree, s->r->tip, s->tip_before) &&
-           rules__say(s->how, ", though it is the leader") &&
+           rules__report(s->how, ", though it is the leader") &&
            sim_show_tip(s->evidence, "its log ends with", s->rec->tree,
                         s->r->tip) &&
            sim_show_tip(s->evidence, "it ended with", s->rec->tree,
@@ -252,7 +253,7 @@ static bool deletes_committed(const struct rule_step *s)
     if (sim_log_tree_contains(s->rec->tree, s->r->tip, committed)) {
         return false;
     }
-    return rules__say(
+    return rules__report(
                s->how, ", though %s was already committed",
                sim_phrase_entry(sim_log_tree_position(s->rec->tree, committed))
                    .text) &&
@@ -308,7 +309,7 @@ static bool changes_too_much(const struct rule_step *s)
     sim_show_words(s->evidence, "not allowed", wrong);
     sim_text_put(s->how, ", though the previous members are ");
     sim_rec_add_members(s->how, change.from);
-    return rules__say(s->how, ": %s", wrong);
+    return rules__report(s->how, ": %s", wrong);
 }
 
 static bool overlaps_change(const struct rule_step *s)
@@ -324,11 +325,11 @@ static bool overlaps_change(const struct rule_step *s)
             return false;
         }
     } while (!changes_voters(s->rec, change.former, &change));
-    return rules__say(s->how,
-                      ", though the previous change, %s, is not committed "
-                      "(commit index %" PRIu64 ")",
-                      sim_phrase_entry(position).text,
-                      s->after->commit_index) &&
+    return rules__report(s->how,
+                         ", though the previous change, %s, is not committed "
+                         "(commit index %" PRIu64 ")",
+                         sim_phrase_entry(position).text,
+                         s->after->commit_index) &&
            sim_show_tip(s->evidence, "new change", s->rec->tree,
                         sim_log_tree_configuration(s->rec->tree, s->r->tip)) &&
            sim_show_entry(s->evidence, "change before it", position) &&
@@ -349,16 +350,17 @@ static bool uses_other_members(const struct rule_step *s)
     if (sim_position_compare(shown, latest) == 0) {
         return false;
     }
-    return rules__say(s->how,
-                      ", and uses the configuration of %s, though the latest "
-                      "one in its log is that of %s",
-                      sim_phrase_position(shown).text,
-                      sim_phrase_position(latest).text) &&
+    return rules__report(
+               s->how,
+               ", and uses the configuration of %s, though the latest "
+               "one in its log is that of %s",
+               sim_phrase_position(shown).text,
+               sim_phrase_position(latest).text) &&
            sim_show_entry(s->evidence, "it uses the members of", shown) &&
            sim_show_entry(s->evidence, "the latest in its log", latest);
 }
 
-static bool is_at_stake(const struct rule_step *s)
+static bool may_violate(const struct rule_step *s)
 {
     return changes_log(s) ||
            sim_position_compare(s->before->configuration,
@@ -442,4 +444,4 @@ static const struct sim_rule rules[] = {
 };
 
 const struct sim_rule_group rules__log = {
-    "Logs and members", rules, sizeof rules / sizeof *rules, is_at_stake};
+    "Logs and members", rules, sizeof rules / sizeof *rules, may_violate};

@@ -8,7 +8,7 @@
 
 /* --- promises ------------------------------------------------------------ */
 
-bool rules__say_disk(const struct rule_message *m)
+bool rules__report_disk(const struct rule_message *m)
 {
     const struct rec_message *sent = m->sent;
     struct sim_hard_state disk = m->disk->disk;
@@ -22,8 +22,8 @@ bool rules__say_disk(const struct rule_message *m)
     }
     sim_text_add(m->how, ", though its disk has term %" PRIu64, disk.term);
     return disk.vote == SIM_NONE
-               ? rules__say(m->how, " and no vote")
-               : rules__say(m->how, " and a vote for %" PRIu32, disk.vote);
+               ? rules__report(m->how, " and no vote")
+               : rules__report(m->how, " and a vote for %" PRIu32, disk.vote);
 }
 
 /* Counts a vote that leaves in a later term for the term in which it was
@@ -80,7 +80,7 @@ static bool leaves_too_early(const struct rule_message *m)
     const struct sim_message *message = &m->sent->message;
     if (rules__lacks_vote(m) ||
         (m->disk->disk.term < message->term && promises_term(message))) {
-        return rules__say_disk(m);
+        return rules__report_disk(m);
     }
     if (!promises_entries(m) || has_match(m, m->disk->tip)) {
         return false;
@@ -89,7 +89,7 @@ static bool leaves_too_early(const struct rule_message *m)
                       message->match_index);
     sim_show_entry_at(m->evidence, "it acknowledges", m->rec->tree,
                       m->made->tip, message->match_index);
-    return rules__say(
+    return rules__report(
         m->how, ", though its disk has %s",
         sim_phrase_entry_at(m->rec->tree, m->disk->tip, message->match_index)
             .text);
@@ -122,13 +122,13 @@ static bool acknowledges_other_entry(const struct rule_message *m)
          sent->message.match_index > leader->view.last.index)) {
         return false;
     }
-    return rules__say(m->how, ", though it has %s where the leader has %s",
-                      sim_phrase_entry_at(m->rec->tree, m->made->tip,
-                                          sent->message.match_index)
-                          .text,
-                      sim_phrase_entry_at(m->rec->tree, leader->tip,
-                                          sent->message.match_index)
-                          .text) &&
+    return rules__report(m->how, ", though it has %s where the leader has %s",
+                         sim_phrase_entry_at(m->rec->tree, m->made->tip,
+                                             sent->message.match_index)
+                             .text,
+                         sim_phrase_entry_at(m->rec->tree, leader->tip,
+                                             sent->message.match_index)
+                             .text) &&
            sim_show_entry_at(m->evidence, "it acknowledges", m->rec->tree,
                              m->made->tip, sent->message.match_index) &&
            sim_show_entry_at(m->evidence, "the leader has", m->rec->tree,
@@ -152,8 +152,8 @@ static bool sends_without_leading(const struct rule_message *m)
         rules__may_have_won(rec, sent->made, term, SIM_NONE)) {
         return false;
     }
-    return rules__say(m->how,
-                      "; but it has not won the election of that term") &&
+    return rules__report(m->how,
+                         "; but it has not won the election of that term") &&
            sim_show_term(m->evidence, "its request has", term) &&
            sim_show_words(m->evidence, "it is",
                           sim_role_name(m->made->view.role));
@@ -175,7 +175,7 @@ static bool transfers_too_early(const struct rule_message *m)
     if (last.index == 0 || sim_set_has(&has, m->sent->to)) {
         return false;
     }
-    return rules__say(
+    return rules__report(
                m->how,
                ", which has not acknowledged %s, the last entry in this log",
                sim_phrase_entry(last).text) &&
@@ -187,7 +187,7 @@ static bool transfers_too_early(const struct rule_message *m)
 static bool names_other_entry(const struct rule_message *m)
 {
     return rules__is_misplaced(m->rec, m->sent) &&
-           rules__say(m->how, ", though its own log has them elsewhere") &&
+           rules__report(m->how, ", though its own log has them elsewhere") &&
            sim_show_entry(m->evidence, "it says they follow",
                           m->sent->message.place) &&
            sim_show_words(m->evidence, "in its own log",
@@ -230,7 +230,7 @@ static bool sends_witness_first(const struct rule_message *m)
         has_full_copy(rec, m->sent->made, members, last)) {
         return false;
     }
-    return rules__say(
+    return rules__report(
                m->how,
                ", a witness, though no voter with the whole log has %s on its "
                "disk",
@@ -307,14 +307,14 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         if (granted + rejected < ENOUGH_ANSWERS) {
             break;
         }
-        return rules__say(s->how,
-                          ", and has sent %" PRIu32
-                          " only %s after %s for %s, though that %s",
-                          last->to, granted > 0 ? "heartbeats" : "requests",
-                          sim_phrase_entry(last->message.place).text,
-                          sim_seconds(since_us).text,
-                          granted > 0 ? "lacks what follows"
-                                      : "rejects them") &&
+        return rules__report(s->how,
+                             ", and has sent %" PRIu32
+                             " only %s after %s for %s, though that %s",
+                             last->to, granted > 0 ? "heartbeats" : "requests",
+                             sim_phrase_entry(last->message.place).text,
+                             sim_seconds(since_us).text,
+                             granted > 0 ? "lacks what follows"
+                                         : "rejects them") &&
                sim_show_entry(s->evidence, "it repeats requests after",
                               last->message.place) &&
                sim_show_node(s->evidence,

@@ -229,7 +229,7 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
     if (is_forwarded(s, asked)) {
         uint64_t least = least_committed(s->rec, s->record, asked);
         return applied < least &&
-               rules__say(
+               rules__report(
                    s->how,
                    "; but it has applied only up to %" PRIu64
                    ", and the leader it asked had committed up to %" PRIu64,
@@ -239,10 +239,11 @@ static bool reads_unapplied(const struct rule_step *s, uint32_t asked)
     }
     uint64_t committed = sim_rec_get(s->rec, asked)->view.commit_index;
     return applied < committed && still_leads(s, asked) &&
-           rules__say(s->how,
-                      "; but it has applied only up to %" PRIu64
-                      ", and %" PRIu64 " was committed when the read arrived",
-                      applied, committed) &&
+           rules__report(s->how,
+                         "; but it has applied only up to %" PRIu64
+                         ", and %" PRIu64
+                         " was committed when the read arrived",
+                         applied, committed) &&
            sim_show_index(s->evidence, "it has applied up to", applied) &&
            sim_show_index(s->evidence, "committed at the read", committed);
 }
@@ -304,10 +305,10 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
     return term != UINT64_MAX && is_behind_term(rec, s->r, term) &&
            s->after->last_applied >= least_committed(rec, s->record, asked) &&
            !is_misled(s, asked) &&
-           rules__say(s->how,
-                      ", though it has applied no entry of term %" PRIu64
-                      ", whose leader confirmed the read",
-                      term) &&
+           rules__report(s->how,
+                         ", though it has applied no entry of term %" PRIu64
+                         ", whose leader confirmed the read",
+                         term) &&
            sim_show_entry_at(s->evidence, "it has applied up to", s->rec->tree,
                              s->r->tip, s->after->last_applied) &&
            sim_show_term(s->evidence, "confirmed by the leader of", term);
@@ -367,10 +368,10 @@ static bool confirms_before_own_entry(const struct rule_message *m)
     if (committed.term == term || !is_used_too_early(m->rec, sent)) {
         return false;
     }
-    return rules__say(m->how,
-                      ", though it had committed %s%s when it was asked",
-                      committed.index > 0 ? "only up to " : "",
-                      sim_phrase_entry(committed).text) &&
+    return rules__report(m->how,
+                         ", though it had committed %s%s when it was asked",
+                         committed.index > 0 ? "only up to " : "",
+                         sim_phrase_entry(committed).text) &&
            sim_show_entry(m->evidence, "its last committed entry", committed) &&
            sim_show_term(m->evidence, "it leads", term);
 }
@@ -395,8 +396,8 @@ static bool reads_alone(const struct rule_step *s, uint32_t asked)
     }
     struct sim_set heard = heard_at_most(s->rec, asked, s->record);
     return sim_set_count(&heard) == 1 &&
-           rules__say(s->how, ", though it has heard from no other server "
-                              "since the read arrived") &&
+           rules__report(s->how, ", though it has heard from no other server "
+                                 "since the read arrived") &&
            sim_show_words(s->evidence, "it asked the leader", "no") &&
            show_lag(s);
 }
@@ -421,8 +422,8 @@ static bool reads_unconfirmed(const struct rule_step *s, uint32_t asked)
     sim_show_tally(s->evidence, "answered a message sent after the read",
                    &heard, sim_rec_members_of(rec, s->record));
     show_lag(s);
-    return rules__say(s->how, ", though no majority has answered a message "
-                              "that it sent after the read arrived");
+    return rules__report(s->how, ", though no majority has answered a message "
+                                 "that it sent after the read arrived");
 }
 
 /* --- answers ------------------------------------------------------------- */
@@ -432,7 +433,7 @@ static bool witness_reads(const struct rule_step *s)
     const struct sim_configuration *members =
         s->r->n_ready > 0 ? sim_rec_members_of(s->rec, s->record) : NULL;
     return members != NULL && sim_set_has(&members->witnesses, s->r->node) &&
-           rules__say(s->how, ", though it is a witness") &&
+           rules__report(s->how, ", though it is a witness") &&
            sim_show_words(s->evidence, "it is",
                           "a witness, without commands") &&
            sim_show_members(s->evidence, "members", members);
@@ -470,7 +471,7 @@ static bool never_answers(const struct rule_step *s)
            sim_rec_crash_between(s->rec, s->r->node, s->record, last) ==
                REC_NONE &&
            was_possible(s->rec, s->record, last) &&
-           rules__say(s->how, ", and never answers it") &&
+           rules__report(s->how, ", and never answers it") &&
            sim_show_duration(s->evidence, "no answer for",
                              sim_rec_get(s->rec, last)->local_us -
                                  s->r->local_us) &&
@@ -478,7 +479,7 @@ static bool never_answers(const struct rule_step *s)
                              options->election_timeout_max_us);
 }
 
-static bool is_at_stake(const struct rule_step *s)
+static bool may_violate(const struct rule_step *s)
 {
     return s->r->n_ready > 0;
 }
@@ -522,4 +523,4 @@ static const struct sim_rule rules[] = {
 };
 
 const struct sim_rule_group rules__reads = {
-    "Reads", rules, sizeof rules / sizeof *rules, is_at_stake};
+    "Reads", rules, sizeof rules / sizeof *rules, may_violate};

@@ -18,7 +18,7 @@ const struct sim_rule_group *sim_rule_group(size_t number)
     return number < GROUP_COUNT ? groups[number] : NULL;
 }
 
-bool rules__say(struct sim_text *how, const char *format, ...)
+bool rules__report(struct sim_text *how, const char *format, ...)
 {
     va_list list;
     va_start(list, format);
@@ -147,7 +147,7 @@ static bool names_check(const struct sim_rule *rule, enum sim_check check,
 {
     for (size_t i = 0; i < SIM_RULE_MAX_CHECKS; i++) {
         if (rule->checks[i].how != NULL && rule->checks[i].check == check) {
-            return rules__say(how, "%s", rule->checks[i].how);
+            return rules__report(how, "%s", rule->checks[i].how);
         }
     }
     return false;
@@ -313,7 +313,7 @@ static bool record_passes(const struct sim_recorder *rec, uint32_t record,
     for (size_t t = 0; t < GROUP_COUNT; t++) {
         const struct sim_rule *const *rule = filter->of_steps[t];
         if (*rule == NULL ||
-            (groups[t]->is_at_stake != NULL && !groups[t]->is_at_stake(&s))) {
+            (groups[t]->may_violate != NULL && !groups[t]->may_violate(&s))) {
             continue;
         }
         for (; *rule != NULL; rule++) {

@@ -8,7 +8,7 @@
  * rule: the first, because the later ones may only follow from it. So a new row
  * goes after the rules whose breach would break it too. Its function says how
  * the rule was broken, and adds exhibits for the viewer. A rule about safety is
- * asked only at steps that the group's is_at_stake() lets through. If the steps
+ * asked only at steps that the group's may_violate() lets through. If the steps
  * of some nodes do not show whether they keep it, it needs a form `by_states`,
  * or else `off_with` names the reasons. */
 #ifndef SIM_RULES_H
@@ -77,7 +77,7 @@ struct sim_rule_group {
     size_t count;
     /* For speed only, this returns false if the step cannot be its node's first
      * to break a safety rule of the group. NULL lets all steps through. */
-    bool (*is_at_stake)(const struct rule_step *);
+    bool (*may_violate)(const struct rule_step *);
 };
 
 /* Returns the groups from 0 on, and NULL after the last. */

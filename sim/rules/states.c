@@ -66,10 +66,10 @@ bool rules__carries_vote(const struct rule_step *s)
            has.vote != SIM_NONE && has.vote != s->r->node &&
            refuses_candidate(s) &&
            highest_term(s->rec, has.vote, s->record) < has.term &&
-           rules__say(s->how,
-                      ", and keeps its old vote for %" PRIu32
-                      ", which has not reached that term",
-                      has.vote) &&
+           rules__report(s->how,
+                         ", and keeps its old vote for %" PRIu32
+                         ", which has not reached that term",
+                         has.vote) &&
            sim_show_hard_state(s->evidence, "it has now", has) &&
            sim_show_hard_state(s->evidence, "it had", had);
 }
@@ -210,10 +210,11 @@ bool rules__elects_older_log(const struct rule_step *s)
     struct sim_position other = extreme_end(rec, at, has.term, true);
     struct sim_position own = extreme_end(rec, s->record, has.term, false);
     return sim_position_compare(other, own) < 0 && is_vote_given(s) &&
-           rules__say(s->how,
-                      ", though its own log is more up-to-date: it %s, and "
-                      "the candidate's %s",
-                      sim_phrase_end(own).text, sim_phrase_end(other).text) &&
+           rules__report(s->how,
+                         ", though its own log is more up-to-date: it %s, and "
+                         "the candidate's %s",
+                         sim_phrase_end(own).text,
+                         sim_phrase_end(other).text) &&
            sim_show_entry(s->evidence, "the candidate ends with", other) &&
            sim_show_entry(s->evidence, "the voter ends with", own);
 }
@@ -278,7 +279,7 @@ bool rules__keeps_other_entry(const struct rule_step *s)
     return kept > 0 && kept < term &&
            kept == term_at(rec, s->tip_before, index) &&
            kept != term_at(rec, leader->tip, index) &&
-           rules__say(
+           rules__report(
                s->how,
                ", though it keeps %s where the leader of term %" PRIu64
                " has %s",
@@ -307,8 +308,8 @@ bool rules__appends_as_follower(const struct rule_step *s)
                REC_NONE &&
            !rules__may_have_won(rec, s->record, has.term, SIM_NONE) &&
            sim_rec_first_with(rec, s->r->tip) == s->record &&
-           rules__say(s->how, ", though it is not the leader, and no leader "
-                              "has that entry") &&
+           rules__report(s->how, ", though it is not the leader, and no leader "
+                                 "has that entry") &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " appends a command although it "
                              "is not the leader",
@@ -374,16 +375,16 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
     }
     struct sim_position position = sim_log_tree_position(tree, entry);
     if (length_of(s->rec, s->r->tip) < position.index) {
-        return rules__say(s->how, ", though the leader has %s too",
-                          sim_phrase_entry(position).text) &&
+        return rules__report(s->how, ", though the leader has %s too",
+                             sim_phrase_entry(position).text) &&
                sim_show_tip(s->evidence, "it deletes from", tree, entry) &&
                sim_show_words(s->evidence, "the leader has", "the same entry");
     }
     /* There is a conflict, but not with the leader that it has to follow. */
-    return rules__say(s->how,
-                      ", though it is in term %" PRIu64 ", whose leader has %s",
-                      s->after->hard_state.term,
-                      sim_phrase_entry(position).text) &&
+    return rules__report(
+               s->how,
+               ", though it is in term %" PRIu64 ", whose leader has %s",
+               s->after->hard_state.term, sim_phrase_entry(position).text) &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " takes entries that are not from "
                              "the leader of its term",
@@ -407,7 +408,7 @@ bool rules__keeps_log_after_snapshot(const struct rule_step *s)
     }
     uint64_t next = term_at(rec, s->tip_before, position.index + 1);
     return next > 0 && next == term_at(rec, s->r->tip, position.index + 1) &&
-           rules__say(
+           rules__report(
                s->how,
                ", though the snapshot ends with %s, where its own log "
                "had %s",

@@ -12,11 +12,12 @@ static bool shows_other_log(const struct rule_step *s)
         (s->rec->refused && s->r->step == s->rec->step)) {
         return false;
     }
-    return rules__say(s->how,
-                      ", and shows %s as its last entry, though the last one "
-                      "it wrote is %s",
-                      sim_phrase_entry(s->after->last).text,
-                      sim_phrase_entry(end).text) &&
+    return rules__report(
+               s->how,
+               ", and shows %s as its last entry, though the last one "
+               "it wrote is %s",
+               sim_phrase_entry(s->after->last).text,
+               sim_phrase_entry(end).text) &&
            sim_show_entry(s->evidence, "it shows as its last",
                           s->after->last) &&
            sim_show_entry(s->evidence, "the last that it wrote", end);

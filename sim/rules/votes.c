@@ -8,8 +8,8 @@
 static bool term_falls_at_start(const struct rule_step *s)
 {
     return s->after->hard_state.term < s->r->disk.term &&
-           rules__say(s->how, ", but starts with term %" PRIu64,
-                      s->after->hard_state.term) &&
+           rules__report(s->how, ", but starts with term %" PRIu64,
+                         s->after->hard_state.term) &&
            sim_show_term(s->evidence, "it starts in",
                          s->after->hard_state.term) &&
            sim_show_term(s->evidence, "its disk has", s->r->disk.term);
@@ -21,9 +21,9 @@ static bool term_falls(const struct rule_step *s)
     uint64_t was = s->before->hard_state.term;
     return term < was &&
            (term < s->after->hard_state.term
-                ? rules__say(s->how, ", but saves term %" PRIu64, term)
-                : rules__say(s->how, ", though it was in term %" PRIu64,
-                             was)) &&
+                ? rules__report(s->how, ", but saves term %" PRIu64, term)
+                : rules__report(s->how, ", though it was in term %" PRIu64,
+                                was)) &&
            sim_show_term(s->evidence, "it is in", term) &&
            sim_show_term(s->evidence, "it was in", was);
 }
@@ -111,11 +111,11 @@ static bool ignores_higher_term(const struct rule_step *s)
     return s->input != NULL && s->input->message.term > term &&
            reveals_term(s) &&
            (!s->machine->traits.batches_events || answers_newer_leader(s)) &&
-           rules__say(s->how,
-                      ", and stays in term %" PRIu64
-                      ", though the message from %" PRIu32
-                      " is of term %" PRIu64,
-                      term, s->input->from, s->input->message.term) &&
+           rules__report(s->how,
+                         ", and stays in term %" PRIu64
+                         ", though the message from %" PRIu32
+                         " is of term %" PRIu64,
+                         term, s->input->from, s->input->message.term) &&
            sim_show_term(s->evidence, "it stays in", term) &&
            sim_show_term(s->evidence, "the message has",
                          s->input->message.term);
@@ -127,7 +127,7 @@ static bool forgets_vote_at_start(const struct rule_step *s)
 {
     return s->after->hard_state.term == s->r->disk.term &&
            s->after->hard_state.vote != s->r->disk.vote &&
-           rules__say(s->how, ", but starts without that vote") &&
+           rules__report(s->how, ", but starts without that vote") &&
            sim_show_headline(s->evidence,
                              "Node %" PRIu32 " restarts without its vote",
                              s->r->node) &&
@@ -179,10 +179,10 @@ static bool changes_vote(const struct rule_step *s)
     struct sim_hard_state has = s->after->hard_state;
     return had.vote != has.vote && had.term == has.term &&
            had.vote != SIM_NONE && !may_be_left_over(s) &&
-           rules__say(s->how, ", %s voted for %" PRIu32 " in this term",
-                      has.vote == SIM_NONE ? "and forgets that it"
-                                           : "though it had",
-                      had.vote) &&
+           rules__report(s->how, ", %s voted for %" PRIu32 " in this term",
+                         has.vote == SIM_NONE ? "and forgets that it"
+                                              : "though it had",
+                         had.vote) &&
            sim_show_headline(s->evidence, "Node %" PRIu32 " %s", s->r->node,
                              has.vote == SIM_NONE
                                  ? "forgets its vote within a term"
@@ -195,7 +195,7 @@ static bool sends_second_vote(const struct rule_message *m)
 {
     return rules__lacks_vote(m) &&
            m->disk->disk.term == m->sent->message.term &&
-           m->disk->disk.vote != SIM_NONE && rules__say_disk(m);
+           m->disk->disk.vote != SIM_NONE && rules__report_disk(m);
 }
 
 static bool has_unrequested_vote(const struct rule_step *s)
@@ -205,12 +205,12 @@ static bool has_unrequested_vote(const struct rule_step *s)
     return has.term > had.term && has.vote != SIM_NONE &&
            has.vote != s->r->node && !s->machine->traits.batches_events &&
            (s->input == NULL || s->input->from != has.vote) &&
-           rules__say(s->how,
-                      ", and %s for %" PRIu32
-                      ", which did not request one in that term",
-                      has.vote == had.vote ? "keeps its old vote"
-                                           : "has a vote",
-                      has.vote) &&
+           rules__report(s->how,
+                         ", and %s for %" PRIu32
+                         ", which did not request one in that term",
+                         has.vote == had.vote ? "keeps its old vote"
+                                              : "has a vote",
+                         has.vote) &&
            sim_show_hard_state(s->evidence, "it has now", has) &&
            sim_show_hard_state(s->evidence, "it had", had);
 }
@@ -228,7 +228,7 @@ static bool votes_for_older_log(const struct rule_step *s)
             proves_vote(s->rec, s->record, has)) &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
            sim_position_compare(s->input->message.place, s->after->last) < 0 &&
-           rules__say(s->how, ", though its own log is more up-to-date") &&
+           rules__report(s->how, ", though its own log is more up-to-date") &&
            sim_show_entry(s->evidence, "the candidate ends with",
                           s->input->message.place) &&
            sim_show_entry(s->evidence, "the voter ends with", s->before->last);
@@ -246,9 +246,9 @@ static bool claims_transfer(const struct rule_step *s)
     const struct rec_message *request =
         sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_REQUEST);
     return request != NULL && request->message.granted &&
-           rules__say(s->how,
-                      "; it tells the voters that its leader told it to "
-                      "campaign, though none did") &&
+           rules__report(s->how,
+                         "; it tells the voters that its leader told it to "
+                         "campaign, though none did") &&
            sim_show_words(s->evidence, "its request says",
                           "the leader told me to") &&
            sim_show_words(s->evidence, "told by a leader", "no");
@@ -268,7 +268,7 @@ static bool suffice(const struct rule_step *s, const struct sim_set *votes,
     sim_rec_add_set(s->how, votes);
     sim_text_put(s->how, " (");
     sim_rec_add_share(s->how, votes, members);
-    return rules__say(s->how, ")");
+    return rules__report(s->how, ")");
 }
 
 /* Returns whether a candidate with a majority does not lead. If votes can come
@@ -381,7 +381,7 @@ static bool leads_as_non_voter(const struct rule_step *s)
     return members != NULL &&
            !sim_configuration_is_voter(members, s->r->node) &&
            index <= s->before->commit_index &&
-           rules__say(
+           rules__report(
                s->how,
                ", though it knows that it is not a voter since entry %" PRIu64,
                index) &&
@@ -413,7 +413,7 @@ static bool stays_pre_candidate(const struct rule_step *s)
                    ", and does not campaign, though it has the pre-votes of ");
 }
 
-static bool is_at_stake(const struct rule_step *s)
+static bool may_violate(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
@@ -473,4 +473,4 @@ static const struct sim_rule rules[] = {
 };
 
 const struct sim_rule_group rules__votes = {
-    "Terms and elections", rules, sizeof rules / sizeof *rules, is_at_stake};
+    "Terms and elections", rules, sizeof rules / sizeof *rules, may_violate};

@@ -236,7 +236,7 @@ SIM_RARE static void look_closely(struct sim_sampler *sampler)
     }
 }
 
-void sim_sampler_look(struct sim_sampler *sampler, bool undone)
+void sim_sampler_update(struct sim_sampler *sampler, bool undone)
 {
     uint64_t changes = sampler->cluster->counts.roles +
                        sampler->cluster->counts.views +

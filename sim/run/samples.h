@@ -80,7 +80,7 @@ struct sim_sampler *sim_sampler_new(struct sim_cluster *cluster,
                                     struct sim_samples *samples);
 
 /* Takes samples after an event; `undone` says that a fault ended in it. */
-void sim_sampler_look(struct sim_sampler *sampler, bool undone);
+void sim_sampler_update(struct sim_sampler *sampler, bool undone);
 
 /* Censors what is still open, and frees the sampler, which may be NULL. */
 void sim_sampler_end(struct sim_sampler *sampler);

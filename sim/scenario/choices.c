@@ -127,7 +127,7 @@ static void read_one_of(struct scenario_reader *reader,
     const struct sim_json_value *list =
         sim_json_member(&reader->json, value, "one_of");
     const struct sim_json_value *drawn = NULL;
-    if (!reader->judged) {
+    if (!reader->is_validated) {
         scenario__check_names(reader, value, &keys);
     }
     if (!scenario__is_list(reader, list, &alternatives) ||
@@ -139,7 +139,7 @@ static void read_one_of(struct scenario_reader *reader,
     for (; each != NULL; each = sim_json_next(&reader->json, each)) {
         if (each->place == index) {
             drawn = each;
-        } else if (!reader->judged) {
+        } else if (!reader->is_validated) {
             scenario__read(reader, each, key, out);
         }
     }

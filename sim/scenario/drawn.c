@@ -40,7 +40,7 @@ static void note(struct scenario_reader *reader,
     struct sim_scenario *scenario = reader->scenario;
     char *pointer = sim_json_pointer(&reader->json, value);
     char *path = scenario__copy(reader, pointer + 1);
-    char *copy = scenario__take(reader, size + 1, 1);
+    char *copy = scenario__allocate(reader, size + 1, 1);
     for (char *at = strchr(path, '/'); at != NULL; at = strchr(at, '/')) {
         *at = '.';
     }
@@ -65,7 +65,7 @@ void scenario__note_drawn(struct scenario_reader *reader)
     const struct sim_json *json = &reader->json;
     struct sim_scenario *scenario = reader->scenario;
     scenario->drawn =
-        scenario__take(reader, json->n_values, sizeof *scenario->drawn);
+        scenario__allocate(reader, json->n_values, sizeof *scenario->drawn);
     for (size_t i = 1; i < json->n_values;) {
         const struct sim_json_value *value = &json->values[i];
         uint64_t number = 0;

@@ -184,8 +184,8 @@ static void note_drawn_clocks(struct scenario_reader *reader,
                               const struct sim_json_value *value, void *out)
 {
     struct sim_scenario *scenario = out;
-    scenario->drawn_clocks =
-        scenario__take(reader, value->n_values, sizeof *scenario->drawn_clocks);
+    scenario->drawn_clocks = scenario__allocate(reader, value->n_values,
+                                                sizeof *scenario->drawn_clocks);
     const struct sim_json_value *each = sim_json_first(&reader->json, value);
     for (; each != NULL; each = sim_json_next(&reader->json, each)) {
         scenario->drawn_clocks[each->place] = scenario__has(

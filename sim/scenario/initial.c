@@ -32,7 +32,7 @@ static void check_term(struct scenario_reader *reader,
                        const struct sim_json_value *value, void *out)
 {
     struct sim_initial *initial = out;
-    if (!scenario__is_sound(reader, value)) {
+    if (!scenario__is_valid(reader, value)) {
         return;
     }
     uint64_t last =
@@ -97,7 +97,7 @@ static void check_disks(struct scenario_reader *reader,
     size_t sound_until = scenario__first_problem(reader, value);
     size_t problems = reader->json.n_problems;
     const struct sim_json_value *each = sim_json_first(&reader->json, value);
-    for (; each != NULL && !reader->judged;
+    for (; each != NULL && !reader->is_validated;
          each = sim_json_next(&reader->json, each)) {
         const struct sim_initial *disk = &disks[each->place];
         scenario__check_twice(reader,

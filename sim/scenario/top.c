@@ -84,7 +84,7 @@ static void check_nodes(struct scenario_reader *reader,
 {
     const struct sim_json_value *each = NULL;
     (void)out;
-    if (!scenario__is_sound(reader, value)) {
+    if (!scenario__is_valid(reader, value)) {
         reader->max_nodes = SIM_MAX_NODES; /* no second problem of the first */
         return;
     }
@@ -101,7 +101,7 @@ static void check_nodes(struct scenario_reader *reader,
 static void check_duration(struct scenario_reader *reader,
                            const struct sim_json_value *value, void *out)
 {
-    if (!scenario__is_sound(reader, value)) {
+    if (!scenario__is_valid(reader, value)) {
         *(uint64_t *)out = UINT64_MAX; /* nothing is beyond it */
     }
 }

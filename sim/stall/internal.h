@@ -169,8 +169,8 @@ void stall__slow_service(struct stall *stall, const struct sim_symptom *symptom,
 /* --- logs.c --------------------------------------------------------------- */
 
 /* Adds what was wrong with the node, and with its links to the leader. */
-void stall__surroundings(struct stall *stall, uint32_t node,
-                         struct sim_interval time);
+void stall__faults_around(struct stall *stall, uint32_t node,
+                          struct sim_interval time);
 void stall__straggler(struct stall *stall, uint32_t node,
                       struct sim_interval time);
 void stall__other_members(struct stall *stall, struct sim_interval time);

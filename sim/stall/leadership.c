@@ -253,7 +253,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
     if (node == SIM_NONE || node == end->leader) {
         return;
     }
-    stall__surroundings(stall, node, time);
+    stall__faults_around(stall, node, time);
     if (stall__knows_leaders(stall) &&
         !lost_leadership(stall, node, end, time)) {
         if (!sim_configuration_is_voter(members, node)) {

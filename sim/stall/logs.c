@@ -4,8 +4,8 @@
 /* A leader usually has fewer messages in flight to a follower. */
 #define MANY_IN_FLIGHT 32u
 
-void stall__surroundings(struct stall *stall, uint32_t node,
-                         struct sim_interval time)
+void stall__faults_around(struct stall *stall, uint32_t node,
+                          struct sim_interval time)
 {
     uint32_t leader = stall__at_end(stall, time)->leader;
     leader = leader == node ? SIM_NONE : leader;
@@ -47,7 +47,7 @@ void stall__straggler(struct stall *stall, uint32_t node,
         STALL_ADD(stall, SIM_CAUSE_LOG_END, .node = node,
                   .entry = r->view.last);
     }
-    stall__surroundings(stall, node, time);
+    stall__faults_around(stall, node, time);
     stall__snapshots(stall, node, time.until_us);
 }
 

@@ -83,8 +83,8 @@ static bool clients_are_impatient(struct stall *stall)
     const struct sim_workload *workload = &stall->scenario->workload;
     uint64_t needs_us = 2 * sim_baseline_median_us(&workload->delay);
     return needs_us >= workload->timeout_us &&
-           STALL_ADD(stall, SIM_CAUSE_CLIENTS_IMPATIENT, .needs_us = needs_us,
-                     .timeout_us = workload->timeout_us);
+           STALL_ADD(stall, SIM_CAUSE_SHORT_CLIENT_TIMEOUT,
+                     .needs_us = needs_us, .timeout_us = workload->timeout_us);
 }
 
 /* Returns whether reads were to use leases, which end before they can begin. */

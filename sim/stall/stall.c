@@ -136,7 +136,7 @@ static void few_installs(struct stall *stall, struct sim_interval time)
 {
     for (uint32_t node = 1; node <= stall->cluster->n; node++) {
         if (stall__snapshots(stall, node, time.until_us)) {
-            stall__surroundings(stall, node, time);
+            stall__faults_around(stall, node, time);
             return;
         }
     }

@@ -107,7 +107,7 @@ Test(missed_causes, two_settings_that_do_not_fit_are_named)
         {.body =
              "'duration': '20s', 'workload': {'clients': 10, 'rate': '50/s', "
              "'delay': '300ms'}, 'expect': {'answers_at_least': 200}",
-         .causes = {SIM_CAUSE_CLIENTS_IMPATIENT},
+         .causes = {SIM_CAUSE_SHORT_CLIENT_TIMEOUT},
          .words = "take 600ms between a client and a server (\"delay\"), but "
                   "after 500ms a client turns to another one (\"timeout\")"},
         {.body = "'duration': '8s', 'workload': {'clients': 4, 'rate': "

@@ -57,7 +57,7 @@ static void count_thread(struct tree_visitor *base, pid_t process, pid_t thread)
     }
     at = strstr(thread == process ? read_proc(thread, "status") : "", "VmHWM:");
     uint64_t kib = at != NULL ? strtoull(at + 6, NULL, 10) : 0;
-    census->peak_kib = sim_greater(census->peak_kib, kib);
+    census->peak_kib = sim_max(census->peak_kib, kib);
 }
 
 struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
@@ -68,23 +68,22 @@ struct stopwatch_sample stopwatch_sample_of(pid_t process, uint64_t now_us)
         .wall_us = now_us,
         .cpu_us = census.cpu_ticks * 1000000u / (uint64_t)sysconf(_SC_CLK_TCK),
         .peak_kib = census.peak_kib,
-        .n_busy = (uint32_t)sim_lesser(
-            census.n_busy, (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
+        .n_busy = (uint32_t)sim_min(census.n_busy,
+                                    (uint64_t)sysconf(_SC_NPROCESSORS_ONLN))};
 }
 
 void stopwatch_add(struct stopwatch *stopwatch, struct stopwatch_sample sample)
 {
     uint64_t gap_us =
-        sim_lesser(sample.wall_us - stopwatch->wall_us, LONGEST_GAP_US);
+        sim_min(sample.wall_us - stopwatch->wall_us, LONGEST_GAP_US);
     /* The sum falls if a descendant ends and no other one reaps it. */
     uint64_t used_us =
-        sample.cpu_us - sim_lesser(sample.cpu_us, stopwatch->cpu_us);
+        sample.cpu_us - sim_min(sample.cpu_us, stopwatch->cpu_us);
     if (stopwatch->has_sample && sample.n_busy > 0) {
-        stopwatch->taken_us +=
-            sim_lesser(used_us / sample.n_busy, LONGEST_GAP_US);
+        stopwatch->taken_us += sim_min(used_us / sample.n_busy, LONGEST_GAP_US);
     } else if (stopwatch->has_sample) {
         stopwatch->taken_us += gap_us;
-        stopwatch->asleep_us += gap_us - sim_lesser(gap_us, used_us);
+        stopwatch->asleep_us += gap_us - sim_min(gap_us, used_us);
     }
     stopwatch->has_sample = true;
     stopwatch->wall_us = sample.wall_us;
@@ -96,7 +95,7 @@ bool stopwatch_has_reached(struct stopwatch *stopwatch, pid_t process,
 {
     uint64_t now_us = wall_clock_us();
     if (now_us - stopwatch->wall_us >=
-        sim_lesser(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
+        sim_min(limit_us / SAMPLES_PER_LIMIT, STOPWATCH_SAMPLE_US)) {
         stopwatch_add(stopwatch, stopwatch_sample_of(process, now_us));
     }
     return stopwatch->taken_us >= limit_us;

@@ -57,7 +57,7 @@ static int serve(struct child_work *self)
 struct task_pool *task_pool_new(const struct task_pool_options *options)
 {
     struct task_pool *pool = sim_calloc(1, sizeof *pool);
-    uint32_t n = (uint32_t)sim_greater(1, pool_afford(options->workers));
+    uint32_t n = (uint32_t)sim_max(1, pool_afford(options->workers));
     pool->options = *options;
     pool->options.workers = n;
     pool->workers = sim_calloc(n, sizeof *pool->workers);

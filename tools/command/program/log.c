@@ -256,9 +256,8 @@ static void take_snapshot(const struct program_output *output)
         return;
     }
     /* No leader can replace a committed entry, so the term is the mistake. */
-    bool is_committed =
-        !node->program->traits.hides_log &&
-        position.index <= sim_lesser(node->commit, log->n_entries);
+    bool is_committed = !node->program->traits.hides_log &&
+                        position.index <= sim_min(node->commit, log->n_entries);
     if (!is_in_log && (is_committed || !replace(node, position))) {
         if (output->json->n_problems == 0) {
             refuse_snapshot(node, position);
@@ -331,7 +330,7 @@ static struct sim_configuration members_so_far(const struct program_node *node)
         last = last_members(installed, change->snapshot.index);
     } else if (last == NULL) {
         last = last_members(log->entries,
-                            sim_lesser(change->from - 1, log->n_entries));
+                            sim_min(change->from - 1, log->n_entries));
     }
     struct sim_configuration members = members_of(node, last);
     free(installed);

@@ -274,7 +274,7 @@ void program_report_hangs(void)
 
 void program_limit_step_timeout(uint64_t seconds)
 {
-    timeout_s = (unsigned)sim_lesser(seconds, step_limit_s);
+    timeout_s = (unsigned)sim_min(seconds, step_limit_s);
 }
 
 void program_set_tracer(struct program_tracer *tracer)

@@ -142,7 +142,7 @@ void shrink_begin_results(struct shrink *shrink)
     shrink->first_values = count_values(shrink->best.scenario);
     /* A script has to name the elections and the lost messages that a seed gets
      * for nothing. */
-    shrink->most_actions = sim_greater(actions, SHRINK_FEW_ACTIONS);
+    shrink->most_actions = sim_max(actions, SHRINK_FEW_ACTIONS);
     /* A run may grow as far as fit_wait() can make up for it. */
     uint64_t growth = waits.short_us > 0 ? waits.whole_us / waits.short_us : 0;
     shrink->most_all_steps = shrink->first.all_steps * (1 + growth / 4);

@@ -48,7 +48,7 @@ uint64_t shrunk_actions(const struct shrunk *shrunk)
 {
     uint64_t written = script_size(shrunk->scenario);
     return shrunk_is_script(shrunk) ? written
-                                    : sim_greater(written, shrunk->run.actions);
+                                    : sim_max(written, shrunk->run.actions);
 }
 
 uint64_t shrunk_weight(const struct shrunk *shrunk)
@@ -87,8 +87,8 @@ void shrunk_assign(struct shrunk *to, const struct shrunk *from)
 static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
                        uint64_t fewest)
 {
-    uint64_t cost = sim_greater(shrink->best.run.cost, SHORT_RUN);
-    return (uint32_t)sim_greater(n_short * SHORT_RUN / cost, fewest);
+    uint64_t cost = sim_max(shrink->best.run.cost, SHORT_RUN);
+    return (uint32_t)sim_max(n_short * SHORT_RUN / cost, fewest);
 }
 
 /* Does the same for runs that all have to fail. Each death takes a process. */
@@ -101,8 +101,8 @@ static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
 
 uint64_t shrink_effort(const struct shrink *shrink)
 {
-    return sim_greater((uint64_t)shrink->seeds_per_change * SHORT_RUN,
-                       shrink->best.run.cost);
+    return sim_max((uint64_t)shrink->seeds_per_change * SHORT_RUN,
+                   shrink->best.run.cost);
 }
 
 void shrink_begin_stage(struct shrink *shrink, const char *stage)
@@ -146,7 +146,7 @@ static void show(struct shrink *shrink)
     uint64_t all =
         by_runs ? trials->max_runs : trials->deadline_us - shrink->started_us;
     uint64_t done =
-        by_runs ? sim_lesser(trials->n_runs, all) : now_us - shrink->started_us;
+        by_runs ? sim_min(trials->n_runs, all) : now_us - shrink->started_us;
     if (shrink->reports_progress) {
         report_progress(done, all, text);
         shrink->bar.next_us = now_us + REPORT_INTERVAL_US;
@@ -185,8 +185,8 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
     const struct trial_result *run = &shrink->best.run;
     bool certain = form == SHRINK_CERTAIN;
     bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
-    uint64_t steps = sim_lesser(
-        run->steps + (may_grow ? run->steps / 2 + 64 : 0), shrink->first.steps);
+    uint64_t steps = sim_min(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
+                             shrink->first.steps);
     /* Nothing tells how far a stall has come before it is over. */
     uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
     uint32_t n_seeds = shrink->seeds_per_change *
@@ -201,7 +201,7 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
         .run_cost = run->cost,
         .budget = certain ? SIM_UNLIMITED : shrink_effort(shrink),
         .most_steps = steps,
-        .max_steps = sim_lesser(steps + more, shrink->most_all_steps + 1),
+        .max_steps = sim_min(steps + more, shrink->most_all_steps + 1),
         .wait_us = shrink->wait_us};
 }
 
@@ -293,7 +293,7 @@ bool shrink_try_variants(struct shrink *shrink,
 {
     enum shrink_form form = shrink->best.form;
     uint64_t budget =
-        RUNS_OF_A_VARIANT * sim_greater(shrink->best.run.cost, SHORT_RUN);
+        RUNS_OF_A_VARIANT * sim_max(shrink->best.run.cost, SHORT_RUN);
     struct trial each[SHRINK_VARIANTS];
     struct trial_result run;
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
@@ -371,7 +371,7 @@ bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
     bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
     for (size_t chunk = changes->count; chunk > 0;) {
         size_t n_open = try_chunks(shrink, changes, chosen, chunk, gain);
-        chunk = chunk == 1 ? 0 : (sim_lesser(chunk, n_open) + 1) / 2;
+        chunk = chunk == 1 ? 0 : (sim_min(chunk, n_open) + 1) / 2;
     }
     free(chosen);
     return shrink->n_taken > n_taken;

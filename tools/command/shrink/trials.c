@@ -208,7 +208,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     struct trial_result *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
     uint64_t breach = sim_simulation_rule_step(simulation);
-    run->steps = sim_greater(breach, run->steps); /* The audit may find it. */
+    run->steps = sim_max(breach, run->steps); /* The audit may find it. */
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
     run->all_steps = sim_simulation_whereabouts(simulation).step;
     run->end_us = end->time_us;
@@ -387,7 +387,7 @@ static struct task_pool *task_pool_of(struct trials *trials)
             .keeps_workers = program_is_type(trials->node_type) &&
                              trials->wanted.type != FAILURE_DIED,
             .task_size =
-                sim_greater(sizeof(struct part), sizeof(struct recorded))});
+                sim_max(sizeof(struct part), sizeof(struct recorded))});
     }
     return trials->pool;
 }
@@ -428,9 +428,9 @@ static uint32_t count_parts(const struct trials *trials,
         return trial->n_seeds; /* A process shows only one death. */
     }
     uint64_t all = trial->n_seeds * trial->run_cost;
-    uint64_t n = sim_lesser(all, trial->budget) /
-                 sim_greater(trial->run_cost, COST_OF_A_PART);
-    return (uint32_t)sim_greater(1, sim_lesser(n, MOST_PARTS));
+    uint64_t n =
+        sim_min(all, trial->budget) / sim_max(trial->run_cost, COST_OF_A_PART);
+    return (uint32_t)sim_max(1, sim_min(n, MOST_PARTS));
 }
 
 /* Returns a part with all seeds of the trial, whose scenario is `text`. */

@@ -98,7 +98,7 @@ static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
                      : scenario.rank == TEST_DENSE ? DENSE_SEEDS
                                                    : 1;
     for (uint32_t i = round * share;
-         i < sim_lesser(seeds, (round + 1) * (uint64_t)share); i++) {
+         i < sim_min(seeds, (round + 1) * (uint64_t)share); i++) {
         test->verdict.floor[test_topic_at(place)]++;
         if (test->runs > 0 && test->n_dealt == test->runs) {
             continue;
@@ -290,8 +290,7 @@ static void spread_turns(struct parts *parts)
 /* Returns a part's seeds in so many rounds. */
 static uint64_t seeds_in(const struct part *part, uint64_t rounds)
 {
-    return sim_lesser(part->most,
-                      plan_turns(part->turns, rounds) * part->batch);
+    return sim_min(part->most, plan_turns(part->turns, rounds) * part->batch);
 }
 
 /* Returns the seeds of all parts in so many rounds, or more than `limit`. */
@@ -317,7 +316,7 @@ static void divide_runs(struct parts *parts, uint64_t runs)
     for (size_t i = 0; i < parts->count; i++) {
         uint64_t seeds = seeds_in(&parts->items[i], whole);
         uint64_t more =
-            sim_lesser(runs, seeds_in(&parts->items[i], whole + 1) - seeds);
+            sim_min(runs, seeds_in(&parts->items[i], whole + 1) - seeds);
         parts->items[i].count = seeds + more;
         runs -= more;
     }

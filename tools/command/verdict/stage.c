@@ -209,7 +209,7 @@ static bool is_preview_due(const struct test *test)
     uint64_t gone_us = wall_clock_us() - test->bar.started_us;
     uint64_t n_done = test_verdict_runs(&test->verdict);
     uint64_t n_left =
-        test->progress.n_runs - sim_lesser(n_done, test->progress.n_runs);
+        test->progress.n_runs - sim_min(n_done, test->progress.n_runs);
     /* Like the lines of progress, it stays out of the log of a short test. */
     return (test->bar.wanted || gone_us >= PREVIEW_US) &&
            n_left > PREVIEW_US * n_done / (gone_us + 1);

@@ -184,7 +184,7 @@ static void note_failure(struct mechanical_mutant *mutant,
 static void note_control(struct mechanical *hunt, const struct outcome *outcome)
 {
     uint64_t now_us = wall_clock_us();
-    hunt->longest_us = sim_greater(hunt->longest_us, now_us - hunt->heard_us);
+    hunt->longest_us = sim_max(hunt->longest_us, now_us - hunt->heard_us);
     hunt->heard_us = now_us;
     memcpy(hunt->hashes[hunt->control.job.n_done - 1], outcome->hash,
            RUN_HASH_SIZE);
@@ -253,7 +253,7 @@ static struct job *next_job(struct driver *self)
            hunt->n_begun < hunt->n_mutants) {
         struct mechanical_mutant *mutant = &hunt->mutants[hunt->n_begun++];
         if (mutant->result != MECHANICAL_NOT_BUILT) {
-            return job_of(mutant, sim_greater(silence_us, HANG_LEAST_US));
+            return job_of(mutant, sim_max(silence_us, HANG_LEAST_US));
         }
         hunt->n_ended++;
     }
