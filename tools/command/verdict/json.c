@@ -162,10 +162,10 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_number(json, "made", verdict->floor_made);
     sim_json_close_object(json);
     test_pairs_put(json, &verdict->pairs);
-    struct sim_text doubt = {0};
-    test_add_doubt(&doubt, verdict);
-    json_put_if_any(json, "reason", doubt.bytes);
-    free(doubt.bytes);
+    struct sim_text reason = {0};
+    test_add_why_undecided(&reason, verdict);
+    json_put_if_any(json, "reason", reason.bytes);
+    free(reason.bytes);
     const struct field *rest =
         field_rows_put(json, test_verdict_fields, verdict, "lacks");
     scope_put(json, &verdict->scope);

@@ -83,11 +83,12 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
-void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict)
+void test_add_why_undecided(struct sim_text *text,
+                            const struct test_verdict *verdict)
 {
     uint64_t floor = test_sum(verdict->floor);
-    switch (test_verdict_doubt(verdict)) {
-    case TEST_NO_DOUBT:
+    switch (test_why_undecided(verdict)) {
+    case TEST_DECIDED:
         break;
     case TEST_CUT_SHORT:
         sim_text_put(text, verdict->has_error

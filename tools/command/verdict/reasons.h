@@ -14,6 +14,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic);
 
 /* Appends why the test is undecided, and what to do about it. */
-void test_add_doubt(struct sim_text *text, const struct test_verdict *verdict);
+void test_add_why_undecided(struct sim_text *text,
+                            const struct test_verdict *verdict);
 
 #endif

@@ -179,10 +179,11 @@ size_t test_verdict_failures(const struct test_verdict *verdict)
     return count;
 }
 
-enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
+enum test_undecided_reason
+test_why_undecided(const struct test_verdict *verdict)
 {
     if (test_verdict_failures(verdict) > 0) {
-        return TEST_NO_DOUBT;
+        return TEST_DECIDED;
     }
     if (verdict->is_cut_short) {
         return TEST_CUT_SHORT;
@@ -209,12 +210,12 @@ enum test_doubt test_verdict_doubt(const struct test_verdict *verdict)
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
     }
-    return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_NO_DOUBT;
+    return test_verdict_runs(verdict) == 0 ? TEST_EMPTY_SHARD : TEST_DECIDED;
 }
 
 bool test_verdict_is_undecided(const struct test_verdict *verdict)
 {
-    return test_verdict_doubt(verdict) != TEST_NO_DOUBT;
+    return test_why_undecided(verdict) != TEST_DECIDED;
 }
 
 /* Puts a defect of the Raft before a failure of its process. */

@@ -203,9 +203,9 @@ bool test_awaits_follow_up(const struct test_finding *finding);
 /* Returns how many causes there are for which the test fails. */
 size_t test_verdict_failures(const struct test_verdict *verdict);
 
-/* A doubt is the reason why a test in which nothing failed is not a pass. */
-enum test_doubt {
-    TEST_NO_DOUBT, /* The test has passed or failed. */
+/* The reason why a test in which nothing failed is not a pass. */
+enum test_undecided_reason {
+    TEST_DECIDED, /* The test has passed or failed. */
     TEST_CUT_SHORT,
     TEST_SHARDS_MISSING,
     TEST_WITHOUT_FLOOR, /* The report is older than the floor. */
@@ -216,7 +216,8 @@ enum test_doubt {
     TEST_EMPTY_SHARD,
 };
 
-enum test_doubt test_verdict_doubt(const struct test_verdict *verdict);
+enum test_undecided_reason
+test_why_undecided(const struct test_verdict *verdict);
 bool test_verdict_is_undecided(const struct test_verdict *verdict);
 
 enum exit_code test_verdict_code(const struct test_verdict *verdict);

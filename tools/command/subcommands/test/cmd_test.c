@@ -245,7 +245,7 @@ static void begin(struct test *test)
 static void advise_on_time(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
-    if (test_verdict_doubt(verdict) != TEST_FLOOR_UNFINISHED ||
+    if (test_why_undecided(verdict) != TEST_FLOOR_UNFINISHED ||
         test_left_us(test) > 0) {
         return;
     }

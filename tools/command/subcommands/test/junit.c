@@ -109,7 +109,7 @@ char *test_verdict_junit(const struct test_verdict *verdict,
     /* An undecided test must not look green in CI. */
     if (test_verdict_is_undecided(verdict)) {
         struct junit_case one = {.name = "verdict", .failure = "undecided"};
-        test_add_doubt(&one.message, verdict);
+        test_add_why_undecided(&one.message, verdict);
         junit_add(&suite, one);
     }
     return junit_file(&suite, 1, verdict->node, &verdict->substituted);

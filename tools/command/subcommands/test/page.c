@@ -62,7 +62,7 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
     html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
     add_words(html, "<p>", &end.above, "</p>\n");
     add_shards(html, verdict);
-    test_add_doubt(&words, verdict);
+    test_add_why_undecided(&words, verdict);
     add_words(html, "<p>", &words, "</p>\n");
     sim_text_put(html, "</header>\n");
     test_end_clear(&end);

@@ -61,7 +61,7 @@ static void print_replay(const struct test_verdict *verdict,
 void test_print(const struct test_verdict *verdict, const char *program,
                 FILE *out)
 {
-    struct sim_text doubt = {0};
+    struct sim_text reason = {0};
     fputs("raftsim test", out);
     implementation_end_line(verdict->node, &verdict->substituted, out);
     fputc('\n', out);
@@ -81,8 +81,8 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_scope(verdict, out);
     implementation_print_guesses(&verdict->guesses, out);
     test_print_shards(verdict, out);
-    test_add_doubt(&doubt, verdict);
-    test_print_paragraph(&doubt, 0, out);
+    test_add_why_undecided(&reason, verdict);
+    test_print_paragraph(&reason, 0, out);
     struct test_end end = test_end_of(verdict, SIZE_MAX);
     test_print_end(&end, out);
     test_end_clear(&end);

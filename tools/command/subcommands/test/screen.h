@@ -26,7 +26,7 @@ size_t test_end_trial(struct output_capture *trial);
 const char *test_title_of(const struct test_finding *cause);
 
 /* Prints the verdict for one screen. If `is_quiet`, it has only the causes that
- * fail the test, the reason for a doubt, and the end. */
+ * fail the test, why it is undecided, and the end. */
 void test_print_short(const struct test_verdict *verdict, const char *program,
                       bool is_quiet, FILE *out);
 

@@ -316,7 +316,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
                            FILE *out)
 {
     const struct test_verdict *verdict = screen->verdict;
-    struct sim_text doubt = {0};
+    struct sim_text reason = {0};
     print_raft(screen, out);
     if (!screen->is_quiet) {
         print_harmless(screen,
@@ -331,8 +331,8 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
         implementation_print_guesses(&verdict->guesses, out);
         test_print_shards(verdict, out);
     }
-    test_add_doubt(&doubt, verdict);
-    test_print_paragraph(&doubt, 0, out);
+    test_add_why_undecided(&reason, verdict);
+    test_print_paragraph(&reason, 0, out);
     test_print_end(&screen->end, out);
 }
 
