@@ -92,7 +92,7 @@ static void put_topic(struct sim_json_writer *json,
     sim_json_put_text(json, "name", test_topics[topic].name);
     sim_json_put_text(json, "result", test_looks[result].name);
     sim_json_put_number(json, "runs", verdict->runs[topic]);
-    sim_json_put_number(json, "floor", verdict->floor[topic]);
+    sim_json_put_number(json, "floor", verdict->required[topic]);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
         if (verdict->counts[i][topic] > 0) {
             sim_json_put_number(json, run_counts[i].key,
@@ -158,8 +158,8 @@ char *test_verdict_json(const struct test_verdict *verdict)
     sim_json_put_number(json, "exit_code", test_verdict_code(verdict));
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
     sim_json_open_object(json, "floor");
-    sim_json_put_number(json, "runs", test_sum(verdict->floor));
-    sim_json_put_number(json, "made", verdict->floor_made);
+    sim_json_put_number(json, "runs", test_sum(verdict->required));
+    sim_json_put_number(json, "made", verdict->required_made);
     sim_json_close_object(json);
     test_pairs_put(json, &verdict->pairs);
     struct sim_text reason = {0};
@@ -248,7 +248,7 @@ static bool read_topic(struct test_verdict *verdict, const cJSON *item)
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         if (strcmp(json_text_or_empty(item, "name"), test_topics[topic].name) ==
             0) {
-            json_number(json_member(item, "floor"), &verdict->floor[topic]);
+            json_number(json_member(item, "floor"), &verdict->required[topic]);
             for (size_t i = 0; i < RUN_COUNTS; i++) {
                 verdict->counts[i][topic] = run_counts_read(item, i);
             }
@@ -265,7 +265,7 @@ static bool read_verdict(struct test_verdict *verdict, const cJSON *object)
     const cJSON *findings = json_member(object, "findings");
     const cJSON *item;
     json_number(json_member(json_member(object, "floor"), "made"),
-                &verdict->floor_made);
+                &verdict->required_made);
     verdict->pairs = test_pairs_read(object);
     verdict->scope = scope_read(object);
     verdict->properties = property_counts_read(object);

@@ -10,8 +10,8 @@ static const char *misfit(const struct test_verdict *verdict,
         field_rows_misfit(test_verdict_fields, verdict, other);
     /* A different floor is reported first, unless a different node explains it.
      */
-    if (problem != test_other_node &&
-        memcmp(verdict->floor, other->floor, sizeof verdict->floor) != 0) {
+    if (problem != test_other_node && memcmp(verdict->required, other->required,
+                                             sizeof verdict->required) != 0) {
         return "its test had another floor than those of the other reports; "
                "run all shards with the same raftsim";
     }
@@ -45,7 +45,7 @@ bool test_verdict_merge(struct test_verdict *verdict,
     property_counts_add(&verdict->properties, &other->properties);
     lines_add(&verdict->lines, &other->lines);
     test_pairs_merge(&verdict->pairs, &other->pairs);
-    verdict->floor_made += other->floor_made;
+    verdict->required_made += other->required_made;
     verdict->scope.rules_off |= other->scope.rules_off;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         verdict->runs[topic] += other->runs[topic];

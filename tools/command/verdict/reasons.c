@@ -35,7 +35,7 @@ bool test_omits_size(const struct test_verdict *verdict, uint32_t topic)
 bool test_is_not_opted(const struct test_verdict *verdict, uint32_t topic)
 {
     return (test_topics[topic].needs & TEST_OPT_INS) != 0 &&
-           verdict->floor[topic] == 0 && !test_has_misfit(verdict, topic);
+           verdict->required[topic] == 0 && !test_has_misfit(verdict, topic);
 }
 
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
@@ -45,7 +45,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
     bool is_by_answers = !scope_tests_state(&verdict->scope);
     bool can_declare = verdict->scope.claims_lead && lacks != 0 &&
                        (lacks & ~PROGRAM_ADMIN_FEATURES) == 0;
-    if (verdict->floor[topic] == 0 && test_has_misfit(verdict, topic)) {
+    if (verdict->required[topic] == 0 && test_has_misfit(verdict, topic)) {
         sim_text_put(text, "--set does not fit its scenarios");
     } else if (test_is_not_opted(verdict, topic)) {
         sim_text_put(
@@ -54,7 +54,8 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                 ? "the node has no new version"
                 : "the node is not a program that declares detects_damage");
     } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
-               (lacks & SIM_FEATURE_FILES) == 0 && verdict->floor[topic] == 0 &&
+               (lacks & SIM_FEATURE_FILES) == 0 &&
+               verdict->required[topic] == 0 &&
                !test_omits_size(verdict, topic)) {
         sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
     } else if (lacks != scope_missing(&verdict->scope, lacks)) {
@@ -70,9 +71,9 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
         sim_text_put(text, sim_count(verdict->runs[topic], "run").text);
     } else if (topic == TEST_FOLLOW_UP) {
         sim_text_put(text, "no attack was made");
-    } else if (test_sum(verdict->floor) == 0) {
+    } else if (test_sum(verdict->required) == 0) {
         sim_text_put(text, "the report has no run of it");
-    } else if (topic != TEST_SWARMS && verdict->floor[topic] == 0) {
+    } else if (topic != TEST_SWARMS && verdict->required[topic] == 0) {
         sim_text_put(text, "the node does not run in a cluster of that size");
     } else if (verdict->shards.count > 1) {
         sim_text_put(text, "this shard made no run of it");
@@ -86,7 +87,7 @@ void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
 void test_add_why_undecided(struct sim_text *text,
                             const struct test_verdict *verdict)
 {
-    uint64_t floor = test_sum(verdict->floor);
+    uint64_t required = test_sum(verdict->required);
     switch (test_why_undecided(verdict)) {
     case TEST_DECIDED:
         break;
@@ -100,22 +101,23 @@ void test_add_why_undecided(struct sim_text *text,
         sim_text_put(text, "A pass needs all shards. Give 'raftsim merge' the "
                            "report of each.");
         break;
-    case TEST_WITHOUT_FLOOR:
+    case TEST_OLD_REPORT:
         sim_text_put(text,
                      "This test was made by an earlier raftsim, which did "
                      "not have the floor that a pass needs. Run it again.");
         break;
-    case TEST_FLOOR_UNFINISHED:
-        sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs", floor);
+    case TEST_REQUIRED_UNFINISHED:
+        sim_text_add(text, "A pass needs a floor of %" PRIu64 " runs",
+                     required);
         if (verdict->shards.count > 1) {
             sim_text_add(text, ", %" PRIu64 " of them here",
-                         test_floor_due(verdict));
+                         test_required_here(verdict));
         }
         sim_text_add(text,
                      ", but the budget ended after %" PRIu64
                      ". Leave out --time, and give --runs %" PRIu64
                      " or more, or neither option.",
-                     verdict->floor_made, floor);
+                     verdict->required_made, required);
         break;
     case TEST_FOLLOW_UP_UNFINISHED:
         sim_text_put(text, "A rule about safety was broken, and the time ended "

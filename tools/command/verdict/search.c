@@ -15,7 +15,7 @@
 
 /* In each round of the floor, a scenario runs one seed, a dense one three, and
  * the composed one a third of its seeds. */
-#define FLOOR_ROUNDS 3u
+#define REQUIRED_ROUNDS 3u
 #define DENSE_SEEDS 3u
 
 /* A scenario has a batch in one of so many of the later rounds. A run of a
@@ -59,7 +59,7 @@ static uint32_t script_seeds(const struct test *test, uint64_t place)
 /* Returns the seeds in the floor of a scenario that can run. The composed one
  * has those that the scripts yield, so the floor has the same size without it.
  */
-static uint32_t floor_seeds(const struct test *test, uint64_t place)
+static uint32_t required_seeds(const struct test *test, uint64_t place)
 {
     if (test_topic_at(place) != TEST_COMPOSING) {
         return script_seeds(test, place);
@@ -68,7 +68,7 @@ static uint32_t floor_seeds(const struct test *test, uint64_t place)
     for (uint64_t at = 0; at < test_first_place(TEST_COMPOSING); at++) {
         struct test_scenario script = test_scenario_at(at);
         if (test_can_run(test, at)) {
-            seeds += test_floor_seeds(&script) - script_seeds(test, at);
+            seeds += test_required_seeds(&script) - script_seeds(test, at);
         }
     }
     return seeds;
@@ -76,87 +76,90 @@ static uint32_t floor_seeds(const struct test *test, uint64_t place)
 
 /* --- the floor ------------------------------------------------------------ */
 
-struct floor_run {
+struct required_run {
     uint64_t place, seed;
 };
 
 /* This shard's runs of the floor, in their order. */
-struct floor {
+struct required {
     struct test_stage stage;
-    struct floor_run *runs;
+    struct required_run *runs;
     size_t count, capacity;
     size_t n_taken;
 };
 
-static void add_to_floor(struct test *test, struct floor *floor, uint64_t place,
-                         uint32_t round)
+static void add_required(struct test *test, struct required *required,
+                         uint64_t place, uint32_t round)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t seeds = floor_seeds(test, place);
+    uint32_t seeds = required_seeds(test, place);
     bool is_composed = scenario.rank == TEST_COMPOSED;
-    uint32_t share = is_composed ? (seeds + FLOOR_ROUNDS - 1) / FLOOR_ROUNDS
+    uint32_t share = is_composed
+                         ? (seeds + REQUIRED_ROUNDS - 1) / REQUIRED_ROUNDS
                      : scenario.rank == TEST_DENSE ? DENSE_SEEDS
                                                    : 1;
     for (uint32_t i = round * share;
          i < sim_min(seeds, (round + 1) * (uint64_t)share); i++) {
-        test->verdict.floor[test_topic_at(place)]++;
+        test->verdict.required[test_topic_at(place)]++;
         if (test->runs > 0 && test->n_dealt == test->runs) {
             continue;
         }
         if (hand_of(test, 1, test->plan.shard) > 0) {
-            floor->runs = sim_grow(floor->runs, &floor->capacity,
-                                   floor->count + 1, sizeof *floor->runs);
-            floor->runs[floor->count++] = (struct floor_run){place, i + 1};
+            required->runs =
+                sim_grow(required->runs, &required->capacity,
+                         required->count + 1, sizeof *required->runs);
+            required->runs[required->count++] =
+                (struct required_run){place, i + 1};
         }
         test->n_dealt++;
     }
 }
 
-static struct floor plan_floor(struct test *test)
+static struct required plan_required(struct test *test)
 {
-    struct floor floor = {.runs = NULL};
-    for (uint32_t round = 0; round < FLOOR_ROUNDS; round++) {
+    struct required required = {.runs = NULL};
+    for (uint32_t round = 0; round < REQUIRED_ROUNDS; round++) {
         for (uint32_t rank = TEST_RANKS; rank-- > 0;) {
             for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
                  place++) {
                 if (test_can_run(test, place) &&
                     test_scenario_at(place).rank == rank) {
-                    add_to_floor(test, &floor, place, round);
+                    add_required(test, &required, place, round);
                 }
             }
         }
     }
-    return floor;
+    return required;
 }
 
 /* Takes a run, and interrupts the floor if that has something to attack. */
-static bool take_of_floor(struct test_stage *self,
+static bool take_required(struct test_stage *self,
                           const struct test_source *source,
                           const struct outcome *outcome)
 {
-    ((struct floor *)self)->n_taken++;
+    ((struct required *)self)->n_taken++;
     test_take_run(self->test, source, outcome);
     return !test_has_attacks(self->test);
 }
 
-static void run_floor(struct test *test, struct floor *floor)
+static void run_required(struct test *test, struct required *required)
 {
     bool goes_on = true;
-    while (goes_on && floor->n_taken < floor->count) {
-        floor->stage = test_stage_new(test, true);
-        floor->stage.take = take_of_floor;
-        for (size_t i = floor->n_taken; i < floor->count; i++) {
-            uint64_t place = floor->runs[i].place;
-            test_stage_add(&floor->stage,
+    while (goes_on && required->n_taken < required->count) {
+        required->stage = test_stage_new(test, true);
+        required->stage.take = take_required;
+        for (size_t i = required->n_taken; i < required->count; i++) {
+            uint64_t place = required->runs[i].place;
+            test_stage_add(&required->stage,
                            (struct test_source){
                                place, .name = test_scenario_at(place).name},
-                           floor->runs[i].seed, 1);
+                           required->runs[i].seed, 1);
         }
-        goes_on = test_stage_run(&floor->stage) && test_has_attacks(test);
+        goes_on = test_stage_run(&required->stage) && test_has_attacks(test);
         test_follow_up(test);
     }
-    test->verdict.floor_made = floor->n_taken;
-    free(floor->runs);
+    test->verdict.required_made = required->n_taken;
+    free(required->runs);
 }
 
 /* --- the rounds ----------------------------------------------------------- */
@@ -188,7 +191,7 @@ static void add_part(const struct test *test, struct parts *parts,
 static struct part part_at(const struct test *test, uint64_t place)
 {
     struct test_scenario scenario = test_scenario_at(place);
-    uint32_t made = floor_seeds(test, place);
+    uint32_t made = required_seeds(test, place);
     struct part part = {{place, .name = scenario.name},
                         made + 1,
                         UINT64_MAX,
@@ -218,7 +221,7 @@ static void add_topics(const struct test *test, struct parts *parts)
 {
     for (uint64_t place = 0; place < test_first_place(TEST_FOLLOW_UP);
          place++) {
-        if (test_can_run(test, place) && floor_seeds(test, place) > 0 &&
+        if (test_can_run(test, place) && required_seeds(test, place) > 0 &&
             !test_is_worn_out(test, place)) {
             add_part(test, parts, part_at(test, place));
         }
@@ -336,8 +339,8 @@ static void note_pairs(struct test *test, const struct parts *parts)
             uint64_t rounds =
                 (left + part->batch - 1) / part->batch * part->turns.period;
             verdict->pairs.n_kinds = compose_n_kinds(support);
-            verdict->pairs.runs_for_all =
-                test_sum(verdict->floor) + runs_in(parts, rounds, UINT64_MAX);
+            verdict->pairs.runs_for_all = test_sum(verdict->required) +
+                                          runs_in(parts, rounds, UINT64_MAX);
         }
     }
 }
@@ -415,8 +418,8 @@ bool test_search(struct test *test)
         return false;
     }
     test_note_omissions(test);
-    struct floor floor = plan_floor(test);
-    run_floor(test, &floor);
+    struct required required = plan_required(test);
+    run_required(test, &required);
     run_rounds(test);
     test_follow_up(test);
     test->progress.n_done = test_verdict_runs(verdict);

@@ -249,7 +249,7 @@ bool test_scenario_suits(const struct test_scenario *scenario, bool tests_state)
     return scenario->sight != (tests_state ? TEST_BY_ANSWERS : TEST_WITH_STATE);
 }
 
-uint32_t test_floor_seeds(const struct test_scenario *scenario)
+uint32_t test_required_seeds(const struct test_scenario *scenario)
 {
     bool is_fixed =
         scenario->min_nodes > 0 && scenario->min_nodes == scenario->max_nodes;
@@ -261,7 +261,7 @@ uint32_t test_floor_seeds(const struct test_scenario *scenario)
 
 uint32_t test_own_seeds(const struct test_scenario *scenario, bool composes)
 {
-    uint32_t seeds = test_floor_seeds(scenario);
+    uint32_t seeds = test_required_seeds(scenario);
     return !composes                  ? seeds
            : seeds > scenario->yields ? seeds - scenario->yields
                                       : 0;

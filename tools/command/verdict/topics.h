@@ -95,7 +95,7 @@ bool test_scenario_suits(const struct test_scenario *scenario,
                          bool tests_state);
 
 /* Returns how many of its seeds belong to the floor. */
-uint32_t test_floor_seeds(const struct test_scenario *scenario);
+uint32_t test_required_seeds(const struct test_scenario *scenario);
 
 /* Returns how many of those it runs itself, in a test with or without composed
  * runs. If that is 0, it is not part of the test. */

@@ -151,13 +151,13 @@ uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards)
     return runs / shards + (shard <= runs % shards ? 1 : 0);
 }
 
-uint64_t test_floor_due(const struct test_verdict *verdict)
+uint64_t test_required_here(const struct test_verdict *verdict)
 {
     uint64_t due = 0;
     for (uint32_t i = 1; i <= verdict->shards.count; i++) {
         if (verdict->shards.has[i]) {
-            due +=
-                test_share(test_sum(verdict->floor), i, verdict->shards.count);
+            due += test_share(test_sum(verdict->required), i,
+                              verdict->shards.count);
         }
     }
     return due;
@@ -191,11 +191,11 @@ test_why_undecided(const struct test_verdict *verdict)
     if (verdict->is_missing_shards) {
         return TEST_SHARDS_MISSING;
     }
-    if (test_sum(verdict->floor) == 0) {
-        return TEST_WITHOUT_FLOOR;
+    if (test_sum(verdict->required) == 0) {
+        return TEST_OLD_REPORT;
     }
-    if (verdict->floor_made < test_floor_due(verdict)) {
-        return TEST_FLOOR_UNFINISHED;
+    if (verdict->required_made < test_required_here(verdict)) {
+        return TEST_REQUIRED_UNFINISHED;
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
         if (test_awaits_follow_up(&verdict->findings[i])) {

@@ -125,10 +125,10 @@ struct test_verdict {
     uint64_t counts[RUN_COUNTS][TEST_MAX_TOPICS];
     /* The floor has these runs in all shards together. Older reports have none.
      */
-    uint64_t floor[TEST_MAX_TOPICS];
-    uint64_t floor_made; /* The present shards made so many of them. */
-    uint64_t digest;     /* This is the sum of a hash of each run. */
-    struct lines lines;  /* Attacks do not count for them. */
+    uint64_t required[TEST_MAX_TOPICS];
+    uint64_t required_made; /* The present shards made so many of them. */
+    uint64_t digest;        /* This is the sum of a hash of each run. */
+    struct lines lines;     /* Attacks do not count for them. */
     struct test_pairs pairs;
     /* test_verdict_sort() puts the worst first. */
     struct test_finding *findings;
@@ -194,7 +194,7 @@ uint64_t test_verdict_runs(const struct test_verdict *verdict);
 uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards);
 
 /* Returns how many runs of the floor belong to the shards that are present. */
-uint64_t test_floor_due(const struct test_verdict *verdict);
+uint64_t test_required_here(const struct test_verdict *verdict);
 
 /* Returns whether it is a deviation with attacks still to be made. One that is
  * waived has them if its runs broke another rule as well. */
@@ -208,8 +208,8 @@ enum test_undecided_reason {
     TEST_DECIDED, /* The test has passed or failed. */
     TEST_CUT_SHORT,
     TEST_SHARDS_MISSING,
-    TEST_WITHOUT_FLOOR, /* The report is older than the floor. */
-    TEST_FLOOR_UNFINISHED,
+    TEST_OLD_REPORT, /* The report is older than the floor. */
+    TEST_REQUIRED_UNFINISHED,
     TEST_FOLLOW_UP_UNFINISHED,
     TEST_RUN_UNDECIDED,
     TEST_SERVED_TOO_LATE, /* Most runs served no write in time to count. */

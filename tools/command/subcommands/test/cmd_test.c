@@ -245,14 +245,15 @@ static void begin(struct test *test)
 static void advise_on_time(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
-    if (test_why_undecided(verdict) != TEST_FLOOR_UNFINISHED ||
+    if (test_why_undecided(verdict) != TEST_REQUIRED_UNFINISHED ||
         test_left_us(test) > 0) {
         return;
     }
-    if (verdict->floor_made > 0) {
+    if (verdict->required_made > 0) {
         /* Larger clusters come later, and take longer. */
         uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
-                            test_floor_due(verdict) / verdict->floor_made;
+                            test_required_here(verdict) /
+                            verdict->required_made;
         fprintf(
             stderr,
             "raftsim: at this pace, --time %s should be enough for the floor\n",

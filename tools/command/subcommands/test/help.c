@@ -183,7 +183,7 @@ static void add_scenario(struct sim_text *text, uint64_t place)
     }
 }
 
-static void print_floor(FILE *out)
+static void print_required(FILE *out)
 {
     fputs("| topic | scenarios | needs |\n|---|---|---|\n", out);
     for (uint32_t topic = 0; topic < TEST_FOLLOW_UP; topic++) {
@@ -217,7 +217,7 @@ static void print_attacks(FILE *out)
 bool test_print_table(const char *name, FILE *out)
 {
     if (strcmp(name, "floor") == 0) {
-        print_floor(out);
+        print_required(out);
     } else if (strcmp(name, "attacks") == 0) {
         print_attacks(out);
     } else {

@@ -78,11 +78,11 @@ static void add_gaps(struct test_end *end, const struct test_verdict *verdict)
     size_t unreached = 0;
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         unreached += verdict->runs[topic] == 0 && verdict->shards.count == 1 &&
-                     verdict->floor[topic] > 0;
+                     verdict->required[topic] > 0;
     }
     add_counted(end, unreached, "topic", "not reached");
     if ((verdict->runs[TEST_MINORITY_DOWN] > 0 ||
-         (verdict->floor[TEST_MINORITY_DOWN] == 0 &&
+         (verdict->required[TEST_MINORITY_DOWN] == 0 &&
           verdict->left_out.count > 0)) &&
         verdict->shards.count == 1 &&
         test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
