@@ -25,10 +25,10 @@ void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out)
     *text = (struct sim_text){0};
 }
 
-size_t test_end_trial(struct output_capture *trial)
+size_t test_count_rows(struct output_capture *capture)
 {
-    size_t width = terminal_width(trial->file);
-    char *text = output_capture_end(trial);
+    size_t width = terminal_width(capture->file);
+    char *text = output_capture_end(capture);
     size_t rows = 0;
     for (const char *line = text; *line != '\0';) {
         size_t size = strcspn(line, "\n");

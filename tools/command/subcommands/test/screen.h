@@ -18,7 +18,7 @@ void test_add_count(struct sim_text *text, uint64_t count, const char *noun);
 void test_print_paragraph(struct sim_text *text, unsigned indent, FILE *out);
 
 /* Ends a capture, and returns how many rows its text takes in 80 columns. */
-size_t test_end_trial(struct output_capture *trial);
+size_t test_count_rows(struct output_capture *capture);
 
 /* --- screen_short.c ------------------------------------------------------- */
 

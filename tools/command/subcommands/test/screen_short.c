@@ -197,7 +197,7 @@ static size_t source_rows_for(const struct screen *screen,
                               const struct test_finding *cause)
 {
     struct test_finding plain = *cause;
-    struct output_capture trial;
+    struct output_capture capture;
     plain.example.page = NULL;
     plain.example.shrinking.is_out_of_time =
         failure_unshrinkable(&cause->id, false) == NULL;
@@ -206,10 +206,10 @@ static size_t source_rows_for(const struct screen *screen,
         cause->example.run.saved != NULL
             ? sim_format("shrunk/%s", cause->example.run.saved)
             : NULL;
-    output_capture_begin(&trial);
-    print_fully(screen, &plain, 0, trial.file);
-    print_next(screen, &plain, trial.file);
-    size_t rows = test_end_trial(&trial);
+    output_capture_begin(&capture);
+    print_fully(screen, &plain, 0, capture.file);
+    print_next(screen, &plain, capture.file);
+    size_t rows = test_count_rows(&capture);
     rows += test_verdict_failures(screen->verdict) > 1; /* for the others */
     free(plain.example.shrunk);
     return rows < FAILURE_ROWS ? FAILURE_ROWS - rows : 1;
@@ -340,10 +340,10 @@ static size_t brevity_for(const struct screen *screen)
 {
     size_t brevity = 0;
     for (; brevity < screen->verdict->n_findings + 2; brevity++) {
-        struct output_capture trial;
-        output_capture_begin(&trial);
-        print_unfailed(screen, brevity, trial.file);
-        if (test_end_trial(&trial) <= PASS_ROWS) {
+        struct output_capture capture;
+        output_capture_begin(&capture);
+        print_unfailed(screen, brevity, capture.file);
+        if (test_count_rows(&capture) <= PASS_ROWS) {
             break;
         }
     }

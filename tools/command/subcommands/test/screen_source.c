@@ -108,10 +108,10 @@ void test_print_source(const struct diagnosis *diagnosis, size_t rows,
     const struct cut *last = &cuts[sizeof cuts / sizeof *cuts - 1];
     const struct cut *cut = cuts;
     for (; cut < last; cut++) {
-        struct output_capture trial;
-        output_capture_begin(&trial);
-        print_cut(diagnosis, cut, trial.file);
-        if (test_end_trial(&trial) <= rows) {
+        struct output_capture capture;
+        output_capture_begin(&capture);
+        print_cut(diagnosis, cut, capture.file);
+        if (test_count_rows(&capture) <= rows) {
             break;
         }
     }
