@@ -44,11 +44,11 @@
 /* Without a budget, measuring one rate takes at most this long. */
 #define USUAL_RATE_US UINT64_C(15000000)
 
-static void show_progress(struct test *test, const char *doing)
+static void show_progress(struct test *test, const char *activity)
 {
     if (!test->request.quiet && progress_bar_due(&test->bar)) {
         progress_bar_draw(&test->bar, wall_clock_us() - test->bar.started_us,
-                          test->time_us, doing);
+                          test->time_us, activity);
     }
 }
 
@@ -60,8 +60,8 @@ struct saver {
     struct failed_run *run; /* This run gets the last steps of a death. */
 };
 
-static void take_again(struct plan *self, const struct plan_batch *batch,
-                       struct driver *driver)
+static void take_last_steps(struct plan *self, const struct plan_batch *batch,
+                            struct driver *driver)
 {
     const struct failed_run *failure = batch->outcomes[0].failure;
     (void)driver;
@@ -71,7 +71,7 @@ static void take_again(struct plan *self, const struct plan_batch *batch,
     }
 }
 
-static void watch_saver(struct plan *self, struct driver *driver)
+static void show_saving(struct plan *self, struct driver *driver)
 {
     (void)driver;
     show_progress(((struct saver *)self)->test, "saving failures");
@@ -95,8 +95,8 @@ static bool save(struct test *test, struct test_finding *finding,
     item.request.failures = directory;
     saver.plan.items = &item;
     saver.plan.n_items = 1;
-    saver.plan.take = take_again;
-    saver.plan.turn = watch_saver;
+    saver.plan.take = take_last_steps;
+    saver.plan.turn = show_saving;
     saver.plan.shards = 0;
     saver.plan.wants_last_steps = true;
     saver.plan.progress = PLAN_QUIET;
@@ -158,7 +158,7 @@ static void take_rate(struct plan *self, const struct plan_batch *batch,
     }
 }
 
-static void watch_rate(struct plan *self, struct driver *driver)
+static void check_rate_deadline(struct plan *self, struct driver *driver)
 {
     const struct rate_plan *plan = (struct rate_plan *)self;
     show_progress(plan->test, "trying other seeds");
@@ -188,7 +188,7 @@ static void measure_rate(struct test *test, const char *saved, uint64_t runs,
         plan.plan.items = &item;
         plan.plan.n_items = 1;
         plan.plan.take = take_rate;
-        plan.plan.turn = watch_rate;
+        plan.plan.turn = check_rate_deadline;
         plan.plan.shards = 0;
         plan.plan.progress = PLAN_QUIET;
         artifact->rate =
@@ -237,10 +237,10 @@ static void measure_rates(struct test *test)
 
 /* --- other commands ------------------------------------------------------- */
 
-struct watched_subcommand {
+struct evidence_command {
     struct subcommand base;
     struct test *test;
-    const char *doing;
+    const char *activity;
     struct progress_bar bar;
 };
 
@@ -257,9 +257,9 @@ static cJSON *parse_last_line(const char *output)
 }
 
 /* Draws the command's own bar if it reports its progress, as `shrink` does. */
-static void watch_subcommand(struct pool_client *client)
+static void show_subcommand(struct pool_client *client)
 {
-    struct watched_subcommand *self = (struct watched_subcommand *)client;
+    struct evidence_command *self = (struct evidence_command *)client;
     if (self->test->request.quiet || !progress_bar_due(&self->bar)) {
         return;
     }
@@ -269,28 +269,29 @@ static void watch_subcommand(struct pool_client *client)
     json_number(json_member(line, "done"), &done);
     json_number(json_member(line, "all"), &all);
     progress_bar_clear(&self->test->bar);
-    progress_bar_draw(&self->bar, done, all, self->doing);
+    progress_bar_draw(&self->bar, done, all, self->activity);
     cJSON_Delete(line);
 }
 
 /* Runs COMMAND OPTION... on a saved failure, for no longer than `limit_us`.
  * Returns its output, to be freed; NULL if it ended worse than with `worst`. */
-static char *ask(struct test *test, const char *const *words, const char *saved,
-                 enum exit_code worst, uint64_t limit_us, const char *doing)
+static char *run_subcommand(struct test *test, const char *const *argv_start,
+                            const char *saved, enum exit_code worst,
+                            uint64_t limit_us, const char *activity)
 {
     uint64_t timeout_us = node_run_timeout_us(test->type) + HUNG_US;
-    struct watched_subcommand command = {
-        {.client.turn = watch_subcommand,
+    struct evidence_command command = {
+        {.client.turn = show_subcommand,
          .plan = &test->plan,
          .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
         test,
-        .doing = doing};
+        .activity = activity};
     struct strvec argv = {0};
     if (saved == NULL || runner_is_interrupted()) {
         return NULL;
     }
-    for (; *words != NULL; words++) {
-        strvec_add(&argv, "%s", *words);
+    for (; *argv_start != NULL; argv_start++) {
+        strvec_add(&argv, "%s", *argv_start);
     }
     strvec_add(&argv, "--node=%s", test->request.node);
     sim_text_put(&command.base.output, "");
@@ -308,7 +309,7 @@ static char *ask(struct test *test, const char *const *words, const char *saved,
 }
 
 /* A deviation is itself the breach, so it needs no path to a violation. */
-static void take_breach(struct test_example *example)
+static void keep_only_rule(struct test_example *example)
 {
     struct diagnosis *diagnosis = &example->diagnosis;
     if (diagnosis->rule != NULL && example->rule != NULL &&
@@ -324,14 +325,14 @@ static void explain(struct test *test, struct test_finding *finding)
 {
     struct test_example *example = &finding->example;
     bool deviates = finding->result == TEST_DEVIATES;
-    static const char *const words[] = {"explain", "--json", NULL};
-    char *output = ask(test, words, example->run.saved,
-                       deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
-                       UINT64_MAX, "explaining failures");
+    static const char *const argv_start[] = {"explain", "--json", NULL};
+    char *output = run_subcommand(test, argv_start, example->run.saved,
+                                  deviates ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED,
+                                  UINT64_MAX, "explaining failures");
     cJSON *explanation = cJSON_Parse(output);
     example->diagnosis = diagnosis_read(explanation);
     if (deviates) {
-        take_breach(example);
+        keep_only_rule(example);
     }
     if (finding->result == TEST_UNSAFE) { /* They came long after its cause. */
         example->diagnosis.n_printed = 0;
@@ -349,8 +350,8 @@ static void explain(struct test *test, struct test_finding *finding)
 }
 
 /* Returns whether an explanation can tell more than the failure does. */
-static bool is_to_explain(const struct test *test,
-                          const struct test_finding *finding)
+static bool needs_explanation(const struct test *test,
+                              const struct test_finding *finding)
 {
     return finding->id.type == FAILURE_VIOLATION ||
            finding->id.type == FAILURE_CONTRACT ||
@@ -376,12 +377,13 @@ static void shrink(struct test *test, struct test_example *example,
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {
         char *path = failed_run_path_in(&example->run, folder, ".json");
-        const char *words[] = {"shrink", "--json",  "--jobs",   jobs,
-                               "--time", time.text, "--output", path,
-                               by_runs,  NULL};
+        const char *argv_start[] = {"shrink", "--json",  "--jobs",   jobs,
+                                    "--time", time.text, "--output", path,
+                                    by_runs,  NULL};
         uint64_t began_us = wall_clock_us();
-        char *output = ask(test, words, example->run.saved, EXIT_AS_EXPECTED,
-                           time_us + GRACE_US, "shrinking");
+        char *output =
+            run_subcommand(test, argv_start, example->run.saved,
+                           EXIT_AS_EXPECTED, time_us + GRACE_US, "shrinking");
         cJSON *result = parse_last_line(output);
         /* This stays if the command gave no result. */
         example->shrinking.is_out_of_time =
@@ -403,11 +405,11 @@ static void shrink(struct test *test, struct test_example *example,
 static void draw(struct test *test, struct test_example *example)
 {
     char *path = failed_run_path_in(&example->run, test->pages, ".html");
-    const char *words[] = {"view", "--output", path, NULL};
+    const char *argv_start[] = {"view", "--output", path, NULL};
     const char *file =
         example->shrunk != NULL ? example->shrunk : example->run.saved;
-    char *output = ask(test, words, file, EXIT_AS_EXPECTED, UINT64_MAX,
-                       "drawing failures");
+    char *output = run_subcommand(test, argv_start, file, EXIT_AS_EXPECTED,
+                                  UINT64_MAX, "drawing failures");
     example->page = output != NULL ? sim_strdup(path) : NULL;
     free(output);
     free(path);
@@ -415,8 +417,8 @@ static void draw(struct test *test, struct test_example *example)
 
 /* --- all findings --------------------------------------------------------- */
 
-static bool is_to_shrink(const struct test *test,
-                         const struct test_finding *finding)
+static bool needs_shrinking(const struct test *test,
+                            const struct test_finding *finding)
 {
     return !test->no_shrink && is_saved_cause(test, finding) &&
            failure_unshrinkable(&finding->id, false) == NULL;
@@ -428,10 +430,10 @@ static void shrink_all(struct test *test)
     struct test_verdict *verdict = &test->verdict;
     uint64_t n_left = 0;
     for (size_t i = 0; i < verdict->n_findings; i++) {
-        n_left += is_to_shrink(test, &verdict->findings[i]) ? 1 : 0;
+        n_left += needs_shrinking(test, &verdict->findings[i]) ? 1 : 0;
     }
     for (size_t i = 0; i < verdict->n_findings && n_left > 0; i++) {
-        if (is_to_shrink(test, &verdict->findings[i])) {
+        if (needs_shrinking(test, &verdict->findings[i])) {
             /* A tenth is left for its start and its end. */
             shrink(test, &verdict->findings[i].example,
                    test_left_us(test) / n_left / 10 * 9);
@@ -453,7 +455,7 @@ void test_preview(struct test *test, bool explains)
     example->rule = example->rule != NULL ? sim_strdup(example->rule) : NULL;
     test->has_previewed = true;
     /* A later run may become the example, so this file is not kept. */
-    if (explains && is_to_explain(test, &copy) &&
+    if (explains && needs_explanation(test, &copy) &&
         test_scratch_folder(test) != NULL && save(test, &copy, test->scratch)) {
         strvec_add(&test->scratch_files, "%s", example->run.saved);
         explain(test, &copy);
@@ -483,7 +485,7 @@ bool test_explain_findings(struct test *test)
     }
     uint64_t began_us = wall_clock_us();
     for (size_t i = 0; i < count; i++) {
-        if (is_to_explain(test, &findings[i])) {
+        if (needs_explanation(test, &findings[i])) {
             explain(test, &findings[i]);
         }
     }
