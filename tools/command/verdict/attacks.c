@@ -103,16 +103,16 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 }
 
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct run_breach *breach, const char *attack,
+                        const struct run_breach *violation, const char *attack,
                         uint32_t rival)
 {
     struct sim_scenario *scenario =
         sim_scenario_parse(base, strlen(base), &seed, NULL);
-    uint32_t rival_node = rival + 1 < breach->node ? rival + 1 : rival + 2;
+    uint32_t rival_node = rival + 1 < violation->node ? rival + 1 : rival + 2;
     if (scenario != NULL && scenario->nodes == 1 && rival == 0) {
         rival_node = 1;
     }
-    if (scenario == NULL || breach->node == SIM_NONE ||
+    if (scenario == NULL || violation->node == SIM_NONE ||
         rival_node > scenario->nodes) {
         sim_scenario_free(scenario);
         return NULL;
@@ -121,17 +121,17 @@ char *test_attack_graft(const char *base, uint64_t seed,
     cJSON *plan = cJSON_Parse(attack);
     cJSON *faults = json_member(tree, "faults");
     faults = faults != NULL ? faults : cJSON_AddArrayToObject(tree, "faults");
-    /* A breach after the duration came after the final healing, and an attack
-     * begins with healing as well. */
-    uint64_t from_us = breach->time_us < scenario->duration_us
-                           ? breach->time_us + 1
+    /* A violation after the duration came after the final healing, and an
+     * attack begins with healing as well. */
+    uint64_t from_us = violation->time_us < scenario->duration_us
+                           ? violation->time_us + 1
                            : scenario->duration_us;
     const cJSON *each;
     cJSON_ArrayForEach(each, json_member(plan, "faults"))
     {
         if (is_fair(each, scenario)) {
             cJSON *step = cJSON_Duplicate(each, true);
-            cast_nodes(step, breach->node, rival_node);
+            cast_nodes(step, violation->node, rival_node);
             set_text(step, "at",
                      sim_duration(from_us + duration_at(each, "at")).text);
             cJSON_AddItemToArray(faults, step);
@@ -141,7 +141,7 @@ char *test_attack_graft(const char *base, uint64_t seed,
         "%s From %s on, node %u has the part of node 1 and node %u that of "
         "node 2 in this attack: %s",
         scenario->description, sim_seconds(from_us).text,
-        (unsigned)breach->node, (unsigned)rival_node,
+        (unsigned)violation->node, (unsigned)rival_node,
         json_text_or_empty(plan, "description"));
     set_text(tree, "description", description);
     /* The run ends with the attack, unless its other times forbid that. */

@@ -2,12 +2,13 @@
  * a shipped scenario, test/NAME.json. There are two kinds:
  *
  *   - Most begin at the step that broke the rule: their steps are added to the
- *     scenario of that run. Their steps all have "at", counted from the breach,
- *     and all numbers in them are nodes. Node 1 stands for the node that broke
- *     the rule, and node 2 for each other one in turn.
+ *     scenario of that run. Their steps all have "at", counted from the
+ * violation, and all numbers in them are nodes. Node 1 stands for the node that
+ * broke the rule, and node 2 for each other one in turn.
  *   - Some harm needs a stage that cannot be set afterwards, such as a rival
  *     that is still in an older term. A staged attack runs on a new cluster,
- * and provokes the breach again. The first kind then follows that breach, too.
+ * and provokes the violation again. The first kind then follows that violation,
+ * too.
  */
 #ifndef TOOLS_TEST_ATTACKS_H
 #define TOOLS_TEST_ATTACKS_H
@@ -35,12 +36,12 @@ extern const size_t test_n_attacks;
 bool test_attack_is_for(const struct test_attack *attack, const char *rule);
 
 /* Returns the text of a scenario whose run with this seed is the same as that
- * of `base` up to the breach, and then suffers the attack, to be freed. Both
+ * of `base` up to the violation, and then suffers the attack, to be freed. Both
  * texts are valid scenarios. `rival` counts the nodes but the one of the
- * breach, from 0; a single node is its own rival. Returns NULL if there are not
- * so many, or if the attack does not fit into the scenario. */
+ * violation, from 0; a single node is its own rival. Returns NULL if there are
+ * not so many, or if the attack does not fit into the scenario. */
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct run_breach *breach, const char *attack,
+                        const struct run_breach *violation, const char *attack,
                         uint32_t rival);
 
 #endif

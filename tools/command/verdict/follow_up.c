@@ -27,7 +27,7 @@
 struct attack_origin {
     uint64_t place, seed;
     char name[64]; /* its scenario's */
-    struct run_breach breach;
+    struct run_breach violation;
 };
 
 /* A rule that runs have broken. Only the first that a run breaks makes a
@@ -57,9 +57,10 @@ struct attack_series {
 /* Adds the run, unless there is no room or its scenario has an origin. */
 static void add_origin(struct attack_origin *origins, uint32_t *count,
                        uint32_t room, const struct test_source *source,
-                       uint64_t seed, const struct run_breach *breach)
+                       uint64_t seed, const struct run_breach *violation)
 {
-    struct attack_origin origin = {source->place, seed, .breach = *breach};
+    struct attack_origin origin = {source->place, seed,
+                                   .violation = *violation};
     bool is_new = snprintf(origin.name, sizeof origin.name, "%s",
                            source->name) < (int)sizeof origin.name;
     for (uint32_t i = 0; i < *count; i++) {
@@ -92,7 +93,7 @@ broken_rule_of(struct test *test, const char *rule, const char *first_rule)
 {
     for (size_t i = 0; i < test->n_broken_rules; i++) {
         struct test_broken_rule *each = &test->broken_rules[i];
-        if (strcmp(each->origins[0].breach.rule, rule) == 0 &&
+        if (strcmp(each->origins[0].violation.rule, rule) == 0 &&
             (strcmp(rule, first_rule) != 0 ||
              strcmp(each->finding, rule) == 0)) {
             return each;
@@ -138,19 +139,19 @@ bool test_has_attacks(const struct test *test)
     return false;
 }
 
-void test_note_breaches(struct test *test, const struct test_source *source,
-                        const struct outcome *outcome)
+void test_note_broken_rules(struct test *test, const struct test_source *source,
+                            const struct outcome *outcome)
 {
     const struct failed_run *failure = outcome->failure;
     for (uint32_t i = 0; i < failure->n_breaches; i++) {
-        const struct run_breach *breach = &failure->breaches[i];
-        if (!strvec_has(&test->request.allow, breach->rule)) {
+        const struct run_breach *violation = &failure->breaches[i];
+        if (!strvec_has(&test->request.allow, violation->rule)) {
             struct test_broken_rule *broken =
-                broken_rule_of(test, breach->rule, failure->id.rule);
+                broken_rule_of(test, violation->rule, failure->id.rule);
             add_origin(broken->origins, &broken->n_origins,
                        program_is_type(test->type) ? MAX_ORIGINS_OF_PROGRAM
                                                    : MAX_ORIGINS,
-                       source, outcome->seed, breach);
+                       source, outcome->seed, violation);
         }
     }
     mark_findings(test);
@@ -232,8 +233,8 @@ static bool add_grafts_of(struct attack_series *series,
     char *plan = test_read_adapted(test, &source, origin->seed, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
-        char *text =
-            test_attack_graft(base, origin->seed, &origin->breach, plan, rival);
+        char *text = test_attack_graft(base, origin->seed, &origin->violation,
+                                       plan, rival);
         source.file =
             text != NULL ? test_write_scratch(test, attack->name, text) : NULL;
         good = text == NULL || source.file != NULL;
@@ -246,7 +247,7 @@ static bool add_grafts_of(struct attack_series *series,
     return good;
 }
 
-/* Adds the attacks that begin at the breach. If a file cannot be read or
+/* Adds the attacks that begin at the violation. If a file cannot be read or
  * written, it gives up the test. */
 static void add_grafts(struct attack_series *series,
                        const struct attack_origin *origin)
@@ -338,7 +339,7 @@ static bool attack(struct test *test, struct attack_series *series,
 
 static void attack_rule(struct test *test, struct test_broken_rule *broken)
 {
-    struct attack_series series = {.rule = broken->origins[0].breach.rule};
+    struct attack_series series = {.rule = broken->origins[0].violation.rule};
     uint32_t done = broken->n_attacked;
     if (attack(test, &series, broken->origins + done,
                broken->n_origins - done) &&

@@ -165,7 +165,7 @@ void test_take_run(struct test *test, const struct test_source *source,
                sizeof finding.first_rule);
     }
     finding.runs[topic] = 1;
-    /* test_note_breaches() takes this back if the run broke a new rule. */
+    /* test_note_broken_rules() takes this back if the run broke a new rule. */
     finding.follow_up.is_over = true;
     test->progress.n_failed += test_finding_fails(verdict, &finding) ? 1 : 0;
     size_t n_known = verdict->n_findings;
@@ -175,7 +175,7 @@ void test_take_run(struct test *test, const struct test_source *source,
         verdict->n_findings == n_known && finding.result != TEST_DEVIATES;
     *repeats = is_repeat ? *repeats + 1 : 0;
     if (finding.result == TEST_DEVIATES) {
-        test_note_breaches(test, source, outcome);
+        test_note_broken_rules(test, source, outcome);
     }
 }
 

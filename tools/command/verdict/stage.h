@@ -68,8 +68,8 @@ bool test_is_worn_out(const struct test *test, uint64_t place);
 
 /* Notes the rules that a run has broken, for test_follow_up(). Its failure is a
  * deviation, and is in the verdict. */
-void test_note_breaches(struct test *test, const struct test_source *source,
-                        const struct outcome *outcome);
+void test_note_broken_rules(struct test *test, const struct test_source *source,
+                            const struct outcome *outcome);
 
 /* Notes a run that passed while it relied on names that POSIX does not keep. */
 void test_note_reliance(struct test *test, const struct test_source *source,

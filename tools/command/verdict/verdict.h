@@ -64,7 +64,7 @@ struct test_example {
     char *scenario;
     char *text;          /* This sentence says what failed. */
     char *faults;        /* This line names the faults of a composed run. */
-    char *rule;          /* A breach of this rule led to the failure. */
+    char *rule;          /* A violation of this rule led to the failure. */
     char *shrunk, *page; /* These are paths. */
     struct diagnosis diagnosis;
     struct test_shrinking shrinking;

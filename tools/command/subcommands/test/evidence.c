@@ -308,7 +308,7 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
     return command.base.output.bytes;
 }
 
-/* A deviation is itself the breach, so it needs no path to a violation. */
+/* A deviation is itself the broken rule, so it needs no path to any harm. */
 static void keep_only_rule(struct test_example *example)
 {
     struct diagnosis *diagnosis = &example->diagnosis;
