@@ -8,7 +8,7 @@
 
 #include "sim/check/checker.h"
 #include "sim/check/evidence.h"
-#include "sim/node/excuses.h"
+#include "sim/node/exemptions.h"
 
 /* The released enum sim_property has no constants for these. */
 #define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT

@@ -4,7 +4,7 @@
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
-#include "sim/node/excuses.h"
+#include "sim/node/exemptions.h"
 #include "sim/node/program.h"
 #include "sim/world/cluster.h"
 

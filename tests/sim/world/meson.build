@@ -11,9 +11,9 @@ units += {'sim_world': files(
   'test_host_gate.c',
   'test_hosts.c',
   'test_late_host.c',
-  'test_mail.c',
   'test_network.c',
   'test_network_rules.c',
   'test_observers.c',
+  'test_packets.c',
   'test_store.c',
 )}

@@ -1,5 +1,5 @@
 /* Letters in numbered slots: bytes are copied, slots are used again. */
-#include "sim/world/mail.h"
+#include "sim/world/packets.h"
 
 #include <criterion/criterion.h>
 #include <signal.h>

@@ -1,4 +1,4 @@
-#include "sim/world/mail.h"
+#include "sim/world/packets.h"
 
 #include <assert.h>
 #include <stdlib.h>
