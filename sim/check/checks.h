@@ -65,7 +65,7 @@ bool sim_checker_unknown_snapshot(struct sim_checker *checker, uint32_t node,
                                   struct sim_position last, uint64_t term);
 
 /* Gives the node this excuse, until it crashes. */
-void sim_checker_excuse(struct sim_checker *checker, uint32_t node,
-                        enum sim_excuse excuse);
+void sim_checker_exempt(struct sim_checker *checker, uint32_t node,
+                        enum sim_exemption exemption);
 
 #endif

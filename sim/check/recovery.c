@@ -31,7 +31,7 @@ void checker__release_log(struct sim_checker *checker, uint32_t id, sim_tip tip)
     const struct sim_log_tree *tree = checker->tree;
     sim_tip *log = &checker->nodes[id].promised_log;
     if (!sim_log_tree_contains(tree, tip, *log)) {
-        checker->nodes[id].excuses &= (uint8_t)~SIM_EXCUSE_FAILED_WRITE;
+        checker->nodes[id].exemptions &= (uint8_t)~SIM_EXEMPT_FAILED_WRITE;
     }
     *log =
         sim_log_tree_ancestor(tree, tip, sim_log_tree_common(tree, tip, *log));

@@ -186,7 +186,7 @@ void sim_clients_note_answer(struct sim_clients *clients,
         }
         result.is_excused =
             !call.is_write && clients->has_stale_reads &&
-            clients__excuse_read(clients, &clients->items[number],
+            clients__exempt_read(clients, &clients->items[number],
                                  call.operation, result.value);
         sim_history_return(clients->history, call.operation, now_us, &result);
         action->ended = call.operation;

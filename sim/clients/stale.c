@@ -91,7 +91,7 @@ static bool was_replaced(const struct sim_clients *clients,
     return replaced > written;
 }
 
-bool clients__excuse_read(struct sim_clients *clients, struct client *client,
+bool clients__exempt_read(struct sim_clients *clients, struct client *client,
                           uint32_t operation, uint64_t value)
 {
     const struct sim_history_operation *read =

@@ -225,15 +225,15 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
     record->tip = durable;
 }
 
-void sim_recorder_excuse(struct sim_recorder *rec, uint32_t node,
-                         enum sim_excuse excuse)
+void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
+                         enum sim_exemption exemption)
 {
-    rec->machines[node].excuses |= (uint8_t)excuse;
+    rec->machines[node].exemptions |= (uint8_t)exemption;
 }
 
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 {
-    rec->machines[node].excuses = 0;
+    rec->machines[node].exemptions = 0;
     struct rec_record *record = add(rec, REC_CRASH, node);
     assert(record->before != REC_NONE);
     record->by_write = by_write;
@@ -370,7 +370,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         seen->input->written.write_id >= machine->hard_state_write) {
         machine->hard_state_write = 0;
     }
-    record->excuses = machine->excuses;
+    record->exemptions = machine->exemptions;
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
     if (seen->input->kind == SIM_INPUT_TRANSFER) {

@@ -53,7 +53,7 @@ struct rec_record {
     enum sim_input_kind input : 4; /* Only a STEP has an input. */
     uint8_t node;                  /* An EVENT has SIM_NONE. */
     bool by_write : 1;             /* A failed write caused the CRASH. */
-    /* The fields from here to `excuses` are for a STEP. */
+    /* The fields from here to `exemptions` are for a STEP. */
     bool lease : 1;      /* The READ may be answered by lease. */
     bool accepted : 1;   /* The request was accepted. */
     bool put_off : 1;    /* It was rejected with SIM_LATER. */
@@ -61,7 +61,7 @@ struct rec_record {
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
     /* The node has not been told yet that its latest hard state is durable. */
     bool is_unreported : 1;
-    uint8_t excuses; /* It is a sum of enum sim_excuse. */
+    uint8_t exemptions; /* It is a sum of enum sim_exemption. */
 
     /* Of the node's earlier records, `before` is the last START, CRASH or STEP,
      * and `stored` is the last START or DURABLE. Each may be REC_NONE. */
@@ -106,7 +106,7 @@ struct rec_machine {
     const struct sim_node_options *options; /* They are NULL if unknown. */
     uint64_t
         hard_state_write; /* It names the latest, until that is reported. */
-    uint8_t excuses;      /* It is a sum of enum sim_excuse. */
+    uint8_t exemptions;   /* It is a sum of enum sim_exemption. */
 };
 
 enum rec_outcome {
@@ -205,8 +205,8 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
 /* Gives the node's steps this excuse, until it crashes. */
-void sim_recorder_excuse(struct sim_recorder *rec, uint32_t node,
-                         enum sim_excuse excuse);
+void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
+                         enum sim_exemption exemption);
 
 /* Records that `node` is about to crash. `by_write` blames a failed write. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);

@@ -306,7 +306,7 @@ static bool begins_with_other_state(const struct rule_step *s)
     uint64_t had = s->before->snapshot.index;
     if (s->r->input != SIM_INPUT_START ||
         are_skipped(s, s->r->rare->restored.index, had) ||
-        (s->r->excuses & SIM_EXCUSE_ENDED) != 0) {
+        (s->r->exemptions & SIM_EXEMPT_ENDED) != 0) {
         return false;
     }
     sim_show_index(s->evidence, "it starts from the state at",

@@ -206,7 +206,7 @@ static bool appends_more(const struct rule_step *s)
 /* Returns whether the node only takes back what its disk has refused. */
 static bool takes_back(const struct rule_step *s)
 {
-    return (s->r->excuses & SIM_EXCUSE_FAILED_WRITE) != 0 &&
+    return (s->r->exemptions & SIM_EXEMPT_FAILED_WRITE) != 0 &&
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip);
 }
 
@@ -399,7 +399,7 @@ static const struct sim_rule rules[] = {
      "A follower deletes entries only if one of them conflicts with a new one "
      "(paper, Figure 2).",
      .fault = "deletes entries that do not conflict", .step = deletes_match,
-     .by_states = rules__deletes_leaders_entry, .is_excused = takes_back},
+     .by_states = rules__deletes_leaders_entry, .is_exempt = takes_back},
     {"committed_stays", SIM_SAFETY, REC_FACT_LOG,
      "A committed entry stays in the log, or in a snapshot that replaces it "
      "(paper, 5.4; dissertation, 5.1).",

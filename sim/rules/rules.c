@@ -44,7 +44,8 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 static inline bool breaks_in_step(const struct sim_rule *rule,
                                   const struct rule_step *s)
 {
-    if (s->r->excuses != 0 && rule->is_excused != NULL && rule->is_excused(s)) {
+    if (s->r->exemptions != 0 && rule->is_exempt != NULL &&
+        rule->is_exempt(s)) {
         return false;
     }
     return (rule->step != NULL && rule->step(s)) ||

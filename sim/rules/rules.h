@@ -54,7 +54,7 @@ struct sim_rule {
 
     /* Returns whether the step's excuses (sim/node/exemptions.h) spare it
      * `step` and `by_states`. A rule without excuses has NULL. */
-    bool (*is_excused)(const struct rule_step *);
+    bool (*is_exempt)(const struct rule_step *);
 
     /* A step fails these checks of sim/check/ only by breaking the rule. */
     struct {

@@ -26,8 +26,8 @@ void observers__step(struct sim_cluster *cluster,
 void observers__drop_step(struct sim_cluster *cluster);
 
 /* Reports what excuses the node for the rest of its life. */
-void observers__excuse(struct sim_cluster *cluster, uint32_t node,
-                       enum sim_excuse excuse);
+void observers__exempt(struct sim_cluster *cluster, uint32_t node,
+                       enum sim_exemption exemption);
 
 /* Reports that the node said at that time that it leads the term. */
 void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,
