@@ -165,7 +165,7 @@ static void look(struct sim_leaks *leaks, struct sim_cluster *cluster)
             char words[sizeof cluster->contract];
             struct sim_text text = sim_text_in(words, sizeof words);
             describe(&text, leaks, cluster, node, resource);
-            sim_cluster_breach(
+            sim_cluster_violate(
                 cluster,
                 resource == SIM_THREADS ? SIM_CHECK_THREADS_LEAK
                                         : SIM_CHECK_DESCRIPTORS_LEAK,

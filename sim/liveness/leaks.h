@@ -36,7 +36,7 @@ struct sim_leaks {
 };
 
 /* Returns whether the run has to go on. It is called before each event after
- * the audit, and reports a leak as a breach of the contract. */
+ * the audit, and reports a leak as a violation of the contract. */
 bool sim_leaks_watch(struct sim_leaks *leaks, struct sim_cluster *cluster,
                      struct sim_clients *clients);
 

@@ -85,7 +85,8 @@ struct sim_traits {
     /* It may name any log of the run as its own, so none can be freed. */
     bool needs_old_logs;
     /* Its Raft, and not an adapter, decides in which order entries are applied.
-     * A wrong order is then a violation, and not a breach of the contract. */
+     * A wrong order is then a violation, and not a violation of the contract.
+     */
     bool orders_applies;
     /* Clients ignore the leader that it names once it has been removed. */
     bool has_stale_hints;

@@ -98,7 +98,7 @@ static struct beginning begin_cluster(struct sim_cluster *cluster)
     }
     size_t size = type->bootstrap(&cluster->initial, NULL);
     if (size > BOOTSTRAP_MAX) {
-        sim_cluster_breach(
+        sim_cluster_violate(
             cluster, SIM_CHECK_BOOTSTRAP_TOO_LARGE,
             "bootstrap() asks for %zu bytes, but at most %zu are allowed", size,
             BOOTSTRAP_MAX);

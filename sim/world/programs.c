@@ -131,14 +131,14 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
              ? end.has_ended || end.is_invalid
              : end.has_ended && cluster->now_us < machine->starting_until_us);
     cluster->program_end = end;
-    sim_cluster_breach(cluster,
-                       end.crash[0] != '\0' ? SIM_CHECK_STEP_REFUSED_INPUT
-                       : cannot_restart     ? SIM_CHECK_CANNOT_RESTART
-                       : end.has_ended      ? SIM_CHECK_NODE_ENDED
-                       : end.is_invalid     ? SIM_CHECK_INVALID_STATE
-                                            : SIM_CHECK_STEP_REFUSED_INPUT,
-                       "node %u: %s", node,
-                       reason != NULL ? reason : "step() refused its input");
+    sim_cluster_violate(cluster,
+                        end.crash[0] != '\0' ? SIM_CHECK_STEP_REFUSED_INPUT
+                        : cannot_restart     ? SIM_CHECK_CANNOT_RESTART
+                        : end.has_ended      ? SIM_CHECK_NODE_ENDED
+                        : end.is_invalid     ? SIM_CHECK_INVALID_STATE
+                                             : SIM_CHECK_STEP_REFUSED_INPUT,
+                        "node %u: %s", node,
+                        reason != NULL ? reason : "step() refused its input");
     if (cannot_restart) {
         cluster->headline =
             sim_phrase("Node %u cannot start after %s", node,

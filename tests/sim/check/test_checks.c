@@ -7,7 +7,7 @@
 #include "sim/check/checks.h"
 
 /* Lines "PROPERTY<tab>KIND": each `failure.kind` that revision 7f2cc16 can
- * write for a violation or a breach of the contract. */
+ * write for a violation or a violation of the contract. */
 #define RELEASED "tests/failures/kinds.txt"
 
 #define LINE_SIZE 512
