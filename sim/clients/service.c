@@ -206,7 +206,7 @@ void sim_clients_note_answer(struct sim_clients *clients,
 }
 
 bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
-                           struct sim_client_order order, uint64_t *key,
+                           struct sim_client_order request, uint64_t *key,
                            struct sim_client_action *action)
 {
     do {
@@ -218,8 +218,8 @@ bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
     uint32_t size;
     const uint8_t *bytes = sim_intern_bytes(clients->keys, *key, &size);
     char *name = sim_format("%.*s", (int)size, (const char *)bytes);
-    order.key = name;
-    sim_clients_order(clients, now_us, &order, action);
+    request.key = name;
+    sim_clients_order(clients, now_us, &request, action);
     clients->items[action->client].may_fail =
         *sim_intern_note(clients->keys, *key) == MAY_BE_EMPTY;
     free(name);
@@ -234,9 +234,9 @@ bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
     }
     /* The new client takes this timeout. */
     clients->workload.timeout_us = PROBE_TIMEOUT_US;
-    struct sim_client_order order = {.operation = SIM_OPERATION_READ,
-                                     .name = READER};
-    return sim_clients_read_next(clients, now_us, order, key, action);
+    struct sim_client_order request = {.operation = SIM_OPERATION_READ,
+                                       .name = READER};
+    return sim_clients_read_next(clients, now_us, request, key, action);
 }
 
 bool sim_clients_may_fail(const struct sim_clients *clients, uint32_t client)

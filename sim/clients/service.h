@@ -24,10 +24,10 @@ void sim_clients_offer(struct sim_clients *clients,
 void sim_clients_stop_after(struct sim_clients *clients, uint64_t answers);
 
 /* Does what sim_clients_order() does, and a write in that way. */
-void sim_clients_order_as(struct sim_clients *clients, uint64_t now_us,
-                          const struct sim_client_order *order,
-                          enum sim_write_way way,
-                          struct sim_client_action *action);
+void sim_clients_submit(struct sim_clients *clients, uint64_t now_us,
+                        const struct sim_client_order *request,
+                        enum sim_write_way way,
+                        struct sim_client_action *action);
 
 /* Returns whether clients may write what only the last reads will look at. */
 bool sim_clients_leave_lasting_state(const struct sim_clients *clients);
@@ -39,13 +39,13 @@ void sim_clients_note_answer(struct sim_clients *clients,
                              const struct sim_reply *reply, uint64_t now_us,
                              struct sim_client_action *action);
 
-/* Carries out `order` for the first key after number `*key` that has had a
+/* Carries out `request` for the first key after number `*key` that has had a
  * write answered with OK, or a delete, or whose only write was refused late.
  * Sets `*key` to it, or returns false if there is none, or if waiting for a
  * stale read has already been in vain. The client gives up on a key that may
  * have no value, as one of the workload does. */
 bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
-                           struct sim_client_order order, uint64_t *key,
+                           struct sim_client_order request, uint64_t *key,
                            struct sim_client_action *action);
 
 /* Stops the workload, and does the same with the client of the last reads. */

@@ -295,7 +295,7 @@ static bool ask(struct sim_injector *injector, const struct sim_action *action,
                 uint32_t node)
 {
     struct sim_client_action what;
-    struct sim_client_order order = {
+    struct sim_client_order request = {
         .operation = operation_of(action),
         .node = node,
         .key = action->key,
@@ -308,15 +308,15 @@ static bool ask(struct sim_injector *injector, const struct sim_action *action,
         uint64_t key = 0;
         bool has_read = false;
         while (injector->cluster->traits.serves_reads &&
-               sim_clients_read_next(injector->clients, now_us, order, &key,
+               sim_clients_read_next(injector->clients, now_us, request, &key,
                                      &what)) {
             sim_cluster_carry_out(injector->cluster, &what);
             has_read = true;
         }
         return has_read;
     }
-    sim_clients_order_as(injector->clients, now_us, &order, action->write_way,
-                         &what);
+    sim_clients_submit(injector->clients, now_us, &request, action->write_way,
+                       &what);
     sim_cluster_carry_out(injector->cluster, &what);
     return true;
 }

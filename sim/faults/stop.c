@@ -16,7 +16,7 @@ static bool hands_over(struct sim_cluster *cluster, uint32_t node)
     struct sim_input input = {.kind = SIM_INPUT_TRANSFER};
     input.transfer.tag = TAG;
     input.transfer.to = SIM_NONE;
-    return sim_cluster_order(cluster, node, &input).accepted;
+    return sim_cluster_administer(cluster, node, &input).accepted;
 }
 
 bool injector__stop(struct sim_injector *injector,

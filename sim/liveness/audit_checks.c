@@ -253,7 +253,7 @@ static void transfer(struct sim_audit *audit, uint32_t to)
     input.transfer.tag = TAG + audit->attempts;
     input.transfer.to = to;
     audit->mark = to;
-    sim_cluster_order(audit->cluster, audit->node, &input);
+    sim_cluster_administer(audit->cluster, audit->node, &input);
     audit__wake(audit, transfer_ends_us(audit));
 }
 

@@ -102,19 +102,20 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
 /* The orders that a node which hides its state can be given. */
-enum sim_order {
-    SIM_ORDER_SNAPSHOT,
-    SIM_ORDER_TRANSFER,
-    SIM_ORDER_ADD,
-    SIM_ORDER_REMOVE,
-    SIM_ORDER_COUNT
+enum sim_admin_request {
+    SIM_ADMIN_SNAPSHOT,
+    SIM_ADMIN_TRANSFER,
+    SIM_ADMIN_ADD,
+    SIM_ADMIN_REMOVE,
+    SIM_ADMIN_COUNT
 };
 
 /* What a node that hides its state has said of itself in a step. */
 struct sim_claim {
     bool leads, follows; /* Both are false if it has no news of that. */
     uint64_t term;       /* It leads this term, or 0 if it does not say. */
-    uint32_t done;       /* Each sim_order that it has carried out has a bit. */
+    uint32_t
+        done; /* Each sim_admin_request that it has carried out has a bit. */
     /* An order to add or remove this node has ended so, unless it is SIM_NONE.
      */
     uint32_t changed;

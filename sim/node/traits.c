@@ -36,7 +36,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .lacks_learners = program->lacks_learners || program->hides_role,
         .refuses_initial_logs = !program->takes_initial,
         .needs_old_logs = true,
-        .orders_applies = true,
+        .chooses_apply_order = true,
         .has_stale_hints = true,
         .serves_writes = program->serves_writes,
         .serves_reads = program->serves_reads,

@@ -87,7 +87,7 @@ struct sim_traits {
     /* Its Raft, and not an adapter, decides in which order entries are applied.
      * A wrong order is then a violation, and not a violation of the contract.
      */
-    bool orders_applies;
+    bool chooses_apply_order;
     /* Clients ignore the leader that it names once it has been removed. */
     bool has_stale_hints;
     /* Its own service answers the clients' writes. That has no sessions, so a

@@ -21,7 +21,7 @@ struct member {
     bool is_fixed;
 };
 
-struct orders {
+struct admin {
     struct sim_configuration next; /* The open change leads to these members. */
     struct sim_configuration sure; /* These are members with or without it. */
     uint32_t n_attempts;           /* So many of it have not been refused. */
@@ -31,19 +31,18 @@ struct orders {
     struct member nodes[]; /* The index is the node, from 1. */
 };
 
-void cluster__add_orders(struct sim_cluster *cluster)
+void cluster__add_admin(struct sim_cluster *cluster)
 {
     if (cluster->traits.hides_role) {
-        world_of(cluster)->orders =
-            sim_calloc(1, sizeof(struct orders) +
-                              (cluster->n + 1) * sizeof(struct member));
+        world_of(cluster)->admin = sim_calloc(
+            1, sizeof(struct admin) + (cluster->n + 1) * sizeof(struct member));
     }
 }
 
 uint32_t cluster__generation(const struct sim_cluster *cluster, uint32_t node)
 {
-    const struct orders *orders = world_of(cluster)->orders;
-    return orders != NULL ? orders->nodes[node].generation : 0;
+    const struct admin *admin = world_of(cluster)->admin;
+    return admin != NULL ? admin->nodes[node].generation : 0;
 }
 
 /* --- a change begins ------------------------------------------------------ */
@@ -64,48 +63,49 @@ static uint32_t changed_node(const struct sim_configuration *members,
 static void count_on(struct sim_cluster *cluster,
                      const struct sim_configuration *members)
 {
-    struct orders *orders = world_of(cluster)->orders;
-    orders->sure = *members;
-    sim_set_remove(&orders->sure.voters, cluster->counts.served.changing);
-    cluster->members = &orders->sure;
+    struct admin *admin = world_of(cluster)->admin;
+    admin->sure = *members;
+    sim_set_remove(&admin->sure.voters, cluster->counts.served.changing);
+    cluster->members = &admin->sure;
 }
 
-struct sim_order_answer cluster__order_change(struct sim_cluster *cluster,
-                                              uint32_t node,
-                                              struct sim_input *input)
+struct sim_admin_response cluster__admin_change(struct sim_cluster *cluster,
+                                                uint32_t node,
+                                                struct sim_input *input)
 {
-    struct orders *orders = world_of(cluster)->orders;
+    struct admin *admin = world_of(cluster)->admin;
     struct sim_service_counts *served = &cluster->counts.served;
     const struct sim_configuration *members = &cluster->machines[node].members;
     uint32_t changed = changed_node(members, input->change.members);
-    if (orders->n_attempts == 0) {
+    if (admin->n_attempts == 0) {
         if (changed == SIM_NONE || input->change.joint ||
-            orders->nodes[changed].is_fixed) {
-            return (struct sim_order_answer){.reason = SIM_NEVER_SO};
+            admin->nodes[changed].is_fixed) {
+            return (struct sim_admin_response){.reason = SIM_NEVER_SO};
         }
-        if (orders->joiner != SIM_NONE) {
-            return (struct sim_order_answer){.reason = SIM_LATER};
+        if (admin->joiner != SIM_NONE) {
+            return (struct sim_admin_response){.reason = SIM_LATER};
         }
-        orders->next = *input->change.members;
+        admin->next = *input->change.members;
         served->changing = changed;
     }
     bool is_asked = changed == served->changing;
-    input->change.members = &orders->next;
+    input->change.members = &admin->next;
     input->change.joint = false;
     /* The result may come in the same step. */
-    orders->n_attempts++;
+    admin->n_attempts++;
     sim_set_add(&served->removed, served->changing);
     sim_set_add(&served->outside, served->changing);
     count_on(cluster, members);
     cluster__step(cluster, node, input);
-    struct sim_order_answer answer = step_of(cluster)->order;
-    if (!answer.accepted) {
-        cluster__take_orders(
+    struct sim_admin_response response = step_of(cluster)->response;
+    if (!response.accepted) {
+        cluster__take_admin_results(
             cluster, SIM_NONE,
             (struct sim_claim){.changed = served->changing,
                                .outcome = SIM_OUTCOME_REFUSED});
     }
-    return is_asked ? answer : (struct sim_order_answer){.reason = SIM_LATER};
+    return is_asked ? response
+                    : (struct sim_admin_response){.reason = SIM_LATER};
 }
 
 /* --- results -------------------------------------------------------------- */
@@ -113,12 +113,12 @@ struct sim_order_answer cluster__order_change(struct sim_cluster *cluster,
 static void complete(struct sim_cluster *cluster, uint32_t node,
                      uint32_t changed)
 {
-    struct orders *orders = world_of(cluster)->orders;
-    bool is_added = sim_set_has(&orders->next.voters, changed);
-    orders->nodes[changed].is_fixed = orders->n_attempts > 1;
-    orders->n_attempts = 0;
+    struct admin *admin = world_of(cluster)->admin;
+    bool is_added = sim_set_has(&admin->next.voters, changed);
+    admin->nodes[changed].is_fixed = admin->n_attempts > 1;
+    admin->n_attempts = 0;
     for (uint32_t each = 1; each <= cluster->n; each++) {
-        cluster->machines[each].members = orders->next;
+        cluster->machines[each].members = admin->next;
     }
     cluster->counts.views++;
     sim_cluster_report(
@@ -133,9 +133,9 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
                                                    .node = node});
     /* A Raft may stop itself when it is removed, so the node starts again. */
     if (is_added) {
-        orders->nodes[changed].generation++;
-        orders->joiner = changed;
-        orders->joiner_life = 0;
+        admin->nodes[changed].generation++;
+        admin->joiner = changed;
+        admin->joiner_life = 0;
         sim_event_queue_push(cluster->queue, cluster->now_us, SIM_QUEUE_EXITED,
                              changed, cluster->machines[changed].lives);
     }
@@ -145,25 +145,25 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
  * takes a step in each election timeout. */
 static void watch_joiner(struct sim_cluster *cluster)
 {
-    struct orders *orders = world_of(cluster)->orders;
-    const struct sim_machine *machine = &cluster->machines[orders->joiner];
+    struct admin *admin = world_of(cluster)->admin;
+    const struct sim_machine *machine = &cluster->machines[admin->joiner];
     uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
-    if (machine->lives != orders->joiner_life || machine->has_exited ||
-        cluster->now_us - orders->last_us > 2 * timeout_us) {
-        orders->joiner_life = machine->lives;
-        orders->since_us = cluster->now_us;
+    if (machine->lives != admin->joiner_life || machine->has_exited ||
+        cluster->now_us - admin->last_us > 2 * timeout_us) {
+        admin->joiner_life = machine->lives;
+        admin->since_us = cluster->now_us;
     }
-    orders->last_us = cluster->now_us;
-    if (cluster->now_us - orders->since_us >= JOINING_TIMEOUTS * timeout_us &&
+    admin->last_us = cluster->now_us;
+    if (cluster->now_us - admin->since_us >= JOINING_TIMEOUTS * timeout_us &&
         !sim_disk_has_unfinished(machine->disk)) {
-        orders->joiner = SIM_NONE;
+        admin->joiner = SIM_NONE;
     }
 }
 
 static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
-                   enum sim_order order, const char *words)
+                   enum sim_admin_request request, const char *words)
 {
-    if ((done >> order & 1u) != 0) {
+    if ((done >> request & 1u) != 0) {
         sim_cluster_report(
             cluster, &(struct sim_world_event){.kind = SIM_WORLD_ORDER_DONE,
                                                .node = node,
@@ -171,31 +171,31 @@ static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
     }
 }
 
-void cluster__take_orders(struct sim_cluster *cluster, uint32_t node,
-                          struct sim_claim claim)
+void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
+                                 struct sim_claim claim)
 {
-    struct orders *orders = world_of(cluster)->orders;
+    struct admin *admin = world_of(cluster)->admin;
     struct sim_service_counts *served = &cluster->counts.served;
     served->done |= claim.done;
-    report(cluster, node, claim.done, SIM_ORDER_SNAPSHOT,
+    report(cluster, node, claim.done, SIM_ADMIN_SNAPSHOT,
            "has taken a snapshot");
-    report(cluster, node, claim.done, SIM_ORDER_TRANSFER,
+    report(cluster, node, claim.done, SIM_ADMIN_TRANSFER,
            "transfers its leadership");
-    if (node != SIM_NONE && node == orders->joiner) {
+    if (node != SIM_NONE && node == admin->joiner) {
         watch_joiner(cluster);
     }
-    if (orders->n_attempts == 0 || claim.changed != served->changing) {
+    if (admin->n_attempts == 0 || claim.changed != served->changing) {
         return;
     }
     if (claim.outcome == SIM_OUTCOME_OK) {
         complete(cluster, node, claim.changed);
     } else if (claim.outcome == SIM_OUTCOME_REFUSED) {
-        orders->n_attempts--;
+        admin->n_attempts--;
     }
-    if (orders->n_attempts == 0) {
-        orders->sure = cluster->machines[1].members;
+    if (admin->n_attempts == 0) {
+        admin->sure = cluster->machines[1].members;
         if (claim.outcome == SIM_OUTCOME_REFUSED &&
-            sim_set_has(&orders->sure.voters, served->changing)) {
+            sim_set_has(&admin->sure.voters, served->changing)) {
             sim_set_remove(&served->outside, served->changing);
         }
         served->changing = SIM_NONE;

@@ -105,7 +105,7 @@ void cluster__take_claim(struct sim_cluster *cluster, uint32_t node,
     } else if (claim.follows) {
         take_back(cluster, node);
     }
-    cluster__take_orders(cluster, node, claim);
+    cluster__take_admin_results(cluster, node, claim);
     /* A correct Raft may say that it leads while it still stores its own vote.
      * If it crashes then, another node may win that term. */
     if (!sim_disk_has_unfinished(machine->disk)) {

@@ -48,9 +48,9 @@ static void answer(uint64_t tag, enum sim_answer how)
 
 static struct call send_write(enum sim_write_way way)
 {
-    const struct sim_client_order order = {.operation = SIM_OPERATION_SET,
-                                           .key = "k"};
-    sim_clients_order_as(clients, ++now_us, &order, way, &action);
+    const struct sim_client_order request = {.operation = SIM_OPERATION_SET,
+                                             .key = "k"};
+    sim_clients_submit(clients, ++now_us, &request, way, &action);
     struct call call = {.tag = action.tag};
     memcpy(call.value, command_of(&action).value,
            command_of(&action).value_size);
@@ -87,9 +87,9 @@ static enum sim_misread_kind give_list(const struct call *calls, uint32_t n)
 
 static enum sim_misread_kind do_read(const struct call *calls, uint32_t n)
 {
-    const struct sim_client_order order = {.operation = SIM_OPERATION_READ,
-                                           .key = "k"};
-    sim_clients_order(clients, ++now_us, &order, &action);
+    const struct sim_client_order request = {.operation = SIM_OPERATION_READ,
+                                             .key = "k"};
+    sim_clients_order(clients, ++now_us, &request, &action);
     return give_list(calls, n);
 }
 

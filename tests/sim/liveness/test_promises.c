@@ -65,7 +65,8 @@ static bool forward_without_lease(struct broken_node *self,
     return true;
 }
 
-static bool ignore_orders(struct broken_node *self, struct sim_input *input)
+static bool ignore_admin_requests(struct broken_node *self,
+                                  struct sim_input *input)
 {
     (void)self;
     return !hears(input, SIM_MESSAGE_TIMEOUT_NOW);
@@ -173,7 +174,8 @@ static void wait_once_it_followed(struct broken_node *self,
 static const struct broken_type never_forwarded = {.input =
                                                        ignore_forwarded_reads};
 static const struct broken_type leases_alone = {.input = forward_without_lease};
-static const struct broken_type never_transfers = {.input = ignore_orders};
+static const struct broken_type never_transfers = {.input =
+                                                       ignore_admin_requests};
 static const struct broken_type never_chooses = {.input = ignore_choice};
 static const struct broken_type always_chooses = {.input = choose_anyway};
 static const struct broken_type resigns = {.input = ignore_late_answers};

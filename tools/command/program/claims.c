@@ -122,7 +122,7 @@ static void take_admin_result(const struct program_output *output,
     const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
-    const char *names[SIM_ORDER_COUNT];
+    const char *names[SIM_ADMIN_COUNT];
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
     const struct sim_json_value *about = program__member(json, item, "about");
@@ -132,14 +132,14 @@ static void take_admin_result(const struct program_output *output,
                        "give the strings \"about\" and \"outcome\"");
         return;
     }
-    for (unsigned i = 0; i < SIM_ORDER_COUNT; i++) {
+    for (unsigned i = 0; i < SIM_ADMIN_COUNT; i++) {
         names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
     }
     program__refuse_unknown(json, item, keys);
-    size_t admin_request = program__choice(json, about, names, SIM_ORDER_COUNT);
+    size_t admin_request = program__choice(json, about, names, SIM_ADMIN_COUNT);
     enum sim_outcome outcome =
         (enum sim_outcome)program__choice(json, word, outcomes, 3);
-    if (admin_request == SIM_ORDER_ADD || admin_request == SIM_ORDER_REMOVE) {
+    if (admin_request == SIM_ADMIN_ADD || admin_request == SIM_ADMIN_REMOVE) {
         node->claim.changed = program__node(
             json, program__member(json, item, "node"), node->options.n_nodes);
         node->claim.outcome = outcome;

@@ -51,7 +51,7 @@ enum program_part {
     PROGRAM_READS,
     PROGRAM_MISSING, /* Reads of a key without a value. */
     PROGRAM_LEADER,
-    PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_order. */
+    PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_admin_request. */
     PROGRAM_TRANSFER,
     PROGRAM_ADD,
     PROGRAM_REMOVE,
@@ -94,7 +94,8 @@ struct program {
     char *binary;        /* It names the program's build, or is NULL. */
     bool is_on_trial; /* This process only finds out whether the file works. */
     uint64_t first_failure_us; /* Its order has first failed then, or is 0. */
-    uint32_t done; /* Each sim_order that has worked in any run has a bit. */
+    uint32_t
+        done; /* Each sim_admin_request that has worked in any run has a bit. */
     /* A trial has shown that each part works at these sizes of cluster. */
     struct sim_set proved_sizes[PROGRAM_PARTS];
     /* The sizes at which program__review() has found no mistake. */

@@ -461,7 +461,7 @@ void program__append(struct program_node *node, const struct sim_entry *entry)
     sim_answers_append(&node->answers, entry);
     add(&node->log, entry);
     if (entry->kind == SIM_ENTRY_CONFIGURATION) {
-        node->program->done |= 1u << SIM_ORDER_REMOVE;
+        node->program->done |= 1u << SIM_ADMIN_REMOVE;
     }
 }
 
