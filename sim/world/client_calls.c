@@ -114,9 +114,10 @@ void sim_cluster_carry_out(struct sim_cluster *cluster,
 {
     observers__client(cluster, action);
     if (action->send && cluster__is_reached(cluster, action->node)) {
-        uint32_t slot = sim_mail_put(cluster->mail, SIM_NONE, action->node,
-                                     action->data, action->size, 1);
-        struct sim_packet *packet = sim_mail_packet(cluster->mail, slot);
+        uint32_t slot =
+            sim_packets_put(cluster->packets, SIM_NONE, action->node,
+                            action->data, action->size, 1);
+        struct sim_packet *packet = sim_packets_get(cluster->packets, slot);
         packet->request = action->request;
         packet->tag = action->tag;
         packet->session = action->session;
@@ -145,7 +146,7 @@ void cluster__reply(struct sim_cluster *cluster, uint32_t node,
     if (host != NULL && host->life.busy_until_us > cluster->now_us) {
         delay_us += host->life.busy_until_us - cluster->now_us;
     }
-    uint32_t slot = sim_mail_put_reply(cluster->mail, node, reply);
+    uint32_t slot = sim_packets_put_reply(cluster->packets, node, reply);
     sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
                          SIM_QUEUE_ANSWER, is_lost, slot);
 }

@@ -22,9 +22,10 @@ static uint64_t now_us(void *context)
 static uint32_t post(void *context, const struct sim_kernel_packet *given)
 {
     struct sim_cluster *cluster = context;
-    struct sim_packet *packet = sim_mail_packet(
-        cluster->mail, sim_mail_put(cluster->mail, given->from, given->to,
-                                    given->bytes, given->size, 1));
+    struct sim_packet *packet = sim_packets_get(
+        cluster->packets,
+        sim_packets_put(cluster->packets, given->from, given->to, given->bytes,
+                        given->size, 1));
     packet->given_term = cluster->machines[given->from].view.hard_state.term;
     packet->recorded = given->is_again ? given->number : REC_NONE;
     if (given->is_new) {

@@ -9,75 +9,75 @@
 /* Packets are allocated in blocks of this many, which never move. */
 #define BLOCK 64u
 
-struct sim_mail {
-    struct sim_packet **packets; /* indexed by slot */
+struct sim_packets {
+    struct sim_packet **slots; /* indexed by slot */
     size_t capacity;
-    uint32_t n_packets;
+    uint32_t n_slots;
     uint32_t *free_slots; /* the one given back last is used first */
     size_t free_capacity;
     uint32_t n_free;
 };
 
-struct sim_mail *sim_mail_new(void)
+struct sim_packets *sim_packets_new(void)
 {
-    return sim_calloc(1, sizeof(struct sim_mail));
+    return sim_calloc(1, sizeof(struct sim_packets));
 }
 
-void sim_mail_free(struct sim_mail *mail)
+void sim_packets_free(struct sim_packets *pool)
 {
-    if (mail == NULL) {
+    if (pool == NULL) {
         return;
     }
-    for (uint32_t i = 0; i < mail->n_packets; i++) {
-        free(mail->packets[i]->bytes);
+    for (uint32_t i = 0; i < pool->n_slots; i++) {
+        free(pool->slots[i]->bytes);
     }
-    for (uint32_t i = 0; i < mail->n_packets; i += BLOCK) {
-        free(mail->packets[i]);
+    for (uint32_t i = 0; i < pool->n_slots; i += BLOCK) {
+        free(pool->slots[i]);
     }
-    free(mail->packets);
-    free(mail->free_slots);
-    free(mail);
+    free(pool->slots);
+    free(pool->free_slots);
+    free(pool);
 }
 
-static void add_block(struct sim_mail *mail)
+static void add_block(struct sim_packets *pool)
 {
-    size_t n = mail->n_packets;
+    size_t n = pool->n_slots;
     struct sim_packet *block = sim_calloc(BLOCK, sizeof *block);
-    mail->packets = sim_grow(mail->packets, &mail->capacity, n + BLOCK,
-                             sizeof(struct sim_packet *));
+    pool->slots = sim_grow(pool->slots, &pool->capacity, n + BLOCK,
+                           sizeof(struct sim_packet *));
     for (size_t i = 0; i < BLOCK; i++) {
         block[i].slot = (uint32_t)(n + i);
-        mail->packets[n + i] = &block[i];
+        pool->slots[n + i] = &block[i];
     }
 }
 
-SIM_RARE static uint32_t add_slot(struct sim_mail *mail)
+SIM_RARE static uint32_t add_slot(struct sim_packets *pool)
 {
-    assert(mail->n_packets < UINT32_MAX);
-    if (mail->n_packets % BLOCK == 0) {
-        add_block(mail);
+    assert(pool->n_slots < UINT32_MAX);
+    if (pool->n_slots % BLOCK == 0) {
+        add_block(pool);
     }
-    mail->free_slots =
-        sim_grow(mail->free_slots, &mail->free_capacity,
-                 (size_t)mail->n_packets + 1, sizeof *mail->free_slots);
-    return mail->n_packets++;
+    pool->free_slots =
+        sim_grow(pool->free_slots, &pool->free_capacity,
+                 (size_t)pool->n_slots + 1, sizeof *pool->free_slots);
+    return pool->n_slots++;
 }
 
-static uint32_t take_slot(struct sim_mail *mail)
+static uint32_t take_slot(struct sim_packets *pool)
 {
-    if (mail->n_free == 0) {
-        return add_slot(mail);
+    if (pool->n_free == 0) {
+        return add_slot(pool);
     }
-    mail->n_free--;
-    return mail->free_slots[mail->n_free];
+    pool->n_free--;
+    return pool->free_slots[pool->n_free];
 }
 
 /* Returns a new packet whose union is left to the caller. */
-static struct sim_packet *put(struct sim_mail *mail, uint32_t from, uint32_t to,
-                              const uint8_t *bytes, size_t size)
+static struct sim_packet *put(struct sim_packets *pool, uint32_t from,
+                              uint32_t to, const uint8_t *bytes, size_t size)
 {
-    uint32_t slot = take_slot(mail); /* may move the array */
-    struct sim_packet *packet = mail->packets[slot];
+    uint32_t slot = take_slot(pool); /* may move the array */
+    struct sim_packet *packet = pool->slots[slot];
     packet->from = from;
     packet->to = to;
     packet->copies = 1;
@@ -94,11 +94,11 @@ static_assert(offsetof(struct sim_packet, recorded) >=
                   offsetof(struct sim_packet, reply) + sizeof(struct sim_reply),
               "sim_mail_put() leaves something of the packet before");
 
-uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
-                      const uint8_t *bytes, size_t size, uint32_t copies)
+uint32_t sim_packets_put(struct sim_packets *pool, uint32_t from, uint32_t to,
+                         const uint8_t *bytes, size_t size, uint32_t copies)
 {
     assert(copies > 0);
-    struct sim_packet *packet = put(mail, from, to, bytes, size);
+    struct sim_packet *packet = put(pool, from, to, bytes, size);
     packet->copies = copies;
     packet->message = (struct sim_message){.kind = SIM_MESSAGE_OTHER};
     packet->posted_us = 0;
@@ -106,58 +106,58 @@ uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
     return packet->slot;
 }
 
-uint32_t sim_mail_put_reply(struct sim_mail *mail, uint32_t from,
-                            const struct sim_reply *reply)
+uint32_t sim_packets_put_reply(struct sim_packets *pool, uint32_t from,
+                               const struct sim_reply *reply)
 {
     struct sim_packet *packet =
-        put(mail, from, SIM_NONE, reply->value, reply->value_size);
+        put(pool, from, SIM_NONE, reply->value, reply->value_size);
     packet->reply = *reply;
     packet->reply.value = NULL;
     return packet->slot;
 }
 
-struct sim_packet *sim_mail_packet(struct sim_mail *mail, uint32_t slot)
+struct sim_packet *sim_packets_get(struct sim_packets *pool, uint32_t slot)
 {
-    assert(slot < mail->n_packets);
-    struct sim_packet *packet = mail->packets[slot];
+    assert(slot < pool->n_slots);
+    struct sim_packet *packet = pool->slots[slot];
     assert(packet->copies > 0);
     return packet;
 }
 
-struct sim_reply sim_mail_reply(struct sim_mail *mail, uint32_t slot)
+struct sim_reply sim_packets_reply(struct sim_packets *pool, uint32_t slot)
 {
-    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    const struct sim_packet *packet = sim_packets_get(pool, slot);
     struct sim_reply reply = packet->reply;
     reply.node = packet->from;
     reply.value = packet->bytes;
     return reply;
 }
 
-void sim_mail_drop(struct sim_mail *mail, uint32_t slot)
+void sim_packets_drop(struct sim_packets *pool, uint32_t slot)
 {
-    struct sim_packet *packet = sim_mail_packet(mail, slot);
+    struct sim_packet *packet = sim_packets_get(pool, slot);
     packet->copies--;
     if (packet->copies == 0) {
-        mail->free_slots[mail->n_free] = slot;
-        mail->n_free++;
+        pool->free_slots[pool->n_free] = slot;
+        pool->n_free++;
     }
 }
 
-uint32_t sim_mail_count(const struct sim_mail *mail)
+uint32_t sim_packets_count(const struct sim_packets *pool)
 {
-    return mail->n_packets - mail->n_free;
+    return pool->n_slots - pool->n_free;
 }
 
-uint32_t sim_mail_slots(const struct sim_mail *mail)
+uint32_t sim_packets_slots(const struct sim_packets *pool)
 {
-    return mail->n_packets;
+    return pool->n_slots;
 }
 
-const struct sim_message *sim_mail_message(const struct sim_mail *mail,
-                                           uint32_t slot)
+const struct sim_message *sim_packets_message(const struct sim_packets *pool,
+                                              uint32_t slot)
 {
-    assert(slot < mail->n_packets);
-    const struct sim_packet *packet = mail->packets[slot];
+    assert(slot < pool->n_slots);
+    const struct sim_packet *packet = pool->slots[slot];
     bool is_message = packet->copies > 0 && packet->from != SIM_NONE &&
                       packet->to != SIM_NONE;
     return is_message ? &packet->message : NULL;

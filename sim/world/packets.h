@@ -1,7 +1,7 @@
 /* The packets in flight, in numbered slots that are reused: messages between
  * nodes, requests of clients and the answers to them. */
-#ifndef SIM_MAIL_H
-#define SIM_MAIL_H
+#ifndef SIM_WORLD_PACKETS_H
+#define SIM_WORLD_PACKETS_H
 
 #include "sim/clients/clients.h"
 #include "sim/node.h"
@@ -32,39 +32,39 @@ struct sim_packet {
     };
 };
 
-struct sim_mail;
+struct sim_packets;
 
-struct sim_mail *sim_mail_new(void);
-void sim_mail_free(struct sim_mail *mail);
+struct sim_packets *sim_packets_new(void);
+void sim_packets_free(struct sim_packets *pool);
 
 /* Copies the bytes into a slot, for `copies` (1 or more) deliveries, and
  * returns the slot's number. The other fields of the packet are zero. */
-uint32_t sim_mail_put(struct sim_mail *mail, uint32_t from, uint32_t to,
-                      const uint8_t *bytes, size_t size, uint32_t copies);
+uint32_t sim_packets_put(struct sim_packets *pool, uint32_t from, uint32_t to,
+                         const uint8_t *bytes, size_t size, uint32_t copies);
 
 /* Copies an answer of the node `from` with its value, and returns the slot. */
-uint32_t sim_mail_put_reply(struct sim_mail *mail, uint32_t from,
-                            const struct sim_reply *reply);
+uint32_t sim_packets_put_reply(struct sim_packets *pool, uint32_t from,
+                               const struct sim_reply *reply);
 
 /* Returns the packet in a slot. It and its bytes are valid until that is
  * free. */
-struct sim_packet *sim_mail_packet(struct sim_mail *mail, uint32_t slot);
+struct sim_packet *sim_packets_get(struct sim_packets *pool, uint32_t slot);
 
 /* Returns the number of slots, used and free. */
-uint32_t sim_mail_slots(const struct sim_mail *mail);
+uint32_t sim_packets_slots(const struct sim_packets *pool);
 
 /* Returns the message between nodes in a slot, or NULL if it holds none. */
-const struct sim_message *sim_mail_message(const struct sim_mail *mail,
-                                           uint32_t slot);
+const struct sim_message *sim_packets_message(const struct sim_packets *pool,
+                                              uint32_t slot);
 
 /* Returns the answer in a slot, with the node that gave it. Its value is valid
  * until the slot is free. */
-struct sim_reply sim_mail_reply(struct sim_mail *mail, uint32_t slot);
+struct sim_reply sim_packets_reply(struct sim_packets *pool, uint32_t slot);
 
 /* Drops one copy, which was delivered or lost. */
-void sim_mail_drop(struct sim_mail *mail, uint32_t slot);
+void sim_packets_drop(struct sim_packets *pool, uint32_t slot);
 
 /* Returns the number of slots in use. */
-uint32_t sim_mail_count(const struct sim_mail *mail);
+uint32_t sim_packets_count(const struct sim_packets *pool);
 
 #endif

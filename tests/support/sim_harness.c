@@ -195,14 +195,14 @@ static void handle_client(struct rig *rig, const struct sim_event *event)
     struct sim_client_action action;
     if (event->kind == SIM_QUEUE_ANSWER) {
         uint32_t slot = (uint32_t)event->b;
-        struct sim_reply reply = sim_mail_reply(rig->cluster->mail, slot);
+        struct sim_reply reply = sim_packets_reply(rig->cluster->packets, slot);
         take_reply(rig, &reply);
         if (reply.tag < ASKED_TAG) {
             sim_clients_answer(rig->clients, &reply, event->time_us, &action);
         } else {
             action = (struct sim_client_action){.wake_at_us = SIM_NEVER};
         }
-        sim_mail_drop(rig->cluster->mail, slot);
+        sim_packets_drop(rig->cluster->packets, slot);
     } else if (!sim_cluster_is_waking(rig->cluster, event)) {
         return;
     } else {
@@ -315,7 +315,7 @@ static bool is_message(const struct rig *rig, const struct sim_event *event)
 {
     return (event->kind == SIM_QUEUE_ARRIVAL ||
             event->kind == SIM_QUEUE_RECEIPT) &&
-           sim_mail_packet(rig->cluster->mail, (uint32_t)event->b)->from !=
+           sim_packets_get(rig->cluster->packets, (uint32_t)event->b)->from !=
                SIM_NONE;
 }
 

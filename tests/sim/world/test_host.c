@@ -323,7 +323,7 @@ Test(host, a_read_waits_until_the_node_is_ready)
     cr_expect_eq(rig->answers[SIM_ANSWER_DONE], done + 2);
     cr_expect_eq(rig->cluster->counts.reads, 2);
     cr_expect_eq(rig->cluster->machines[1].reads_count, 0);
-    cr_expect_eq(sim_mail_count(rig->cluster->mail), 0);
+    cr_expect_eq(sim_packets_count(rig->cluster->packets), 0);
     rig_free(rig);
 }
 
@@ -339,9 +339,9 @@ Test(host, a_read_may_be_lost_and_dies_with_its_machine)
     cr_expect_eq(rig->reply.leader, SIM_NONE);
     rig_ask(rig, 1, SIM_REQUEST_READ, "k1", NULL);
     rig_run_until(rig, rig->cluster->now_us + 1 * MS);
-    cr_expect_eq(sim_mail_count(rig->cluster->mail), 1);
+    cr_expect_eq(sim_packets_count(rig->cluster->packets), 1);
     sim_cluster_crash(rig->cluster, 1, SIM_UNFINISHED_LOST, 0);
-    cr_expect_eq(sim_mail_count(rig->cluster->mail), 0);
+    cr_expect_eq(sim_packets_count(rig->cluster->packets), 0);
     cr_expect_eq(rig->cluster->machines[1].reads_count, 0);
     cr_expect_eq(rig->cluster->counts.reads, 0);
     rig_free(rig);

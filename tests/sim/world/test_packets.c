@@ -9,14 +9,14 @@
 
 static const uint8_t hello[] = {'h', 'e', 'l', 'l', 'o'};
 
-Test(mail, keeps_a_copy_with_its_address)
+Test(packets, keeps_a_copy_with_its_address)
 {
-    struct sim_mail *mail = sim_mail_new();
+    struct sim_packets *pool = sim_packets_new();
     uint8_t bytes[5];
     memcpy(bytes, hello, sizeof bytes);
-    uint32_t slot = sim_mail_put(mail, 3, 7, bytes, sizeof bytes, 2);
+    uint32_t slot = sim_packets_put(pool, 3, 7, bytes, sizeof bytes, 2);
     memset(bytes, 0, sizeof bytes);
-    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    const struct sim_packet *packet = sim_packets_get(pool, slot);
     cr_expect_eq(packet->from, 3);
     cr_expect_eq(packet->to, 7);
     cr_expect_eq(packet->size, 5);
@@ -24,50 +24,50 @@ Test(mail, keeps_a_copy_with_its_address)
     cr_expect_eq(packet->tag, 0);
     cr_expect_eq(packet->message.kind, SIM_MESSAGE_OTHER);
     cr_expect_arr_eq(packet->bytes, hello, 5);
-    sim_mail_free(mail);
+    sim_packets_free(pool);
 }
 
-Test(mail, stays_until_all_copies_are_taken)
+Test(packets, stays_until_all_copies_are_taken)
 {
-    struct sim_mail *mail = sim_mail_new();
-    uint32_t slot = sim_mail_put(mail, 1, 2, hello, 5, 2);
-    cr_expect_eq(sim_mail_count(mail), 1);
-    sim_mail_drop(mail, slot);
-    cr_expect_eq(sim_mail_count(mail), 1);
-    cr_expect_arr_eq(sim_mail_packet(mail, slot)->bytes, hello, 5);
-    sim_mail_drop(mail, slot);
-    cr_expect_eq(sim_mail_count(mail), 0);
-    sim_mail_free(mail);
+    struct sim_packets *pool = sim_packets_new();
+    uint32_t slot = sim_packets_put(pool, 1, 2, hello, 5, 2);
+    cr_expect_eq(sim_packets_count(pool), 1);
+    sim_packets_drop(pool, slot);
+    cr_expect_eq(sim_packets_count(pool), 1);
+    cr_expect_arr_eq(sim_packets_get(pool, slot)->bytes, hello, 5);
+    sim_packets_drop(pool, slot);
+    cr_expect_eq(sim_packets_count(pool), 0);
+    sim_packets_free(pool);
 }
 
 /* What the letter before left in its slot is gone. */
-Test(mail, uses_slots_again_and_clean)
+Test(packets, uses_slots_again_and_clean)
 {
-    struct sim_mail *mail = sim_mail_new();
-    uint32_t slot = sim_mail_put(mail, SIM_NONE, 2, hello, 5, 1);
-    sim_mail_packet(mail, slot)->tag = 99;
-    sim_mail_packet(mail, slot)->message.kind = SIM_MESSAGE_VOTE_REQUEST;
-    sim_mail_drop(mail, slot);
-    cr_expect_eq(sim_mail_put(mail, 4, 5, NULL, 0, 1), slot);
-    const struct sim_packet *packet = sim_mail_packet(mail, slot);
+    struct sim_packets *pool = sim_packets_new();
+    uint32_t slot = sim_packets_put(pool, SIM_NONE, 2, hello, 5, 1);
+    sim_packets_get(pool, slot)->tag = 99;
+    sim_packets_get(pool, slot)->message.kind = SIM_MESSAGE_VOTE_REQUEST;
+    sim_packets_drop(pool, slot);
+    cr_expect_eq(sim_packets_put(pool, 4, 5, NULL, 0, 1), slot);
+    const struct sim_packet *packet = sim_packets_get(pool, slot);
     cr_expect_eq(packet->tag, 0);
     cr_expect_eq(packet->message.kind, SIM_MESSAGE_OTHER);
     cr_expect_eq(packet->size, 0);
     cr_expect_eq(packet->from, 4);
-    sim_mail_free(mail);
+    sim_packets_free(pool);
 }
 
-Test(mail, dropping_too_often_is_a_mistake, .signal = SIGABRT)
+Test(packets, dropping_too_often_is_a_mistake, .signal = SIGABRT)
 {
-    struct sim_mail *mail = sim_mail_new();
-    uint32_t slot = sim_mail_put(mail, 1, 2, hello, 5, 1);
-    sim_mail_drop(mail, slot);
-    sim_mail_drop(mail, slot);
+    struct sim_packets *pool = sim_packets_new();
+    uint32_t slot = sim_packets_put(pool, 1, 2, hello, 5, 1);
+    sim_packets_drop(pool, slot);
+    sim_packets_drop(pool, slot);
 }
 
-Test(mail, no_copy_at_all_is_a_mistake, .signal = SIGABRT)
+Test(packets, no_copy_at_all_is_a_mistake, .signal = SIGABRT)
 {
-    sim_mail_put(sim_mail_new(), 1, 2, hello, 5, 0);
+    sim_packets_put(sim_packets_new(), 1, 2, hello, 5, 0);
 }
 
 #define N_LETTERS 64u
@@ -77,9 +77,9 @@ struct model {
     uint8_t first;
 };
 
-static void check_letter(struct sim_mail *mail, const struct model *model)
+static void check_packet(struct sim_packets *pool, const struct model *model)
 {
-    const struct sim_packet *packet = sim_mail_packet(mail, model->slot);
+    const struct sim_packet *packet = sim_packets_get(pool, model->slot);
     cr_assert_eq(packet->size, model->size);
     cr_assert_eq(packet->copies, model->copies);
     for (uint32_t i = 0; i < model->size; i++) {
@@ -89,17 +89,17 @@ static void check_letter(struct sim_mail *mail, const struct model *model)
 
 /* Against a plain array: no letter touches another one's bytes, and slots in
  * use are never given twice. */
-Test(mail, agrees_with_a_model)
+Test(packets, agrees_with_a_model)
 {
     struct sim_prng prng = sim_prng_stream(1, SIM_STREAM_LINK, 0, 0);
     struct model model[N_LETTERS] = {{0}};
-    struct sim_mail *mail = sim_mail_new();
+    struct sim_packets *pool = sim_packets_new();
     uint32_t in_use = 0;
     for (uint32_t round = 0; round < 20000; round++) {
         struct model *one = &model[sim_prng_below(&prng, N_LETTERS)];
         if (one->copies > 0) {
-            check_letter(mail, one);
-            sim_mail_drop(mail, one->slot);
+            check_packet(pool, one);
+            sim_packets_drop(pool, one->slot);
             one->copies--;
             in_use -= one->copies == 0;
         } else {
@@ -110,19 +110,20 @@ Test(mail, agrees_with_a_model)
             for (uint32_t i = 0; i < one->size; i++) {
                 bytes[i] = (uint8_t)(one->first + i);
             }
-            one->slot = sim_mail_put(mail, 1, 2, bytes, one->size, one->copies);
+            one->slot =
+                sim_packets_put(pool, 1, 2, bytes, one->size, one->copies);
             cr_assert_lt(one->slot, N_LETTERS);
             in_use++;
         }
-        cr_assert_eq(sim_mail_count(mail), in_use);
+        cr_assert_eq(sim_packets_count(pool), in_use);
     }
-    sim_mail_free(mail);
-    sim_mail_free(NULL);
+    sim_packets_free(pool);
+    sim_packets_free(NULL);
 }
 
-Test(mail, keeps_answers_with_their_value)
+Test(packets, keeps_answers_with_their_value)
 {
-    struct sim_mail *mail = sim_mail_new();
+    struct sim_packets *pool = sim_packets_new();
     uint8_t value[5];
     memcpy(value, hello, sizeof value);
     struct sim_reply reply = {.answer = SIM_ANSWER_DONE,
@@ -132,12 +133,12 @@ Test(mail, keeps_answers_with_their_value)
                               .has_value = true,
                               .value = value,
                               .value_size = sizeof value};
-    uint32_t slot = sim_mail_put_reply(mail, 2, &reply);
+    uint32_t slot = sim_packets_put_reply(pool, 2, &reply);
     memset(value, 0, sizeof value);
-    uint32_t other = sim_mail_put_reply(
-        mail, 3, &(struct sim_reply){.answer = SIM_ANSWER_EXPIRED, .tag = 78});
-    reply = sim_mail_reply(mail, slot);
-    cr_expect_eq(sim_mail_packet(mail, slot)->from, 2);
+    uint32_t other = sim_packets_put_reply(
+        pool, 3, &(struct sim_reply){.answer = SIM_ANSWER_EXPIRED, .tag = 78});
+    reply = sim_packets_reply(pool, slot);
+    cr_expect_eq(sim_packets_get(pool, slot)->from, 2);
     cr_expect_eq(reply.answer, SIM_ANSWER_DONE);
     cr_expect_eq(reply.tag, 77);
     cr_expect_eq(reply.session, 5);
@@ -145,35 +146,36 @@ Test(mail, keeps_answers_with_their_value)
     cr_expect(reply.has_value);
     cr_expect_eq(reply.value_size, 5);
     cr_expect_arr_eq(reply.value, hello, 5);
-    reply = sim_mail_reply(mail, other);
+    reply = sim_packets_reply(pool, other);
     cr_expect_eq(reply.answer, SIM_ANSWER_EXPIRED);
     cr_expect_eq(reply.tag, 78);
     cr_expect(!reply.has_value);
-    sim_mail_drop(mail, slot);
-    sim_mail_drop(mail, other);
+    sim_packets_drop(pool, slot);
+    sim_packets_drop(pool, other);
     /* A slot that is used again has nothing of what was in it. */
-    slot = sim_mail_put(mail, 1, 2, hello, 5, 1);
-    cr_expect_eq(sim_mail_packet(mail, slot)->reply.tag, 0);
-    sim_mail_free(mail);
+    slot = sim_packets_put(pool, 1, 2, hello, 5, 1);
+    cr_expect_eq(sim_packets_get(pool, slot)->reply.tag, 0);
+    sim_packets_free(pool);
 }
 
 /* Between nodes only, and while it is under way. */
-Test(mail, messages_are_found)
+Test(packets, messages_are_found)
 {
-    struct sim_mail *mail = sim_mail_new();
+    struct sim_packets *pool = sim_packets_new();
     const uint8_t byte = 1;
-    cr_assert_eq(sim_mail_slots(mail), 0);
-    uint32_t message = sim_mail_put(mail, 1, 2, &byte, 1, 2);
-    uint32_t request = sim_mail_put(mail, SIM_NONE, 2, &byte, 1, 1);
-    uint32_t reply = sim_mail_put_reply(mail, 2, &(struct sim_reply){.tag = 1});
-    sim_mail_packet(mail, message)->message.term = 5;
-    cr_assert_eq(sim_mail_slots(mail), 3);
-    cr_assert_null(sim_mail_message(mail, request));
-    cr_assert_null(sim_mail_message(mail, reply));
-    sim_mail_drop(mail, message);
-    cr_assert_eq(sim_mail_message(mail, message)->term, 5);
-    sim_mail_drop(mail, message);
-    cr_assert_null(sim_mail_message(mail, message));
-    cr_assert_eq(sim_mail_slots(mail), 3);
-    sim_mail_free(mail);
+    cr_assert_eq(sim_packets_slots(pool), 0);
+    uint32_t message = sim_packets_put(pool, 1, 2, &byte, 1, 2);
+    uint32_t request = sim_packets_put(pool, SIM_NONE, 2, &byte, 1, 1);
+    uint32_t reply =
+        sim_packets_put_reply(pool, 2, &(struct sim_reply){.tag = 1});
+    sim_packets_get(pool, message)->message.term = 5;
+    cr_assert_eq(sim_packets_slots(pool), 3);
+    cr_assert_null(sim_packets_message(pool, request));
+    cr_assert_null(sim_packets_message(pool, reply));
+    sim_packets_drop(pool, message);
+    cr_assert_eq(sim_packets_message(pool, message)->term, 5);
+    sim_packets_drop(pool, message);
+    cr_assert_null(sim_packets_message(pool, message));
+    cr_assert_eq(sim_packets_slots(pool), 3);
+    sim_packets_free(pool);
 }
