@@ -34,7 +34,7 @@ void sim_injector_free(struct sim_injector *injector)
     free(injector->reach.links);
     free(injector->items);
     free(injector->notes);
-    free(injector->context.happenings);
+    free(injector->context.events);
     free(injector);
 }
 

@@ -62,13 +62,12 @@ void faults__begin_past(struct sim_faults *faults)
 
 /* Keeps the earlier of two moments only if it went further. */
 void faults__note_past(struct sim_faults *faults,
-                       const struct sim_happening *happening)
+                       const struct sim_trigger_event *event)
 {
-    uint64_t reach =
-        reach_of(happening->kind, happening->term, happening->index);
+    uint64_t reach = reach_of(event->kind, event->term, event->index);
     for (uint32_t i = 0; i < faults->n_past; i++) {
         struct faults_past *past = &faults->past[i];
-        if (!sim_trigger_fits(&past->trigger, happening)) {
+        if (!sim_trigger_fits(&past->trigger, event)) {
             continue;
         }
         while (past->count > 0 &&

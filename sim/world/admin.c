@@ -129,8 +129,8 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
             .text = sim_phrase("has %s node %u", is_added ? "added" : "removed",
                                (unsigned)changed)
                         .text});
-    cluster__note(cluster, &(struct sim_happening){.kind = SIM_EVENT_CONFIGURED,
-                                                   .node = node});
+    cluster__note(cluster, &(struct sim_trigger_event){
+                               .kind = SIM_EVENT_CONFIGURED, .node = node});
     /* A Raft may stop itself when it is removed, so the node starts again. */
     if (is_added) {
         admin->nodes[changed].generation++;

@@ -132,7 +132,7 @@ void cluster__aim_at(struct sim_cluster *cluster, uint32_t node)
         guess->leader != node ? guess->leader : guess->former_leader;
     guess->leader = node;
     guess->leader_life = cluster->machines[node].lives;
-    cluster__note(cluster, &(struct sim_happening){
+    cluster__note(cluster, &(struct sim_trigger_event){
                                .kind = SIM_EVENT_LEADER_ELECTED, .node = node});
 }
 
@@ -145,8 +145,9 @@ void cluster__guess_write(struct sim_cluster *cluster, uint32_t node)
     bool is_led = leader != SIM_NONE &&
                   (!cluster->traits.hides_role ||
                    count_partners(cluster, leader) >= cluster->n / 2);
-    cluster__note(cluster, &(struct sim_happening){.kind = SIM_EVENT_WRITING,
-                                                   .node = node,
-                                                   .vote = !is_led,
-                                                   .entries = is_led});
+    cluster__note(cluster,
+                  &(struct sim_trigger_event){.kind = SIM_EVENT_WRITING,
+                                              .node = node,
+                                              .vote = !is_led,
+                                              .entries = is_led});
 }

@@ -180,10 +180,12 @@ Test(operator, names_who_does_not_become_what_is_wished)
         {SIM_ACTION_ADD, SIM_AS_WITNESS, "5", 5,
          "is a full member; remove it before adding it as a witness"},
         {SIM_ACTION_PROMOTE, SIM_AS_VOTER, "1 3 5", SIM_NONE, NULL},
-        {SIM_ACTION_PROMOTE, SIM_AS_VOTER, "2", 2, "is not a member, so it cannot be promoted"},
+        {SIM_ACTION_PROMOTE, SIM_AS_VOTER, "2", 2,
+         "is not a member, so it cannot be promoted"},
         {SIM_ACTION_DEMOTE, SIM_AS_VOTER, "1 5", SIM_NONE, NULL},
         {SIM_ACTION_DEMOTE, SIM_AS_VOTER, "3", 3, WITNESS_FOR_EVER},
-        {SIM_ACTION_DEMOTE, SIM_AS_VOTER, "2", 2, "is not a member, so it cannot be demoted"},
+        {SIM_ACTION_DEMOTE, SIM_AS_VOTER, "2", 2,
+         "is not a member, so it cannot be demoted"},
         {SIM_ACTION_REMOVE, SIM_AS_VOTER, "1 2 3 4 5", SIM_NONE, NULL},
         {SIM_ACTION_MEMBERS, SIM_AS_VOTER, "1 2 3 4 5", SIM_NONE, NULL},
     };
@@ -355,8 +357,8 @@ Test(operator, waits_for_the_end_of_a_joint_configuration)
     cr_expect(ruler->joint);
     cr_expect(sim_configuration_is_joint(&ruler->members));
     cr_expect_eq(state_of(rig), SIM_OPERATOR_PENDING);
-    cr_expect_eq(sim_injector_context(rig->injector)->n_happenings, 1);
-    cr_expect(sim_injector_context(rig->injector)->happenings[0].joint);
+    cr_expect_eq(sim_injector_context(rig->injector)->n_events, 1);
+    cr_expect(sim_injector_context(rig->injector)->events[0].joint);
     rig_run_until(rig, 1 * MS);
     cr_expect(!sim_configuration_is_joint(&ruler->members));
     cr_expect_eq(state_of(rig), SIM_OPERATOR_DONE, "seen when it happens");
@@ -418,9 +420,8 @@ Test(operator, keeps_a_voter_who_stores_commands)
         cr_assert(rig_do(rig, place));
         rig_run_until(rig, 100 * MS);
         cr_expect_eq(state_of(rig), SIM_OPERATOR_GIVEN_UP);
-        cr_expect_not_null(
-            strstr(sim_operator_reason(rig->op, rig->request),
-                   "permanently: no full voter would be left"));
+        cr_expect_not_null(strstr(sim_operator_reason(rig->op, rig->request),
+                                  "permanently: no full voter would be left"));
     }
     cr_expect_eq(rig_ruler(rig, 1)->n_changes, 0);
     rig_free(rig);
@@ -435,9 +436,9 @@ Test(operator, a_change_that_is_impossible_is_refused_for_good)
     ruler->refuses_changes = 2;
     ruler->reason = SIM_NEVER_SO;
     cr_assert(rig_do(rig, 0));
-    cr_expect_str_eq(
-        sim_operator_reason(rig->op, rig->request),
-        "\"remove 2\" is rejected permanently: the leader rejects such a change");
+    cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
+                     "\"remove 2\" is rejected permanently: the leader rejects "
+                     "such a change");
     cr_expect_eq(state_of(rig), SIM_OPERATOR_GIVEN_UP);
     rig_run_until(rig, 50 * MS);
     cr_expect_eq(ruler->n_changes, 1);
@@ -456,7 +457,8 @@ Test(operator, who_was_a_witness_is_refused_for_good)
         {"'add': 4, 'as': 'learner'", "1 2",
          "\"add 4 as learner\" is rejected permanently: 4 " WITNESS_FOR_EVER},
         {"'add': 2, 'as': 'witness'", "1 2",
-         "\"add 2 as witness\" is rejected permanently: 2 is a full member; remove it before adding it as a witness"},
+         "\"add 2 as witness\" is rejected permanently: 2 is a full member; "
+         "remove it before adding it as a witness"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[512];
@@ -477,8 +479,7 @@ Test(operator, who_was_a_witness_is_refused_for_good)
         cr_expect_str_eq(sim_operator_reason(rig->op, rig->request),
                          cases[i].reason);
         struct sim_operator_counts counts = sim_operator_count(rig->op);
-        cr_expect(counts.made == 3 && counts.done == 2 &&
-                  counts.refused == 1);
+        cr_expect(counts.made == 3 && counts.done == 2 && counts.refused == 1);
         rig_free(rig);
     }
 }
@@ -739,10 +740,12 @@ Test(operator, a_step_whose_wish_is_refused_for_good_fails_the_run)
     static const struct {
         const char *step, *text;
     } cases[] = {
-        {"'add': 3", "the step \"add\" was not completed: \"add 3 as voter\" is "
-                     "rejected permanently: 3 " WITNESS_FOR_EVER},
-        {"'demote': 4", "the step \"demote\" was not completed: \"demote 4\" is "
-                        "rejected permanently: 4 " WITNESS_FOR_EVER},
+        {"'add': 3",
+         "the step \"add\" was not completed: \"add 3 as voter\" is "
+         "rejected permanently: 3 " WITNESS_FOR_EVER},
+        {"'demote': 4",
+         "the step \"demote\" was not completed: \"demote 4\" is "
+         "rejected permanently: 4 " WITNESS_FOR_EVER},
         {"'add': 1, 'as': 'witness'",
          "the step \"add\" was not completed: \"add 1 as witness\" is rejected "
          "permanently: 1 is a full member; remove it before adding it as a "
