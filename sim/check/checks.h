@@ -38,7 +38,7 @@ const char *sim_check_kind(enum sim_check check);
 /* Returns the headline with its placeholders, or NULL if it has none. */
 const char *sim_check_headline(enum sim_check check);
 
-/* Returns the headline and the exhibits of the violation. A module that checks
+/* Returns the headline and the evidence of the violation. A module that checks
  * on behalf of the checker may add to them. */
 struct sim_evidence *sim_checker_evidence(struct sim_checker *checker);
 

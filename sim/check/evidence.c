@@ -2,10 +2,10 @@
 
 #include "sim/base/text.h"
 
-static bool add(struct sim_evidence *evidence, struct sim_exhibit exhibit)
+static bool add(struct sim_evidence *evidence, struct sim_evidence_item item)
 {
-    if (evidence != NULL && evidence->count < SIM_MAX_EXHIBITS) {
-        evidence->exhibits[evidence->count++] = exhibit;
+    if (evidence != NULL && evidence->count < SIM_MAX_EVIDENCE) {
+        evidence->items[evidence->count++] = item;
     }
     return true;
 }
@@ -28,8 +28,8 @@ bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
 bool sim_show_entry(struct sim_evidence *evidence, const char *label,
                     struct sim_position position)
 {
-    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_ENTRY, label,
-                                              .position = position});
+    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_ENTRY, label,
+                                                    .position = position});
 }
 
 bool sim_show_index(struct sim_evidence *evidence, const char *label,
@@ -52,8 +52,8 @@ bool sim_show_entry_at(struct sim_evidence *evidence, const char *label,
 {
     if (index > sim_log_tree_position(tree, tip).index) {
         return add(evidence,
-                   (struct sim_exhibit){SIM_EXHIBIT_NO_ENTRY, label,
-                                        .position = {.index = index}});
+                   (struct sim_evidence_item){SIM_EVIDENCE_NO_ENTRY, label,
+                                              .position = {.index = index}});
     }
     sim_tip entry = sim_log_tree_ancestor(tree, tip, index);
     return entry == SIM_NO_TIP ? sim_show_index(evidence, label, index)
@@ -65,36 +65,38 @@ bool sim_show_entry_at(struct sim_evidence *evidence, const char *label,
 bool sim_show_term(struct sim_evidence *evidence, const char *label,
                    uint64_t term)
 {
-    return add(evidence,
-               (struct sim_exhibit){SIM_EXHIBIT_TERM, label, .number = term});
+    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TERM, label,
+                                                    .number = term});
 }
 
 bool sim_show_number(struct sim_evidence *evidence, const char *label,
                      uint64_t number)
 {
-    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_NUMBER, label,
-                                              .number = number});
+    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_NUMBER, label,
+                                                    .number = number});
 }
 
 bool sim_show_duration(struct sim_evidence *evidence, const char *label,
                        uint64_t duration_us)
 {
-    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_DURATION, label,
-                                              .number = duration_us});
+    return add(evidence,
+               (struct sim_evidence_item){SIM_EVIDENCE_DURATION, label,
+                                          .number = duration_us});
 }
 
 bool sim_show_words(struct sim_evidence *evidence, const char *label,
                     const char *words)
 {
-    return add(evidence,
-               (struct sim_exhibit){SIM_EXHIBIT_WORDS, label, .words = words});
+    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TEXT, label,
+                                                    .words = words});
 }
 
 bool sim_show_hard_state(struct sim_evidence *evidence, const char *label,
                          struct sim_hard_state hard_state)
 {
-    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_HARD_STATE, label,
-                                              .hard_state = hard_state});
+    return add(evidence,
+               (struct sim_evidence_item){SIM_EVIDENCE_HARD_STATE, label,
+                                          .hard_state = hard_state});
 }
 
 bool sim_show_vote(struct sim_evidence *evidence, const char *label,
@@ -107,8 +109,9 @@ bool sim_show_vote(struct sim_evidence *evidence, const char *label,
 bool sim_show_operation(struct sim_evidence *evidence, const char *label,
                         const struct sim_history_operation *operation)
 {
-    return add(evidence, (struct sim_exhibit){SIM_EXHIBIT_OPERATION, label,
-                                              .operation = *operation});
+    return add(evidence,
+               (struct sim_evidence_item){SIM_EVIDENCE_OPERATION, label,
+                                          .operation = *operation});
 }
 
 /* --- nodes ---------------------------------------------------------------- */
@@ -117,8 +120,8 @@ bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
                     const struct sim_set *nodes)
 {
     return sim_set_is_empty(nodes) ||
-           add(evidence,
-               (struct sim_exhibit){SIM_EXHIBIT_NODES, label, .nodes = *nodes});
+           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_NODES, label,
+                                                    .nodes = *nodes});
 }
 
 bool sim_show_node(struct sim_evidence *evidence, const char *label,
@@ -135,8 +138,8 @@ bool sim_show_members(struct sim_evidence *evidence, const char *label,
                       const struct sim_configuration *members)
 {
     return members == NULL ||
-           add(evidence, (struct sim_exhibit){SIM_EXHIBIT_MEMBERS, label,
-                                              .members = *members});
+           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_MEMBERS, label,
+                                                    .members = *members});
 }
 
 bool sim_show_tally(struct sim_evidence *evidence, const char *label,
@@ -144,7 +147,7 @@ bool sim_show_tally(struct sim_evidence *evidence, const char *label,
                     const struct sim_configuration *members)
 {
     return members == NULL ||
-           add(evidence,
-               (struct sim_exhibit){SIM_EXHIBIT_TALLY, label, .nodes = *nodes,
-                                    .members = *members});
+           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TALLY, label,
+                                                    .nodes = *nodes,
+                                                    .members = *members});
 }

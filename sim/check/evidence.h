@@ -1,8 +1,8 @@
 /* Evidence: the values that a failed check or a broken rule is about, as data,
- * for pictures. The first exhibit is what is wrong, and the others contradict
+ * for pictures. The first item is what is wrong, and the others contradict
  * it.
  *
- * Each function that adds an exhibit returns true, so that it can follow a
+ * Each function that adds an item returns true, so that it can follow a
  * condition after &&. It adds nothing to NULL, or to evidence that is full.
  * Labels are literals of a few words; "it" is the node that is to blame.
  */
@@ -16,22 +16,22 @@
 #include "sim/model/log_tree.h"
 #include "sim/node.h"
 
-enum sim_exhibit_kind {
-    SIM_EXHIBIT_ENTRY,      /* `position`; term 0: only the index is known */
-    SIM_EXHIBIT_NO_ENTRY,   /* a log has none at the index of `position` */
-    SIM_EXHIBIT_TERM,       /* `number` */
-    SIM_EXHIBIT_NUMBER,     /* `number` */
-    SIM_EXHIBIT_DURATION,   /* `number`, in microseconds */
-    SIM_EXHIBIT_WORDS,      /* `words`, a literal */
-    SIM_EXHIBIT_HARD_STATE, /* `hard_state` */
-    SIM_EXHIBIT_NODES,      /* `nodes` */
-    SIM_EXHIBIT_MEMBERS,    /* `members` */
-    SIM_EXHIBIT_TALLY,      /* `nodes` count, of `members` */
-    SIM_EXHIBIT_OPERATION,  /* `operation` of a client */
+enum sim_evidence_kind {
+    SIM_EVIDENCE_ENTRY,      /* `position`; term 0: only the index is known */
+    SIM_EVIDENCE_NO_ENTRY,   /* a log has none at the index of `position` */
+    SIM_EVIDENCE_TERM,       /* `number` */
+    SIM_EVIDENCE_NUMBER,     /* `number` */
+    SIM_EVIDENCE_DURATION,   /* `number`, in microseconds */
+    SIM_EVIDENCE_TEXT,       /* `words`, a literal */
+    SIM_EVIDENCE_HARD_STATE, /* `hard_state` */
+    SIM_EVIDENCE_NODES,      /* `nodes` */
+    SIM_EVIDENCE_MEMBERS,    /* `members` */
+    SIM_EVIDENCE_TALLY,      /* `nodes` count, of `members` */
+    SIM_EVIDENCE_OPERATION,  /* `operation` of a client */
 };
 
-struct sim_exhibit {
-    enum sim_exhibit_kind kind;
+struct sim_evidence_item {
+    enum sim_evidence_kind kind;
     const char *label;
     union {
         struct sim_position position;
@@ -46,7 +46,7 @@ struct sim_exhibit {
     };
 };
 
-#define SIM_MAX_EXHIBITS 8u
+#define SIM_MAX_EVIDENCE 8u
 
 /* Room for a headline, its NUL included. */
 #define SIM_HEADLINE_SIZE 96u
@@ -55,7 +55,7 @@ struct sim_evidence {
     char headline[SIM_HEADLINE_SIZE]; /* one line, without a full stop */
     enum sim_stall_kind stall;
     uint32_t count;
-    struct sim_exhibit exhibits[SIM_MAX_EXHIBITS];
+    struct sim_evidence_item items[SIM_MAX_EVIDENCE];
 };
 
 SIM_RARE bool sim_show_headline(struct sim_evidence *evidence,

@@ -599,7 +599,7 @@ static void add_sender(const struct sim_recorder *rec,
                            evidence->count > 2 ? rec->failed : REC_NONE) {
         const struct rec_message *sent = sim_rec_input(rec, at);
         if (sent != NULL &&
-            sim_set_has(&evidence->exhibits[2].nodes, sent->from) &&
+            sim_set_has(&evidence->items[2].nodes, sent->from) &&
             sim_rec_leads(rec, sent->made) &&
             (sent->message.kind == SIM_MESSAGE_OTHER ||
              sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST)) {
@@ -618,18 +618,18 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
         blame_change(
             rec, rec->failed,
             (struct sim_state_change){SIM_STATE_CHANGE_SNAPSHOT,
-                                      evidence->exhibits[0].position.index},
+                                      evidence->items[0].position.index},
             blame);
         add_sender(rec, evidence, blame);
     } else if (!blame->led_there && rec->failed != REC_NONE &&
                (rec->check == SIM_CHECK_APPLIED_OUT_OF_ORDER ||
                 rec->check == SIM_CHECK_RESTORED_OUT_OF_RANGE)) {
         /* Both checks show the wrong index, and then the last right one. */
-        uint64_t index = evidence->exhibits[0].position.index;
+        uint64_t index = evidence->items[0].position.index;
         blame_change(rec, rec->failed,
                      (struct sim_state_change){SIM_STATE_CHANGE_APPLY, index},
                      blame);
-        blame->is_early = index > evidence->exhibits[1].position.index;
+        blame->is_early = index > evidence->items[1].position.index;
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_NO_VALID_ORDER) {
         const struct rec_result *result = why__find_wrong_answer(rec, clients);

@@ -61,49 +61,50 @@ static void put_operation(const struct why_case *failure,
 }
 
 static void put_exhibit(const struct why_case *failure,
-                        const struct sim_exhibit *exhibit,
+                        const struct sim_evidence_item *exhibit,
                         struct sim_json_writer *json)
 {
-    static const char *const kinds[] = {[SIM_EXHIBIT_ENTRY] = "entry",
-                                        [SIM_EXHIBIT_NO_ENTRY] = "no_entry",
-                                        [SIM_EXHIBIT_TERM] = "term",
-                                        [SIM_EXHIBIT_NUMBER] = "number",
-                                        [SIM_EXHIBIT_DURATION] = "duration",
-                                        [SIM_EXHIBIT_WORDS] = "words",
-                                        [SIM_EXHIBIT_HARD_STATE] = "hard_state",
-                                        [SIM_EXHIBIT_NODES] = "nodes",
-                                        [SIM_EXHIBIT_MEMBERS] = "members",
-                                        [SIM_EXHIBIT_TALLY] = "tally",
-                                        [SIM_EXHIBIT_OPERATION] = "operation"};
+    static const char *const kinds[] = {[SIM_EVIDENCE_ENTRY] = "entry",
+                                        [SIM_EVIDENCE_NO_ENTRY] = "no_entry",
+                                        [SIM_EVIDENCE_TERM] = "term",
+                                        [SIM_EVIDENCE_NUMBER] = "number",
+                                        [SIM_EVIDENCE_DURATION] = "duration",
+                                        [SIM_EVIDENCE_TEXT] = "words",
+                                        [SIM_EVIDENCE_HARD_STATE] =
+                                            "hard_state",
+                                        [SIM_EVIDENCE_NODES] = "nodes",
+                                        [SIM_EVIDENCE_MEMBERS] = "members",
+                                        [SIM_EVIDENCE_TALLY] = "tally",
+                                        [SIM_EVIDENCE_OPERATION] = "operation"};
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "kind", kinds[exhibit->kind]);
     sim_json_put_text(json, "label", exhibit->label);
     switch (exhibit->kind) {
-    case SIM_EXHIBIT_ENTRY:
-    case SIM_EXHIBIT_NO_ENTRY:
+    case SIM_EVIDENCE_ENTRY:
+    case SIM_EVIDENCE_NO_ENTRY:
         sim_json_put_number(json, "index", exhibit->position.index);
         sim_json_put_number(json, "term", exhibit->position.term);
         break;
-    case SIM_EXHIBIT_TERM:
-    case SIM_EXHIBIT_NUMBER:
-    case SIM_EXHIBIT_DURATION:
+    case SIM_EVIDENCE_TERM:
+    case SIM_EVIDENCE_NUMBER:
+    case SIM_EVIDENCE_DURATION:
         sim_json_put_number(json, "number", exhibit->number);
         break;
-    case SIM_EXHIBIT_WORDS:
+    case SIM_EVIDENCE_TEXT:
         sim_json_put_text(json, "words", exhibit->words);
         break;
-    case SIM_EXHIBIT_HARD_STATE:
+    case SIM_EVIDENCE_HARD_STATE:
         sim_json_put_number(json, "term", exhibit->hard_state.term);
         sim_json_put_number(json, "vote", exhibit->hard_state.vote);
         break;
-    case SIM_EXHIBIT_NODES:
-    case SIM_EXHIBIT_MEMBERS:
-    case SIM_EXHIBIT_TALLY:
+    case SIM_EVIDENCE_NODES:
+    case SIM_EVIDENCE_MEMBERS:
+    case SIM_EVIDENCE_TALLY:
         sim_json_put_set(json, "nodes", &exhibit->nodes);
         why__put_members(json, &exhibit->members);
         why__put_shares(json, &exhibit->nodes, &exhibit->members);
         break;
-    case SIM_EXHIBIT_OPERATION:
+    case SIM_EVIDENCE_OPERATION:
         put_operation(failure, &exhibit->operation, json);
         break;
     }
@@ -146,7 +147,7 @@ static void put_evidence(const struct why_case *failure,
     sim_json_put_text(json, "headline", evidence->headline);
     sim_json_open_list(json, "exhibits");
     for (uint32_t i = 0; i < evidence->count; i++) {
-        put_exhibit(failure, &evidence->exhibits[i], json);
+        put_exhibit(failure, &evidence->items[i], json);
     }
     sim_json_close_list(json);
     sim_json_open_list(json, "nodes");
