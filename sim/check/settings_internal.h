@@ -34,7 +34,7 @@ struct settings_asker {
 struct settings_node {
     const struct sim_node_options *options;
     struct sim_configuration members;
-    bool saw_priorities; /* in this life */
+    bool saw_priorities; /* in this incarnation */
     sim_tip tip;
     uint64_t now_us;
     uint64_t pending_reads;

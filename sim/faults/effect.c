@@ -8,13 +8,14 @@ static bool is_up(const struct sim_cluster *cluster, uint32_t node)
     return node == SIM_NONE || cluster->machines[node].node != NULL;
 }
 
-/* Returns how often the nodes were started, and wrote in their latest lives. */
+/* Returns how often the nodes were started, and wrote in their latest
+ * incarnations. */
 static struct fault_use use_of(const struct sim_cluster *cluster,
                                const struct sim_set *nodes)
 {
     struct fault_use use = {0, 0};
     SIM_SET_FOR_EACH (node, nodes) {
-        use.lives += cluster->machines[node].lives;
+        use.starts += cluster->machines[node].incarnation;
         use.writes += cluster->machines[node].last_write_id;
     }
     return use;
@@ -172,7 +173,7 @@ void injector__settle(const struct sim_injector *injector,
     struct fault_use used = use_of(injector->cluster, &fault->awaited);
     if (note != NULL && fault->idle != NULL) {
         note->had_effect = note->had_effect ||
-                           used.lives != fault->used.lives ||
+                           used.starts != fault->used.starts ||
                            used.writes != fault->used.writes;
         fault->idle = NULL; /* what comes later is not its doing */
     }

@@ -1,6 +1,6 @@
 /* The inside of the injector, shared by its files:
  *
- *   injector.c  the life of a fault: it is applied, lasts, and is undone
+ *   injector.c  the course of a fault: it is applied, lasts, and is undone
  *   handlers.c  what each action does, and what is left when it ends
  *   stop.c      machines that stop cleanly
  *   effect.c    whether a fault made a difference
@@ -13,7 +13,7 @@
 
 /* The starts and writes of some nodes together. */
 struct fault_use {
-    uint64_t lives, writes;
+    uint64_t starts, writes;
 };
 
 /* The effect of all faults of one action. */

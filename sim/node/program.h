@@ -11,8 +11,8 @@
  *     in a RESULT what it told the client. No entry is tied to that;
  *   - keep its own data on the simulated disk. Its WRITEs then only show what
  *     is in its memory. They count as stored at once and are never reported;
- *     WRITTEN reports a sync. A new life shows what it has recovered, and that
- *     is held against what the node had promised (sim/check/recovery.c);
+ *     WRITTEN reports a sync. A new incarnation shows what it has recovered,
+ * and that is held against what the node had promised (sim/check/recovery.c);
  *   - make system calls of its machine's kernel. A step that begins while the
  *     kernel has news is there to tell them. If the node ends after its disk
  *     has let a call fail, or after it has read a corrupted byte, its step
@@ -138,12 +138,13 @@ struct sim_service_counts {
     uint32_t changing; /* The open order adds or removes it, or is SIM_NONE. */
 };
 
-/* What a life begins with, beside the options and the image of create(). */
+/* What an incarnation begins with, beside the options and the image of
+ * create(). */
 struct sim_program_start {
     uint64_t now_us;
-    uint32_t life;       /* The first life is 1. */
-    uint32_t generation; /* Orders have added the node again so often. */
-    bool is_upgraded;    /* The node has to run its new version. */
+    uint32_t incarnation; /* The first incarnation is 1. */
+    uint32_t generation;  /* Orders have added the node again so often. */
+    bool is_upgraded;     /* The node has to run its new version. */
     const struct sim_configuration *first_members;
     /* These are the options of /raft, without its exceptions. */
     const struct sim_node_options *usual;
@@ -198,8 +199,9 @@ struct sim_program {
     uint64_t timeouts_us;
     bool takes_initial; /* It can be started from /initial. */
 
-    /* Starts a life, directly after create(). Returns true if the node has
-     * recovered its own data, which is then in `*found`, from index 1 on. */
+    /* Starts an incarnation, directly after create(). Returns true if the node
+     * has recovered its own data, which is then in `*found`, from index 1 on.
+     */
     bool (*begin)(struct sim_node *node, const struct sim_program_start *start,
                   struct sim_image *found);
     /* Return the effects of the last step, which are valid until the next. */

@@ -71,7 +71,7 @@ struct sim_traits {
     bool has_files;
     /* It makes system calls, and has a time of day (sim/kernel/kernel.h). */
     bool makes_calls;
-    /* Each of its lives begins without files. */
+    /* Each of its incarnations begins without files. */
     bool has_scratch_files;
     /* The simulator cannot read any of its messages. */
     bool hides_messages;

@@ -127,7 +127,7 @@ static bool leader_reaches_majority(const struct sim_sampler *sampler)
     uint32_t leader = leadership->node;
     struct sim_set reached = {0};
     if (!runs(cluster, leader) ||
-        cluster->machines[leader].lives != leadership->incarnation ||
+        cluster->machines[leader].incarnation != leadership->incarnation ||
         sim_injector_is_stopping(sampler->injector, leader)) {
         return false;
     }
@@ -196,7 +196,7 @@ static void note_election(struct sim_sampler *sampler)
     sampler->samples->needless_elections += leadership->was_needless ? 1 : 0;
     *leadership = (struct leadership){
         .node = cluster->leader,
-        .incarnation = cluster->machines[cluster->leader].lives,
+        .incarnation = cluster->machines[cluster->leader].incarnation,
         .term = term_of_leader(cluster),
         .struck_us = SIM_NEVER};
     look_at_leadership(sampler);

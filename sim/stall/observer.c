@@ -20,7 +20,7 @@ static void note_machines(const struct sim_stall_observer *observer,
         const struct sim_machine *machine = &observer->cluster->machines[node];
         bool up = machine->node != NULL;
         bool busy = machine->host != NULL && !machine->paused &&
-                    machine->host->life.stalled_until_us > epoch->from_us;
+                    machine->host->state.stalled_until_us > epoch->from_us;
         epoch->of[node].rate_ppm = sim_clock_rate_ppm(&machine->clock);
         epoch->of[node].states =
             when(!up, SIM_STATE_DOWN) |

@@ -25,8 +25,8 @@ struct admin {
     struct sim_configuration next; /* The open change leads to these members. */
     struct sim_configuration sure; /* These are members with or without it. */
     uint32_t n_attempts;           /* So many of it have not been refused. */
-    /* This node was added last, and has run in this life since then. */
-    uint32_t joiner, joiner_life;
+    /* This node was added last, and has run in this incarnation since then. */
+    uint32_t joiner, joiner_incarnation;
     uint64_t since_us, last_us;
     struct member nodes[]; /* The index is the node, from 1. */
 };
@@ -135,9 +135,9 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
     if (is_added) {
         admin->nodes[changed].generation++;
         admin->joiner = changed;
-        admin->joiner_life = 0;
+        admin->joiner_incarnation = 0;
         sim_event_queue_push(cluster->queue, cluster->now_us, SIM_QUEUE_EXITED,
-                             changed, cluster->machines[changed].lives);
+                             changed, cluster->machines[changed].incarnation);
     }
 }
 
@@ -148,9 +148,10 @@ static void watch_joiner(struct sim_cluster *cluster)
     struct admin *admin = world_of(cluster)->admin;
     const struct sim_machine *machine = &cluster->machines[admin->joiner];
     uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
-    if (machine->lives != admin->joiner_life || machine->has_exited ||
+    if (machine->incarnation != admin->joiner_incarnation ||
+        machine->has_exited ||
         cluster->now_us - admin->last_us > 2 * timeout_us) {
-        admin->joiner_life = machine->lives;
+        admin->joiner_incarnation = machine->incarnation;
         admin->since_us = cluster->now_us;
     }
     admin->last_us = cluster->now_us;

@@ -8,8 +8,8 @@
 #include "sim/world/cluster_internal.h"
 
 struct claimant {
-    uint32_t life; /* The other fields are about this life. */
-    bool leads;    /* It has not taken back its last claim. */
+    uint32_t incarnation; /* The other fields are about this incarnation. */
+    bool leads;           /* It has not taken back its last claim. */
     bool is_unchecked;
     uint64_t term, time_us;
 };
@@ -84,7 +84,7 @@ static void take_back(struct sim_cluster *cluster, uint32_t node)
     }
     for (uint32_t other = 1; other <= cluster->n; other++) {
         if (nodes[other].leads && nodes[other].term >= nodes[node].term &&
-            nodes[other].life == cluster->machines[other].lives &&
+            nodes[other].incarnation == cluster->machines[other].incarnation &&
             sim_cluster_is_up(cluster, other)) {
             next = other;
         }
@@ -97,8 +97,8 @@ void cluster__take_claim(struct sim_cluster *cluster, uint32_t node,
 {
     const struct sim_machine *machine = &cluster->machines[node];
     struct claimant *own = &world_of(cluster)->claims->nodes[node];
-    if (own->life != machine->lives) {
-        *own = (struct claimant){.life = machine->lives};
+    if (own->incarnation != machine->incarnation) {
+        *own = (struct claimant){.incarnation = machine->incarnation};
     }
     if (claim.leads) {
         take_lead(cluster, node, claim.term);

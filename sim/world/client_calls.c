@@ -143,8 +143,8 @@ void cluster__reply(struct sim_cluster *cluster, uint32_t node,
     }
     uint64_t delay_us = is_lost ? 0 : client_delay_us(cluster, node);
     const struct sim_host *host = cluster->machines[node].host;
-    if (host != NULL && host->life.busy_until_us > cluster->now_us) {
-        delay_us += host->life.busy_until_us - cluster->now_us;
+    if (host != NULL && host->state.busy_until_us > cluster->now_us) {
+        delay_us += host->state.busy_until_us - cluster->now_us;
     }
     uint32_t slot = sim_packets_put_reply(cluster->packets, node, reply);
     sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,

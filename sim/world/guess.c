@@ -22,7 +22,7 @@ struct traffic {
 };
 
 struct guess {
-    uint32_t leader, leader_life;
+    uint32_t leader, leader_incarnation;
     uint32_t former_leader;
     struct traffic nodes[]; /* The index is the node, from 1. */
 };
@@ -44,7 +44,8 @@ struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster)
             cluster->leader, cluster->led[cluster->leader != SIM_NONE ? 1 : 0]};
     }
     const struct sim_machine *machine = &cluster->machines[guess->leader];
-    return machine->node != NULL && machine->lives == guess->leader_life
+    return machine->node != NULL &&
+                   machine->incarnation == guess->leader_incarnation
                ? (struct sim_aim){guess->leader, guess->former_leader}
                : (struct sim_aim){SIM_NONE, guess->leader};
 }
@@ -125,13 +126,13 @@ void cluster__aim_at(struct sim_cluster *cluster, uint32_t node)
 {
     struct guess *guess = world_of(cluster)->guess;
     if (node == SIM_NONE) {
-        guess->leader_life = 0;
+        guess->leader_incarnation = 0;
         return;
     }
     guess->former_leader =
         guess->leader != node ? guess->leader : guess->former_leader;
     guess->leader = node;
-    guess->leader_life = cluster->machines[node].lives;
+    guess->leader_incarnation = cluster->machines[node].incarnation;
     cluster__note(cluster, &(struct sim_trigger_event){
                                .kind = SIM_EVENT_LEADER_ELECTED, .node = node});
 }

@@ -6,7 +6,8 @@
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 
-/* What a SIM_QUEUE_HOST is for. Its `b` is this, plus TASKS times the life. */
+/* What a SIM_QUEUE_HOST is for. Its `b` is this, plus TASKS times the
+ * incarnation. */
 enum task {
     TASK_REPORT,
     TASK_SNAPSHOT,
@@ -79,7 +80,7 @@ static void plan(struct sim_cluster *cluster, uint32_t node, enum task task,
                  uint64_t time_us)
 {
     sim_event_queue_push(cluster->queue, time_us, SIM_QUEUE_HOST, node,
-                         (uint64_t)cluster->machines[node].lives * TASKS +
+                         (uint64_t)cluster->machines[node].incarnation * TASKS +
                              task);
 }
 
@@ -89,25 +90,25 @@ uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_machine *machine = &cluster->machines[node];
     struct sim_host *host = machine->host;
-    struct sim_host_life *life = &host->life;
-    if (cluster->now_us > life->timer_us &&
-        machine->timer_local_us != life->timer_local_us &&
+    struct sim_host_state *state = &host->state;
+    if (cluster->now_us > state->timer_us &&
+        machine->timer_local_us != state->timer_local_us &&
         (cluster->type->assumes & SIM_ASSUMES_TICKS) == 0) {
-        life->timer_local_us = machine->timer_local_us;
-        life->timer_us =
+        state->timer_local_us = machine->timer_local_us;
+        state->timer_us =
             draw_end(cluster, host, &host->settings->timer, cluster->now_us);
     }
-    return later(life->timer_us, cluster->now_us);
+    return later(state->timer_us, cluster->now_us);
 }
 
 void host__owe_report(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_host *host = cluster->machines[node].host;
-    if (!host->life.owes_report) {
-        host->life.owes_report = true;
-        host->life.report_us =
+    if (!host->state.owes_report) {
+        host->state.owes_report = true;
+        host->state.report_us =
             draw_end(cluster, host, &host->settings->written, cluster->now_us);
-        plan(cluster, node, TASK_REPORT, host->life.report_us);
+        plan(cluster, node, TASK_REPORT, host->state.report_us);
     }
 }
 
@@ -116,11 +117,11 @@ uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
 {
     struct sim_host *host = cluster->machines[node].host;
     bool awaits_report =
-        after_write > host->life.reported_write_id &&
+        after_write > host->state.reported_write_id &&
         (cluster->type->permits & SIM_PERMITS_SEND_BEFORE_WRITTEN) == 0;
     return draw_end(
         cluster, host, &host->settings->send,
-        later(cluster->now_us, awaits_report ? host->life.report_us : 0));
+        later(cluster->now_us, awaits_report ? host->state.report_us : 0));
 }
 
 bool host__saves(struct sim_cluster *cluster, uint32_t node,
@@ -137,12 +138,12 @@ bool host__saves(struct sim_cluster *cluster, uint32_t node,
     if (end_us == cluster->now_us) {
         return false;
     }
-    host->life.saves = true;
-    host->life.snapshot = *input;
+    host->state.saves = true;
+    host->state.snapshot = *input;
     if (size > 0) {
         host->image = sim_grow(host->image, &host->image_capacity, size, 1);
         memcpy(host->image, input->snapshot.image, size);
-        host->life.snapshot.snapshot.image = host->image;
+        host->state.snapshot.snapshot.image = host->image;
     }
     cluster->calling = node;
     cluster->type->begin_snapshot(machine->node, size);
@@ -163,7 +164,7 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
         restores ? &cluster->scenario->snapshot_restore
                  : &host->settings->apply;
     uint32_t n = restores ? output->restore.size > 0 : output->apply.n_entries;
-    uint64_t from_us = later(cluster->now_us, host->life.busy_until_us);
+    uint64_t from_us = later(cluster->now_us, host->state.busy_until_us);
     uint64_t end_us = from_us;
     for (uint32_t i = 0; i < n; i++) {
         end_us = draw_end(cluster, host, time, end_us);
@@ -171,10 +172,10 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
     if (end_us == from_us) {
         return;
     }
-    host->life.busy_until_us = end_us;
+    host->state.busy_until_us = end_us;
     cluster->busy_until_us = later(cluster->busy_until_us, end_us);
     if (end_us - from_us > machine->options->heartbeat_interval_us) {
-        host->life.stalled_until_us = end_us;
+        host->state.stalled_until_us = end_us;
         cluster->counts.roles++;
         plan(cluster, node, TASK_UNSTALL, end_us);
         sim_cluster_report(
@@ -190,29 +191,29 @@ bool host__keeps(struct sim_cluster *cluster, uint32_t node,
                  const struct sim_event *event)
 {
     struct sim_host *host = cluster->machines[node].host;
-    struct sim_host_life *life = &host->life;
-    if (life->serves ||
-        (life->inbox_count == 0 && life->busy_until_us <= cluster->now_us)) {
+    struct sim_host_state *state = &host->state;
+    if (state->serves ||
+        (state->inbox_count == 0 && state->busy_until_us <= cluster->now_us)) {
         return false;
     }
-    if (life->inbox_count == 0) {
-        plan(cluster, node, TASK_INBOX, life->busy_until_us);
+    if (state->inbox_count == 0) {
+        plan(cluster, node, TASK_INBOX, state->busy_until_us);
     }
     host->inbox = cluster__grow_ring(host->inbox, &host->inbox_capacity,
-                                     life->inbox_first, life->inbox_count,
+                                     state->inbox_first, state->inbox_count,
                                      sizeof *host->inbox);
-    host->inbox[cluster__ring_at(life->inbox_first, life->inbox_count++,
+    host->inbox[cluster__ring_at(state->inbox_first, state->inbox_count++,
                                  host->inbox_capacity)] = *event;
     return true;
 }
 
 static struct sim_event take_from_inbox(struct sim_host *host)
 {
-    struct sim_host_life *life = &host->life;
-    struct sim_event event = host->inbox[life->inbox_first];
-    life->inbox_first =
-        cluster__ring_at(life->inbox_first, 1, host->inbox_capacity);
-    life->inbox_count--;
+    struct sim_host_state *state = &host->state;
+    struct sim_event event = host->inbox[state->inbox_first];
+    state->inbox_first =
+        cluster__ring_at(state->inbox_first, 1, host->inbox_capacity);
+    state->inbox_count--;
     return event;
 }
 
@@ -220,53 +221,53 @@ static struct sim_event take_from_inbox(struct sim_host *host)
 static void serve_inbox(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_host *host = cluster->machines[node].host;
-    struct sim_host_life *life = &host->life;
-    if (life->busy_until_us <= cluster->now_us) {
+    struct sim_host_state *state = &host->state;
+    if (state->busy_until_us <= cluster->now_us) {
         struct sim_event event = take_from_inbox(host);
-        life->serves = true;
+        state->serves = true;
         sim_cluster_handle(cluster, &event);
-        life->serves = false;
+        state->serves = false;
     }
-    if (life->inbox_count > 0) {
+    if (state->inbox_count > 0) {
         plan(cluster, node, TASK_INBOX,
-             later(cluster->now_us, life->busy_until_us));
+             later(cluster->now_us, state->busy_until_us));
     }
 }
 
 /* --- events --------------------------------------------------------------- */
 
-void host__end_life(struct sim_cluster *cluster, uint32_t node)
+void host__reset(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_host *host = cluster->machines[node].host;
-    while (host->life.inbox_count > 0) {
+    while (host->state.inbox_count > 0) {
         struct sim_event event = take_from_inbox(host);
         if (event.kind == SIM_QUEUE_RECEIPT) {
             cluster__lose(cluster, (uint32_t)event.b);
         }
     }
-    host->life = (struct sim_host_life){0};
+    host->state = (struct sim_host_state){0};
 }
 
 void host__event(struct sim_cluster *cluster, const struct sim_event *event)
 {
     uint32_t node = event->a;
     const struct sim_machine *machine = &cluster->machines[node];
-    struct sim_host_life *life = &machine->host->life;
-    if (machine->node == NULL || event->b / TASKS != machine->lives) {
+    struct sim_host_state *state = &machine->host->state;
+    if (machine->node == NULL || event->b / TASKS != machine->incarnation) {
         return;
     }
     switch ((enum task)(event->b % TASKS)) {
     case TASK_REPORT:
-        if (life->owes_report && !host__keeps(cluster, node, event)) {
-            life->owes_report = false;
-            life->reported_write_id = machine->durable_write_id;
+        if (state->owes_report && !host__keeps(cluster, node, event)) {
+            state->owes_report = false;
+            state->reported_write_id = machine->durable_write_id;
             cluster__report_written(cluster, node);
         }
         break;
     case TASK_SNAPSHOT:
         if (!host__keeps(cluster, node, event)) {
-            life->saves = false;
-            cluster__step(cluster, node, &life->snapshot);
+            state->saves = false;
+            cluster__step(cluster, node, &state->snapshot);
         }
         break;
     case TASK_INBOX:

@@ -31,10 +31,10 @@ struct sim_host {
     struct sim_event
         *inbox; /* ring of inputs that wait for the state machine */
     size_t inbox_capacity;
-    uint8_t *image; /* the image in `life.snapshot` */
+    uint8_t *image; /* the image in `state.snapshot` */
     size_t image_capacity;
 
-    struct sim_host_life {
+    struct sim_host_state {
         uint64_t timer_us;       /* when the late timer fires */
         uint64_t timer_local_us; /* its deadline, by the node's clock */
         uint64_t reported_write_id;
@@ -47,7 +47,7 @@ struct sim_host {
                                       one heartbeat to the next */
         size_t inbox_first, inbox_count;
         bool serves; /* an input from the inbox is being handled */
-    } life;          /* all zero while the machine is down */
+    } state;         /* all zero while the machine is down */
 };
 
 /* Returns a host, or NULL if the scenario never makes this one late. */
@@ -58,7 +58,7 @@ void host__free(struct sim_host *host);
 /* The others are for machines that have a host. */
 
 /* Drops all that waited when the machine goes down. */
-void host__end_life(struct sim_cluster *cluster, uint32_t node);
+void host__reset(struct sim_cluster *cluster, uint32_t node);
 
 /* Handles a SIM_QUEUE_HOST at a machine that is not paused. */
 void host__event(struct sim_cluster *cluster, const struct sim_event *event);

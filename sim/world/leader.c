@@ -42,7 +42,7 @@ bool cluster__look_at_members(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_configuration members = cluster->initial;
-    if (cluster->traits.hides_role && machine->lives > 1) {
+    if (cluster->traits.hides_role && machine->incarnation > 1) {
         return false; /* Only orders.c changes them. */
     }
     if (cluster->type->members != NULL) {

@@ -25,7 +25,7 @@ void observers__step(struct sim_cluster *cluster,
                      const struct sim_observation *seen);
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* Reports what excuses the node for the rest of its life. */
+/* Reports what excuses the node for the rest of its incarnation. */
 void observers__exempt(struct sim_cluster *cluster, uint32_t node,
                        enum sim_exemption exemption);
 

@@ -1,5 +1,5 @@
-/* Begins the lives of nodes that are programs (sim/node/program.h), and handles
- * the data that they keep on their own. */
+/* Begins the incarnations of nodes that are programs (sim/node/program.h), and
+ * handles the data that they keep on their own. */
 #include "sim/base/memory.h"
 #include "sim/world/cluster_internal.h"
 #include "sim/world/store.h"
@@ -67,9 +67,9 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     struct sim_program_start start = {
         .now_us =
             sim_clock_local_from_virtual(&machine->clock, cluster->now_us),
-        .life = machine->lives + 1,
+        .incarnation = machine->incarnation + 1,
         .is_upgraded = machine->runs_new_version,
-        .first_members = cluster->traits.hides_role && machine->lives > 0
+        .first_members = cluster->traits.hides_role && machine->incarnation > 0
                              ? &machine->members
                              : &cluster->initial,
         .generation = cluster__generation(cluster, node),
@@ -126,7 +126,7 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
         return;
     }
     bool cannot_restart =
-        machine->lives > 1 &&
+        machine->incarnation > 1 &&
         (is_start
              ? end.has_ended || end.is_invalid
              : end.has_ended && cluster->now_us < machine->starting_until_us);
@@ -163,7 +163,7 @@ static void await_restart(struct sim_cluster *cluster, uint32_t node)
     machine->on_trial_until_us =
         cluster->now_us + (1 + TRIAL_TIMEOUTS) * timeout_us;
     sim_event_queue_push(cluster->queue, cluster->now_us + timeout_us,
-                         SIM_QUEUE_EXITED, node, machine->lives);
+                         SIM_QUEUE_EXITED, node, machine->incarnation);
 }
 
 void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
@@ -189,12 +189,13 @@ void sim_cluster_forget_exits(struct sim_cluster *cluster)
 }
 
 void sim_cluster_restart_exited(struct sim_cluster *cluster, uint32_t node,
-                                uint64_t life)
+                                uint64_t incarnation)
 {
     const struct sim_machine *machine = &cluster->machines[node];
-    if (machine->lives == life && machine->paused) {
+    if (machine->incarnation == incarnation && machine->paused) {
         await_restart(cluster, node);
-    } else if (machine->lives == life && sim_cluster_stop(cluster, node)) {
+    } else if (machine->incarnation == incarnation &&
+               sim_cluster_stop(cluster, node)) {
         sim_cluster_start(cluster, node);
     }
 }

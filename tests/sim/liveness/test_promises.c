@@ -160,7 +160,7 @@ static void wait_for_heartbeat(struct broken_node *self,
     }
 }
 
-/* It waits only in a life in which it has followed another leader. */
+/* It waits only in an incarnation in which it has followed another leader. */
 static void wait_once_it_followed(struct broken_node *self,
                                   const struct sim_input *input)
 {

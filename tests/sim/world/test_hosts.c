@@ -28,12 +28,12 @@ Test(hosts, a_running_node_that_is_restarted_goes_down_and_comes_up)
     rig_run_until(rig, 50 * MS);
     cr_assert(rig_do(rig, 0));
     cr_expect_eq(rig->cluster->counts.crashes, 1);
-    cr_expect_eq(rig->cluster->machines[1].lives, 2);
-    cr_expect_eq(rig->cluster->machines[2].lives, 1);
+    cr_expect_eq(rig->cluster->machines[1].incarnation, 2);
+    cr_expect_eq(rig->cluster->machines[2].incarnation, 1);
     cr_assert(rig_do(rig, 1));
     cr_assert(rig_do(rig, 2));
     cr_expect(sim_cluster_runs(rig->cluster, 2));
-    cr_expect_eq(rig->cluster->machines[2].lives, 2);
+    cr_expect_eq(rig->cluster->machines[2].incarnation, 2);
     rig_free(rig);
 }
 

@@ -99,7 +99,7 @@ Test(late_host, writes_are_reported_late_and_together)
     }
 }
 
-Test(late_host, a_report_does_not_reach_the_next_life)
+Test(late_host, a_report_does_not_reach_the_next_incarnation)
 {
     struct rig *rig = rig_new(CLUSTER("'host': {'written': '5ms'}, 'faults': "
                                       "[{'at': '100s', 'restart': 1}]"),
@@ -171,7 +171,7 @@ Test(late_host, a_node_hears_nothing_while_it_restores)
     /* What waits is lost in a crash. */
     cr_assert(rig_do(rig, 2));
     rig_run_until(rig, 6000 * MS);
-    size_t waiting = machine->host->life.inbox_count;
+    size_t waiting = machine->host->state.inbox_count;
     uint64_t lost = rig->cluster->counts.messages_lost_at_machines;
     cr_assert_gt(waiting, 10);
     cr_assert(rig_do(rig, 2));
@@ -357,7 +357,7 @@ Test(late_host, a_node_keeps_the_settings_of_its_latest_restart)
 
 /* Node 2 ignores a candidate while it hears a leader, as its first settings
  * allow and its later ones do not. */
-Test(late_host, rules_judge_each_life_by_its_own_settings)
+Test(late_host, rules_judge_each_incarnation_by_its_own_settings)
 {
     struct sim_result result = harness_run(
         "{'description': 'x', 'duration': '3s',"

@@ -134,7 +134,7 @@ static void put_declared(struct program_node *node,
                          const struct sim_program_start *start)
 {
     struct sim_json_writer *line = &node->line;
-    sim_json_put_number(line, "life", start->life);
+    sim_json_put_number(line, "life", start->incarnation);
     if (start->generation > 0) {
         sim_json_put_number(line, "generation", start->generation);
     }
@@ -165,7 +165,7 @@ void program__put_start(struct program_node *node,
     struct sim_json_writer *line = &node->line;
     bool has_image =
         start != NULL && (traits->storage == SIM_STORAGE_LENT ||
-                          (traits->takes_initial && start->life == 1));
+                          (traits->takes_initial && start->incarnation == 1));
     open_input(line, "start");
     sim_json_put_number(line, "node", options->id);
     sim_json_put_number(line, "nodes", options->n_nodes);

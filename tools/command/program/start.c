@@ -97,7 +97,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
     struct sim_apply_counts applies = {0};
     struct sim_kernels *kernels = NULL;
     const struct sim_program_start start = {
-        .life = 1,
+        .incarnation = 1,
         .kernel = program->traits.makes_calls ? lone_kernel(&options, &kernels)
                                               : NULL,
         .first_members = &members,
