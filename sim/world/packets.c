@@ -92,7 +92,7 @@ static struct sim_packet *put(struct sim_packets *pool, uint32_t from,
 /* The fields for messages between nodes cover those of the other kinds. */
 static_assert(offsetof(struct sim_packet, recorded) >=
                   offsetof(struct sim_packet, reply) + sizeof(struct sim_reply),
-              "sim_mail_put() leaves something of the packet before");
+              "sim_packets_put() leaves something of the packet before");
 
 uint32_t sim_packets_put(struct sim_packets *pool, uint32_t from, uint32_t to,
                          const uint8_t *bytes, size_t size, uint32_t copies)
