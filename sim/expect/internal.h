@@ -2,7 +2,7 @@
  *
  *   expect.c   opens and closes the windows.
  *   checks.c   checks each key.
- *   answers.c  checks the keys about clients' answers.
+ *   responses.c  checks the keys about clients' answers.
  *   late.c     follows misses that come true later.
  */
 #ifndef SIM_EXPECT_INTERNAL_H
@@ -110,7 +110,7 @@ void expect__check(struct sim_expect_tracker *tracker,
 /* Returns a key's name as words: "write error". */
 struct sim_phrase expect__in_words(const char *name);
 
-/* --- answers.c ----------------------------------------------------- */
+/* --- responses.c ----------------------------------------------------- */
 
 /* Notes the longest wait if it was too long. */
 void expect__check_answered_within(struct sim_expect_tracker *tracker,

@@ -1,4 +1,4 @@
 units += {'sim_expect': files(
   'test_expect.c',
-  'test_expect_answers.c',
+  'test_expect_responses.c',
 )}

@@ -20,7 +20,7 @@ static struct sim_result run(const char *workload, const char *expect)
     return harness_run(text, 1, NULL);
 }
 
-Test(expect_answers, are_met_or_missed)
+Test(expect_responses, are_met_or_missed)
 {
     static const struct {
         const char *workload, *expect;
@@ -70,7 +70,7 @@ Test(expect_answers, are_met_or_missed)
 }
 
 /* The whole reason: what the disks and links of the scenario take. */
-Test(expect_answers, are_late_for_a_reason)
+Test(expect_responses, are_late_for_a_reason)
 {
     static const struct {
         const char *keys, *reason;
@@ -111,7 +111,7 @@ Test(expect_answers, are_late_for_a_reason)
 }
 
 /* The clients' retries are committed, but no client has an answer. */
-Test(expect_answers, commits_are_no_answers)
+Test(expect_responses, commits_are_no_answers)
 {
     struct sim_result result = harness_run(
         "{'description': 'd', 'duration': '20s', 'raft': {'check_quorum':"
@@ -126,7 +126,7 @@ Test(expect_answers, commits_are_no_answers)
 }
 
 /* "It will never be known" is no answer. */
-Test(expect_answers, a_closed_session_is_no_answer)
+Test(expect_responses, a_closed_session_is_no_answer)
 {
     struct sim_result result = harness_run(
         "{'description': 'd', 'duration': '3s', 'raft': {'max_sessions': 2},"
@@ -139,7 +139,7 @@ Test(expect_answers, a_closed_session_is_no_answer)
 }
 
 /* With one voter down, the leader waits for the slow disk of the other. */
-Test(expect_answers, the_disk_that_the_majority_needs_is_named)
+Test(expect_responses, the_disk_that_the_majority_needs_is_named)
 {
     struct sim_result result = harness_run(
         "{'description': 'd', 'duration': '8s', 'disk': {'by_node': [{'nodes':"
