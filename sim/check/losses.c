@@ -42,8 +42,8 @@ void sim_checker_lose(struct sim_checker *checker, uint32_t node,
     loser->emptied = durable == SIM_ROOT && hard_state.term == 0;
 }
 
-void checker__tell_losses(const struct sim_checker *checker,
-                          struct sim_text *text)
+void checker__add_losses(const struct sim_checker *checker,
+                         struct sim_text *text)
 {
     const struct checker_loss *loss = &checker->loss;
     uint32_t n = sim_set_count(&checker->losers);

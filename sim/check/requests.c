@@ -213,7 +213,7 @@ SIM_RARE static void note_postponed(struct sim_checker *checker,
 void checker__take_request(struct sim_checker *checker,
                            const struct sim_observation *seen)
 {
-    checker->request = checker->is_told_all ? seen->input : NULL;
+    checker->request = checker->sees_all_requests ? seen->input : NULL;
     checker->accepts = false;
     if (checker->traits.answers_later) {
         note_taken(checker, seen);

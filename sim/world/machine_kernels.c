@@ -115,7 +115,7 @@ void cluster__add_kernels(struct sim_cluster *cluster)
 
 /* --- steps ---------------------------------------------------------------- */
 
-void cluster__tell_day(struct sim_cluster *cluster, uint32_t node)
+void cluster__update_day(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_machine *machine = &cluster->machines[node];
     int64_t second = (int64_t)sim_cluster_second_us(cluster);

@@ -94,7 +94,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
     machine->has_exited = false;
     machine->threads = 0;
     if (machine->kernel != NULL) {
-        cluster__tell_day(cluster, node);
+        cluster__update_day(cluster, node);
         machine->starting_until_us =
             cluster->now_us + cluster->scenario->raft.election_timeout_max_us;
     }

@@ -12,7 +12,7 @@ static const struct sim_node_type type = {
 
 /* Tells the checker that it sees all, so that nothing else may have
  * happened. */
-static void tell_all(struct paper *c)
+static void set_type(struct paper *c)
 {
     sim_checker_set_type(c->checker, &type);
 }
@@ -70,7 +70,7 @@ static struct sim_input timer(void)
 static struct paper *start(void)
 {
     struct paper *c = paper_start_with_leader(1);
-    tell_all(c);
+    set_type(c);
     return c;
 }
 
@@ -180,7 +180,7 @@ Test(checker_requests, members_change_as_was_asked)
         paper_store(c, 1);
         paper_replicate(c, 1, 2);
         paper_commit(c, 1, 1);
-        tell_all(c);
+        set_type(c);
         sim_tip tip = paper_configure(c, c->servers[1].tip, 1, &next);
         if (cases[i].asked > 0) {
             ask(c, change(&asked), 2, tip);
@@ -206,7 +206,7 @@ Test(checker_requests, members_change_when_a_leader_is_ready)
         paper_store(c, 1);
         paper_replicate(c, 1, 2);
         paper_commit(c, 1, 1);
-        tell_all(c);
+        set_type(c);
         ask(c, change(&asked), 0, c->servers[1].tip);
         ask(c, change(&other), 0, c->servers[1].tip);
         ask(c, timer(), 0, paper_configure(c, c->servers[1].tip, 1, &next));
@@ -262,7 +262,7 @@ Test(checker_requests, a_committed_entry_stays_where_it_is)
         paper_store(c, 1);
         paper_replicate(c, 1, 2);
         paper_commit(c, 1, 2);
-        tell_all(c);
+        set_type(c);
         paper_hold(c, 3, SIM_ROOT);
         paper_finish(c, term == 2 ? SIM_COMMITTED_ON_QUORUM : HOLDS);
     }
@@ -274,7 +274,7 @@ Test(checker_requests, a_leader_has_the_votes_of_a_majority)
 {
     for (uint32_t votes = 1; votes <= 3; votes++) {
         struct paper *c = paper_start(5);
-        tell_all(c);
+        set_type(c);
         for (uint32_t id = 1; id <= votes; id++) {
             paper_vote(c, id, 2, 1);
             paper_store(c, id);
@@ -304,7 +304,7 @@ Test(checker_requests, a_leader_need_not_be_a_voter)
             paper_change(c, 1, &two);
             paper_replicate(c, 1, 3);
         }
-        tell_all(c);
+        set_type(c);
         for (uint32_t voter = 1; voter <= 4; voter++) {
             paper_vote(c, voter, 2, id);
             paper_store(c, voter);

@@ -38,11 +38,12 @@ Test(waits, a_quantile_is_less_than_a_128th_too_high)
         cr_assert_eq(histogram.longest_us, all[n - 1]);
         for (size_t i = 0; i < sizeof quantiles / sizeof *quantiles; i++) {
             uint64_t exact = all[(n * quantiles[i] + 999) / 1000 - 1];
-            uint64_t told = sim_histogram_quantile(&histogram, quantiles[i]);
-            cr_assert(told >= exact && told - exact <= exact / 128,
+            uint64_t reported =
+                sim_histogram_quantile(&histogram, quantiles[i]);
+            cr_assert(reported >= exact && reported - exact <= exact / 128,
                       "%zu durations, quantile %" PRIu32 ": %" PRIu64
                       " instead of %" PRIu64,
-                      n, quantiles[i], told, exact);
+                      n, quantiles[i], reported, exact);
         }
         sim_histogram_clear(&histogram);
     }

@@ -99,14 +99,14 @@ Test(expect_responses, are_late_for_a_reason)
                  cases[i].keys);
         struct sim_result result = harness_run(text, 1, NULL);
         cr_assert_eq(result.n_unmet, 1, "%s", cases[i].keys);
-        const char *told = result.unmet[0].text;
-        size_t length = strlen(told);
+        const char *report = result.unmet[0].text;
+        size_t length = strlen(report);
         size_t end = strlen(cases[i].reason);
         cr_expect(length > end &&
-                      strcmp(told + length - end, cases[i].reason) == 0,
-                  "%s: %s", cases[i].keys, told);
-        cr_expect_not_null(strstr(told, " missed that; the longest: client "),
-                           "%s", told);
+                      strcmp(report + length - end, cases[i].reason) == 0,
+                  "%s: %s", cases[i].keys, report);
+        cr_expect_not_null(strstr(report, " missed that; the longest: client "),
+                           "%s", report);
     }
 }
 
