@@ -86,7 +86,7 @@ void observers__send(struct sim_cluster *cluster, struct sim_packet *packet);
 void observers__leave(struct sim_cluster *cluster,
                       const struct sim_packet *packet);
 
-enum observed_fate {
+enum observed_outcome {
     OBSERVED_LOST, /* It was lost as it left. */
     OBSERVED_LOST_IN_FLIGHT,
     OBSERVED_FOUND_DOWN,
@@ -96,8 +96,9 @@ enum observed_fate {
     OBSERVED_RELEASED,
 };
 
-void observers__fate(struct sim_cluster *cluster,
-                     const struct sim_packet *packet, enum observed_fate fate);
+void observers__outcome(struct sim_cluster *cluster,
+                        const struct sim_packet *packet,
+                        enum observed_outcome outcome);
 
 /* --- the past: see reclaim.c ---------------------------------------------- */
 
