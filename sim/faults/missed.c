@@ -71,13 +71,14 @@ void faults__note_past(struct sim_faults *faults,
             continue;
         }
         while (past->count > 0 &&
-               past->moments[past->count - 1].reach <= reach) {
+               past->occurrences[past->count - 1].reach <= reach) {
             past->count--;
         }
-        past->moments = sim_grow(past->moments, &past->capacity,
-                                 past->count + 1, sizeof *past->moments);
-        past->moments[past->count++] =
-            (struct faults_moment){reach, faults->cluster->now_us};
+        past->occurrences =
+            sim_grow(past->occurrences, &past->capacity, past->count + 1,
+                     sizeof *past->occurrences);
+        past->occurrences[past->count++] =
+            (struct faults_occurrence){reach, faults->cluster->now_us};
     }
 }
 
@@ -91,8 +92,8 @@ uint64_t faults__missed_us(const struct sim_faults *faults, uint32_t i)
     const struct faults_past *past = &faults->past[faults->steps[i].past];
     uint64_t reach = reach_of(trigger->event, trigger->term, trigger->index);
     for (size_t k = past->count; k-- > 0;) {
-        if (past->moments[k].reach >= reach) {
-            return past->moments[k].at_us;
+        if (past->occurrences[k].reach >= reach) {
+            return past->occurrences[k].at_us;
         }
     }
     return NEVER;
@@ -101,7 +102,7 @@ uint64_t faults__missed_us(const struct sim_faults *faults, uint32_t i)
 void faults__end_past(struct sim_faults *faults)
 {
     for (uint32_t i = 0; i < faults->n_past; i++) {
-        free(faults->past[i].moments);
+        free(faults->past[i].occurrences);
     }
     free(faults->past);
 }

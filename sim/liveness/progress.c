@@ -12,7 +12,7 @@
  * not recover. */
 #define ENDLESS_EXITS 3u
 
-static struct sim_trace_moment moment(const struct sim_progress *progress)
+static struct sim_trace_moment now(const struct sim_progress *progress)
 {
     return (struct sim_trace_moment){progress->cluster->step,
                                      progress->cluster->now_us};
@@ -52,8 +52,8 @@ static void begin(struct sim_progress *progress)
     sim_cluster_carry_out(cluster, &action);
     uint64_t deadline_us =
         cluster->now_us + cluster->scenario->expect.progress_within_us;
-    sim_trace_wait(cluster->trace, moment(progress), progress->number,
-                   action.data, action.size, deadline_us);
+    sim_trace_wait(cluster->trace, now(progress), progress->number, action.data,
+                   action.size, deadline_us);
     sim_event_queue_push(cluster->queue, deadline_us, SIM_QUEUE_DEADLINE, 0,
                          progress->number);
 }
@@ -71,7 +71,7 @@ static void reach(struct sim_progress *progress)
 static void call_off(struct sim_progress *progress)
 {
     stop_waiting(progress);
-    sim_trace_wait_off(progress->cluster->trace, moment(progress),
+    sim_trace_wait_off(progress->cluster->trace, now(progress),
                        progress->number);
 }
 
@@ -545,7 +545,7 @@ void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
         (is_overloaded(progress) || is_catching_up(progress))) {
         end_for_overload(progress);
     }
-    sim_trace_deadline(progress->cluster->trace, moment(progress), number);
+    sim_trace_deadline(progress->cluster->trace, now(progress), number);
     if (!is_waiting(progress, number)) {
         return;
     }

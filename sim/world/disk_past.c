@@ -4,14 +4,14 @@
 #include "sim/base/memory.h"
 #include "sim/world/disk_internal.h"
 
-void disk__note_moment(struct sim_disk *disk)
+void disk__note_state(struct sim_disk *disk)
 {
     if (!disk->remembers) {
         return;
     }
     disk->past = sim_grow(disk->past, &disk->past_capacity, disk->n_past + 1,
                           sizeof *disk->past);
-    disk->past[disk->n_past++] = (struct disk_moment){
+    disk->past[disk->n_past++] = (struct disk_state){
         .time_us = disk->time_us,
         .tip = disk->tip,
         .first = disk->first,
@@ -30,7 +30,7 @@ void sim_disk_remember(struct sim_disk *disk)
     assert(disk->phase == DISK_IDLE);
     assert(disk->n_past == 0);
     disk->remembers = true;
-    disk__note_moment(disk);
+    disk__note_state(disk);
 }
 
 void sim_disk_set_lies(struct sim_disk *disk, uint32_t fsync_lie_ppm)
@@ -40,9 +40,9 @@ void sim_disk_set_lies(struct sim_disk *disk, uint32_t fsync_lie_ppm)
 }
 
 /* Returns how many moments stay. It draws nothing if the disk did not lie. */
-static size_t moments_left(const struct sim_disk *disk, uint64_t now_us,
-                           uint64_t lost_us, enum sim_unfinished unfinished,
-                           struct sim_prng *prng)
+static size_t states_left(const struct sim_disk *disk, uint64_t now_us,
+                          uint64_t lost_us, enum sim_unfinished unfinished,
+                          struct sim_prng *prng)
 {
     size_t left = disk->n_past;
     if (disk->n_safe < left && unfinished == SIM_UNFINISHED_LOST) {
@@ -57,7 +57,7 @@ static size_t moments_left(const struct sim_disk *disk, uint64_t now_us,
     return left;
 }
 
-static void forget_moments(struct sim_disk *disk, size_t left)
+static void forget_states(struct sim_disk *disk, size_t left)
 {
     while (disk->n_past > left) {
         disk->n_past--;
@@ -66,15 +66,15 @@ static void forget_moments(struct sim_disk *disk, size_t left)
     disk->n_safe = left;
 }
 
-static void go_back(struct sim_disk *disk, const struct disk_moment *moment)
+static void go_back(struct sim_disk *disk, const struct disk_state *state)
 {
-    sim_archive_hold(disk->archive, moment->snapshot);
+    sim_archive_hold(disk->archive, state->snapshot);
     sim_archive_release(disk->archive, disk->snapshot);
-    disk->snapshot = moment->snapshot;
-    disk->tip = moment->tip;
-    disk->first = moment->first;
-    disk->hard_state = moment->hard_state;
-    disk->commit_index = moment->commit_index;
+    disk->snapshot = state->snapshot;
+    disk->tip = state->tip;
+    disk->first = state->first;
+    disk->hard_state = state->hard_state;
+    disk->commit_index = state->commit_index;
     for (size_t i = 0; i < SIM_RECORD_COUNT; i++) {
         disk->corrupt[i] = false;
     }
@@ -92,16 +92,16 @@ bool sim_disk_take_back(struct sim_disk *disk, uint64_t now_us,
     disk->lies = false;
     disk->time_us = now_us;
     if (lost_us == SIM_ALL_WRITES) {
-        go_back(disk, &(struct disk_moment){.tip = SIM_ROOT, .first = 1});
-        disk__note_moment(disk);
+        go_back(disk, &(struct disk_state){.tip = SIM_ROOT, .first = 1});
+        disk__note_state(disk);
         return true;
     }
-    size_t left = moments_left(disk, now_us, lost_us, unfinished, prng);
+    size_t left = states_left(disk, now_us, lost_us, unfinished, prng);
     if (left == disk->n_past) {
         disk->n_safe = left;
         return false;
     }
     go_back(disk, &disk->past[left - 1]);
-    forget_moments(disk, left);
+    forget_states(disk, left);
     return true;
 }

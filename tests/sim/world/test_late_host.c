@@ -181,7 +181,7 @@ Test(late_host, a_node_hears_nothing_while_it_restores)
 }
 
 /* Of two in a row, one is in the room of the node's own. */
-Test(late_host, a_snapshot_is_of_the_moment_at_which_it_was_begun)
+Test(late_host, a_snapshot_has_the_state_at_its_beginning)
 {
     struct rig *rig = rig_new(SNAPSHOTS("'save': '500ms'"), 1, NULL);
     const struct sim_machine *machine = &rig->cluster->machines[2];
