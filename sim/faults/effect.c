@@ -166,8 +166,8 @@ void injector__note(struct sim_injector *injector, struct active_fault *fault)
     }
 }
 
-void injector__settle(const struct sim_injector *injector,
-                      struct active_fault *fault)
+void injector__judge_effect(const struct sim_injector *injector,
+                            struct active_fault *fault)
 {
     struct fault_note *note = note_of(injector, fault->action);
     struct fault_use used = use_of(injector->cluster, &fault->awaited);
@@ -179,11 +179,11 @@ void injector__settle(const struct sim_injector *injector,
     }
 }
 
-void injector__settle_all(const struct sim_injector *injector)
+void injector__judge_effects(const struct sim_injector *injector)
 {
     for (uint32_t i = 0; i < injector->n_items; i++) {
         if (injector->items[i].action != NULL) {
-            injector__settle(injector, &injector->items[i]);
+            injector__judge_effect(injector, &injector->items[i]);
         }
     }
 }
@@ -191,7 +191,7 @@ void injector__settle_all(const struct sim_injector *injector)
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action)
 {
-    injector__settle_all(injector);
+    injector__judge_effects(injector);
     const struct fault_note *note = note_of(injector, action);
     return note == NULL || note->had_effect ? NULL : note->idle;
 }

@@ -137,7 +137,7 @@ static void remember(struct sim_injector *injector,
 
 static void free_slot(struct sim_injector *injector, struct active_fault *fault)
 {
-    injector__settle(injector, fault);
+    injector__judge_effect(injector, fault);
     injector->n_active -= halts(fault->action) ? 0 : 1;
     fault->action = NULL;
 }
@@ -308,7 +308,7 @@ void injector__heal_network(struct sim_injector *injector)
 
 void sim_injector_heal(struct sim_injector *injector)
 {
-    injector__settle_all(injector);
+    injector__judge_effects(injector);
     injector__heal_network(injector);
     for (uint32_t i = 0; i < injector->n_items; i++) {
         if (injector->items[i].action != NULL) {

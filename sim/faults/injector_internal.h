@@ -100,8 +100,8 @@ void injector__stay(struct sim_injector *injector, uint32_t node);
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
 /* Decide whether one fault, or each, made a difference, before it is undone. */
-void injector__settle(const struct sim_injector *injector,
-                      struct active_fault *fault);
-void injector__settle_all(const struct sim_injector *injector);
+void injector__judge_effect(const struct sim_injector *injector,
+                            struct active_fault *fault);
+void injector__judge_effects(const struct sim_injector *injector);
 
 #endif

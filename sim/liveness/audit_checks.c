@@ -72,7 +72,7 @@ static uint32_t find_behind(const struct sim_audit *audit, uint64_t index)
 
 /* Returns whether the leader's log is committed, and every member has it. With
  * `as_applied`, what the leader has not applied does not count. */
-static bool is_settled(const struct sim_audit *audit, bool as_applied)
+static bool has_converged(const struct sim_audit *audit, bool as_applied)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->leader == SIM_NONE) {
@@ -428,7 +428,7 @@ static enum liveness_state is_changed(struct sim_audit *audit)
         audit->cluster->counts.elections != audit->attempt_elections) {
         return CHECK_AGAIN;
     }
-    return is_settled(audit, false) ? CHECK_PASSED : CHECK_WAITS;
+    return has_converged(audit, false) ? CHECK_PASSED : CHECK_WAITS;
 }
 
 /* Passes also for a refusal, because a Raft may have no learners, and new
@@ -459,7 +459,7 @@ static uint64_t burst_us(const struct sim_audit *audit)
 {
     bool is_over =
         sim_clients_outstanding(audit->clients) == 0 &&
-        is_settled(audit, audit->cluster->traits.appends_own_entries);
+        has_converged(audit, audit->cluster->traits.appends_own_entries);
     return is_over ? audit->cluster->now_us - audit->attempt_us + 1 : 0;
 }
 

@@ -115,7 +115,7 @@ static uint32_t find_exited(const struct sim_progress *progress, uint32_t least)
 }
 
 /* Returns what a change of the members has left to do, or NULL. */
-static const char *unsettled(const struct sim_progress *progress)
+static const char *why_unconverged(const struct sim_progress *progress)
 {
     const struct sim_cluster *cluster = progress->cluster;
     const struct sim_configuration *members = cluster->members;
@@ -155,7 +155,8 @@ static void look_for_end(struct sim_progress *progress, uint32_t exits)
     bool awaits_hosts =
         cluster->errors_ended && cluster->now_us < cluster->late_until_us;
     if (progress->committed && !awaits_hosts && !sim_has_no_leader(cluster) &&
-        find_straggler(progress) == SIM_NONE && unsettled(progress) == NULL &&
+        find_straggler(progress) == SIM_NONE &&
+        why_unconverged(progress) == NULL &&
         find_exited(progress, exits) == SIM_NONE) {
         reach(progress);
     }
@@ -413,7 +414,7 @@ static void find_missing(const struct sim_progress *progress,
         sim_text_put(text, "there is no longer a leader");
     } else {
         sim_text_add(text, "node %" PRIu32 " leads, but %s", cluster->leader,
-                     unsettled(progress));
+                     why_unconverged(progress));
     }
 }
 
