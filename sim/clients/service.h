@@ -10,9 +10,9 @@
 void sim_clients_use_service(struct sim_clients *clients, bool reads);
 
 /* Lets the service's reads return old values. The last reads ask again until
- * they get a new one, for `patience_us`. Call it before the clients start. */
+ * they get a new one, for `timeout_us`. Call it before the clients start. */
 void sim_clients_allow_stale_reads(struct sim_clients *clients,
-                                   uint64_t patience_us);
+                                   uint64_t timeout_us);
 
 /* Says what else a service that reads can do, and lets the `lasting` shares
  * take effect. Call it after the two above, and before the clients start. */

@@ -10,10 +10,10 @@
 #include "sim/clients/service.h"
 
 void sim_clients_allow_stale_reads(struct sim_clients *clients,
-                                   uint64_t patience_us)
+                                   uint64_t timeout_us)
 {
     clients->has_stale_reads = true;
-    clients->stale_for_us = patience_us;
+    clients->stale_for_us = timeout_us;
     sim_history_keep(clients->history, 0); /* Any old value may come back. */
 }
 

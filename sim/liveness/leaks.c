@@ -20,8 +20,8 @@
 
 /* These are seconds of the program. A connect() gives up after 127. A timer
  * that is longer than the last of these is taken for a chore. */
-#define PATIENCE_S 150u
-#define SHORT_PATIENCE_S 15u
+#define GRACE_S 150u
+#define SHORT_GRACE_S 15u
 #define LONGEST_TIMEOUT_S 600u
 
 static uint32_t count_of(const struct sim_cluster *cluster, uint32_t node,
@@ -93,8 +93,8 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
         census_of(cluster, node).live > (count - growth->first) / 8;
     bool is_idle = resource == SIM_DESCRIPTORS && !has_streams;
     bool is_urgent = count >= MOST && !has_streams;
-    uint64_t patience_s = is_idle || is_urgent ? SHORT_PATIENCE_S : PATIENCE_S;
-    return (is_idle && is_urgent) || (grown_us > patience_s * second_us &&
+    uint64_t grace_s = is_idle || is_urgent ? SHORT_GRACE_S : GRACE_S;
+    return (is_idle && is_urgent) || (grown_us > grace_s * second_us &&
                                       grown_us > timeout_us + timeout_us / 4);
 }
 

@@ -7,7 +7,7 @@
 
 /* A cluster that is partly broken has at least this much time, however soon the
  * scenario wants progress when nothing is broken. */
-#define LEAST_PATIENCE_US UINT64_C(10000000)
+#define MIN_GRACE_US UINT64_C(10000000)
 
 /* All clients are looked at once in this time. */
 #define PAUSE_US UINT64_C(100000)
@@ -17,19 +17,19 @@ struct sim_served sim_served_new(struct sim_progress *progress,
 {
     const struct sim_cluster *cluster = progress->cluster;
     const struct sim_scenario *scenario = cluster->scenario;
-    uint64_t patience_us = scenario->expect.progress_within_us;
-    bool expects_progress = patience_us != SIM_UNLIMITED;
-    if (patience_us < LEAST_PATIENCE_US) {
-        patience_us = LEAST_PATIENCE_US;
+    uint64_t grace_us = scenario->expect.progress_within_us;
+    bool expects_progress = grace_us != SIM_UNLIMITED;
+    if (grace_us < MIN_GRACE_US) {
+        grace_us = MIN_GRACE_US;
     }
     return (struct sim_served){
         .progress = progress,
         .op = op,
         .on = expects_progress && cluster->checker != NULL &&
               sim_majority_is_timely(cluster),
-        .patience_us = patience_us,
-        .within_us = patience_us + 2 * (uint64_t)scenario->nodes *
-                                       scenario->workload.timeout_us,
+        .grace_us = grace_us,
+        .within_us = grace_us + 2 * (uint64_t)scenario->nodes *
+                                    scenario->workload.timeout_us,
     };
 }
 
@@ -55,7 +55,7 @@ static bool take_state(struct sim_served *served)
 static void look_at_elections(struct sim_served *served)
 {
     const struct sim_cluster *cluster = served->progress->cluster;
-    uint64_t from_us = served->since_us + served->patience_us;
+    uint64_t from_us = served->since_us + served->grace_us;
     if (cluster->now_us < from_us) {
         return;
     }

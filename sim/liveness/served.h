@@ -19,15 +19,15 @@ struct sim_served {
     struct sim_progress *progress;
     const struct sim_operator *op;
     bool on;
-    uint64_t patience_us; /* After this time, leaders have to stay. */
-    uint64_t within_us;   /* After this time, clients have to have answers. */
+    uint64_t grace_us;  /* After this time, leaders have to stay. */
+    uint64_t within_us; /* After this time, clients have to have answers. */
     uint64_t seen_changes;
     uint32_t seen_running;
     uint64_t since_us;         /* One of these two last changed then. */
     uint64_t committed_before; /* This was the highest commit index then. */
     uint64_t elections_before; /* So many elections were counted then. */
     uint64_t next_look_us;
-    bool counts_elections; /* The time `patience_us` is over. */
+    bool counts_elections; /* The time `grace_us` is over. */
     uint64_t elections;    /* So many were counted when it ended. */
 };
 
