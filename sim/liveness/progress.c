@@ -106,7 +106,7 @@ static uint32_t find_exited(const struct sim_progress *progress, uint32_t least)
     const struct sim_cluster *cluster = progress->cluster;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         const struct sim_machine *machine = &cluster->machines[node];
-        if (cluster->now_us < machine->on_trial_until_us &&
+        if (cluster->now_us < machine->stable_at_us &&
             machine->exits >= least && has_to_follow(progress, node)) {
             return node;
         }

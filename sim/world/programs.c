@@ -153,15 +153,15 @@ void cluster__take_refusal(struct sim_cluster *cluster, uint32_t node,
 /* --- an exit on purpose --------------------------------------------------- */
 
 /* A program is back once it has stayed up for so many election timeouts. */
-#define TRIAL_TIMEOUTS 4u
+#define STABLE_TIMEOUTS 4u
 
 /* The node counts as up meanwhile, so that its exits excuse no stall. */
 static void await_restart(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
-    machine->on_trial_until_us =
-        cluster->now_us + (1 + TRIAL_TIMEOUTS) * timeout_us;
+    machine->stable_at_us =
+        cluster->now_us + (1 + STABLE_TIMEOUTS) * timeout_us;
     sim_event_queue_push(cluster->queue, cluster->now_us + timeout_us,
                          SIM_QUEUE_EXITED, node, machine->incarnation);
 }
