@@ -74,7 +74,7 @@ static void withdraw_vote(struct sim_checker *checker, uint32_t id)
     struct sim_hard_state vote = node->vote;
     struct checker_node *candidate = &checker->nodes[vote.vote];
     node->vote = node->promised;
-    node->is_vote_doubtful = false;
+    node->is_vote_unproven = false;
     if (candidate->votes_term == vote.term) {
         sim_set_add(&candidate->withdrawn, id);
     }
