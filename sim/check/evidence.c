@@ -84,11 +84,11 @@ bool sim_show_duration(struct sim_evidence *evidence, const char *label,
                                           .number = duration_us});
 }
 
-bool sim_show_words(struct sim_evidence *evidence, const char *label,
-                    const char *words)
+bool sim_show_text(struct sim_evidence *evidence, const char *label,
+                   const char *text)
 {
     return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TEXT, label,
-                                                    .words = words});
+                                                    .text = text});
 }
 
 bool sim_show_hard_state(struct sim_evidence *evidence, const char *label,

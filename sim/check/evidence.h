@@ -22,7 +22,7 @@ enum sim_evidence_kind {
     SIM_EVIDENCE_TERM,       /* `number` */
     SIM_EVIDENCE_NUMBER,     /* `number` */
     SIM_EVIDENCE_DURATION,   /* `number`, in microseconds */
-    SIM_EVIDENCE_TEXT,       /* `words`, a literal */
+    SIM_EVIDENCE_TEXT,       /* `text`, a literal */
     SIM_EVIDENCE_HARD_STATE, /* `hard_state` */
     SIM_EVIDENCE_NODES,      /* `nodes` */
     SIM_EVIDENCE_MEMBERS,    /* `members` */
@@ -36,7 +36,7 @@ struct sim_evidence_item {
     union {
         struct sim_position position;
         uint64_t number;
-        const char *words;
+        const char *text;
         struct sim_hard_state hard_state;
         struct {
             struct sim_set nodes;
@@ -83,8 +83,8 @@ SIM_RARE bool sim_show_number(struct sim_evidence *evidence, const char *label,
                               uint64_t number);
 SIM_RARE bool sim_show_duration(struct sim_evidence *evidence,
                                 const char *label, uint64_t duration_us);
-SIM_RARE bool sim_show_words(struct sim_evidence *evidence, const char *label,
-                             const char *words);
+SIM_RARE bool sim_show_text(struct sim_evidence *evidence, const char *label,
+                            const char *text);
 SIM_RARE bool sim_show_vote(struct sim_evidence *evidence, const char *label,
                             uint64_t term, uint32_t vote);
 SIM_RARE bool sim_show_hard_state(struct sim_evidence *evidence,

@@ -92,7 +92,7 @@ SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,
                                     sim_tip tip)
 {
     sim_show_tip(&checker->evidence, "in its log", checker->tree, tip);
-    sim_show_words(&checker->evidence, "accepted from a client", "no");
+    sim_show_text(&checker->evidence, "accepted from a client", "no");
     return checker__violate(
         checker, SIM_CHECK_LOGGED_WITHOUT_REQUEST, id, SIM_NONE,
         "the log of node %" PRIu32 " has a %s as %s, but no leader accepted "
@@ -109,7 +109,7 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
                                       const char *what)
 {
     sim_show_entry(&checker->evidence, "in its log", position);
-    sim_show_words(&checker->evidence, "not as the client sent it", what);
+    sim_show_text(&checker->evidence, "not as the client sent it", what);
     return checker__violate(
         checker, SIM_CHECK_LOGGED_DIFFERENT_REQUEST, id, SIM_NONE,
         "node %" PRIu32 " accepted a client's request as %s, but what is in "

@@ -149,11 +149,11 @@ static void check_new_voters(struct sim_settings *settings,
                            "the new voter has up to", peer->match_index);
             sim_show_index(&settings->checker->evidence, "it has to reach",
                            peer->joined_index);
-            sim_show_words(&settings->checker->evidence, "it was a learner",
-                           sim_set_has(&node->members.learners, id) ? "yes"
-                                                                    : "no");
-            sim_show_words(&settings->checker->evidence, "it has answered",
-                           peer->has_answered ? "yes" : "no");
+            sim_show_text(&settings->checker->evidence, "it was a learner",
+                          sim_set_has(&node->members.learners, id) ? "yes"
+                                                                   : "no");
+            sim_show_text(&settings->checker->evidence, "it has answered",
+                          peer->has_answered ? "yes" : "no");
             checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
                              seen->node, id,
                              "leader %" PRIu32 " makes node %" PRIu32

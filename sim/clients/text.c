@@ -30,8 +30,8 @@ clients_of(const struct sim_history_words *base)
     return ((const struct sim_clients_words *)base)->clients;
 }
 
-static const char *key_words(const struct sim_history_words *base, uint64_t key,
-                             char *text, size_t size)
+static const char *key_text(const struct sim_history_words *base, uint64_t key,
+                            char *text, size_t size)
 {
     char shown[SIM_COMMAND_MAX_SHOWN + 1];
     uint32_t key_size;
@@ -66,10 +66,10 @@ uint64_t clients__take_part(const struct sim_clients *clients,
 
 /* Returns "v3+v7+v9" for a list of several written values, or else "". A long
  * list loses its beginning. */
-static struct sim_phrase list_words(const struct sim_clients *clients,
-                                    uint64_t value)
+static struct sim_phrase list_text(const struct sim_clients *clients,
+                                   uint64_t value)
 {
-    struct sim_phrase words = {""};
+    struct sim_phrase phrase = {""};
     uint32_t size;
     const uint8_t *bytes = sim_clients_value(clients, value, &size);
     while (size > 0 && !is_written(clients, value)) {
@@ -77,23 +77,23 @@ static struct sim_phrase list_words(const struct sim_clients *clients,
         if (part == 0) {
             return (struct sim_phrase){""};
         }
-        if (strlen(words.text) + sizeof "...+v4294967295+" > sizeof words) {
-            return sim_phrase("...+%s", words.text);
+        if (strlen(phrase.text) + sizeof "...+v4294967295+" > sizeof phrase) {
+            return sim_phrase("...+%s", phrase.text);
         }
-        words = sim_phrase("v%" PRIu64 "%s%s", part,
-                           words.text[0] != '\0' ? "+" : "", words.text);
+        phrase = sim_phrase("v%" PRIu64 "%s%s", part,
+                            phrase.text[0] != '\0' ? "+" : "", phrase.text);
     }
-    return words;
+    return phrase;
 }
 
-static const char *value_words(const struct sim_history_words *base,
-                               uint64_t value, char *text, size_t size)
+static const char *value_text(const struct sim_history_words *base,
+                              uint64_t value, char *text, size_t size)
 {
     char shown[SIM_COMMAND_MAX_SHOWN + 1];
     uint32_t value_size;
     const uint8_t *bytes =
         sim_intern_bytes(clients_of(base)->values, value, &value_size);
-    struct sim_phrase list = list_words(clients_of(base), value);
+    struct sim_phrase list = list_text(clients_of(base), value);
     if (list.text[0] != '\0') {
         snprintf(text, size, "%s", list.text);
     } else if (sim_command_show(bytes, value_size, shown)) {
@@ -104,12 +104,12 @@ static const char *value_words(const struct sim_history_words *base,
     return text;
 }
 
-static const char *origin_words(const struct sim_history_words *base,
-                                uint64_t value, char *text, size_t size)
+static const char *origin_text(const struct sim_history_words *base,
+                               uint64_t value, char *text, size_t size)
 {
     const struct sim_clients *clients = clients_of(base);
     uint32_t writer = *sim_intern_note(clients->values, value);
-    if (list_words(clients, value).text[0] != '\0') {
+    if (list_text(clients, value).text[0] != '\0') {
         return "";
     }
     if (writer == NOBODY) {
@@ -126,9 +126,9 @@ struct sim_clients_words sim_clients_words(const struct sim_clients *clients)
     return (struct sim_clients_words){
         .base =
             {
-                .key = key_words,
-                .value = value_words,
-                .origin = origin_words,
+                .key = key_text,
+                .value = value_text,
+                .origin = origin_text,
                 .legend = "v1, v2 ... are the values in the order in which "
                           "clients first sent them, also in the trace",
             },
@@ -139,7 +139,7 @@ struct sim_clients_words sim_clients_words(const struct sim_clients *clients)
 const char *sim_clients_describe(const struct sim_clients *clients,
                                  uint32_t operation, char *text)
 {
-    struct sim_clients_words words = sim_clients_words(clients);
-    return sim_history_describe(clients->history, operation, &words.base, text,
+    struct sim_clients_words phrase = sim_clients_words(clients);
+    return sim_history_describe(clients->history, operation, &phrase.base, text,
                                 SIM_OPERATION_TEXT_SIZE);
 }

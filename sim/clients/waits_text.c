@@ -7,7 +7,7 @@
 
 /* Reports have the name, and sentences have the words. */
 struct wording {
-    const char *name, *words;
+    const char *name, *text;
 };
 
 static const struct wording requests[] = {
@@ -57,25 +57,25 @@ const char *sim_wait_reason_name(enum sim_wait_reason reason)
 static void add_request(struct sim_text *out, const struct sim_wait *wait)
 {
     assert(wait->asks_for < SIM_WAITS_FOR_COUNT);
-    sim_text_add(out, " %s%s%s", requests[wait->asks_for].words,
+    sim_text_add(out, " %s%s%s", requests[wait->asks_for].text,
                  wait->key[0] != '\0' ? " " : "", wait->key);
 }
 
 /* Adds "the disk of node 1" or "the disks of nodes 1, 2". */
 static void add_disks(struct sim_text *out, const struct sim_set *nodes)
 {
-    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    char names[SIM_CONFIGURATION_TEXT_SIZE];
     bool one = sim_set_count(nodes) == 1;
-    sim_set_describe(nodes, words);
+    sim_set_describe(nodes, names);
     sim_text_add(out, "the disk%s of node%s %s", one ? "" : "s", one ? "" : "s",
-                 words);
+                 names);
 }
 
 /* Adds how slow disks or links are by the scenario's settings, without a
  * fault. */
 static void add_pace(struct sim_text *out, const struct sim_wait *wait)
 {
-    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    char names[SIM_CONFIGURATION_TEXT_SIZE];
     sim_text_add(out, "a %s can take %s",
                  wait->reason == SIM_WAIT_DISK ? "write" : "message",
                  sim_seconds(wait->takes_us).text);
@@ -85,21 +85,21 @@ static void add_pace(struct sim_text *out, const struct sim_wait *wait)
     } else if (sim_set_is_empty(&wait->nodes)) {
         sim_text_add(out, " between a client and a server");
     } else {
-        sim_set_describe(&wait->nodes, words);
-        sim_text_add(out, " between nodes %s", words);
+        sim_set_describe(&wait->nodes, names);
+        sim_text_add(out, " between nodes %s", names);
     }
 }
 
 static void add_no_majority(struct sim_text *out, const struct sim_wait *wait)
 {
-    char words[SIM_CONFIGURATION_TEXT_SIZE];
+    char names[SIM_CONFIGURATION_TEXT_SIZE];
     bool one = sim_set_count(&wait->nodes) == 1;
     sim_text_add(out, "no majority of the voters was working and connected");
     if (sim_set_is_empty(&wait->nodes)) {
         return;
     }
-    sim_set_describe(&wait->nodes, words);
-    sim_text_add(out, ": node%s %s ", one ? "" : "s", words);
+    sim_set_describe(&wait->nodes, names);
+    sim_text_add(out, ": node%s %s ", one ? "" : "s", names);
     if (wait->down || wait->paused || !wait->hung) {
         const char *paused = wait->down ? "down or paused" : "paused";
         sim_text_add(out, "%s %s%s", one ? "was" : "were",
@@ -266,7 +266,7 @@ const char *sim_wait_describe_late(const struct sim_wait_counts *counts,
             break;
         }
         sim_text_add(&out, "%s%" PRIu64 " because %s", round > 0 ? ", " : "",
-                     counts->late_by[most], reasons[most].words);
+                     counts->late_by[most], reasons[most].text);
         is_named[most] = true;
     }
     return text;

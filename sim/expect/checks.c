@@ -37,7 +37,7 @@ void expect__note(struct sim_expect_tracker *tracker,
 }
 
 /* Returns "leader 3" or "no leader". */
-static struct sim_phrase leader_words(uint32_t leader)
+static struct sim_phrase leader_text(uint32_t leader)
 {
     return leader == SIM_NONE ? sim_phrase("no leader")
                               : sim_phrase("leader %" PRIu32, leader);
@@ -45,15 +45,15 @@ static struct sim_phrase leader_words(uint32_t leader)
 
 /* --- checks --------------------------------------------------------------- */
 
-struct sim_phrase expect__in_words(const char *name)
+struct sim_phrase expect__key_text(const char *name)
 {
-    struct sim_phrase words = sim_phrase("%s", name);
-    for (size_t i = 0; words.text[i] != '\0'; i++) {
-        if (words.text[i] == '_') {
-            words.text[i] = ' ';
+    struct sim_phrase phrase = sim_phrase("%s", name);
+    for (size_t i = 0; phrase.text[i] != '\0'; i++) {
+        if (phrase.text[i] == '_') {
+            phrase.text[i] = ' ';
         }
     }
-    return words;
+    return phrase;
 }
 
 /* A number that a window has to reach, or to stay below. */
@@ -83,7 +83,7 @@ static void check_count(struct sim_expect_tracker *tracker,
         expect__note(
             tracker, state, sim_phrase("/%ss_at_least", count->what).text,
             symptom, &late, "expected at least %s, saw %" PRIu64,
-            sim_count(count->at_least, expect__in_words(count->what).text).text,
+            sim_count(count->at_least, expect__key_text(count->what).text).text,
             seen);
     }
     if (seen > count->at_most) {
@@ -92,7 +92,7 @@ static void check_count(struct sim_expect_tracker *tracker,
         expect__note(
             tracker, state, sim_phrase("/%ss_at_most", count->what).text,
             symptom, NULL, "expected at most %s, saw %" PRIu64,
-            sim_count(count->at_most, expect__in_words(count->what).text).text,
+            sim_count(count->at_most, expect__key_text(count->what).text).text,
             seen);
     }
 }
@@ -184,8 +184,8 @@ static void check_leader(struct sim_expect_tracker *tracker,
                      (struct sim_symptom){.kind = SIM_SYMPTOM_OTHER_LEADER,
                                           .node = window->leader},
                      &late, "expected %s at the end, saw %s",
-                     leader_words(window->leader).text,
-                     leader_words(sample->leader).text);
+                     leader_text(window->leader).text,
+                     leader_text(sample->leader).text);
     }
 }
 

@@ -108,7 +108,7 @@ void expect__check(struct sim_expect_tracker *tracker,
                    const struct sim_expect_sample *sample);
 
 /* Returns a key's name as words: "write error". */
-struct sim_phrase expect__in_words(const char *name);
+struct sim_phrase expect__key_text(const char *name);
 
 /* --- responses.c ----------------------------------------------------- */
 

@@ -77,7 +77,7 @@ static struct sim_phrase what_came(const struct late *late)
     case LATE_COUNT:
         return late->number == 1 ? sim_phrase("it came")
                                  : sim_phrase("%s %" PRIu64 " came",
-                                              expect__in_words(late->what).text,
+                                              expect__key_text(late->what).text,
                                               late->number);
     case LATE_LEADER:
     case LATE_ANY_LEADER:

@@ -91,7 +91,7 @@ static void put_exhibit(const struct why_case *failure,
         sim_json_put_number(json, "number", exhibit->number);
         break;
     case SIM_EVIDENCE_TEXT:
-        sim_json_put_text(json, "words", exhibit->words);
+        sim_json_put_text(json, "words", exhibit->text);
         break;
     case SIM_EVIDENCE_HARD_STATE:
         sim_json_put_number(json, "term", exhibit->hard_state.term);
@@ -426,8 +426,8 @@ static void show_cause(const struct sim_recorder *rec,
     } else if (kind == SIM_CAUSE_SILENT || kind == SIM_CAUSE_SILENT_SINCE) {
         sim_show_nodes(evidence, "do not answer the leader", &cause->nodes);
     } else if (kind == SIM_CAUSE_EXCHANGE) {
-        sim_show_words(evidence, "repeats without effect",
-                       sim_message_kind_name(cause->message));
+        sim_show_text(evidence, "repeats without effect",
+                      sim_message_kind_name(cause->message));
         sim_show_node(evidence, "from", cause->other);
         sim_show_node(evidence, "to", cause->node);
     } else if (kind == SIM_CAUSE_REJECTING) {

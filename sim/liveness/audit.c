@@ -146,11 +146,11 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
                                   .time.from_us = audit->began_us,
                                   .waited_us = audit->began_us - audit->due_us};
     struct sim_evidence *evidence = sim_checker_new_evidence(cluster->checker);
-    sim_show_words(evidence,
-                   audit->progress->tolerance.is_demanded
-                       ? "with a majority, it did not"
-                       : "with nothing broken, it did not",
-                   check->what);
+    sim_show_text(evidence,
+                  audit->progress->tolerance.is_demanded
+                      ? "with a majority, it did not"
+                      : "with nothing broken, it did not",
+                  check->what);
     sim_show_node(evidence, "the node", audit->node);
     sim_show_number(evidence, "attempts", audit->attempts);
     sim_progress_fail(audit->progress, check->violation, symptom, &text);

@@ -49,8 +49,8 @@ static void fail(struct sim_audit *audit, enum sim_probe_request request,
     }
     sim_cluster_add_failed_calls(&text, cluster, reads);
     sim_text_put(&text, ".");
-    sim_show_words(sim_checker_new_evidence(cluster->checker),
-                   "a client asked in vain", sim_probe_request_name(request));
+    sim_show_text(sim_checker_new_evidence(cluster->checker),
+                  "a client asked in vain", sim_probe_request_name(request));
     sim_progress_fail(audit->progress, SIM_CHECK_CLIENTS_NOT_SERVED, symptom,
                       &text);
 }

@@ -162,14 +162,14 @@ static void look(struct sim_leaks *leaks, struct sim_cluster *cluster)
         }
         is_full = is_full || count >= MOST;
         if (is_leak(cluster, node, resource, growth)) {
-            char words[sizeof cluster->contract];
-            struct sim_text text = sim_text_in(words, sizeof words);
+            char buffer[sizeof cluster->contract];
+            struct sim_text text = sim_text_in(buffer, sizeof buffer);
             describe(&text, leaks, cluster, node, resource);
             sim_cluster_violate(
                 cluster,
                 resource == SIM_THREADS ? SIM_CHECK_THREADS_LEAK
                                         : SIM_CHECK_DESCRIPTORS_LEAK,
-                "node %" PRIu32 ": the program leaks: it has %s", node, words);
+                "node %" PRIu32 ": the program leaks: it has %s", node, buffer);
             leaks->is_over = true;
             return;
         }

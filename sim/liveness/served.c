@@ -126,8 +126,8 @@ static void look_at_clients(struct sim_served *served)
     }
     sim_cluster_add_failed_calls(&text, cluster, reads);
     sim_text_put(&text, ".");
-    sim_show_words(sim_checker_new_evidence(cluster->checker),
-                   "no client gets a", requests[unserved.request]);
+    sim_show_text(sim_checker_new_evidence(cluster->checker),
+                  "no client gets a", requests[unserved.request]);
     sim_progress_fail(served->progress, SIM_CHECK_CLIENTS_NOT_SERVED, symptom,
                       &text);
     sim_checker_stall_is(cluster->checker, kind, SIM_NONE);

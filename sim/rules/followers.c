@@ -176,10 +176,10 @@ static bool restarts_timer(const struct rule_step *s)
                              : "refused the vote") &&
            sim_show_duration(s->evidence, "its timer now runs",
                              s->r->deadline_us - s->r->local_us) &&
-           sim_show_words(s->evidence, "it granted",
-                          rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
-                              ? "only a pre-vote"
-                              : "nothing");
+           sim_show_text(s->evidence, "it granted",
+                         rules__grants(s, SIM_MESSAGE_PRE_VOTE_RESPONSE)
+                             ? "only a pre-vote"
+                             : "nothing");
 }
 
 static bool ignores_transfer(const struct rule_step *s)
@@ -189,7 +189,7 @@ static bool ignores_transfer(const struct rule_step *s)
            s->before->role == SIM_FOLLOWER &&
            rules__report(s->how, ", though %" PRIu32 " tells it to campaign",
                          s->input->from) &&
-           sim_show_words(s->evidence, "it asks for", "pre-votes") &&
+           sim_show_text(s->evidence, "it asks for", "pre-votes") &&
            sim_show_node(s->evidence, "told to campaign by", s->input->from);
 }
 

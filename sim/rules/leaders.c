@@ -98,9 +98,9 @@ static bool puts_off_too_long(const struct rule_step *s, bool after_transfer)
            sim_show_duration(s->evidence, "requests put off for", since_us) &&
            sim_show_duration(s->evidence, "longest election timeout",
                              s->r->options->election_timeout_max_us) &&
-           sim_show_words(s->evidence, "it puts off",
-                          s->r->input == SIM_INPUT_SESSION ? "new sessions"
-                                                           : commands);
+           sim_show_text(s->evidence, "it puts off",
+                         s->r->input == SIM_INPUT_SESSION ? "new sessions"
+                                                          : commands);
 }
 
 static bool takes_no_commands(const struct rule_step *s)
@@ -145,8 +145,8 @@ static bool never_transfers(const struct rule_step *s)
                        "whole "
                        "log",
                        r->rare->transfer_to) &&
-                   sim_show_words(s->evidence, "it tells that one to campaign",
-                                  "never") &&
+                   sim_show_text(s->evidence, "it tells that one to campaign",
+                                 "never") &&
                    sim_show_node(s->evidence, "it accepts a transfer to",
                                  r->rare->transfer_to) &&
                    sim_show_entry(s->evidence, "which has acknowledged",

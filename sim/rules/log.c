@@ -227,7 +227,7 @@ static bool deletes_match(const struct rule_step *s)
            sim_show_tip(s->evidence, "it deletes up to", tree, s->tip_before) &&
            sim_show_tip(s->evidence, "the request ends with", tree,
                         s->request.expected) &&
-           sim_show_words(s->evidence, "in conflict", "no entry");
+           sim_show_text(s->evidence, "in conflict", "no entry");
 }
 
 /* --- by itself ----------------------------------------------------------- */
@@ -306,7 +306,7 @@ static bool changes_too_much(const struct rule_step *s)
     }
     sim_show_members(s->evidence, "new members", change.to);
     sim_show_members(s->evidence, "members before", change.from);
-    sim_show_words(s->evidence, "not allowed", wrong);
+    sim_show_text(s->evidence, "not allowed", wrong);
     sim_text_put(s->how, ", though the previous members are ");
     sim_rec_add_members(s->how, change.from);
     return rules__report(s->how, ": %s", wrong);

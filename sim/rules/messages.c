@@ -155,8 +155,8 @@ static bool sends_without_leading(const struct rule_message *m)
     return rules__report(m->how,
                          "; but it has not won the election of that term") &&
            sim_show_term(m->evidence, "its request has", term) &&
-           sim_show_words(m->evidence, "it is",
-                          sim_role_name(m->made->view.role));
+           sim_show_text(m->evidence, "it is",
+                         sim_role_name(m->made->view.role));
 }
 
 /* Returns whether the target has not acknowledged the leader's log. A removed
@@ -190,8 +190,7 @@ static bool names_other_entry(const struct rule_message *m)
            rules__report(m->how, ", though its own log has them elsewhere") &&
            sim_show_entry(m->evidence, "it says they follow",
                           m->sent->message.place) &&
-           sim_show_words(m->evidence, "in its own log",
-                          "they are elsewhere") &&
+           sim_show_text(m->evidence, "in its own log", "they are elsewhere") &&
            sim_show_entry(m->evidence, "its own log ends with",
                           m->made->view.last);
 }
@@ -237,7 +236,7 @@ static bool sends_witness_first(const struct rule_message *m)
                sim_phrase_entry(sim_log_tree_position(rec->tree, last)).text) &&
            sim_show_tip(m->evidence, "it sends a witness", m->rec->tree,
                         last) &&
-           sim_show_words(m->evidence, "on the disk of a full voter", "no") &&
+           sim_show_text(m->evidence, "on the disk of a full voter", "no") &&
            sim_show_members(m->evidence, "members", members);
 }
 

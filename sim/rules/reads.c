@@ -398,7 +398,7 @@ static bool reads_alone(const struct rule_step *s, uint32_t asked)
     return sim_set_count(&heard) == 1 &&
            rules__report(s->how, ", though it has heard from no other server "
                                  "since the read arrived") &&
-           sim_show_words(s->evidence, "it asked the leader", "no") &&
+           sim_show_text(s->evidence, "it asked the leader", "no") &&
            show_lag(s);
 }
 
@@ -434,8 +434,7 @@ static bool witness_reads(const struct rule_step *s)
         s->r->n_ready > 0 ? sim_rec_members_of(s->rec, s->record) : NULL;
     return members != NULL && sim_set_has(&members->witnesses, s->r->node) &&
            rules__report(s->how, ", though it is a witness") &&
-           sim_show_words(s->evidence, "it is",
-                          "a witness, without commands") &&
+           sim_show_text(s->evidence, "it is", "a witness, without commands") &&
            sim_show_members(s->evidence, "members", members);
 }
 

@@ -315,7 +315,7 @@ bool rules__appends_as_follower(const struct rule_step *s)
                              "is not the leader",
                              s->r->node) &&
            sim_show_tip(s->evidence, "it appends", rec->tree, s->r->tip) &&
-           sim_show_words(s->evidence, "it is", sim_role_name(s->after->role));
+           sim_show_text(s->evidence, "it is", sim_role_name(s->after->role));
 }
 
 /* Returns whether the node has sent anything since its log has had the entry.
@@ -378,7 +378,7 @@ bool rules__deletes_leaders_entry(const struct rule_step *s)
         return rules__report(s->how, ", though the leader has %s too",
                              sim_phrase_entry(position).text) &&
                sim_show_tip(s->evidence, "it deletes from", tree, entry) &&
-               sim_show_words(s->evidence, "the leader has", "the same entry");
+               sim_show_text(s->evidence, "the leader has", "the same entry");
     }
     /* There is a conflict, but not with the leader that it has to follow. */
     return rules__report(

@@ -59,8 +59,8 @@ static void show_disk(const struct rule_step *s)
 
 static void show_snapshot(const struct rule_step *s)
 {
-    sim_show_words(s->evidence, "the log from before the snapshot",
-                   "still on its disk, not truncated");
+    sim_show_text(s->evidence, "the log from before the snapshot",
+                  "still on its disk, not truncated");
     sim_show_entry(s->evidence, "its snapshot ends with", s->after->snapshot);
 }
 

@@ -249,9 +249,9 @@ static bool claims_transfer(const struct rule_step *s)
            rules__report(s->how,
                          "; it tells the voters that its leader told it to "
                          "campaign, though none did") &&
-           sim_show_words(s->evidence, "its request says",
-                          "the leader told me to") &&
-           sim_show_words(s->evidence, "told by a leader", "no");
+           sim_show_text(s->evidence, "its request says",
+                         "the leader told me to") &&
+           sim_show_text(s->evidence, "told by a leader", "no");
 }
 
 /* Returns whether the votes are a majority, and then says so after `string`. */

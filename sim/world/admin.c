@@ -162,13 +162,13 @@ static void watch_joiner(struct sim_cluster *cluster)
 }
 
 static void report(struct sim_cluster *cluster, uint32_t node, uint32_t done,
-                   enum sim_admin_request request, const char *words)
+                   enum sim_admin_request request, const char *text)
 {
     if ((done >> request & 1u) != 0) {
         sim_cluster_report(
             cluster, &(struct sim_world_event){.kind = SIM_WORLD_ORDER_DONE,
                                                .node = node,
-                                               .text = words});
+                                               .text = text});
     }
 }
 

@@ -22,7 +22,7 @@ void crashes__add(struct sim_cluster *cluster, uint32_t node)
 }
 
 void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
-                        const char *words)
+                        const char *text)
 {
     struct sim_crashes *crashes = &world_of(cluster)->crashes;
     if (crashes->count == 0 || cluster->machines[node].node != NULL) {
@@ -31,7 +31,7 @@ void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
     struct sim_crash *last = &crashes->items[crashes->count - 1];
     if (last->node == node && last->time_us == cluster->now_us) {
         free(last->files);
-        last->files = sim_strdup(words);
+        last->files = sim_strdup(text);
     }
 }
 

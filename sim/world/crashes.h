@@ -29,7 +29,7 @@ void crashes__add(struct sim_cluster *cluster, uint32_t node);
 
 /* Notes what has happened to the node's files, if it is crashing now. */
 void crashes__add_files(struct sim_cluster *cluster, uint32_t node,
-                        const char *words);
+                        const char *text);
 
 void crashes__free(struct sim_crashes *crashes);
 

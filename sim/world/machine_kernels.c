@@ -68,12 +68,12 @@ static bool is_disk_full(void *context, uint32_t node)
         ((struct sim_cluster *)context)->machines[node].disk);
 }
 
-static void report(void *context, uint32_t node, const char *words)
+static void report(void *context, uint32_t node, const char *text)
 {
-    crashes__add_files(context, node, words);
+    crashes__add_files(context, node, text);
     sim_cluster_report(
         context, &(struct sim_world_event){
-                     .kind = SIM_WORLD_FILES, .node = node, .text = words});
+                     .kind = SIM_WORLD_FILES, .node = node, .text = text});
 }
 
 uint64_t sim_cluster_second_us(const struct sim_cluster *cluster)

@@ -72,7 +72,7 @@ Test(checks, exist_for_each_property)
 }
 
 /* A failure that 7f2cc16 saved has nothing else to be recognised by. */
-Test(checks, know_all_released_words)
+Test(checks, know_all_released_texts)
 {
     bool is_released[SIM_CHECK_COUNT] = {false};
     char line[LINE_SIZE];

@@ -122,7 +122,7 @@ Test(events, a_fault_that_is_healed_ends_by_the_healing_step)
     rig_free(rig);
 }
 
-Test(events, each_kind_has_words_of_its_own)
+Test(events, each_kind_has_its_own_text)
 {
     const struct sim_action action = {.kind = SIM_ACTION_DISK};
     char words[SIM_WORLD_TEXT + 1][SIZE];
