@@ -65,8 +65,8 @@ static uint64_t digest_of(const struct sim_entry *entry)
 }
 
 /* Returns where the promise of an entry at `position` is, or belongs. */
-static size_t promise_place(const struct sim_checker *checker,
-                            struct sim_position position)
+static size_t promise_slot(const struct sim_checker *checker,
+                           struct sim_position position)
 {
     size_t at;
     SIM_BISECT(at, 0, checker->n_promises,
@@ -78,13 +78,13 @@ static size_t promise_place(const struct sim_checker *checker,
 static void add_promise(struct sim_checker *checker,
                         const struct checker_promise *promise)
 {
-    size_t place = promise_place(checker, promise->position);
+    size_t slot = promise_slot(checker, promise->position);
     checker->promises =
         sim_grow(checker->promises, &checker->promises_capacity,
                  checker->n_promises + 1, sizeof *checker->promises);
-    memmove(&checker->promises[place + 1], &checker->promises[place],
-            (checker->n_promises - place) * sizeof *checker->promises);
-    checker->promises[place] = *promise;
+    memmove(&checker->promises[slot + 1], &checker->promises[slot],
+            (checker->n_promises - slot) * sizeof *checker->promises);
+    checker->promises[slot] = *promise;
     checker->n_promises++;
 }
 
@@ -166,15 +166,15 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
     if (checker->accepts && checker__is_same(position, checker->accepted)) {
         return true; /* checker__accepts() will look */
     }
-    size_t place = promise_place(checker, position);
-    if (place == checker->n_promises ||
-        !checker__is_same(checker->promises[place].position, position)) {
+    size_t slot = promise_slot(checker, position);
+    if (slot == checker->n_promises ||
+        !checker__is_same(checker->promises[slot].position, position)) {
         return was_taken(checker, &entry) || report_unasked(checker, id, tip);
     }
-    struct checker_promise promise = checker->promises[place];
+    struct checker_promise promise = checker->promises[slot];
     checker->n_promises--;
-    memmove(&checker->promises[place], &checker->promises[place + 1],
-            (checker->n_promises - place) * sizeof *checker->promises);
+    memmove(&checker->promises[slot], &checker->promises[slot + 1],
+            (checker->n_promises - slot) * sizeof *checker->promises);
     return entry.omitted || promise.digest == digest_of(&entry) ||
            report_different(checker, promise.node, position, "content");
 }

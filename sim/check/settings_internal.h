@@ -24,11 +24,11 @@ struct settings_peer {
 struct settings_asker {
     uint64_t unanswered; /* requests, at a node that batches events */
     uint64_t fair_term;  /* the highest of a fair one that may be unanswered */
-    struct sim_position place; /* the log that the latest request names, */
-    struct sim_position own;   /* and the node's own at that time */
-    bool is_behind;            /* the latest request was not fair, */
-    bool is_misled;            /* and was granted, */
-    bool campaigns;            /* and a vote is requested for the same log */
+    struct sim_position last; /* the log that the latest request names, */
+    struct sim_position own;  /* and the node's own at that time */
+    bool is_behind;           /* the latest request was not fair, */
+    bool is_misled;           /* and was granted, */
+    bool campaigns;           /* and a vote is requested for the same log */
 };
 
 struct settings_node {

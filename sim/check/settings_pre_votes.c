@@ -17,14 +17,14 @@ void settings__take_candidate(struct sim_settings *settings,
     if (request->kind == SIM_MESSAGE_VOTE_REQUEST) {
         asker->campaigns =
             asker->is_misled && !request->granted &&
-            sim_position_compare(request->place, asker->place) == 0;
+            sim_position_compare(request->place, asker->last) == 0;
         return;
     }
     uint64_t waiting = traits->batches_events ? asker->unanswered : 0;
     *asker = (struct settings_asker){
         .unanswered = waiting + 1,
         .fair_term = waiting > 0 ? asker->fair_term : 0,
-        .place = request->place,
+        .last = request->place,
         .own = seen->before->last,
         .is_behind =
             !traits->hides_log &&
@@ -55,7 +55,7 @@ void settings__check_answer(struct sim_settings *settings, uint32_t id,
         asker->unanswered -= asker->unanswered > 0;
     } else if (asker->campaigns && fails(settings, !answer->granted)) {
         struct sim_evidence *evidence = &settings->checker->evidence;
-        sim_show_entry(evidence, "the candidate ends with", asker->place);
+        sim_show_entry(evidence, "the candidate ends with", asker->last);
         sim_show_entry(evidence, "the voter ended with", asker->own);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_MISLEADS, id, to,
                          "node %" PRIu32 " granted node %" PRIu32

@@ -63,15 +63,15 @@ uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
     return 0;
 }
 
-bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
+bool sim_histogram_next(const struct sim_histogram *histogram, size_t *cursor,
                         uint64_t *us, uint64_t *count)
 {
-    for (size_t bucket = *place; bucket < histogram->n; bucket++) {
+    for (size_t bucket = *cursor; bucket < histogram->n; bucket++) {
         if (histogram->counts[bucket] > 0) {
             *us = bucket + 1 < histogram->n ? end_of(bucket)
                                             : histogram->longest_us;
             *count = histogram->counts[bucket];
-            *place = bucket + 1;
+            *cursor = bucket + 1;
             return true;
         }
     }

@@ -25,7 +25,7 @@ uint64_t sim_histogram_quantile(const struct sim_histogram *histogram,
 
 /* Finds the next bucket that is not empty, from `*place` on (0 at first), and
  * stores its count and its longest duration. Returns false after the last. */
-bool sim_histogram_next(const struct sim_histogram *histogram, size_t *place,
+bool sim_histogram_next(const struct sim_histogram *histogram, size_t *cursor,
                         uint64_t *us, uint64_t *count);
 
 /* Frees the counts, and leaves the histogram empty. */

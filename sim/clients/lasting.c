@@ -62,11 +62,10 @@ void clients__keep_key(struct client *client, uint64_t key)
 }
 
 static struct sim_phrase own_key(const struct sim_clients *clients,
-                                 const struct client *client, size_t place)
+                                 const struct client *client, size_t i)
 {
     uint32_t size;
-    const uint8_t *key =
-        sim_clients_key(clients, client->own_keys[place], &size);
+    const uint8_t *key = sim_clients_key(clients, client->own_keys[i], &size);
     return sim_phrase("%.*s", (int)size, (const char *)key);
 }
 

@@ -212,17 +212,15 @@ static void check_voters(struct sim_expect_tracker *tracker,
 
 static void check_log(struct sim_expect_tracker *tracker,
                       const struct window_state *state, uint64_t end_us,
-                      uint32_t place, const struct sim_expect_sample *sample)
+                      uint32_t i, const struct sim_expect_sample *sample)
 {
-    const struct sim_expect_log *log = &state->window->logs[place];
-    struct late late = {.kind = LATE_LOG,
-                        .window = state->window,
-                        .log = place,
-                        .due_us = end_us};
+    const struct sim_expect_log *log = &state->window->logs[i];
+    struct late late = {
+        .kind = LATE_LOG, .window = state->window, .log = i, .due_us = end_us};
     struct sim_symptom symptom = {
         .kind = SIM_SYMPTOM_LOG, .node = log->node, .count = 1};
     char key[24];
-    snprintf(key, sizeof key, "/log/%" PRIu32, place);
+    snprintf(key, sizeof key, "/log/%" PRIu32, i);
     sim_tip tip = sample->tips[log->node];
     if (tip == SIM_NO_TIP) {
         expect__note(tracker, state, key, symptom, &late,

@@ -138,14 +138,12 @@ static struct fault_note *note_of(const struct sim_injector *injector,
                                   const struct sim_action *action)
 {
     const struct sim_scenario *scenario = injector->cluster->scenario;
-    size_t place = action->place;
-    if (place < scenario->n_faults &&
-        action == &scenario->faults[place].action) {
-        return &injector->notes[place];
+    size_t i = action->place;
+    if (i < scenario->n_faults && action == &scenario->faults[i].action) {
+        return &injector->notes[i];
     }
-    return place < scenario->n_nemeses &&
-                   action == &scenario->nemeses[place].action
-               ? &injector->notes[scenario->n_faults + place]
+    return i < scenario->n_nemeses && action == &scenario->nemeses[i].action
+               ? &injector->notes[scenario->n_faults + i]
                : NULL;
 }
 

@@ -252,8 +252,8 @@ static bool may_time_out(const struct survey *survey, uint32_t node)
 
 /* Puts a node that is not in the core into the sets that it belongs to. Returns
  * false if it may keep a correct Raft from working. */
-static bool place_node(struct sim_tolerance *tolerance,
-                       const struct survey *survey, uint32_t node)
+static bool classify_node(struct sim_tolerance *tolerance,
+                          const struct survey *survey, uint32_t node)
 {
     const struct sim_cluster *cluster = survey->cluster;
     const struct sim_node_options *raft = &cluster->scenario->raft;
@@ -328,7 +328,7 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
     tolerance->following = survey.core;
     for (uint32_t node = 1; works && node <= cluster->n; node++) {
         works = sim_set_has(&survey.core, node) ||
-                place_node(tolerance, &survey, node);
+                classify_node(tolerance, &survey, node);
     }
     tolerance->is_demanded = works && has_quorum(tolerance);
     return tolerance->is_demanded;

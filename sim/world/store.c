@@ -98,7 +98,7 @@ void sim_store_change(struct sim_store *store,
 }
 
 /* Returns the position at which the key is, or has to be inserted. */
-static size_t place_of(const struct sim_store *store, const char *key)
+static size_t slot_of(const struct sim_store *store, const char *key)
 {
     size_t at;
     SIM_BISECT(at, 0, store->n_keys, strcmp(store->keys[at].key, key) < 0);
@@ -123,23 +123,23 @@ static void shift_keys(struct sim_store *store, size_t from, size_t to)
 /* Takes over what the change owns. */
 static void apply(struct sim_store *store, struct sim_data change)
 {
-    size_t place = place_of(store, change.key);
-    if (place == store->n_keys ||
-        strcmp(store->keys[place].key, change.key) != 0) {
-        shift_keys(store, place, place + 1);
+    size_t slot = slot_of(store, change.key);
+    if (slot == store->n_keys ||
+        strcmp(store->keys[slot].key, change.key) != 0) {
+        shift_keys(store, slot, slot + 1);
     } else if (change.kind == SIM_DATA_ADD) {
-        append(store, &store->keys[place], &store->capacities[place],
+        append(store, &store->keys[slot], &store->capacities[slot],
                change.bytes, change.size);
         release(&change);
         return;
     } else {
-        release(&store->keys[place]);
+        release(&store->keys[slot]);
     }
-    store->keys[place] = change;
-    store->capacities[place] = change.size + 1;
+    store->keys[slot] = change;
+    store->capacities[slot] = change.size + 1;
     if (change.kind == SIM_DATA_DELETE) {
         release(&change);
-        shift_keys(store, place + 1, place);
+        shift_keys(store, slot + 1, slot);
     }
 }
 
