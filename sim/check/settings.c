@@ -140,10 +140,10 @@ static void check_new_voters(struct sim_settings *settings,
          id = sim_set_next(&added, id)) {
         const struct settings_peer *peer = &node->peers[id];
         bool is_near = peer->match_index >= peer->joined_index &&
-                       node->now_us - peer->answered_us <=
+                       node->now_us - peer->acknowledged_us <=
                            2 * node->options->election_timeout_max_us;
         bool caught_up = sim_set_has(&node->members.learners, id) &&
-                         (peer->has_answered ? is_near : peer->is_opaque);
+                         (peer->has_acknowledged ? is_near : peer->is_opaque);
         if (fails(settings, !caught_up)) {
             sim_show_index(&settings->checker->evidence,
                            "the new voter has up to", peer->match_index);
@@ -153,7 +153,7 @@ static void check_new_voters(struct sim_settings *settings,
                           sim_set_has(&node->members.learners, id) ? "yes"
                                                                    : "no");
             sim_show_text(&settings->checker->evidence, "it has answered",
-                          peer->has_answered ? "yes" : "no");
+                          peer->has_acknowledged ? "yes" : "no");
             checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
                              seen->node, id,
                              "leader %" PRIu32 " makes node %" PRIu32
@@ -318,8 +318,8 @@ static void take_message(struct sim_settings *settings,
     } else if (message->granted &&
                (message->kind == SIM_MESSAGE_APPEND_RESPONSE ||
                 message->kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
-        peer->has_answered = true;
-        peer->answered_us = node->now_us;
+        peer->has_acknowledged = true;
+        peer->acknowledged_us = node->now_us;
         peer->match_index = message->match_index > peer->match_index
                                 ? message->match_index
                                 : peer->match_index;
@@ -494,10 +494,10 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         if (message->granted && promises(settings, SIM_PROMISES_TIMEOUTS)) {
             check_pre_vote(settings, from, to);
         }
-        settings__check_answer(settings, from, to, message);
+        settings__check_response(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_VOTE_RESPONSE &&
                has(settings, SIM_FEATURE_PRE_VOTE)) {
-        settings__check_answer(settings, from, to, message);
+        settings__check_response(settings, from, to, message);
     } else if (message->kind == SIM_MESSAGE_APPEND_REQUEST &&
                message->n_entries > 0 &&
                promises(settings, SIM_PROMISES_MESSAGE_LIMITS |

@@ -11,8 +11,8 @@ struct settings_peer {
     uint64_t heard_us; /* its last answer of any kind; 0: none */
     uint64_t asked_us; /* the latest request that it may have answered */
     bool is_opaque;    /* it has sent a message that cannot be read */
-    bool has_answered; /* it has acknowledged entries since it joined */
-    uint64_t answered_us, match_index;
+    bool has_acknowledged; /* it has acknowledged entries since it joined */
+    uint64_t acknowledged_us, match_index;
     uint64_t joined_index; /* the end of the leader's log when it joined */
     /* Requests with entries that follow on each other, since its last answer:
      */
@@ -97,7 +97,7 @@ void settings__take_timer(struct sim_settings *settings,
 void settings__take_candidate(struct sim_settings *settings,
                               const struct sim_observation *seen);
 void settings__forget_candidates(struct sim_settings *settings, uint32_t id);
-void settings__check_answer(struct sim_settings *settings, uint32_t id,
-                            uint32_t to, const struct sim_message *answer);
+void settings__check_response(struct sim_settings *settings, uint32_t id,
+                              uint32_t to, const struct sim_message *response);
 
 #endif

@@ -43,17 +43,17 @@ void settings__forget_candidates(struct sim_settings *settings, uint32_t id)
     }
 }
 
-void settings__check_answer(struct sim_settings *settings, uint32_t id,
-                            uint32_t to, const struct sim_message *answer)
+void settings__check_response(struct sim_settings *settings, uint32_t id,
+                              uint32_t to, const struct sim_message *response)
 {
     struct settings_asker *asker = &settings->nodes[id].askers[to];
-    if (answer->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
+    if (response->kind == SIM_MESSAGE_PRE_VOTE_RESPONSE) {
         /* A grant has no higher term than the request that it answers. */
         asker->is_misled =
-            answer->granted && asker->is_behind && asker->unanswered > 0 &&
-            (asker->fair_term == 0 || answer->term > asker->fair_term);
+            response->granted && asker->is_behind && asker->unanswered > 0 &&
+            (asker->fair_term == 0 || response->term > asker->fair_term);
         asker->unanswered -= asker->unanswered > 0;
-    } else if (asker->campaigns && fails(settings, !answer->granted)) {
+    } else if (asker->campaigns && fails(settings, !response->granted)) {
         struct sim_evidence *evidence = &settings->checker->evidence;
         sim_show_entry(evidence, "the candidate ends with", asker->last);
         sim_show_entry(evidence, "the voter ended with", asker->own);

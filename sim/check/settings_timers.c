@@ -135,14 +135,14 @@ static void check_stepping_down(struct sim_settings *settings,
         waited_us >= DISK_TIMEOUTS * node->options->election_timeout_max_us;
     struct sim_set others =
         sim_set_without(&node->members.voters, &node->members.witnesses);
-    struct sim_set answer = {{0}};
+    struct sim_set response = {{0}};
     sim_set_remove(&others, id);
     for (uint32_t from = 1; from <= settings->checker->n_nodes; from++) {
         uint64_t heard_us = node->peers[from].heard_us;
         if (from == id ||
             (heard_us > 0 && node->now_us - heard_us <
                                  node->options->election_timeout_min_us)) {
-            sim_set_add(&answer, from);
+            sim_set_add(&response, from);
         }
     }
     if (seen->after->role == SIM_LEADER) {
@@ -161,8 +161,8 @@ static void check_stepping_down(struct sim_settings *settings,
     } else if (fails(settings, !hangs &&
                                    sim_set_has(&node->members.voters, id) &&
                                    sim_configuration_is_quorum(&node->members,
-                                                               &answer))) {
-        sim_show_tally(&settings->checker->evidence, "answered it", &answer,
+                                                               &response))) {
+        sim_show_tally(&settings->checker->evidence, "answered it", &response,
                        &node->members);
         checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
                          id, SIM_NONE,

@@ -157,9 +157,9 @@ static void note_write(struct sim_clients *clients, struct client *client,
     }
 }
 
-void sim_clients_note_answer(struct sim_clients *clients,
-                             const struct sim_reply *reply, uint64_t now_us,
-                             struct sim_client_action *action)
+void sim_clients_note_response(struct sim_clients *clients,
+                               const struct sim_reply *reply, uint64_t now_us,
+                               struct sim_client_action *action)
 {
     uint32_t number = sim_clients_number(reply->tag);
     struct client_call call;

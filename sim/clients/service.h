@@ -35,9 +35,9 @@ bool sim_clients_leave_lasting_state(const struct sim_clients *clients);
 /* Puts a service's answer into the history, and does not tell the client. This
  * is for an answer that is lost on its way: sim_clients_answer() does the same
  * for one that arrives. Any other answer has no effect. */
-void sim_clients_note_answer(struct sim_clients *clients,
-                             const struct sim_reply *reply, uint64_t now_us,
-                             struct sim_client_action *action);
+void sim_clients_note_response(struct sim_clients *clients,
+                               const struct sim_reply *reply, uint64_t now_us,
+                               struct sim_client_action *action);
 
 /* Carries out `request` for the first key after number `*key` that has had a
  * write answered with OK, or a delete, or whose only write was refused late.

@@ -93,7 +93,7 @@ static struct sim_set find_core(const struct sim_cluster *cluster,
 
 static bool lacks_clients(const struct sim_machine *machine)
 {
-    return machine->requests_cut > 0 || machine->answers_cut > 0;
+    return machine->requests_cut > 0 || machine->responses_cut > 0;
 }
 
 /* Returns the faults of this moment, with the core among these `nodes`. */
@@ -230,7 +230,7 @@ static uint64_t round_trip_us(const struct survey *survey, uint32_t node)
 
 /* Returns how long an answer of the node may take; ENDLESS_US or more if it may
  * never come, or if the node has another fault than being slow. */
-static uint64_t answer_us(const struct survey *survey, uint32_t node)
+static uint64_t response_us(const struct survey *survey, uint32_t node)
 {
     const struct sim_machine *machine = &survey->cluster->machines[node];
     if (sim_set_has(&survey->clocks, node) || lacks_clients(machine)) {
@@ -261,7 +261,7 @@ static bool classify_node(struct sim_tolerance *tolerance,
         return !leads(cluster, node) || has_check_quorum(cluster) ||
                cluster->machines[node].requests_cut > 0;
     }
-    uint64_t takes_us = answer_us(survey, node);
+    uint64_t takes_us = response_us(survey, node);
     bool is_timely =
         raft->heartbeat_interval_us + takes_us < raft->election_timeout_min_us;
     bool answers = takes_us < ENDLESS_US && !may_time_out(survey, node);
@@ -343,7 +343,7 @@ static const char *fault_of(const struct survey *survey, uint32_t node)
     if (is_absent(survey, node)) {
         return "cut off";
     }
-    return answer_us(survey, node) < ENDLESS_US ? "slow" : "disturbed";
+    return response_us(survey, node) < ENDLESS_US ? "slow" : "disturbed";
 }
 
 void sim_tolerance_add_faults(struct sim_text *text,

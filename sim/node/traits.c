@@ -43,7 +43,7 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .serves_appends = program->serves_appends,
         .serves_deletes = program->serves_deletes,
         .has_stale_reads = program->has_stale_reads,
-        .answers_in_text = true,
+        .has_text_outputs = true,
         .timeouts_us = program->timeouts_us,
     };
 }

@@ -100,7 +100,7 @@ struct sim_traits {
     /* Its reads may return any value that the key has had. */
     bool has_stale_reads;
     /* Its outputs are read from lines of text, which can be compared. */
-    bool answers_in_text;
+    bool has_text_outputs;
     /* This is the sum of its own shortest and longest election timeouts. It is
      * 0 if the node has none, and obeys the scenario. */
     uint64_t timeouts_us;

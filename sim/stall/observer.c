@@ -30,7 +30,7 @@ static void note_machines(const struct sim_stall_observer *observer,
             when(sim_set_has(&disks, node), SIM_STATE_DISK_FAULTY) |
             when(sim_disk_is_hung(machine->disk), SIM_STATE_DISK_HUNG) |
             when(sim_set_has(&clocks, node), SIM_STATE_CLOCK_FAULTY) |
-            when(machine->requests_cut + machine->answers_cut > 0,
+            when(machine->requests_cut + machine->responses_cut > 0,
                  SIM_STATE_NO_CLIENTS) |
             when(up && sim_configuration_is_empty(&machine->members),
                  SIM_STATE_NO_MEMBERS) |

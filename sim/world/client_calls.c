@@ -76,8 +76,9 @@ bool sim_cluster_is_waking(struct sim_cluster *cluster,
 void sim_cluster_cut_clients(struct sim_cluster *cluster, uint32_t from,
                              uint32_t to, bool cut)
 {
-    uint32_t *reasons = from == SIM_NONE ? &cluster->machines[to].requests_cut
-                                         : &cluster->machines[from].answers_cut;
+    uint32_t *reasons = from == SIM_NONE
+                            ? &cluster->machines[to].requests_cut
+                            : &cluster->machines[from].responses_cut;
     *reasons = cut ? *reasons + 1 : *reasons - 1;
 }
 
@@ -85,7 +86,7 @@ void sim_cluster_reconnect_clients(struct sim_cluster *cluster)
 {
     for (uint32_t node = 1; node <= cluster->n; node++) {
         cluster->machines[node].requests_cut = 0;
-        cluster->machines[node].answers_cut = 0;
+        cluster->machines[node].responses_cut = 0;
     }
 }
 
@@ -100,7 +101,7 @@ bool cluster__is_reached(struct sim_cluster *cluster, uint32_t node)
 
 bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
 {
-    if (cluster->machines[node].answers_cut == 0) {
+    if (cluster->machines[node].responses_cut == 0) {
         return true;
     }
     sim_cluster_report_node(cluster, SIM_WORLD_ANSWER_LOST, node);
@@ -148,5 +149,5 @@ void cluster__reply(struct sim_cluster *cluster, uint32_t node,
     }
     uint32_t slot = sim_packets_put_reply(cluster->packets, node, reply);
     sim_event_queue_push(cluster->queue, cluster->now_us + delay_us,
-                         SIM_QUEUE_ANSWER, is_lost, slot);
+                         SIM_QUEUE_RESPONSE, is_lost, slot);
 }

@@ -193,7 +193,7 @@ static void take_reply(struct rig *rig, const struct sim_reply *reply)
 static void handle_client(struct rig *rig, const struct sim_event *event)
 {
     struct sim_client_action action;
-    if (event->kind == SIM_QUEUE_ANSWER) {
+    if (event->kind == SIM_QUEUE_RESPONSE) {
         uint32_t slot = (uint32_t)event->b;
         struct sim_reply reply = sim_packets_reply(rig->cluster->packets, slot);
         take_reply(rig, &reply);
@@ -227,7 +227,7 @@ void rig_step(struct rig *rig)
     case SIM_QUEUE_COMPACT:
         sim_cluster_handle(rig->cluster, &event);
         break;
-    case SIM_QUEUE_ANSWER:
+    case SIM_QUEUE_RESPONSE:
     case SIM_QUEUE_WAKE:
         handle_client(rig, &event);
         break;

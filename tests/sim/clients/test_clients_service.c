@@ -123,7 +123,7 @@ Test(clients_service, a_lost_ok_counts_and_its_key_is_read_back)
     struct sim_clients *clients = begin(SIM_OPERATION_SET, true, &action);
     struct sim_reply lost = reply_to(action.tag, SIM_ANSWER_DONE);
     uint64_t key = 0;
-    sim_clients_note_answer(clients, &lost, 1, &action);
+    sim_clients_note_response(clients, &lost, 1, &action);
     cr_assert_eq(operation_of(clients, 0)->outcome, SIM_HISTORY_RETURNED);
     cr_assert_eq(sim_clients_count(clients).answered, 0);
     cr_assert_eq(sim_clients_outstanding(clients), 1);

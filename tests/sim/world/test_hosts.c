@@ -207,16 +207,16 @@ Test(hosts, requests_and_answers_are_cut_apart_and_for_a_time)
     cr_assert(rig_do(rig, 0));
     cr_assert(rig_do(rig, 1));
     cr_expect_eq(rig->cluster->machines[1].requests_cut, 1);
-    cr_expect_eq(rig->cluster->machines[1].answers_cut, 0);
+    cr_expect_eq(rig->cluster->machines[1].responses_cut, 0);
     cr_expect_eq(rig->cluster->machines[2].requests_cut, 0);
-    cr_expect_eq(rig->cluster->machines[2].answers_cut, 1);
+    cr_expect_eq(rig->cluster->machines[2].responses_cut, 1);
     ask(rig, 1);
     ask(rig, 2);
     cr_expect_eq(proposals(rig, 1), 0);
     cr_expect_eq(proposals(rig, 2), 1);
     rig_run_until(rig, 1001 * MS);
     cr_expect_eq(rig->cluster->machines[1].requests_cut, 0);
-    cr_expect_eq(rig->cluster->machines[2].answers_cut, 0);
+    cr_expect_eq(rig->cluster->machines[2].responses_cut, 0);
     rig_free(rig);
 }
 

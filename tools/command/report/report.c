@@ -199,7 +199,7 @@ static void print_difference(FILE *out, const struct report *report)
         report_print_difference(
             report->difference,
             sim_traits_of(report->options->simulation.node_type)
-                .answers_in_text,
+                .has_text_outputs,
             out);
     } else if (report->differs) {
         fputc('\n', out);
