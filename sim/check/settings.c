@@ -73,9 +73,9 @@ uint64_t sim_settings_lease_us(const struct sim_node_options *options)
     return timeout_us / fast * slow + timeout_us % fast * slow / fast;
 }
 
-static void hold_to_limit(struct sim_settings *settings, enum sim_check check,
-                          uint32_t id, const char *what, uint64_t number,
-                          const char *key, uint64_t limit)
+static void check_limit(struct sim_settings *settings, enum sim_check check,
+                        uint32_t id, const char *what, uint64_t number,
+                        const char *key, uint64_t limit)
 {
     if (fails(settings, number > limit)) {
         sim_show_number(&settings->checker->evidence, what, number);
@@ -119,10 +119,10 @@ static void check_command(struct sim_settings *settings,
     if (first <= last &&
         (last - first + 2) * settings->largest_command > limit) {
         uint64_t bytes = payload_of(settings, node, first, last);
-        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_UNCOMMITTED, seen->node,
-                      "bytes of commands that are not committed",
-                      bytes > 0 ? bytes + size : 0, "max_uncommitted_bytes",
-                      limit);
+        check_limit(settings, SIM_CHECK_TOO_MUCH_UNCOMMITTED, seen->node,
+                    "bytes of commands that are not committed",
+                    bytes > 0 ? bytes + size : 0, "max_uncommitted_bytes",
+                    limit);
     }
 }
 
@@ -185,9 +185,9 @@ static void take_accepted(struct sim_settings *settings,
         sim_tip entry = sim_log_tree_ancestor(tree, node->tip, position.index);
         uint64_t kept =
             entry != SIM_NO_TIP ? sim_log_tree_entry(tree, entry).sequence : 0;
-        hold_to_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, seen->node,
-                      "sessions kept", kept, "max_sessions",
-                      node->options->max_sessions);
+        check_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, seen->node,
+                    "sessions kept", kept, "max_sessions",
+                    node->options->max_sessions);
     }
 }
 
@@ -202,9 +202,9 @@ static void count_sessions(struct sim_settings *settings, uint32_t id,
         if (entry->kind == SIM_ENTRY_SESSION && entry->session == 0 &&
             index > settings->last_session) {
             settings->last_session = index;
-            hold_to_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, id,
-                          "open sessions", ++settings->open_sessions,
-                          "max_sessions", entry->sequence);
+            check_limit(settings, SIM_CHECK_TOO_MANY_SESSIONS, id,
+                        "open sessions", ++settings->open_sessions,
+                        "max_sessions", entry->sequence);
         }
     }
 }
@@ -273,9 +273,9 @@ static void take_outputs(struct sim_settings *settings,
         check_lease(settings, seen->node);
     }
     if (is_read && promises(settings, SIM_PROMISES_READ_LIMIT)) {
-        hold_to_limit(settings, SIM_CHECK_TOO_MANY_READS, seen->node,
-                      "reads waiting", node->pending_reads, "max_pending_reads",
-                      node->options->max_pending_reads);
+        check_limit(settings, SIM_CHECK_TOO_MANY_READS, seen->node,
+                    "reads waiting", node->pending_reads, "max_pending_reads",
+                    node->options->max_pending_reads);
     }
 }
 
@@ -459,23 +459,23 @@ static void check_append(struct sim_settings *settings, uint32_t id,
     peer->bytes = follows ? peer->bytes + bytes : bytes;
     peer->next_index = first + message->n_entries;
     if (promises(settings, SIM_PROMISES_MESSAGE_LIMITS)) {
-        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
-                      "entries in a message", message->n_entries,
-                      "max_entries_per_message",
-                      options->max_entries_per_message);
-        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
-                      "bytes of entries in a message",
-                      message->n_entries > 1 ? bytes : 0,
-                      "max_bytes_per_message", options->max_bytes_per_message);
+        check_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
+                    "entries in a message", message->n_entries,
+                    "max_entries_per_message",
+                    options->max_entries_per_message);
+        check_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, id,
+                    "bytes of entries in a message",
+                    message->n_entries > 1 ? bytes : 0, "max_bytes_per_message",
+                    options->max_bytes_per_message);
     }
     if (promises(settings, SIM_PROMISES_INFLIGHT_LIMITS) && follows) {
-        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
-                      "messages in flight to one follower", peer->messages,
-                      "max_inflight_messages", options->max_inflight_messages);
-        hold_to_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
-                      "bytes in flight to one follower",
-                      bytes > 0 ? peer->bytes : 0, "max_inflight_bytes",
-                      options->max_inflight_bytes);
+        check_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
+                    "messages in flight to one follower", peer->messages,
+                    "max_inflight_messages", options->max_inflight_messages);
+        check_limit(settings, SIM_CHECK_TOO_MUCH_IN_FLIGHT, id,
+                    "bytes in flight to one follower",
+                    bytes > 0 ? peer->bytes : 0, "max_inflight_bytes",
+                    options->max_inflight_bytes);
     }
 }
 
@@ -505,9 +505,9 @@ void sim_settings_send(struct sim_settings *settings, uint32_t from,
         check_append(settings, from, &node->peers[to], message);
     } else if (message->kind == SIM_MESSAGE_INSTALL_REQUEST &&
                promises(settings, SIM_PROMISES_MESSAGE_LIMITS)) {
-        hold_to_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, from,
-                      "bytes of a snapshot in a message", message->chunk_size,
-                      "max_bytes_per_message",
-                      node->options->max_bytes_per_message);
+        check_limit(settings, SIM_CHECK_MESSAGE_TOO_LARGE, from,
+                    "bytes of a snapshot in a message", message->chunk_size,
+                    "max_bytes_per_message",
+                    node->options->max_bytes_per_message);
     }
 }

@@ -14,7 +14,7 @@ static bool crash(struct sim_injector *injector,
 
 static void start_again(struct sim_injector *injector, uint32_t node)
 {
-    if (injector__holder(injector, SIM_ACTION_CRASH, node) == NULL) {
+    if (injector__latest_action(injector, SIM_ACTION_CRASH, node) == NULL) {
         injector__stay(injector, node);
         sim_cluster_start(injector->cluster, node);
     }
@@ -48,7 +48,7 @@ static bool pause_node(struct sim_injector *injector,
 
 static void end_pause(struct sim_injector *injector, uint32_t node)
 {
-    if (injector__holder(injector, SIM_ACTION_PAUSE, node) == NULL) {
+    if (injector__latest_action(injector, SIM_ACTION_PAUSE, node) == NULL) {
         sim_cluster_resume(injector->cluster, node);
     }
 }
@@ -93,7 +93,7 @@ static void mend_clock(struct sim_injector *injector, uint32_t node)
 int32_t injector__clock_rate(const struct sim_injector *injector, uint32_t node)
 {
     const struct sim_action *latest =
-        injector__holder(injector, SIM_ACTION_CLOCK, node);
+        injector__latest_action(injector, SIM_ACTION_CLOCK, node);
     return latest != NULL ? latest->rate_ppm
                           : injector->cluster->machines[node].usual_rate_ppm;
 }
@@ -124,7 +124,7 @@ static void mix_disk(struct sim_injector *injector, uint32_t node)
     uint64_t error_serial = 0;
     for (uint32_t i = 0; i < injector->n_items; i++) {
         const struct active_fault *fault = &injector->items[i];
-        if (!injector__holds(fault, SIM_ACTION_DISK, node)) {
+        if (!injector__affects(fault, SIM_ACTION_DISK, node)) {
             continue;
         }
         if (fault->action->has_write && fault->serial > write_serial) {
@@ -166,7 +166,7 @@ static void mend_disk(struct sim_injector *injector, uint32_t node)
     sim_cluster_retire(injector->cluster, node);
     if (machine->node == NULL && machine->stopped &&
         !sim_disk_is_full(machine->disk) &&
-        injector__holder(injector, SIM_ACTION_CRASH, node) == NULL) {
+        injector__latest_action(injector, SIM_ACTION_CRASH, node) == NULL) {
         sim_cluster_start(injector->cluster, node);
     }
 }

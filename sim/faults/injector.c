@@ -82,8 +82,8 @@ struct sim_set sim_injector_nodes(const struct sim_injector *injector,
     return nodes;
 }
 
-bool injector__holds(const struct active_fault *fault,
-                     enum sim_action_kind kind, uint32_t node)
+bool injector__affects(const struct active_fault *fault,
+                       enum sim_action_kind kind, uint32_t node)
 {
     if (fault->action == NULL ||
         (fault->action->kind != kind &&
@@ -95,14 +95,14 @@ bool injector__holds(const struct active_fault *fault,
     return sim_set_has(&nodes, node);
 }
 
-const struct sim_action *injector__holder(const struct sim_injector *injector,
-                                          enum sim_action_kind kind,
-                                          uint32_t node)
+const struct sim_action *
+injector__latest_action(const struct sim_injector *injector,
+                        enum sim_action_kind kind, uint32_t node)
 {
     const struct active_fault *latest = NULL;
     for (uint32_t i = 0; i < injector->n_items; i++) {
         const struct active_fault *fault = &injector->items[i];
-        if (injector__holds(fault, kind, node) &&
+        if (injector__affects(fault, kind, node) &&
             (latest == NULL || fault->serial > latest->serial)) {
             latest = fault;
         }
@@ -147,7 +147,7 @@ void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
 {
     for (uint32_t i = 0; i < injector->n_items; i++) {
         struct active_fault *fault = &injector->items[i];
-        if (!injector__holds(fault, kind, node)) {
+        if (!injector__affects(fault, kind, node)) {
             continue;
         }
         struct sim_world_event *event = fault->event;
@@ -178,7 +178,7 @@ static bool prolongs(const struct sim_injector *injector,
                       injector->cluster->machines[node].paused;
         for (uint32_t slot = 0; slot < injector->n_items; slot++) {
             const struct active_fault *other = &injector->items[slot];
-            longer = longer && (!injector__holds(other, action->kind, node) ||
+            longer = longer && (!injector__affects(other, action->kind, node) ||
                                 other->serial == fault->serial ||
                                 other->until_us < fault->until_us);
         }

@@ -69,13 +69,13 @@ const struct fault_handler *injector__handler(const struct sim_action *action);
 
 /* Returns whether the fault in this slot is of that kind and lasts at the node.
  * A crash and a stop are of one kind. */
-bool injector__holds(const struct active_fault *fault,
-                     enum sim_action_kind kind, uint32_t node);
+bool injector__affects(const struct active_fault *fault,
+                       enum sim_action_kind kind, uint32_t node);
 
 /* Returns the action of the latest such fault, or NULL. */
-const struct sim_action *injector__holder(const struct sim_injector *injector,
-                                          enum sim_action_kind kind,
-                                          uint32_t node);
+const struct sim_action *
+injector__latest_action(const struct sim_injector *injector,
+                        enum sim_action_kind kind, uint32_t node);
 
 /* Takes a node that is brought back out of all such faults. */
 void injector__release(struct sim_injector *injector, enum sim_action_kind kind,

@@ -106,12 +106,12 @@ static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
     for (enum sim_resource resource = 0; resource < SIM_RESOURCES; resource++) {
         uint32_t least = UINT32_MAX;
         uint32_t most = 0;
-        uint32_t holder = SIM_NONE;
+        uint32_t worst = SIM_NONE;
         for (uint32_t node = 1; node <= cluster->n; node++) {
             uint32_t count = count_of(cluster, node, resource);
             uint32_t first = leaks->of[node][resource].first;
             least = count > 0 && first < least ? first : least;
-            holder = count > most ? node : holder;
+            worst = count > most ? node : worst;
             most = count > most ? count : most;
         }
         if (most > least && most - least >= PILED_UP) {
@@ -119,8 +119,8 @@ static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
                 sim_text_in(leaks->remark, sizeof leaks->remark);
             sim_text_add(&text,
                          "no leak was shown, but node %" PRIu32 " ends with ",
-                         holder);
-            describe(&text, leaks, cluster, holder, resource);
+                         worst);
+            describe(&text, leaks, cluster, worst, resource);
             return;
         }
     }
