@@ -24,7 +24,7 @@ void expect__note(struct sim_expect_tracker *tracker,
         symptom.time.until_us = state->window->until_us;
     }
     missed->miss.symptom = symptom;
-    missed->watched = state->watched;
+    missed->wait_window = state->wait_window;
     snprintf(miss->pointer, sizeof miss->pointer, "%s%s", state->pointer, key);
     va_list list;
     va_start(list, format);

@@ -56,9 +56,9 @@ struct sim_expect_tracker *sim_expect_new(const struct sim_expect *expect,
 
 /* Lets the clients record the waits that the scenario sets limits for. Call it
  * before they start. They must live until sim_expect_finish() has returned. */
-void sim_expect_watch(struct sim_expect_tracker *tracker,
-                      const struct sim_scenario *scenario,
-                      struct sim_clients *clients);
+void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
+                              const struct sim_scenario *scenario,
+                              struct sim_clients *clients);
 
 /* Leaves out what is expected of leaders, terms, logs and members. */
 void sim_expect_hide_state(struct sim_expect_tracker *tracker);

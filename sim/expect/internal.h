@@ -57,14 +57,14 @@ struct window_state {
     uint32_t elected;
     uint64_t led_until_us; /* The expected leader led until then; 0 is never. */
     /* It is for sim_clients_longest_wait(), or 0 if no wait is checked. */
-    uint32_t watched;
+    uint32_t wait_window;
 };
 
 /* This holds a miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
     struct late late;
-    uint32_t watched; /* It is copied from its window. */
+    uint32_t wait_window; /* It is copied from its window. */
 };
 
 struct sim_expect_tracker {

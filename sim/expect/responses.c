@@ -5,9 +5,9 @@
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 
-void sim_expect_watch(struct sim_expect_tracker *tracker,
-                      const struct sim_scenario *scenario,
-                      struct sim_clients *clients)
+void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
+                              const struct sim_scenario *scenario,
+                              struct sim_clients *clients)
 {
     const struct sim_expect *expect = tracker->expect;
     tracker->clients = clients;
@@ -20,7 +20,7 @@ void sim_expect_watch(struct sim_expect_tracker *tracker,
                                   : window - expect->during + 1];
         state->answers = answers;
         if (answers->within_us > 0) {
-            state->watched =
+            state->wait_window =
                 sim_clients_watch(clients, window->from_us,
                                   window->until_us < scenario->duration_us
                                       ? window->until_us
@@ -34,17 +34,18 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
                                    const struct window_state *state,
                                    uint64_t end_us)
 {
-    if (state->watched == 0) {
+    if (state->wait_window == 0) {
         return;
     }
     uint64_t within_us = state->answers->within_us;
     struct sim_wait_counts counts =
-        sim_clients_count_waits(tracker->clients, state->watched, end_us);
+        sim_clients_count_waits(tracker->clients, state->wait_window, end_us);
     const struct sim_wait *wait =
-        sim_clients_longest_wait(tracker->clients, state->watched, end_us);
+        sim_clients_longest_wait(tracker->clients, state->wait_window, end_us);
     if (wait->waited_us <= within_us) {
         /* An operation that was given up will never be answered. */
-        wait = sim_clients_longest_given_up(tracker->clients, state->watched);
+        wait =
+            sim_clients_longest_given_up(tracker->clients, state->wait_window);
         if (wait->waited_us == 0) {
             return;
         }
@@ -64,7 +65,7 @@ void sim_expect_follow_waits(struct sim_expect_tracker *tracker,
     for (uint32_t i = 0; i < tracker->n_missed; i++) {
         if (tracker->missed[i].miss.symptom.wait != NULL) {
             sim_clients_longest_wait(tracker->clients,
-                                     tracker->missed[i].watched, now_us);
+                                     tracker->missed[i].wait_window, now_us);
         }
     }
 }

@@ -52,7 +52,7 @@ static uint32_t find_or_add(struct sim_faults *faults,
 void faults__begin_past(struct sim_faults *faults)
 {
     for (uint32_t i = 0; i < faults->cluster->scenario->n_faults; i++) {
-        if (faults__is_to_watch(faults, i)) {
+        if (faults__awaits_event(faults, i)) {
             const struct sim_trigger *trigger =
                 &faults__step(faults, i)->trigger;
             faults->steps[i].past = find_or_add(faults, trigger);

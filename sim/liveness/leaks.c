@@ -187,8 +187,8 @@ static void look(struct sim_leaks *leaks, struct sim_cluster *cluster)
     }
 }
 
-bool sim_leaks_watch(struct sim_leaks *leaks, struct sim_cluster *cluster,
-                     struct sim_clients *clients)
+bool sim_leaks_look(struct sim_leaks *leaks, struct sim_cluster *cluster,
+                    struct sim_clients *clients)
 {
     if (!cluster->scenario->expect.no_leaks || !cluster->traits.owns_storage) {
         return false;

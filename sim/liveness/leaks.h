@@ -37,7 +37,7 @@ struct sim_leaks {
 
 /* Returns whether the run has to go on. It is called before each event after
  * the audit, and reports a leak as a violation of the contract. */
-bool sim_leaks_watch(struct sim_leaks *leaks, struct sim_cluster *cluster,
-                     struct sim_clients *clients);
+bool sim_leaks_look(struct sim_leaks *leaks, struct sim_cluster *cluster,
+                    struct sim_clients *clients);
 
 #endif

@@ -143,7 +143,7 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
 
 /* A node may be unable to join if the members change meanwhile. One that runs
  * takes a step in each election timeout. */
-static void watch_joiner(struct sim_cluster *cluster)
+static void follow_joiner(struct sim_cluster *cluster)
 {
     struct admin *admin = world_of(cluster)->admin;
     const struct sim_machine *machine = &cluster->machines[admin->joiner];
@@ -183,7 +183,7 @@ void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
     report(cluster, node, claim.done, SIM_ADMIN_TRANSFER,
            "transfers its leadership");
     if (node != SIM_NONE && node == admin->joiner) {
-        watch_joiner(cluster);
+        follow_joiner(cluster);
     }
     if (admin->n_attempts == 0 || claim.changed != served->changing) {
         return;
