@@ -130,13 +130,12 @@ Test(statistics, a_wait_that_is_censored_early_counts_as_a_longer_one)
 
 /* A sample is its run's level, from 0 to 1000, and up to 200 more: the median
  * is 600. Runs have 1 to 20 samples, and a third of them is censored. */
-Test(statistics, the_interval_holds_the_true_median_in_19_of_20_trials)
+Test(statistics, the_interval_covers_the_true_median_19_times_in_20)
 {
-    const unsigned trials = 1000;
-    unsigned held = 0;
-    for (unsigned trial = 0; trial < trials; trial++) {
-        struct sim_prng prng =
-            sim_prng_stream(trial, SIM_STREAM_SCENARIO, 0, 0);
+    const unsigned n_seeds = 1000;
+    unsigned n_covered = 0;
+    for (unsigned seed = 0; seed < n_seeds; seed++) {
+        struct sim_prng prng = sim_prng_stream(seed, SIM_STREAM_SCENARIO, 0, 0);
         struct sample_set samples = {.lower_is_worse = false};
         for (uint32_t run = 0; run < 40; run++) {
             uint64_t level = sim_prng_below(&prng, 1001);
@@ -147,8 +146,9 @@ Test(statistics, the_interval_holds_the_true_median_in_19_of_20_trials)
             }
         }
         struct summary summary = summarize(&samples);
-        held += summary.figures[STATISTIC_MEDIAN_LOW].value <= 600 &&
-                summary.figures[STATISTIC_MEDIAN_HIGH].value >= 600;
+        n_covered += summary.figures[STATISTIC_MEDIAN_LOW].value <= 600 &&
+                     summary.figures[STATISTIC_MEDIAN_HIGH].value >= 600;
     }
-    cr_expect(held >= 940 && held <= 985, "%u of %u", held, trials);
+    cr_expect(n_covered >= 940 && n_covered <= 985, "%u of %u", n_covered,
+              n_seeds);
 }

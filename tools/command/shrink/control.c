@@ -68,7 +68,7 @@ static enum control_answer answer_of(const struct child_end *end)
 }
 
 /* Runs the control. Its standard error is shown only to say why nothing ran. */
-static enum control_answer ask(const struct trials *trials, char *const *argv,
+static enum control_answer ask(const struct oracle *oracle, char *const *argv,
                                FILE *input, bool shows_errors)
 {
     const struct child_options options = {.argv = argv,
@@ -81,7 +81,7 @@ static enum control_answer ask(const struct trials *trials, char *const *argv,
                                           .cpu_us = CPU_LIMIT_US};
     struct child child;
     lseek(fileno(input), 0, SEEK_SET);
-    trials_run_child(trials, &child, &options);
+    oracle_run_child(oracle, &child, &options);
     if (child.end.kind == CHILD_NOT_STARTED && shows_errors) {
         fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
                 strerror(child.end.code));
@@ -91,7 +91,7 @@ static enum control_answer ask(const struct trials *trials, char *const *argv,
 
 enum control_answer control_run(const struct control *control,
                                 const cJSON *scenario, uint64_t first,
-                                uint64_t last, const struct trials *trials)
+                                uint64_t last, const struct oracle *oracle)
 {
     struct sim_phrase seeds = sim_phrase("%" PRIu64 "..%" PRIu64, first, last);
     const char *argv[8] = {control->command, "run", "--seeds", seeds.text, "-"};
@@ -108,7 +108,7 @@ enum control_answer control_run(const struct control *control,
     } else {
         /* If it did not run, a second run shows why. */
         for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
-            answer = ask(trials, (char *const *)argv, input, i > 0);
+            answer = ask(oracle, (char *const *)argv, input, i > 0);
         }
     }
     if (input != NULL) {

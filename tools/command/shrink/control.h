@@ -10,13 +10,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "tools/command/shrink/trials.h"
+#include "tools/command/shrink/oracle.h"
 
 enum control_answer {
     CONTROL_PASSES,
     CONTROL_FAILS,
     CONTROL_UNUSABLE, /* It did not run the scenario, and said why on stderr. */
-    CONTROL_OVER,     /* The trials were over before it had an answer. */
+    CONTROL_OVER,     /* The oracle stopped before it had an answer. */
 };
 
 /* A zeroed struct means that there is no control. */
@@ -36,6 +36,6 @@ const char *control_name(const struct control *control);
 /* Runs the scenario with the seeds from `first` to `last`. */
 enum control_answer control_run(const struct control *control,
                                 const struct cJSON *scenario, uint64_t first,
-                                uint64_t last, const struct trials *trials);
+                                uint64_t last, const struct oracle *oracle);
 
 #endif

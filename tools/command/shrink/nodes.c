@@ -68,7 +68,7 @@ void shrink_remove_nodes(cJSON *scenario, unsigned first, unsigned last)
 static bool are_enough(const struct shrink *shrink, unsigned nodes)
 {
     return nodes > 0 &&
-           nodes >= program_limits(shrink->trials.node_type).min_nodes;
+           nodes >= program_limits(shrink->oracle.node_type).min_nodes;
 }
 
 void nodes_keep(const struct shrink *shrink, cJSON *scenario, unsigned left)

@@ -43,7 +43,7 @@ static bool drop_mutes(struct shrink *shrink)
     return shrink_try(shrink, changed, SHRINK_SIMPLER);
 }
 
-/* The largest cuts come first, because all later trials are then cheaper. */
+/* The largest cuts come first, because all later runs are then cheaper. */
 static const struct pass reducing[] = {
     {.run = times_cut},
     {.rule = values_drop, .parameter = 1},

@@ -43,14 +43,14 @@ static struct waits waits_of(const struct shrunk *shrunk)
 static bool run_again(struct shrink *shrink, struct shrunk *shrunk,
                       uint64_t wait_us)
 {
-    const struct trial trial = {.scenario = shrunk->scenario,
-                                .seed = shrunk->run.seed,
-                                .n_seeds = 1,
-                                .budget = SIM_UNLIMITED,
-                                .most_steps = shrink->first.steps,
-                                .max_steps = shrink->most_all_steps + 1,
-                                .wait_us = wait_us};
-    return trials_run(&shrink->trials, &trial, &shrunk->run);
+    const struct candidate candidate = {.scenario = shrunk->scenario,
+                                        .seed = shrunk->run.seed,
+                                        .n_seeds = 1,
+                                        .budget = SIM_UNLIMITED,
+                                        .most_steps = shrink->first.steps,
+                                        .max_steps = shrink->most_all_steps + 1,
+                                        .wait_us = wait_us};
+    return oracle_test(&shrink->oracle, &candidate, &shrunk->run);
 }
 
 /* --- results -------------------------------------------------------------- */
@@ -80,7 +80,7 @@ static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
  * simpler cluster may take more steps while it stalls. */
 static void fit_wait(struct shrink *shrink, struct shrunk *stall)
 {
-    const struct trial_result *run = &stall->run;
+    const struct failing_run *run = &stall->run;
     struct waits waits = waits_of(stall);
     uint64_t seconds = waits.whole_us / SECOND_US * 9 / 10 *
                        (shrink->first.all_steps - run->steps) /
@@ -172,11 +172,11 @@ static void go_back(struct shrink *shrink)
 {
     shrunk_assign(&shrink->best, &shrink->checked);
     shrink->is_checked = true;
-    while (shrink->wait_us > 0 && !trials_are_over(&shrink->trials) &&
+    while (shrink->wait_us > 0 && !oracle_is_done(&shrink->oracle) &&
            !run_again(shrink, &shrink->best, shrink->wait_us)) {
         wait_longer(shrink);
     }
-    shrink->checked_spent = shrink->trials.spent;
+    shrink->checked_spent = shrink->oracle.spent;
 }
 
 void shrink_resume(struct shrink *shrink, const struct shrunk *from)
@@ -189,7 +189,7 @@ void shrink_resume(struct shrink *shrink, const struct shrunk *from)
 bool shrink_check(struct shrink *shrink, bool needed)
 {
     struct shrunk whole = shrink->best;
-    uint64_t spent = shrink->trials.spent - shrink->checked_spent;
+    uint64_t spent = shrink->oracle.spent - shrink->checked_spent;
     if (shrink->is_checked ||
         (!needed && shrink->wait_us > 0 && spent < shrink->checked.run.cost)) {
         return true;
@@ -200,7 +200,7 @@ bool shrink_check(struct shrink *shrink, bool needed)
         return false;
     }
     shrunk_assign(&shrink->checked, &whole);
-    shrink->checked_spent = shrink->trials.spent;
+    shrink->checked_spent = shrink->oracle.spent;
     shrink->is_checked = true;
     if (whole.run.all_steps > shrink->first.all_steps) {
         offer_checked(shrink, false); /* Later there may be no time. */

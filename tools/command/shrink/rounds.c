@@ -111,7 +111,7 @@ static void make_rounds(struct shrink *shrink)
         idle_rounds = gained ? 0 : idle_rounds + 1;
         rank = shrunk_rank(&shrink->result);
         done =
-            trials_are_over(&shrink->trials) || is_enough(shrink, idle_rounds);
+            oracle_is_done(&shrink->oracle) || is_enough(shrink, idle_rounds);
     }
     cJSON_Delete(random.scenario);
 }
@@ -124,21 +124,22 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {
     struct shrunk *best = &shrink->best;
-    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
-    struct trial trial = {.scenario = best->scenario,
-                          .seed = best->run.seed,
-                          .n_seeds = 1,
-                          .budget = SIM_UNLIMITED,
-                          .most_steps = SIM_UNLIMITED,
-                          .max_steps = SIM_UNLIMITED};
+    bool dies = shrink->oracle.wanted.type == FAILURE_DIED;
+    struct candidate candidate = {.scenario = best->scenario,
+                                  .seed = best->run.seed,
+                                  .n_seeds = 1,
+                                  .budget = SIM_UNLIMITED,
+                                  .most_steps = SIM_UNLIMITED,
+                                  .max_steps = SIM_UNLIMITED};
     uint64_t began_us = wall_clock_us();
-    bool found = trials_run(&shrink->trials, &trial, &best->run);
-    while (!found && dies && ++trial.seed - best->run.seed < SEEDS_OF_A_DEATH) {
-        found = trials_run(&shrink->trials, &trial, &best->run);
+    bool found = oracle_test(&shrink->oracle, &candidate, &best->run);
+    while (!found && dies &&
+           ++candidate.seed - best->run.seed < SEEDS_OF_A_DEATH) {
+        found = oracle_test(&shrink->oracle, &candidate, &best->run);
     }
     if (found) {
-        shrink->trials.knows_stall = true;
-        shrink->trials.stall = best->run.stall;
+        shrink->oracle.knows_stall = true;
+        shrink->oracle.stall = best->run.stall;
     } else {
         best->run.steps = best->run.all_steps = best->run.cost = steps;
         shrink->first = best->run;
@@ -149,7 +150,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
             return false;
         }
     }
-    shrink->trials.hang_us = 1 + 4 * (wall_clock_us() - began_us);
+    shrink->oracle.hang_us = 1 + 4 * (wall_clock_us() - began_us);
     return true;
 }
 
@@ -164,7 +165,7 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
     if (shrink->control.command != NULL) {
         shrink->control_said =
             control_run(&shrink->control, best->scenario, best->run.seed,
-                        best->run.seed, &shrink->trials);
+                        best->run.seed, &shrink->oracle);
         if (shrink->control_said == CONTROL_UNUSABLE ||
             (shrink->control_said == CONTROL_FAILS && shrink->needs_control)) {
             return false;

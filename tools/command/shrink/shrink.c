@@ -53,7 +53,7 @@ uint64_t shrunk_actions(const struct shrunk *shrunk)
 
 uint64_t shrunk_weight(const struct shrunk *shrunk)
 {
-    return trial_weight(shrunk->run.steps, shrunk_actions(shrunk));
+    return run_weight(shrunk->run.steps, shrunk_actions(shrunk));
 }
 
 bool shrunk_is_small(const struct shrunk *shrunk)
@@ -67,7 +67,7 @@ uint64_t shrunk_rank(const struct shrunk *shrunk)
     static const uint64_t penalties[] = {
         [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
     uint64_t factor = shrunk->form == SHRINK_CERTAIN ? 1 : 2;
-    uint64_t small = trial_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
+    uint64_t small = run_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
     return factor * shrunk_weight(shrunk) + penalties[shrunk->form] +
            (shrunk_is_small(shrunk) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
 }
@@ -95,7 +95,7 @@ static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
 static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
                            uint64_t fewest)
 {
-    bool dies = shrink->trials.wanted.type == FAILURE_DIED;
+    bool dies = shrink->oracle.wanted.type == FAILURE_DIED;
     return afford(shrink, dies ? n_short / 4 : n_short, fewest);
 }
 
@@ -109,13 +109,13 @@ void shrink_begin_stage(struct shrink *shrink, const char *stage)
 {
     shrink->stage = stage;
     shrink->most_spent =
-        shrink->trials.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
+        shrink->oracle.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
 }
 
 bool shrink_is_over(const struct shrink *shrink)
 {
-    return shrink->trials.spent >= shrink->most_spent ||
-           trials_are_over(&shrink->trials);
+    return shrink->oracle.spent >= shrink->most_spent ||
+           oracle_is_done(&shrink->oracle);
 }
 
 static void report_progress(uint64_t done, uint64_t all, const char *text)
@@ -140,13 +140,13 @@ static void show(struct shrink *shrink)
              "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
              " changes kept, %" PRIu64 " runs",
              shrink->stage, shrink->best.run.steps, shrink->n_taken,
-             shrink->n_tried, shrink->trials.n_runs);
-    const struct trials *trials = &shrink->trials;
-    bool by_runs = trials->max_runs > 0;
+             shrink->n_tried, shrink->oracle.n_runs);
+    const struct oracle *oracle = &shrink->oracle;
+    bool by_runs = oracle->max_runs > 0;
     uint64_t all =
-        by_runs ? trials->max_runs : trials->deadline_us - shrink->started_us;
+        by_runs ? oracle->max_runs : oracle->deadline_us - shrink->started_us;
     uint64_t done =
-        by_runs ? sim_min(trials->n_runs, all) : now_us - shrink->started_us;
+        by_runs ? sim_min(oracle->n_runs, all) : now_us - shrink->started_us;
     if (shrink->reports_progress) {
         report_progress(done, all, text);
         shrink->bar.next_us = now_us + REPORT_INTERVAL_US;
@@ -169,7 +169,7 @@ bool shrink_control_passes(const struct shrink *shrink,
 {
     return !shrink_is_controlled(shrink) ||
            control_run(&shrink->control, scenario, seed, seed + n_seeds - 1,
-                       &shrink->trials) == CONTROL_PASSES;
+                       &shrink->oracle) == CONTROL_PASSES;
 }
 
 /* --- one change ----------------------------------------------------------- */
@@ -179,10 +179,12 @@ struct cJSON *shrink_copy(const struct shrink *shrink)
     return cJSON_Duplicate(shrink->best.scenario, 1);
 }
 
-static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
-                             enum shrink_form form, enum shrink_gain gain)
+static struct candidate candidate_of(const struct shrink *shrink,
+                                     const cJSON *scenario,
+                                     enum shrink_form form,
+                                     enum shrink_gain gain)
 {
-    const struct trial_result *run = &shrink->best.run;
+    const struct failing_run *run = &shrink->best.run;
     bool certain = form == SHRINK_CERTAIN;
     bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
     uint64_t steps = sim_min(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
@@ -191,9 +193,9 @@ static struct trial trial_of(const struct shrink *shrink, const cJSON *scenario,
     uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
     uint32_t n_seeds = shrink->seeds_per_change *
                        (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
-    return (struct trial){
+    return (struct candidate){
         .scenario = scenario,
-        .goal = certain ? TRIAL_EVERY : TRIAL_FIRST,
+        .goal = certain ? GOAL_EVERY : GOAL_FIRST,
         .seed = certain ? 1 : run->seed,
         .next_seed = certain ? 2 : 1,
         .n_seeds = certain ? afford_all(shrink, SEEDS_TO_TRUST, FEWEST_SEEDS)
@@ -230,16 +232,18 @@ static bool is_gain(const struct shrink *shrink, const struct shrunk *changed,
     return shrunk_weight(changed) <= shrunk_weight(best) + 4;
 }
 
-/* Makes the scenario of a trial that reached its goal the best, if it gains. */
-static bool take(struct shrink *shrink, const struct trial *trial,
-                 const struct trial_result *run, enum shrink_form form,
+/* Makes the scenario of a candidate that reached its goal the best, if it
+ * gains. */
+static bool take(struct shrink *shrink, const struct candidate *candidate,
+                 const struct failing_run *run, enum shrink_form form,
                  enum shrink_gain gain)
 {
-    struct shrunk changed = {cJSON_Duplicate(trial->scenario, 1), form, *run};
-    uint64_t n_seeds = trial->goal == TRIAL_EVERY ? trial->n_seeds : 1;
+    struct shrunk changed = {cJSON_Duplicate(candidate->scenario, 1), form,
+                             *run};
+    uint64_t n_seeds = candidate->goal == GOAL_EVERY ? candidate->n_seeds : 1;
     bool good =
         is_gain(shrink, &changed, gain) &&
-        shrink_control_passes(shrink, trial->scenario, run->seed, n_seeds);
+        shrink_control_passes(shrink, candidate->scenario, run->seed, n_seeds);
     cJSON_Delete(good ? shrink->best.scenario : changed.scenario);
     if (good) {
         shrink->best = changed;
@@ -249,15 +253,15 @@ static bool take(struct shrink *shrink, const struct trial *trial,
     return good;
 }
 
-/* Runs the trial, and takes over its `scenario`. Returns whether that became
- * the best. */
-static bool try_trial(struct shrink *shrink, cJSON *scenario,
-                      const struct trial *trial, enum shrink_form form,
-                      enum shrink_gain gain)
+/* Runs the candidate, and takes over its `scenario`. Returns whether that
+ * became the best. */
+static bool try_candidate(struct shrink *shrink, cJSON *scenario,
+                          const struct candidate *candidate,
+                          enum shrink_form form, enum shrink_gain gain)
 {
-    struct trial_result run;
-    bool good = trials_run(&shrink->trials, trial, &run) &&
-                take(shrink, trial, &run, form, gain);
+    struct failing_run run;
+    bool good = oracle_test(&shrink->oracle, candidate, &run) &&
+                take(shrink, candidate, &run, form, gain);
     cJSON_Delete(scenario);
     shrink->n_tried++;
     show(shrink);
@@ -267,24 +271,26 @@ static bool try_trial(struct shrink *shrink, cJSON *scenario,
 bool shrink_try(struct shrink *shrink, struct cJSON *changed,
                 enum shrink_gain gain)
 {
-    struct trial trial = trial_of(shrink, changed, shrink->best.form, gain);
-    return try_trial(shrink, changed, &trial, shrink->best.form, gain);
+    struct candidate candidate =
+        candidate_of(shrink, changed, shrink->best.form, gain);
+    return try_candidate(shrink, changed, &candidate, shrink->best.form, gain);
 }
 
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form)
 {
-    struct trial trial = trial_of(shrink, changed, form, SHRINK_SIMPLER);
-    return try_trial(shrink, changed, &trial, form, SHRINK_SIMPLER);
+    struct candidate candidate =
+        candidate_of(shrink, changed, form, SHRINK_SIMPLER);
+    return try_candidate(shrink, changed, &candidate, form, SHRINK_SIMPLER);
 }
 
-static void take_fresh_seeds(struct shrink *shrink, struct trial *trial,
+static void take_fresh_seeds(struct shrink *shrink, struct candidate *candidate,
                              uint32_t n_seeds, uint64_t budget)
 {
-    trial->seed = shrink->fresh_seed;
-    trial->next_seed = trial->seed + 1;
-    trial->n_seeds = n_seeds;
-    trial->budget = budget;
+    candidate->seed = shrink->fresh_seed;
+    candidate->next_seed = candidate->seed + 1;
+    candidate->n_seeds = n_seeds;
+    candidate->budget = budget;
     shrink->fresh_seed += n_seeds;
 }
 
@@ -294,14 +300,14 @@ bool shrink_try_variants(struct shrink *shrink,
     enum shrink_form form = shrink->best.form;
     uint64_t budget =
         RUNS_OF_A_VARIANT * sim_max(shrink->best.run.cost, SHORT_RUN);
-    struct trial each[SHRINK_VARIANTS];
-    struct trial_result run;
+    struct candidate each[SHRINK_VARIANTS];
+    struct failing_run run;
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
-        each[i] = trial_of(shrink, variants[i], form, SHRINK_LIGHTER);
+        each[i] = candidate_of(shrink, variants[i], form, SHRINK_LIGHTER);
         take_fresh_seeds(shrink, &each[i], SEEDS_OF_A_VARIANT, budget);
     }
-    const struct trial *found =
-        trials_run_any(&shrink->trials, each, SHRINK_VARIANTS, &run);
+    const struct candidate *found =
+        oracle_test_any(&shrink->oracle, each, SHRINK_VARIANTS, &run);
     bool good =
         found != NULL && take(shrink, found, &run, form, SHRINK_LIGHTER);
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
@@ -317,11 +323,12 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
 {
     uint64_t weight = shrunk_weight(&shrink->best);
     cJSON *same = shrink_copy(shrink);
-    struct trial trial = trial_of(shrink, same, SHRINK_RANDOM, gain);
-    trial.goal = gain == SHRINK_SIMPLER ? TRIAL_FIRST : TRIAL_LIGHTEST;
-    take_fresh_seeds(shrink, &trial, 8 * shrink->seeds_per_change,
+    struct candidate candidate =
+        candidate_of(shrink, same, SHRINK_RANDOM, gain);
+    candidate.goal = gain == SHRINK_SIMPLER ? GOAL_FIRST : GOAL_LIGHTEST;
+    take_fresh_seeds(shrink, &candidate, 8 * shrink->seeds_per_change,
                      4 * shrink_effort(shrink));
-    return try_trial(shrink, same, &trial, shrink->best.form, gain) &&
+    return try_candidate(shrink, same, &candidate, shrink->best.form, gain) &&
            (gain == SHRINK_SIMPLER ||
             shrunk_weight(&shrink->best) < weight - weight / 8);
 }
@@ -329,9 +336,11 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
 bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario)
 {
     cJSON *copy = cJSON_Duplicate(scenario, 1);
-    struct trial trial = trial_of(shrink, copy, SHRINK_CERTAIN, SHRINK_ROUNDER);
-    trial.n_seeds = afford_all(shrink, SEEDS_TO_BE_SURE, SEEDS_TO_TRUST);
-    return try_trial(shrink, copy, &trial, SHRINK_CERTAIN, SHRINK_ROUNDER);
+    struct candidate candidate =
+        candidate_of(shrink, copy, SHRINK_CERTAIN, SHRINK_ROUNDER);
+    candidate.n_seeds = afford_all(shrink, SEEDS_TO_BE_SURE, SEEDS_TO_TRUST);
+    return try_candidate(shrink, copy, &candidate, SHRINK_CERTAIN,
+                         SHRINK_ROUNDER);
 }
 
 /* --- many changes --------------------------------------------------------- */

@@ -28,7 +28,7 @@
 #include "sim/random/prng.h"
 #include "tools/command/cli/progress_bar.h"
 #include "tools/command/shrink/control.h"
-#include "tools/command/shrink/trials.h"
+#include "tools/command/shrink/oracle.h"
 
 /* A failure of at most this size can be read. */
 #define SHRINK_FEW_STEPS 300u
@@ -44,23 +44,23 @@ enum shrink_form {
 struct shrunk {
     struct cJSON *scenario; /* The struct owns it. */
     enum shrink_form form;
-    struct trial_result run;
+    struct failing_run run;
 };
 
 struct shrink {
-    struct trials trials;
+    struct oracle oracle;
     struct control control;           /* It is zeroed if there is none. */
     enum control_answer control_said; /* The control is asked again only if it
                                          passed the original failure. */
-    bool needs_control; /* Any run that does less fails too, except on the
-                           control. */
-    struct trial_result first; /* No result may be larger than this failure. */
-    uint64_t first_values;     /* Its scenario has so many values. */
-    uint64_t most_actions;     /* A result has at most so many. */
-    uint64_t most_all_steps;   /* This limits a run on the way there. */
-    struct shrunk best;        /* The passes work on this one. */
-    struct shrunk result;      /* It is the smallest of all rounds. */
-    bool is_smaller;           /* The result is smaller than the failure. */
+    bool needs_control;       /* Any run that does less fails too, except on the
+                                 control. */
+    struct failing_run first; /* No result may be larger than this failure. */
+    uint64_t first_values;    /* Its scenario has so many values. */
+    uint64_t most_actions;    /* A result has at most so many. */
+    uint64_t most_all_steps;  /* This limits a run on the way there. */
+    struct shrunk best;       /* The passes work on this one. */
+    struct shrunk result;     /* It is the smallest of all rounds. */
+    bool is_smaller;          /* The result is smaller than the failure. */
 
     /* Waiting for progress is most of what a stall costs. So changes are tried
      * with a short wait, and from time to time the best has to stall for all of
@@ -68,7 +68,7 @@ struct shrink {
      * are undone, and the wait becomes longer. */
     uint64_t wait_us;      /* With 0, the scenario decides. */
     struct shrunk checked; /* It was the best at the last check, run in full. */
-    uint64_t checked_spent; /* This was `trials.spent` then. */
+    uint64_t checked_spent; /* This was `oracle.spent` then. */
     bool is_checked;        /* No change was taken since. */
 
     uint32_t seeds_per_change; /* Long runs get fewer. */
@@ -189,7 +189,7 @@ bool shrink_control_passes(const struct shrink *shrink,
 void shrink_resume(struct shrink *shrink, const struct shrunk *from);
 
 /* Brings `checked` up to date. Returns false if the best was undone instead.
- * Unless it is `needed`, a stall is not checked before the trials since the
+ * Unless it is `needed`, a stall is not checked before the runs since the
  * last check have cost as much. */
 bool shrink_check(struct shrink *shrink, bool needed);
 

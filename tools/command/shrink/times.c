@@ -10,7 +10,7 @@
 /* This is long enough for what one step sets off in a plain world. */
 #define BEAT_US UINT64_C(10000)
 
-/* Each pair of steps costs a trial. */
+/* Each pair of steps costs a candidate. */
 #define MOST_STEPS_TO_MOVE 12
 
 static void set_time(cJSON *object, const char *key, uint64_t us)

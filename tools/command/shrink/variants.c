@@ -50,10 +50,10 @@ static cJSON *draw_variant(struct shrink *shrink)
 bool variants_try(struct shrink *shrink)
 {
     uint64_t until =
-        shrink->trials.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
+        shrink->oracle.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
     bool found = false;
     while (!found && shrink->best.form != SHRINK_CERTAIN &&
-           !shrunk_is_small(&shrink->best) && shrink->trials.spent < until &&
+           !shrunk_is_small(&shrink->best) && shrink->oracle.spent < until &&
            !shrink_is_over(shrink)) {
         cJSON *variants[SHRINK_VARIANTS];
         for (size_t i = 0; i < SHRINK_VARIANTS; i++) {

@@ -220,8 +220,8 @@ static char *description(const struct shrink *shrink, const char *file,
     sim_text_add(&words, " The %s after %s: %s",
                  result->run.stalls ? "stall begins" : "failure,",
                  sim_count(result->run.steps, "step").text,
-                 shrink->trials.wanted.type == FAILURE_DIED
-                     ? shrink->trials.wanted.kind
+                 shrink->oracle.wanted.type == FAILURE_DIED
+                     ? shrink->oracle.wanted.kind
                      : result->run.words);
     return words.bytes;
 }
@@ -281,7 +281,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
     uint64_t version = 0;
     json_number(get(result->scenario, "machine_version"), &version);
     drop(result->scenario, "machine_version");
-    if (sim_traits_of(shrink->trials.node_type).makes_calls) {
+    if (sim_traits_of(shrink->oracle.node_type).makes_calls) {
         cJSON_AddNumberToObject(
             result->scenario, "machine_version",
             PROGRAM_HAS_ONE_STREAM(version) ? 4 : MACHINE_VERSION);

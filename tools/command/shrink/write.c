@@ -33,17 +33,17 @@ static bool may_expire(const struct shrink *shrink)
 {
     const cJSON *raft = get(shrink->best.scenario, "raft");
     return !cJSON_IsTrue(get(raft, "lease_reads")) &&
-           strcmp(shrink->trials.wanted.what,
+           strcmp(shrink->oracle.wanted.what,
                   sim_property_name(SIM_PROGRESS)) != 0;
 }
 
 static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
 {
-    const struct trial trial = {.scenario = shrink->best.scenario,
-                                .seed = shrink->best.run.seed,
-                                .wait_us = shrink->wait_us};
+    const struct candidate candidate = {.scenario = shrink->best.scenario,
+                                        .seed = shrink->best.run.seed,
+                                        .wait_us = shrink->wait_us};
     return shrink_is_over(shrink) ? NULL
-                                  : trials_record(&shrink->trials, &trial,
+                                  : oracle_record(&shrink->oracle, &candidate,
                                                   recording, &shrink->best.run);
 }
 
@@ -146,7 +146,7 @@ bool shrink_make_sure(struct shrink *shrink)
     }
     bool sure = shrink_is_sure(shrink, shrink->best.scenario);
     for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !sure &&
-                         !trials_are_over(&shrink->trials);
+                         !oracle_is_done(&shrink->oracle);
          i++) {
         sure = is_sure_with(shrink, own_seed + i / 3, unfinished[i % 3]);
     }

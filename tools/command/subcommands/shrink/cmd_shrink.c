@@ -61,7 +61,7 @@ static const struct option_row options[] = {
      .hint = HINT_FILE,
      .help = "Write the scenario to FILE (default: standard output)."},
     {.group = jobs_option,
-     .offset = offsetof(struct shrinking, shrink.trials.workers)},
+     .offset = offsetof(struct shrinking, shrink.oracle.workers)},
     {.name = "time",
      .value = "DURATION",
      .type = &option_duration,
@@ -71,7 +71,7 @@ static const struct option_row options[] = {
     {.name = "runs",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct shrinking, shrink.trials.max_runs),
+     .offset = offsetof(struct shrinking, shrink.oracle.max_runs),
      .help = "Try no further change after N runs. Without --time, the result "
              "is the same for any -j and on any machine."},
     {.name = "json",
@@ -87,7 +87,7 @@ static void end_line(const struct shrinking *shrinking)
 {
     implementation_end_line(
         shrinking->request.node,
-        program_substituted(shrinking->shrink.trials.node_type), stderr);
+        program_substituted(shrinking->shrink.oracle.node_type), stderr);
 }
 
 /* Returns whether the failure can be shrunk, and prints why if not. */
@@ -111,8 +111,8 @@ static void begin_with(struct shrinking *shrinking, const char *expanded,
     struct shrink *shrink = &shrinking->shrink;
     shrink->best.scenario = cJSON_Parse(expanded);
     shrink->best.run.seed = shrinking->seed;
-    shrink->trials.wanted = *failure;
-    shrink_expectations(shrink->best.scenario, &shrink->trials.wanted);
+    shrink->oracle.wanted = *failure;
+    shrink_expectations(shrink->best.scenario, &shrink->oracle.wanted);
 }
 
 /* Loads the node that was typed, or else `node`, which the file at `path`
@@ -123,7 +123,7 @@ static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
 {
     enum exit_code code =
         run_request_load(&shrinking->request, node, path, shrinking->line,
-                         &shrinking->shrink.trials.node_type);
+                         &shrinking->shrink.oracle.node_type);
     const char *control = shrinking->control;
     if (control == NULL && !node_is_builtin(shrinking->request.node)) {
         control = NODE_BUILTIN;
@@ -135,17 +135,17 @@ static enum exit_code choose_node(struct shrinking *shrinking, const char *node,
     return code;
 }
 
-/* Returns the name of the limit that has ended the trials. */
-static const char *limit_of(const struct trials *trials)
+/* Returns the name of the limit that has stopped the oracle. */
+static const char *limit_of(const struct oracle *oracle)
 {
-    return trials_have_all_runs(trials) ? "runs" : "time";
+    return oracle_is_out_of_runs(oracle) ? "runs" : "time";
 }
 
 /* Prints why the failure was not seen, and returns the exit code. */
 static enum exit_code print_not_seen(const struct shrinking *shrinking,
                                      const char *path)
 {
-    const struct trials *trials = &shrinking->shrink.trials;
+    const struct oracle *oracle = &shrinking->shrink.oracle;
     const char *file = input_name(path);
     const struct shrink *shrink = &shrinking->shrink;
     if (shrink->control_said == CONTROL_UNUSABLE) {
@@ -161,9 +161,9 @@ static enum exit_code print_not_seen(const struct shrinking *shrinking,
                 file, control_name(&shrink->control));
         return EXIT_BAD_INPUT;
     }
-    if (trials->error != 0) {
+    if (oracle->error != 0) {
         fprintf(stderr, "raftsim: cannot start a process: %s\n",
-                strerror(trials->error));
+                strerror(oracle->error));
         return EXIT_BAD_INPUT;
     }
     if (runner_is_interrupted()) {
@@ -172,11 +172,11 @@ static enum exit_code print_not_seen(const struct shrinking *shrinking,
                 file);
         return EXIT_INTERRUPTED;
     }
-    if (trials_are_over(trials)) {
+    if (oracle_is_done(oracle)) {
         fprintf(stderr,
                 "raftsim: %s: %s ran out before the failure was reproduced; "
                 "allow more with --%s\n",
-                file, limit_of(trials), limit_of(trials));
+                file, limit_of(oracle), limit_of(oracle));
         return EXIT_UNEXPECTED;
     }
     fprintf(stderr,
@@ -203,8 +203,8 @@ static enum exit_code find_failure(struct shrinking *shrinking,
         origin_of_scenario(&shrinking->request, shrinking->line->program,
                            "shrink", path, scenario);
     struct failure failure;
-    bool ended = trials_first(&shrinking->shrink.trials, scenario,
-                              shrinking->seed, &failure);
+    bool ended = oracle_find_failure(&shrinking->shrink.oracle, scenario,
+                                     shrinking->seed, &failure);
     sim_scenario_free(scenario);
     if (!ended) {
         return print_not_seen(shrinking, path);
@@ -234,7 +234,7 @@ static enum exit_code take_artifact(struct shrinking *shrinking,
         return code;
     }
     shrinking->origin = origin_of_failure(
-        shrinking->request.node, shrinking->shrink.trials.node_type,
+        shrinking->request.node, shrinking->shrink.oracle.node_type,
         shrinking->line->program, "shrink", path, artifact);
     if (!can_shrink(shrinking, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
@@ -326,7 +326,7 @@ static void print_result(const struct shrinking *shrinking)
     const struct shrunk *result = &shrink->result;
     uint64_t us = wall_clock_us() - shrink->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s", shrinking->file,
-            shrinking->seed, shrink->trials.wanted.what);
+            shrinking->seed, shrink->oracle.wanted.what);
     end_line(shrinking);
     fprintf(stderr, "  %sfrom %s to %" PRIu64 "%s and %s",
             shrink->is_smaller ? "" : "not shrunk: ",
@@ -336,7 +336,7 @@ static void print_result(const struct shrinking *shrinking)
     if (result->form == SHRINK_CERTAIN) {
         fputs("; any seed reproduces it\n", stderr);
     } else {
-        const char *limit = limit_of(&shrink->trials);
+        const char *limit = limit_of(&shrink->oracle);
         struct sim_phrase why = sim_phrase(
             ", because the %s ran out (allow more with --%s)", limit, limit);
         fprintf(stderr,
@@ -346,7 +346,7 @@ static void print_result(const struct shrinking *shrinking)
     }
     print_control(shrink);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
-            shrink->n_tried, shrink->trials.n_runs,
+            shrink->n_tried, shrink->oracle.n_runs,
             sim_seconds_cut(us, 1).text);
 }
 
@@ -367,10 +367,10 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
 {
     struct shrink *shrink = &shrinking->shrink;
     shrink->started_us = wall_clock_us();
-    if (shrinking->limit_us == 0 && shrink->trials.max_runs == 0) {
+    if (shrinking->limit_us == 0 && shrink->oracle.max_runs == 0) {
         shrinking->limit_us = USUAL_TIME_US;
     }
-    shrink->trials.deadline_us = shrinking->limit_us > 0
+    shrink->oracle.deadline_us = shrinking->limit_us > 0
                                      ? shrink->started_us + shrinking->limit_us
                                      : UINT64_MAX;
     progress_bar_start(&shrink->bar);
@@ -388,8 +388,8 @@ static enum exit_code shrink_input(struct shrinking *shrinking,
         progress_bar_clear(&shrink->bar);
         return print_not_seen(shrinking, path);
     }
-    shrinking->is_late = trials_have_all_runs(&shrink->trials) ||
-                         wall_clock_us() >= shrink->trials.deadline_us;
+    shrinking->is_late = oracle_is_out_of_runs(&shrink->oracle) ||
+                         wall_clock_us() >= shrink->oracle.deadline_us;
     progress_bar_clear(&shrink->bar);
     shrink_describe(shrink, shrinking->file, shrinking->seed,
                     shrinking->request.node);
@@ -410,7 +410,7 @@ static enum exit_code cmd_shrink(const struct command_line *line)
     runner_catch_interrupt();
     char *path = shipped_find(line->operands[0]);
     enum exit_code code = shrink_input(shrinking, path);
-    trials_end(&shrinking->shrink.trials);
+    oracle_close(&shrinking->shrink.oracle);
     origin_print(shrinking->origin, stderr);
     free(path);
     cJSON_Delete(shrinking->shrink.best.scenario);

@@ -1,6 +1,6 @@
 #define _XOPEN_SOURCE 700
 
-#include "tools/command/shrink/trials.h"
+#include "tools/command/shrink/oracle.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -45,52 +45,50 @@
 /* The acts of the event that ends a process fit into this size. */
 #define LAST_ACTS_SIZE 65536u
 
-uint64_t trial_weight(uint64_t steps, uint64_t actions)
+uint64_t run_weight(uint64_t steps, uint64_t actions)
 {
     return steps + actions * STEPS_OF_AN_ACTION;
 }
 
-static bool is_lighter(const struct trial_result *a,
-                       const struct trial_result *b)
+static bool is_lighter(const struct failing_run *a, const struct failing_run *b)
 {
-    return trial_weight(a->steps, a->actions) <
-           trial_weight(b->steps, b->actions);
+    return run_weight(a->steps, a->actions) < run_weight(b->steps, b->actions);
 }
 
-/* Only this stops a trial that has begun. The limit on runs does not, because
- * the result would then depend on the workers' timing. */
-static bool must_stop(const struct trials *trials)
+/* Only this stops a candidate that has begun. The limit on runs does not,
+ * because the result would then depend on the workers' timing. */
+static bool must_stop(const struct oracle *oracle)
 {
-    return runner_is_interrupted() || wall_clock_us() >= trials->deadline_us;
+    return runner_is_interrupted() || wall_clock_us() >= oracle->deadline_us;
 }
 
-bool trials_have_all_runs(const struct trials *trials)
+bool oracle_is_out_of_runs(const struct oracle *oracle)
 {
-    return trials->max_runs > 0 && trials->n_runs >= trials->max_runs;
+    return oracle->max_runs > 0 && oracle->n_runs >= oracle->max_runs;
 }
 
-bool trials_are_over(const struct trials *trials)
+bool oracle_is_done(const struct oracle *oracle)
 {
-    return must_stop(trials) || trials_have_all_runs(trials);
+    return must_stop(oracle) || oracle_is_out_of_runs(oracle);
 }
 
-void trials_run_child(const struct trials *trials, struct child *child,
+void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options)
 {
     child_start(child, options);
-    while (!child_wait(child, CHILD_TURN_US) && !must_stop(trials)) {
+    while (!child_wait(child, CHILD_TURN_US) && !must_stop(oracle)) {
     }
     child_finish(child, CHILD_STOPPED);
 }
 
-/* Returns the trial's scenario as text, to be freed; NULL if it is not
+/* Returns the candidate's scenario as text, to be freed; NULL if it is not
  * valid. */
-static char *text_of(struct trials *trials, const struct trial *trial)
+static char *text_of(struct oracle *oracle, const struct candidate *candidate)
 {
-    char *text = json_print(trial->scenario);
+    char *text = json_print(candidate->scenario);
     struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &trial->seed, NULL);
-    trials->spent += strlen(text) / BYTES_READ_IN_A_STEP;
+        sim_scenario_parse(text, strlen(text), &candidate->seed, NULL);
+    oracle->spent += strlen(text) / BYTES_READ_IN_A_STEP;
     if (scenario == NULL) {
         free(text);
         return NULL;
@@ -99,23 +97,24 @@ static char *text_of(struct trials *trials, const struct trial *trial)
     return text;
 }
 
-static struct sim_scenario *parse(const char *text, const struct trial *trial)
+static struct sim_scenario *parse(const char *text,
+                                  const struct candidate *candidate)
 {
     struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &trial->seed, NULL);
-    if (trial->wait_us > 0 &&
-        scenario->expect.progress_within_us > trial->wait_us &&
+        sim_scenario_parse(text, strlen(text), &candidate->seed, NULL);
+    if (candidate->wait_us > 0 &&
+        scenario->expect.progress_within_us > candidate->wait_us &&
         scenario->expect.progress_within_us != SIM_UNLIMITED) {
-        scenario->expect.progress_within_us = trial->wait_us;
+        scenario->expect.progress_within_us = candidate->wait_us;
     }
     return scenario;
 }
 
-static struct sim_options options_of(const struct trials *trials, uint64_t seed,
+static struct sim_options options_of(const struct oracle *oracle, uint64_t seed,
                                      uint64_t max_steps)
 {
     return (struct sim_options){.seed = seed,
-                                .node_type = trials->node_type,
+                                .node_type = oracle->node_type,
                                 .checks = true,
                                 .max_steps = max_steps};
 }
@@ -141,41 +140,43 @@ static int run_first(struct child_work *self)
     return 0;
 }
 
-bool trials_first(struct trials *trials, const struct sim_scenario *scenario,
-                  uint64_t seed, struct failure *failure)
+bool oracle_find_failure(struct oracle *oracle,
+                         const struct sim_scenario *scenario, uint64_t seed,
+                         struct failure *failure)
 {
     struct first *first = child_share(sizeof *first);
     struct child child;
     *first = (struct first){.base = {run_first},
                             .scenario = scenario,
                             .runner.simulation =
-                                options_of(trials, seed, SIM_UNLIMITED)};
-    trials_run_child(trials, &child,
+                                options_of(oracle, seed, SIM_UNLIMITED)};
+    oracle_run_child(oracle, &child,
                      &(struct child_options){.work = &first->base});
     *failure = first->failure;
     child_unshare(first, sizeof *first);
     if (!child.end.returned) {
         failure_of_death(failure, &child.end);
     }
-    trials->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
-    return trials->error == 0 && child.end.kind != CHILD_STOPPED;
+    oracle->error = child.end.kind == CHILD_NOT_STARTED ? child.end.code : 0;
+    return oracle->error == 0 && child.end.kind != CHILD_STOPPED;
 }
 
-/* --- in the process of a trial -------------------------------------------- */
+/* --- in the process of a candidate
+ * -------------------------------------------- */
 
-/* A part has some seeds of a trial. Its worker cannot follow the pointers to
- * the pool and to the scenario. */
+/* A part has some seeds of a candidate. Its worker cannot follow the pointers
+ * to the pool and to the scenario. */
 struct part {
     struct worker_task base;
-    struct trials trials;
-    struct trial trial;
-    uint64_t first_seed;  /* It is run in place of the trial's. */
-    uint32_t from, until; /* They are positions among the trial's seeds. */
+    struct oracle oracle;
+    struct candidate candidate;
+    uint64_t first_seed;  /* It is run in place of the candidate's. */
+    uint32_t from, until; /* They are positions among the candidate's seeds. */
     uint64_t budget;      /* This is the part's share. */
     uint64_t runs, spent; /* Runs count when they begin, costs at the end. */
-    struct trial_result latest; /* The run may not have ended. */
+    struct failing_run latest; /* The run may not have ended. */
     bool found;
-    struct trial_result result;
+    struct failing_run result;
 };
 
 /* This holds the time of each step of a run. */
@@ -186,18 +187,18 @@ struct times {
 
 /* A program would inherit a limit on processor time, and use it up over many
  * runs. So each of its answers has the limit instead. */
-static void limit_hang(const struct trials *trials)
+static void limit_hang(const struct oracle *oracle)
 {
     struct rusage used;
     getrusage(RUSAGE_SELF, &used);
-    uint64_t more_s = trials->hang_us / 1000000 + 3; /* Each is rounded down. */
+    uint64_t more_s = oracle->hang_us / 1000000 + 3; /* Each is rounded down. */
     struct rlimit limit = {.rlim_cur = (rlim_t)used.ru_utime.tv_sec +
                                        (rlim_t)used.ru_stime.tv_sec +
                                        (rlim_t)more_s,
                            .rlim_max = RLIM_INFINITY};
-    if (trials->hang_us > 0 && program_is_type(trials->node_type)) {
+    if (oracle->hang_us > 0 && program_is_type(oracle->node_type)) {
         program_limit_step_timeout(more_s);
-    } else if (trials->hang_us > 0) {
+    } else if (oracle->hang_us > 0) {
         setrlimit(RLIMIT_CPU, &limit);
     }
 }
@@ -205,7 +206,7 @@ static void limit_hang(const struct trials *trials)
 static void measure(struct part *part, struct sim_simulation *simulation)
 {
     const struct sim_result *end = sim_simulation_result(simulation);
-    struct trial_result *run = &part->latest;
+    struct failing_run *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
     uint64_t breach = sim_simulation_rule_step(simulation);
     run->steps = sim_max(breach, run->steps); /* The audit may find it. */
@@ -215,7 +216,7 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     run->actions = end->faults + end->wishes + end->proposals;
     run->cost =
         end->bytes_sent / BYTES_SENT_IN_A_STEP +
-        (!program_is_type(part->trials.node_type)
+        (!program_is_type(part->oracle.node_type)
              ? COST_OF_A_RUN + run->all_steps
              : COST_OF_PROGRAMS + run->all_steps * COST_OF_A_PROGRAM_STEP);
 }
@@ -233,7 +234,7 @@ static bool stands_still(const struct sim_result *end)
 /* Finds where a stall begins: with the wait that was in vain, or with the
  * moment at which time stood still. */
 static void find_stall(struct sim_simulation *simulation,
-                       const struct times *times, struct trial_result *run)
+                       const struct times *times, struct failing_run *run)
 {
     struct sim_symptom symptom;
     struct sim_diagnosis none;
@@ -257,15 +258,15 @@ static void find_stall(struct sim_simulation *simulation,
 static bool run_one(struct part *part, const struct sim_scenario *scenario,
                     uint64_t seed)
 {
-    const struct trials *trials = &part->trials;
-    uint64_t max_steps = part->trial.max_steps;
-    const struct sim_options options = options_of(trials, seed, max_steps);
-    struct trial_result *run = &part->latest;
+    const struct oracle *oracle = &part->oracle;
+    uint64_t max_steps = part->candidate.max_steps;
+    const struct sim_options options = options_of(oracle, seed, max_steps);
+    struct failing_run *run = &part->latest;
     struct times times = {0};
     struct failure failure;
     part->runs++;
-    *run = (struct trial_result){.seed = seed, .cost = COST_OF_A_RUN};
-    limit_hang(trials);
+    *run = (struct failing_run){.seed = seed, .cost = COST_OF_A_RUN};
+    limit_hang(oracle);
     struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     sim_simulation_skip_statistics(simulation);
     while (!part->base.is_dropped &&
@@ -276,7 +277,7 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
         while (times.count < now.step) {
             times.us[times.count++] = now.time_us;
         }
-        if (trials->wanted.type == FAILURE_DIED) {
+        if (oracle->wanted.type == FAILURE_DIED) {
             if (run->events < COUNTED_EVENTS || run->events % 32 == 0) {
                 measure(part, simulation);
             }
@@ -295,39 +296,40 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     sim_simulation_free(simulation);
     free(times.us);
     /* An audit that was cut short might have found something worse. */
-    return failure_equal(&failure, &trials->wanted) &&
-           (!trials->knows_stall || trials->stall == run->stall) &&
+    return failure_equal(&failure, &oracle->wanted) &&
+           (!oracle->knows_stall || oracle->stall == run->stall) &&
            (failure.type != FAILURE_EXPECTATION || run->all_steps < max_steps);
 }
 
 /* Takes in the latest run. Returns false if the part needs no more. */
 static bool take_run(struct part *part, bool fails)
 {
-    const struct trial *trial = &part->trial;
-    if (!fails || part->latest.steps > trial->most_steps) {
-        part->found = part->found && trial->goal != TRIAL_EVERY;
-        return trial->goal != TRIAL_EVERY;
+    const struct candidate *candidate = &part->candidate;
+    if (!fails || part->latest.steps > candidate->most_steps) {
+        part->found = part->found && candidate->goal != GOAL_EVERY;
+        return candidate->goal != GOAL_EVERY;
     }
-    if (!part->found || (trial->goal == TRIAL_LIGHTEST &&
+    if (!part->found || (candidate->goal == GOAL_LIGHTEST &&
                          is_lighter(&part->latest, &part->result))) {
         part->result = part->latest;
     }
     part->found = true;
-    return trial->goal != TRIAL_FIRST;
+    return candidate->goal != GOAL_FIRST;
 }
 
 static void run_part(struct worker_task *self, const char *text, FILE *reply)
 {
     struct part *part = (struct part *)self;
-    const struct trial *trial = &part->trial;
-    struct sim_scenario *scenario = parse(text, trial);
+    const struct candidate *candidate = &part->candidate;
+    struct sim_scenario *scenario = parse(text, candidate);
     bool more = true;
     (void)reply;
     for (uint32_t i = part->from;
          more && i < part->until && part->spent < part->budget &&
          !self->is_dropped;
          i++) {
-        uint64_t seed = i == 0 ? part->first_seed : trial->next_seed + i - 1;
+        uint64_t seed =
+            i == 0 ? part->first_seed : candidate->next_seed + i - 1;
         more = take_run(part, run_one(part, scenario, seed));
     }
     sim_scenario_free(scenario);
@@ -336,7 +338,7 @@ static void run_part(struct worker_task *self, const char *text, FILE *reply)
 /* A run that is recorded replies with its script_log(). */
 struct recorded {
     struct worker_task base;
-    struct trial trial;
+    struct candidate candidate;
     struct sim_options options; /* A recording in it is older than the pool. */
     uint64_t events, end_us;
     bool dies;                      /* It dies in the event after those. */
@@ -347,7 +349,7 @@ static void run_recorded(struct worker_task *self, const char *text,
                          FILE *reply)
 {
     struct recorded *recorded = (struct recorded *)self;
-    struct sim_scenario *scenario = parse(text, &recorded->trial);
+    struct sim_scenario *scenario = parse(text, &recorded->candidate);
     struct sim_options options = recorded->options;
     struct sim_recording *own = NULL;
     if (options.recording == NULL) {
@@ -379,96 +381,96 @@ static void run_recorded(struct worker_task *self, const char *text,
 
 /* Workers are kept, and with them the processes of programs. A library may
  * leave anything behind in its worker, and a death needs a new one anyway. */
-static struct task_pool *task_pool_of(struct trials *trials)
+static struct task_pool *task_pool_of(struct oracle *oracle)
 {
-    if (trials->pool == NULL) {
-        trials->pool = task_pool_new(&(struct task_pool_options){
-            .workers = trials->workers,
-            .keeps_workers = program_is_type(trials->node_type) &&
-                             trials->wanted.type != FAILURE_DIED,
+    if (oracle->pool == NULL) {
+        oracle->pool = task_pool_new(&(struct task_pool_options){
+            .workers = oracle->workers,
+            .keeps_workers = program_is_type(oracle->node_type) &&
+                             oracle->wanted.type != FAILURE_DIED,
             .task_size =
                 sim_max(sizeof(struct part), sizeof(struct recorded))});
     }
-    return trials->pool;
+    return oracle->pool;
 }
 
-void trials_end(struct trials *trials)
+void oracle_close(struct oracle *oracle)
 {
-    task_pool_free(trials->pool);
-    trials->pool = NULL;
+    task_pool_free(oracle->pool);
+    oracle->pool = NULL;
 }
 
-/* Returns false if the trials have to stop before the task has ended. */
-static bool wait_for(struct trials *trials, const struct worker_task *task)
+/* Returns false if the oracle has to stop before the task has ended. */
+static bool wait_for(struct oracle *oracle, const struct worker_task *task)
 {
-    while (!task_pool_wait(trials->pool, task) && !must_stop(trials)) {
+    while (!task_pool_wait(oracle->pool, task) && !must_stop(oracle)) {
     }
     return task->has_ended;
 }
 
-static void take_end(struct trials *trials, struct part *part)
+static void take_end(struct oracle *oracle, struct part *part)
 {
     const struct child_end *end = &part->base.end;
     struct failure death;
     if (end->kind == CHILD_NOT_STARTED) {
-        trials->error = end->code;
+        oracle->error = end->code;
     } else if (!end->returned) {
         failure_of_death(&death, end);
-        take_run(part, failure_equal(&death, &trials->wanted));
+        take_run(part, failure_equal(&death, &oracle->wanted));
         part->spent += part->latest.cost;
     }
-    trials->n_runs += part->runs;
-    trials->spent += part->spent;
+    oracle->n_runs += part->runs;
+    oracle->spent += part->spent;
 }
 
-static uint32_t count_parts(const struct trials *trials,
-                            const struct trial *trial)
+static uint32_t count_parts(const struct oracle *oracle,
+                            const struct candidate *candidate)
 {
-    if (trials->wanted.type == FAILURE_DIED && trial->goal == TRIAL_EVERY) {
-        return trial->n_seeds; /* A process shows only one death. */
+    if (oracle->wanted.type == FAILURE_DIED && candidate->goal == GOAL_EVERY) {
+        return candidate->n_seeds; /* A process shows only one death. */
     }
-    uint64_t all = trial->n_seeds * trial->run_cost;
-    uint64_t n =
-        sim_min(all, trial->budget) / sim_max(trial->run_cost, COST_OF_A_PART);
+    uint64_t all = candidate->n_seeds * candidate->run_cost;
+    uint64_t n = sim_min(all, candidate->budget) /
+                 sim_max(candidate->run_cost, COST_OF_A_PART);
     return (uint32_t)sim_max(1, sim_min(n, MOST_PARTS));
 }
 
-/* Returns a part with all seeds of the trial, whose scenario is `text`. */
-static struct part part_of(const struct trials *trials,
-                           const struct trial *trial, const char *text)
+/* Returns a part with all seeds of the candidate, whose scenario is `text`. */
+static struct part part_of(const struct oracle *oracle,
+                           const struct candidate *candidate, const char *text)
 {
     return (struct part){
         .base = {.run = run_part, .size = sizeof(struct part), .text = text},
-        .trials = *trials,
-        .trial = *trial,
-        .first_seed = trial->seed,
-        .budget = trial->budget,
-        .until = trial->n_seeds};
+        .oracle = *oracle,
+        .candidate = *candidate,
+        .first_seed = candidate->seed,
+        .budget = candidate->budget,
+        .until = candidate->n_seeds};
 }
 
 /* Returns the part that reached the goal, or NULL. Those after the one that
  * decides do not count, because how far they came depends on the workers. */
-static const struct part *run_parts(struct trials *trials, struct part *parts,
+static const struct part *run_parts(struct oracle *oracle, struct part *parts,
                                     uint32_t n)
 {
-    struct task_pool *pool = task_pool_of(trials);
+    struct task_pool *pool = task_pool_of(oracle);
     const struct part *found = NULL;
     for (uint32_t i = 0; i < n; i++) {
         task_pool_add(pool, &parts[i].base);
     }
     for (struct part *part = parts; part < parts + n; part++) {
-        enum trial_goal goal = part->trial.goal;
-        if (!wait_for(trials, &part->base)) {
+        enum seed_goal goal = part->candidate.goal;
+        if (!wait_for(oracle, &part->base)) {
             found = NULL;
             break;
         }
-        take_end(trials, part);
+        take_end(oracle, part);
         if (part->found &&
-            (found == NULL || (goal == TRIAL_LIGHTEST &&
+            (found == NULL || (goal == GOAL_LIGHTEST &&
                                is_lighter(&part->result, &found->result)))) {
             found = part;
         }
-        if (goal == (part->found ? TRIAL_FIRST : TRIAL_EVERY)) {
+        if (goal == (part->found ? GOAL_FIRST : GOAL_EVERY)) {
             found = part->found ? found : NULL;
             break;
         }
@@ -480,39 +482,40 @@ static const struct part *run_parts(struct trials *trials, struct part *parts,
 /* Does the same, and confirms the find. A node that misuses memory may fail
  * only for what earlier runs left in its process, so the run has to fail alone
  * too. */
-static const struct part *run_and_confirm(struct trials *trials,
+static const struct part *run_and_confirm(struct oracle *oracle,
                                           struct part *parts, uint32_t n)
 {
-    const struct part *found = run_parts(trials, parts, n);
-    if (found == NULL || found->runs == 1 || found->trial.goal == TRIAL_EVERY ||
-        program_is_type(trials->node_type)) {
+    const struct part *found = run_parts(oracle, parts, n);
+    if (found == NULL || found->runs == 1 ||
+        found->candidate.goal == GOAL_EVERY ||
+        program_is_type(oracle->node_type)) {
         return found;
     }
-    struct part alone = part_of(trials, &found->trial, found->base.text);
+    struct part alone = part_of(oracle, &found->candidate, found->base.text);
     alone.budget = SIM_UNLIMITED;
     alone.first_seed = found->result.seed;
     alone.until = 1;
-    bool fails = run_parts(trials, &alone, 1) != NULL &&
+    bool fails = run_parts(oracle, &alone, 1) != NULL &&
                  alone.result.steps == found->result.steps;
     return fails ? found : NULL;
 }
 
-bool trials_run(struct trials *trials, const struct trial *trial,
-                struct trial_result *result)
+bool oracle_test(struct oracle *oracle, const struct candidate *candidate,
+                 struct failing_run *result)
 {
-    char *text = trials_are_over(trials) ? NULL : text_of(trials, trial);
+    char *text = oracle_is_done(oracle) ? NULL : text_of(oracle, candidate);
     if (text == NULL) {
         return false;
     }
-    uint32_t n = count_parts(trials, trial);
+    uint32_t n = count_parts(oracle, candidate);
     struct part *parts = sim_calloc(n, sizeof *parts);
     for (uint32_t i = 0; i < n; i++) {
-        parts[i] = part_of(trials, trial, text);
-        parts[i].budget = trial->budget / n;
-        parts[i].from = trial->n_seeds * i / n;
-        parts[i].until = trial->n_seeds * (i + 1) / n;
+        parts[i] = part_of(oracle, candidate, text);
+        parts[i].budget = candidate->budget / n;
+        parts[i].from = candidate->n_seeds * i / n;
+        parts[i].until = candidate->n_seeds * (i + 1) / n;
     }
-    const struct part *found = run_and_confirm(trials, parts, n);
+    const struct part *found = run_and_confirm(oracle, parts, n);
     if (found != NULL) {
         *result = found->result;
     }
@@ -521,25 +524,26 @@ bool trials_run(struct trials *trials, const struct trial *trial,
     return found != NULL;
 }
 
-const struct trial *trials_run_any(struct trials *trials,
-                                   const struct trial *each, uint32_t n,
-                                   struct trial_result *result)
+const struct candidate *oracle_test_any(struct oracle *oracle,
+                                        const struct candidate *each,
+                                        uint32_t n, struct failing_run *result)
 {
-    if (trials_are_over(trials)) {
+    if (oracle_is_done(oracle)) {
         return NULL;
     }
     struct part *parts = sim_calloc(n, sizeof *parts);
-    const struct trial *first = NULL;
+    const struct candidate *first = NULL;
     uint32_t n_valid = 0;
     for (uint32_t i = 0; i < n; i++) {
-        char *text = text_of(trials, &each[i]);
-        parts[n_valid] = part_of(trials, &each[i], text);
+        char *text = text_of(oracle, &each[i]);
+        parts[n_valid] = part_of(oracle, &each[i], text);
         n_valid += text != NULL ? 1 : 0;
     }
-    const struct part *found = run_and_confirm(trials, parts, n_valid);
+    const struct part *found = run_and_confirm(oracle, parts, n_valid);
     if (found != NULL) {
         *result = found->result;
-        for (first = each; first->scenario != found->trial.scenario; first++) {
+        for (first = each; first->scenario != found->candidate.scenario;
+             first++) {
         }
     }
     for (uint32_t i = 0; i < n_valid; i++) {
@@ -559,29 +563,29 @@ static cJSON *with_last_acts(cJSON *log, const char *acts)
     return log;
 }
 
-cJSON *trials_record(struct trials *trials, const struct trial *trial,
-                     struct sim_recording *recording, struct trial_result *run)
+cJSON *oracle_record(struct oracle *oracle, const struct candidate *candidate,
+                     struct sim_recording *recording, struct failing_run *run)
 {
-    char *text = text_of(trials, trial);
+    char *text = text_of(oracle, candidate);
     if (text == NULL) {
         return NULL;
     }
     struct recorded *recorded = sim_calloc(1, sizeof *recorded);
-    bool dies = trials->wanted.type == FAILURE_DIED;
+    bool dies = oracle->wanted.type == FAILURE_DIED;
     *recorded = (struct recorded){
         .base = {.run = run_recorded, .size = sizeof *recorded, .text = text},
-        .trial = *trial,
-        .options = options_of(trials, trial->seed, SIM_UNLIMITED),
+        .candidate = *candidate,
+        .options = options_of(oracle, candidate->seed, SIM_UNLIMITED),
         .events = dies ? run->events : UINT64_MAX,
         .dies = dies};
     recorded->options.recording = recording;
-    task_pool_add(task_pool_of(trials), &recorded->base);
-    wait_for(trials, &recorded->base);
-    task_pool_drop(trials->pool);
+    task_pool_add(task_pool_of(oracle), &recorded->base);
+    wait_for(oracle, &recorded->base);
+    task_pool_drop(oracle->pool);
     cJSON *log = cJSON_Parse(recorded->base.reply);
     log = dies ? with_last_acts(log, recorded->last_acts) : log;
     run->end_us = recorded->end_us;
-    trials->spent += run->cost;
+    oracle->spent += run->cost;
     free(recorded->base.reply);
     free(recorded);
     free(text);
