@@ -77,13 +77,13 @@ static bool closes(char closing, char opening)
 static bool skip_brackets(struct data_reader *reader)
 {
     char open[DATA_MAX_DEPTH];
-    const char *places[DATA_MAX_DEPTH];
+    const char *opened_at[DATA_MAX_DEPTH];
     size_t depth = 0;
     const char *at = reader->at;
     do {
         if (at == reader->end) {
             assert(depth > 0);
-            return refuse(reader, places[depth - 1],
+            return refuse(reader, opened_at[depth - 1],
                           "this bracket is never closed");
         }
         if (*at == '"') {
@@ -100,7 +100,7 @@ static bool skip_brackets(struct data_reader *reader)
             if (depth == DATA_MAX_DEPTH) {
                 return refuse(reader, at, "too many brackets in each other");
             }
-            places[depth] = at;
+            opened_at[depth] = at;
             open[depth++] = *at;
         } else if (*at == ')' || *at == ']' || *at == '}') {
             if (!closes(*at, open[--depth])) {

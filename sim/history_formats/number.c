@@ -89,7 +89,7 @@ static size_t put_digits(struct number *number, char *to)
 }
 
 /* Moves the point into `n` digits, or appends an exponent. Returns the size. */
-static size_t place_point(char *to, size_t n, int64_t exponent, bool is_exact)
+static size_t insert_point(char *to, size_t n, int64_t exponent, bool is_exact)
 {
     int64_t n_whole = (int64_t)n + exponent;
     if (exponent >= 0 && (exponent <= MOST_ZEROS || is_exact)) {
@@ -131,7 +131,7 @@ size_t number_spell(const struct data_value *word, bool is_json, char *to)
         if (number.is_negative) {
             to[0] = '-';
         }
-        size += place_point(to + size, n, number.exponent, is_integer);
+        size += insert_point(to + size, n, number.exponent, is_integer);
     }
     if (number.suffix == 'M') {
         to[size++] = 'M';

@@ -92,10 +92,10 @@ static bool has(const struct fields *fields, enum field field)
 static bool read_times(struct operations *operations,
                        const struct fields *fields)
 {
-    size_t place = 2 * operations->count;
+    size_t index = 2 * operations->count;
     operations->times = sim_grow(operations->times, &operations->times_capacity,
-                                 place + 2, sizeof *operations->times);
-    struct operation_time *times = &operations->times[place];
+                                 index + 2, sizeof *operations->times);
+    struct operation_time *times = &operations->times[index];
     times[1] = (struct operation_time){0};
     if (!fields_need(operations, fields, FIELD_START, "an operation")) {
         return false;

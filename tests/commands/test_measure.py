@@ -154,11 +154,11 @@ class Figures(unittest.TestCase):
             for drop in ("0%", "35%")
         ]
 
-    def check(self, place, name, slack=0, sign=1):
+    def check(self, index, name, slack=0, sign=1):
         """`slack`: how much too high a figure may be. `sign` -1: lower is worse."""
-        told = self.rows[place][name]
+        told = self.rows[index][name]
         runs = [[(sign * length, is_censored) for length, is_censored in run[name]]
-                for run in self.samples[place]]
+                for run in self.samples[index]]
         everything = [sample for run in runs for sample in run]
         longest = max(everything)
         self.assertEqual(told["samples"], len(everything))
@@ -179,22 +179,22 @@ class Figures(unittest.TestCase):
         return told
 
     def test_the_time_to_the_next_leader(self):
-        for place in (0, 1):
-            told = self.check(place, "to_leader_ms")
+        for index in (0, 1):
+            told = self.check(index, "to_leader_ms")
             self.assertGreater(told["censored"], 0)
-            self.assertGreater(told["samples"], 2 * self.rows[place]["runs"])
+            self.assertGreater(told["samples"], 2 * self.rows[index]["runs"])
 
     def test_the_time_to_the_next_answer(self):
         self.assertGreater(self.check(0, "to_answer_ms")["censored"], 0)
 
     def test_latency(self):
-        for place in (0, 1):
-            told = self.check(place, "latency_ms", slack=1 / 128)
+        for index in (0, 1):
+            told = self.check(index, "latency_ms", slack=1 / 128)
             self.assertGreater(told["censored"], 0)
 
     def test_commits(self):
-        for place in (0, 1):
-            self.check(place, "commits_per_second", sign=-1)
+        for index in (0, 1):
+            self.check(index, "commits_per_second", sign=-1)
 
     def test_needless_elections(self):
         self.assertEqual(self.check(0, "needless_elections")["worst"], 0)

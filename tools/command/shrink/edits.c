@@ -28,11 +28,11 @@ struct sim_key edits_key_below(const struct sim_key *key, const cJSON *child)
 }
 
 /* NOLINTBEGIN(misc-no-recursion): JSON is nested. */
-static void collect(struct edits *edits, const struct place *above)
+static void collect(struct edits *edits, const struct edit_site *above)
 {
     for (const cJSON *item = above->item->child; item != NULL;
          item = item->next) {
-        const struct place place = {
+        const struct edit_site site = {
             .shrink = above->shrink,
             .parameter = above->parameter,
             .item = item,
@@ -42,17 +42,17 @@ static void collect(struct edits *edits, const struct place *above)
             .is_of_raft =
                 above->is_of_raft ||
                 (item->string != NULL && strcmp(item->string, "raft") == 0)};
-        if (place.key.type == NULL || is_mute(item)) {
+        if (site.key.type == NULL || is_mute(item)) {
             continue;
         }
-        cJSON *value = edits->rule(&place);
+        cJSON *value = edits->rule(&site);
         if (value != NULL) {
             edits->items =
                 sim_grow(edits->items, &edits->capacity, edits->base.count + 1,
                          sizeof *edits->items);
             edits->items[edits->base.count++] = (struct edit){item, value};
-        } else if (place.key.type->form >= SIM_FORM_SELECTION) {
-            collect(edits, &place);
+        } else if (site.key.type->form >= SIM_FORM_SELECTION) {
+            collect(edits, &site);
         }
     }
 }
@@ -97,8 +97,8 @@ static struct edits edits_new(const struct shrink *shrink, cJSON *scenario,
 {
     struct edits edits = {
         .base.apply = apply, .rule = rule, .scenario = scenario};
-    collect(&edits,
-            &(struct place){shrink, parameter, scenario, .key = sim_key_top});
+    collect(&edits, &(struct edit_site){shrink, parameter, scenario,
+                                        .key = sim_key_top});
     return edits;
 }
 

@@ -10,7 +10,7 @@
 #include "tools/command/shrink/tree.h"
 
 /* A rule gets this about a value in the best scenario. */
-struct place {
+struct edit_site {
     const struct shrink *shrink;
     uint64_t parameter; /* Its meaning depends on the rule. */
     const cJSON *item;
@@ -22,7 +22,7 @@ struct place {
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is
  * nothing to try. The values within one that is changed are not visited. */
-typedef cJSON *edit_rule(const struct place *place);
+typedef cJSON *edit_rule(const struct edit_site *site);
 
 /* Makes as many of the rule's changes as possible. Lists and sections that
  * become empty go as well. Returns true if any. */

@@ -7,11 +7,11 @@
 static cJSON *drawn(const cJSON *value)
 {
     const cJSON *list = get(value, "one_of");
-    const cJSON *place = get(value, "drawn");
-    if (!cJSON_IsArray(list) || !cJSON_IsNumber(place)) {
+    const cJSON *index = get(value, "drawn");
+    if (!cJSON_IsArray(list) || !cJSON_IsNumber(index)) {
         return NULL;
     }
-    return cJSON_Duplicate(cJSON_GetArrayItem(list, place->valueint), 1);
+    return cJSON_Duplicate(cJSON_GetArrayItem(list, index->valueint), 1);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */

@@ -42,10 +42,10 @@ static struct setting setting_of(const cJSON *scenario, const char *section,
     return setting;
 }
 
-bool settings_have(const struct place *place)
+bool settings_have(const struct edit_site *site)
 {
-    return place->depth == 2 && place->item->string != NULL &&
-           setting_of(place->shrink->best.scenario, place->section, &place->key)
+    return site->depth == 2 && site->item->string != NULL &&
+           setting_of(site->shrink->best.scenario, site->section, &site->key)
                    .values[0] != NULL;
 }
 

@@ -351,25 +351,25 @@ static size_t try_chunks(struct shrink *shrink,
                          const struct shrink_changes *changes, bool *chosen,
                          size_t chunk, enum shrink_gain gain)
 {
-    size_t *places = sim_calloc(chunk, sizeof *places);
+    size_t *indexes = sim_calloc(chunk, sizeof *indexes);
     size_t n_open = 0;
     for (size_t next = changes->count; next > 0 && !shrink_is_over(shrink);) {
         size_t n = 0;
         while (next > 0 && n < chunk) {
             if (!chosen[--next]) {
                 chosen[next] = true;
-                places[n++] = next;
+                indexes[n++] = next;
             }
         }
         if (n > 0 &&
             !shrink_try(shrink, changes->apply(changes, chosen), gain)) {
             n_open += n;
             while (n > 0) {
-                chosen[places[--n]] = false;
+                chosen[indexes[--n]] = false;
             }
         }
     }
-    free(places);
+    free(indexes);
     return n_open;
 }
 

@@ -8,150 +8,147 @@
 /* Shorter times are not worth a change. */
 #define LEAST_US 1000u
 
-static bool is_in(const struct place *place, const char *section)
+static bool is_in(const struct edit_site *site, const char *section)
 {
-    return strcmp(place->section, section) == 0;
+    return strcmp(site->section, section) == 0;
 }
 
-static bool is_named(const struct place *place, const char *name)
+static bool is_named(const struct edit_site *site, const char *name)
 {
-    return place->item->string != NULL &&
-           strcmp(place->item->string, name) == 0;
+    return site->item->string != NULL && strcmp(site->item->string, name) == 0;
 }
 
-static bool has_form(const struct place *place, enum sim_form form)
+static bool has_form(const struct edit_site *site, enum sim_form form)
 {
-    return place->key.type->form == form;
+    return site->key.type->form == form;
 }
 
 /* Returns whether it is in a step or a nemesis. Both end with the duration. */
-static bool is_of_action(const struct place *place)
+static bool is_of_action(const struct edit_site *site)
 {
-    return (is_in(place, "faults") || is_in(place, "nemeses")) &&
-           place->depth > 2 && !place->is_of_raft;
+    return (is_in(site, "faults") || is_in(site, "nemeses")) &&
+           site->depth > 2 && !site->is_of_raft;
 }
 
 /* Returns whether changing or removing the value would change the question: it
  * is an expectation, a log that must fit others, or a promise to the nodes. */
-static bool is_given(const struct place *place)
+static bool is_given(const struct edit_site *site)
 {
-    if (is_in(place, "expect")) {
-        return !is_named(place, "keeps_promises") &&
-               !is_named(place, "despite_faults") &&
-               !is_named(place, "no_leaks");
+    if (is_in(site, "expect")) {
+        return !is_named(site, "keeps_promises") &&
+               !is_named(site, "despite_faults") && !is_named(site, "no_leaks");
     }
-    return (is_in(place, "initial") && place->depth > 1) ||
-           is_named(place, "clock_drift") || is_named(place, "fifo") ||
-           ((place->is_of_raft || is_named(place, "timeout")) &&
-            settings_may_stall(place->shrink));
+    return (is_in(site, "initial") && site->depth > 1) ||
+           is_named(site, "clock_drift") || is_named(site, "fifo") ||
+           ((site->is_of_raft || is_named(site, "timeout")) &&
+            settings_may_stall(site->shrink));
 }
 
 /* --- leaving out ---------------------------------------------------------- */
 
-cJSON *values_mute(const struct place *place)
+cJSON *values_mute(const struct edit_site *site)
 {
-    return is_in(place, "nemeses") && place->depth == 2 ? new_mute() : NULL;
+    return is_in(site, "nemeses") && site->depth == 2 ? new_mute() : NULL;
 }
 
 /* Returns whether it is a rule for a message. No other item of a list in
  * "network" has a rule's keys. */
-static bool is_rule(const struct place *place)
+static bool is_rule(const struct edit_site *site)
 {
-    return is_in(place, "network") && place->depth == 3 &&
-           place->key.type == sim_key_find("network.messages")->type->item;
+    return is_in(site, "network") && site->depth == 3 &&
+           site->key.type == sim_key_find("network.messages")->type->item;
 }
 
-static bool is_action(const struct place *place)
+static bool is_action(const struct edit_site *site)
 {
-    return (is_in(place, "faults") && place->depth == 2) || is_rule(place);
+    return (is_in(site, "faults") && site->depth == 2) || is_rule(site);
 }
 
-cJSON *values_drop_action(const struct place *place)
+cJSON *values_drop_action(const struct edit_site *site)
 {
-    return is_action(place) ? cJSON_CreateNull() : NULL;
+    return is_action(site) ? cJSON_CreateNull() : NULL;
 }
 
 /* Returns whether it keeps chance out of the elections. */
-static bool pins_elections(const struct place *place)
+static bool pins_elections(const struct edit_site *site)
 {
-    return place->shrink->best.form == SHRINK_CERTAIN && is_in(place, "raft") &&
-           (is_named(place, "election_timeout") ||
-            is_named(place, "random_seed"));
+    return site->shrink->best.form == SHRINK_CERTAIN && is_in(site, "raft") &&
+           (is_named(site, "election_timeout") ||
+            is_named(site, "random_seed"));
 }
 
 /* Returns whether removing it is not worth a try, because the scenario would be
  * invalid or the run would depend on the step. */
-static bool is_needed(const struct place *place)
+static bool is_needed(const struct edit_site *site)
 {
-    const char *name = place->item->string;
-    if (place->depth == 1) {
-        return place->key.default_text == NULL &&
-               !has_form(place, SIM_FORM_LIST);
+    const char *name = site->item->string;
+    if (site->depth == 1) {
+        return site->key.default_text == NULL && !has_form(site, SIM_FORM_LIST);
     }
-    if (is_of_action(place) && place->depth == 3) {
+    if (is_of_action(site) && site->depth == 3) {
         return sim_action_named(name) != SIM_ACTION_KIND_COUNT ||
-               is_named(place, "at") || is_named(place, "every") ||
-               is_named(place, "when") || is_named(place, "optional");
+               is_named(site, "at") || is_named(site, "every") ||
+               is_named(site, "when") || is_named(site, "optional");
     }
-    return place->key.required || has_form(place, SIM_FORM_TEXT);
+    return site->key.required || has_form(site, SIM_FORM_TEXT);
 }
 
 /* Returns whether the key narrows a rule. Without it, the rule is for more
  * messages, and lasts beyond the duration. */
-static bool narrows_rule(const struct place *place)
+static bool narrows_rule(const struct edit_site *site)
 {
-    return is_in(place, "network") && place->depth == 4 &&
-           (has_form(place, SIM_FORM_NODE) || is_named(place, "kind") ||
-            is_named(place, "number"));
+    return is_in(site, "network") && site->depth == 4 &&
+           (has_form(site, SIM_FORM_NODE) || is_named(site, "kind") ||
+            is_named(site, "number"));
 }
 
-cJSON *values_drop(const struct place *place)
+cJSON *values_drop(const struct edit_site *site)
 {
     bool has_own_pass =
-        is_action(place) || (is_in(place, "nemeses") && place->depth == 2);
-    return place->depth != place->parameter || has_own_pass ||
-                   is_needed(place) || narrows_rule(place) || is_given(place) ||
-                   settings_have(place) || pins_elections(place)
+        is_action(site) || (is_in(site, "nemeses") && site->depth == 2);
+    return site->depth != site->parameter || has_own_pass || is_needed(site) ||
+                   narrows_rule(site) || is_given(site) ||
+                   settings_have(site) || pins_elections(site)
                ? NULL
                : cJSON_CreateNull();
 }
 
-cJSON *values_tidy(const struct place *place)
+cJSON *values_tidy(const struct edit_site *site)
 {
-    if (place->depth != 2 || is_given(place)) {
+    if (site->depth != 2 || is_given(site)) {
         return NULL;
     }
     /* No timeout of the default range is over by then. */
-    bool ends_early = place->shrink->best.run.end_us <
+    bool ends_early = site->shrink->best.run.end_us <
                       sim_key_find("raft.election_timeout")->default_value;
     bool adds_chance =
-        has_form(place, SIM_FORM_DISTRIBUTION) || is_named(place, "clients");
-    return (pins_elections(place) ? ends_early
-                                  : is_in(place, "raft") ||
-                                        (settings_have(place) && !adds_chance))
+        has_form(site, SIM_FORM_DISTRIBUTION) || is_named(site, "clients");
+    return (pins_elections(site)
+                ? ends_early
+                : is_in(site, "raft") || (settings_have(site) && !adds_chance))
                ? cJSON_CreateNull()
                : NULL;
 }
 
 /* --- amounts -------------------------------------------------------------- */
 
-cJSON *values_lessen(const struct place *place)
+cJSON *values_lessen(const struct edit_site *site)
 {
     uint64_t now = 0;
-    if (!(has_form(place, SIM_FORM_COUNT) || has_form(place, SIM_FORM_SIZE)) ||
-        place->depth == 1 || is_named(place, "random_seed") ||
-        is_named(place, "draws_as") || is_in(place, "network") ||
-        is_given(place)) {
+    if (!(has_form(site, SIM_FORM_COUNT) || has_form(site, SIM_FORM_SIZE)) ||
+        site->depth == 1 || is_named(site, "random_seed") ||
+        is_named(site, "draws_as") || is_in(site, "network") ||
+        is_given(site)) {
         return NULL;
     }
-    if (cJSON_IsNumber(place->item)) {
-        now = (uint64_t)place->item->valuedouble;
-    } else if (!sim_read_size(place->item->valuestring, UINT64_MAX, &now)) {
+    if (cJSON_IsNumber(site->item)) {
+        now = (uint64_t)site->item->valuedouble;
+    } else if (!sim_read_size(site->item->valuestring, UINT64_MAX, &now)) {
         return NULL;
     }
-    bool halves = place->parameter == 0;
-    uint64_t less = halves ? now / 2 : place->parameter;
-    return less < now && less >= place->key.min && (!halves || less > 2)
+    bool halves = site->parameter == 0;
+    uint64_t less = halves ? now / 2 : site->parameter;
+    return less < now && less >= site->key.min && (!halves || less > 2)
                ? cJSON_CreateNumber((double)less)
                : NULL;
 }
@@ -202,46 +199,45 @@ static bool halve(cJSON *value)
 }
 /* NOLINTEND(misc-no-recursion) */
 
-cJSON *values_fix(const struct place *place)
+cJSON *values_fix(const struct edit_site *site)
 {
-    uint64_t skipped = place->parameter;
-    bool says_when = is_in(place, "nemeses") && place->depth == 3;
-    bool may_be_slow = skipped > 0 && !is_of_action(place) &&
-                       settings_may_stall(place->shrink);
-    if (!has_form(place, SIM_FORM_DISTRIBUTION) ||
-        !cJSON_IsObject(place->item) || says_when || may_be_slow) {
+    uint64_t skipped = site->parameter;
+    bool says_when = is_in(site, "nemeses") && site->depth == 3;
+    bool may_be_slow =
+        skipped > 0 && !is_of_action(site) && settings_may_stall(site->shrink);
+    if (!has_form(site, SIM_FORM_DISTRIBUTION) || !cJSON_IsObject(site->item) ||
+        says_when || may_be_slow) {
         return NULL;
     }
-    return cJSON_Duplicate(find_duration(place->item, &skipped), 0);
+    return cJSON_Duplicate(find_duration(site->item, &skipped), 0);
 }
 
-cJSON *values_certain(const struct place *place)
+cJSON *values_certain(const struct edit_site *site)
 {
     uint64_t ppm = 0;
-    return has_form(place, SIM_FORM_CHANCE) && is_of_action(place) &&
-                   cJSON_IsString(place->item) &&
-                   sim_read_share(place->item->valuestring, 999999, &ppm)
+    return has_form(site, SIM_FORM_CHANCE) && is_of_action(site) &&
+                   cJSON_IsString(site->item) &&
+                   sim_read_share(site->item->valuestring, 999999, &ppm)
                ? cJSON_CreateString("100%")
                : NULL;
 }
 
 /* Returns whether it is a fault's time. times.c handles a script's moments. */
-static bool is_fault_time(const struct place *place)
+static bool is_fault_time(const struct edit_site *site)
 {
-    bool is_moment = place->shrink->best.form != SHRINK_RANDOM &&
-                     is_in(place, "faults") && place->depth == 3;
-    return (has_form(place, SIM_FORM_DURATION) ||
-            has_form(place, SIM_FORM_SHIFT) ||
-            has_form(place, SIM_FORM_DISTRIBUTION)) &&
-           ((is_of_action(place) && !is_moment) ||
-            (is_in(place, "network") && place->depth == 4 &&
-             has_form(place, SIM_FORM_DURATION)));
+    bool is_moment = site->shrink->best.form != SHRINK_RANDOM &&
+                     is_in(site, "faults") && site->depth == 3;
+    return (has_form(site, SIM_FORM_DURATION) ||
+            has_form(site, SIM_FORM_SHIFT) ||
+            has_form(site, SIM_FORM_DISTRIBUTION)) &&
+           ((is_of_action(site) && !is_moment) ||
+            (is_in(site, "network") && site->depth == 4 &&
+             has_form(site, SIM_FORM_DURATION)));
 }
 
-cJSON *values_halve(const struct place *place)
+cJSON *values_halve(const struct edit_site *site)
 {
-    cJSON *value =
-        is_fault_time(place) ? cJSON_Duplicate(place->item, 1) : NULL;
+    cJSON *value = is_fault_time(site) ? cJSON_Duplicate(site->item, 1) : NULL;
     if (value != NULL && !halve(value)) {
         cJSON_Delete(value);
         return NULL;
@@ -249,14 +245,14 @@ cJSON *values_halve(const struct place *place)
     return value;
 }
 
-cJSON *values_round(const struct place *place)
+cJSON *values_round(const struct edit_site *site)
 {
-    uint64_t grid_us = place->parameter;
+    uint64_t grid_us = site->parameter;
     uint64_t us = 0;
-    if (!is_fault_time(place) || !read_length(place->item, &us) ||
+    if (!is_fault_time(site) || !read_length(site->item, &us) ||
         us % grid_us == 0 || us < grid_us / 2) {
         return NULL;
     }
     us = (us + grid_us / 2) / grid_us * grid_us;
-    return cJSON_CreateString(with_length(place->item, us).text);
+    return cJSON_CreateString(with_length(site->item, us).text);
 }

@@ -184,11 +184,11 @@ static int y_of(double share)
 /* Appends a curve. It ends below the top if samples are censored beyond the
  * last that ended. */
 static void add_curve(struct sim_text *html, const struct plot_axis *axis,
-                      size_t place)
+                      size_t index)
 {
-    const struct summary *summary = axis->series[place].summary;
+    const struct summary *summary = axis->series[index].summary;
     double share = 0;
-    sim_text_add(html, "<path class=\"curve row%zu\" d=\"M0 %d", place, SIDE);
+    sim_text_add(html, "<path class=\"curve row%zu\" d=\"M0 %d", index, SIDE);
     for (size_t i = 0; i < summary->n_masses;) {
         int x = x_of(axis, summary->masses[i].value);
         do {

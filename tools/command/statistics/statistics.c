@@ -176,11 +176,11 @@ static void note_figures(const struct walk *walk, uint64_t value,
 
 /* Returns the point at a position in the order from the best to the worst. */
 static const struct sample_point *point_at(const struct sample_set *samples,
-                                           size_t place)
+                                           size_t index)
 {
     return &samples
-                ->points[samples->lower_is_worse ? samples->n_points - 1 - place
-                                                 : place];
+                ->points[samples->lower_is_worse ? samples->n_points - 1 - index
+                                                 : index];
 }
 
 static void walk_all(const struct sample_set *samples, struct summary *summary)

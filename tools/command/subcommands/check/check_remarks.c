@@ -20,7 +20,7 @@ static void remark_with(const char *text, size_t size, uint64_t seed,
     sim_scenario_free(scenario);
 }
 
-static void place(const struct sim_remarks *remarks, struct sim_json *json)
+static void locate(const struct sim_remarks *remarks, struct sim_json *json)
 {
     for (size_t i = 0; i < json->n_values; i++) {
         char *pointer = sim_json_pointer(json, &json->values[i]);
@@ -33,7 +33,7 @@ static void place(const struct sim_remarks *remarks, struct sim_json *json)
 }
 
 void check_remarks(const char *text, size_t size, struct sim_remarks *remarks,
-                   struct sim_scenario_problems *places)
+                   struct sim_scenario_problems *locations)
 {
     struct sim_json json;
     remark_with(text, size, 1, remarks);
@@ -53,7 +53,7 @@ void check_remarks(const char *text, size_t size, struct sim_remarks *remarks,
         *remarks = both;
     }
     if (sim_json_open(&json, text, size)) {
-        place(remarks, &json);
+        locate(remarks, &json);
     }
-    sim_json_close(&json, places);
+    sim_json_close(&json, locations);
 }

@@ -5,9 +5,9 @@
 #include "sim/scenario/scenario.h"
 
 /* Finds the remarks of a valid scenario, and where each stands in the text: in
- * `places`, in the order of the text, with the same pointer and text. The
+ * `locations`, in the order of the text, with the same pointer and text. The
  * caller frees both. */
 void check_remarks(const char *text, size_t size, struct sim_remarks *remarks,
-                   struct sim_scenario_problems *places);
+                   struct sim_scenario_problems *locations);
 
 #endif

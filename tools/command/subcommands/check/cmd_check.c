@@ -47,11 +47,11 @@ static void put_problem(struct sim_json_writer *json, const char *id,
 
 static void put_remarks(struct sim_json_writer *json,
                         const struct sim_remarks *remarks,
-                        const struct sim_scenario_problems *places)
+                        const struct sim_scenario_problems *locations)
 {
     sim_json_open_list(json, "remarks");
-    for (uint32_t i = 0; i < places->count; i++) {
-        const struct sim_scenario_problem *item = &places->items[i];
+    for (uint32_t i = 0; i < locations->count; i++) {
+        const struct sim_scenario_problem *item = &locations->items[i];
         const struct sim_remark *remark =
             sim_remarks_find(remarks, item->pointer);
         put_problem(json, sim_remark_name(remark->kind), item->line,
@@ -64,7 +64,7 @@ static void put_remarks(struct sim_json_writer *json,
 static void print_json(const char *path, int error,
                        const struct sim_scenario_problems *problems,
                        const struct sim_remarks *remarks,
-                       const struct sim_scenario_problems *places)
+                       const struct sim_scenario_problems *locations)
 {
     struct sim_json_writer json = {0};
     sim_json_open_object(&json, NULL);
@@ -80,7 +80,7 @@ static void print_json(const char *path, int error,
                     problem->pointer, problem->message);
     }
     sim_json_close_list(&json);
-    put_remarks(&json, remarks, places);
+    put_remarks(&json, remarks, locations);
     json_print_line(&json, stdout);
 }
 
@@ -95,7 +95,7 @@ static bool is_server_file(const char *text, size_t size)
 static enum exit_code check(const struct command *command, const char *path)
 {
     struct sim_scenario_problems problems = {0};
-    struct sim_scenario_problems places = {0};
+    struct sim_scenario_problems locations = {0};
     struct sim_remarks remarks = {0};
     size_t size = 0;
     char *text = input_read(path, &size);
@@ -114,21 +114,21 @@ static enum exit_code check(const struct command *command, const char *path)
         is_valid = scenario != NULL;
     }
     if (scenario != NULL) {
-        check_remarks(text, size, &remarks, &places);
+        check_remarks(text, size, &remarks, &locations);
     }
     if (command->json) {
-        print_json(path, error, &problems, &remarks, &places);
+        print_json(path, error, &problems, &remarks, &locations);
     } else if (is_valid) {
         printf("%s: ok%s\n", input_name(path),
-               places.count > 0 ? ", with remarks:" : "");
-        input_print_problems(path, &places, stdout);
+               locations.count > 0 ? ", with remarks:" : "");
+        input_print_problems(path, &locations, stdout);
     } else {
         input_print_problems(path, &problems, stdout);
     }
     enum exit_code code = is_valid ? EXIT_AS_EXPECTED : EXIT_BAD_INPUT;
     sim_scenario_free(scenario);
     sim_scenario_problems_free(&problems);
-    sim_scenario_problems_free(&places);
+    sim_scenario_problems_free(&locations);
     sim_remarks_clear(&remarks);
     free(text);
     return code;

@@ -61,10 +61,10 @@ static enum compare_end end_of(const struct outcome *outcome)
 }
 
 /* Counts a run. Those of a cell come in the order of their seeds. */
-static void note(struct compare *compare, size_t place,
+static void note(struct compare *compare, size_t index,
                  const struct outcome *outcome)
 {
-    struct compare_cell *cell = &compare->cells[place];
+    struct compare_cell *cell = &compare->cells[index];
     enum compare_end end = end_of(outcome);
     cell->runs[outcome->seed - compare->options.seeds.first] =
         (struct compare_run){.end = end,
@@ -73,7 +73,7 @@ static void note(struct compare *compare, size_t place,
                              .figures = outcome->metrics};
     cell->n_run++;
     if (end == COMPARE_VIOLATED) {
-        count_violation(compare, (uint32_t)(place % compare->options.n_nodes),
+        count_violation(compare, (uint32_t)(index % compare->options.n_nodes),
                         outcome->failure->id.what);
     }
     if (end > cell->worst) {

@@ -104,9 +104,9 @@ static bool add_time(struct sim_text *text, const struct operations *operations,
 }
 
 /* Appends when the operation took place, and in which lines. */
-static void add_place(struct sim_text *text,
-                      const struct operations *operations,
-                      const struct operation *operation)
+static void add_time_and_lines(struct sim_text *text,
+                               const struct operations *operations,
+                               const struct operation *operation)
 {
     bool has_ended = operation->outcome == SIM_HISTORY_RETURNED;
     struct sim_text begin = {0};
@@ -163,7 +163,7 @@ static void add_contradiction(struct sim_text *text,
         sim_text_put(text, "    ");
         verdict_add_action(text, operations, operation);
         sim_text_put(text, " (");
-        add_place(text, operations, operation);
+        add_time_and_lines(text, operations, operation);
         sim_text_put(text, ")\n");
     }
     sim_text_put(text, "  No order fits");

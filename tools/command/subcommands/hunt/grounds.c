@@ -9,21 +9,22 @@
 
 /* Finds the scenario with this path, and reads it if it is new. Returns false
  * if it is not valid. */
-static bool place_scenario(struct hunt *hunt, const char *path, uint32_t *place)
+static bool find_or_add_scenario(struct hunt *hunt, const char *path,
+                                 uint32_t *index)
 {
-    for (*place = 0; *place < hunt->n_scenarios; ++*place) {
-        if (strcmp(hunt->scenarios[*place].path, path) == 0) {
+    for (*index = 0; *index < hunt->n_scenarios; ++*index) {
+        if (strcmp(hunt->scenarios[*index].path, path) == 0) {
             return true;
         }
     }
     hunt->n_scenarios++; /* It must be freed even if it is invalid. */
-    return hunt__read_scenario(&hunt->scenarios[*place], &hunt->options.request,
+    return hunt__read_scenario(&hunt->scenarios[*index], &hunt->options.request,
                                path);
 }
 
 /* Finds or adds the ground with these scenarios, in this order. */
-static bool place_ground(struct hunt *hunt, const char *const *paths,
-                         size_t count, uint32_t *place)
+static bool find_or_add_ground(struct hunt *hunt, const char *const *paths,
+                               size_t count, uint32_t *index)
 {
     struct hunt_ground *added = &hunt->grounds[hunt->n_grounds];
     free(added->scenarios); /* A duplicate may be left in this slot. */
@@ -32,13 +33,13 @@ static bool place_ground(struct hunt *hunt, const char *const *paths,
     added->scenarios = sim_calloc(count, sizeof *added->scenarios);
     added->n_scenarios = (uint32_t)count;
     for (size_t i = 0; i < count; i++) {
-        if (!place_scenario(hunt, paths[i], &added->scenarios[i])) {
+        if (!find_or_add_scenario(hunt, paths[i], &added->scenarios[i])) {
             return false;
         }
         added->paths[i] = paths[i];
     }
-    for (*place = 0; *place < hunt->n_grounds; ++*place) {
-        const struct hunt_ground *known = &hunt->grounds[*place];
+    for (*index = 0; *index < hunt->n_grounds; ++*index) {
+        const struct hunt_ground *known = &hunt->grounds[*index];
         if (known->n_scenarios == count &&
             memcmp(known->scenarios, added->scenarios,
                    count * sizeof *added->scenarios) == 0) {
@@ -49,7 +50,7 @@ static bool place_ground(struct hunt *hunt, const char *const *paths,
     return true;
 }
 
-bool hunt__place_mutants(struct hunt *hunt)
+bool hunt__assign_grounds(struct hunt *hunt)
 {
     const struct hunt_options *options = &hunt->options;
     const struct corpus *corpus = hunt->corpus;
@@ -66,7 +67,7 @@ bool hunt__place_mutants(struct hunt *hunt)
         const char *const *paths =
             general ? options->scenarios : mutant->scenarios.items;
         size_t count = general ? options->n_scenarios : mutant->scenarios.count;
-        if (!place_ground(hunt, paths, count, &hunt->ground_of[m])) {
+        if (!find_or_add_ground(hunt, paths, count, &hunt->ground_of[m])) {
             if (!general) {
                 fprintf(stderr, "Mutant %s names this scenario.\n",
                         mutant->name);

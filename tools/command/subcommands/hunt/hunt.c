@@ -159,7 +159,7 @@ bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
     *hunt = (struct hunt){.options = *options, .corpus = corpus};
     hunt->starts =
         sim_calloc(corpus->count * options->starts, sizeof *hunt->starts);
-    if (!hunt__place_mutants(hunt)) {
+    if (!hunt__assign_grounds(hunt)) {
         return false;
     }
     for (size_t m = 0; m < corpus->count; m++) {

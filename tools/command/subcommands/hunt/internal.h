@@ -71,7 +71,7 @@ bool hunt__has_left(const struct outcome *outcome);
 
 /* Gives each mutant its ground, and reads their scenarios. Returns false, after
  * printing why, if one is not valid. The caller frees them in any case. */
-bool hunt__place_mutants(struct hunt *hunt);
+bool hunt__assign_grounds(struct hunt *hunt);
 void hunt__free_grounds(struct hunt *hunt);
 
 /* --- scenarios (scenarios.c) ---------------------------------------------- */

@@ -92,14 +92,14 @@ static void print_escapes(const struct hunt *hunt, const char *gap, FILE *out)
 }
 
 /* Prints the scenarios that a mutant's header names, and all such mutants. */
-static void print_ground(const struct hunt *hunt, uint32_t place,
+static void print_ground(const struct hunt *hunt, uint32_t index,
                          const char *gap, FILE *out)
 {
-    const struct hunt_ground *ground = &hunt->grounds[place];
+    const struct hunt_ground *ground = &hunt->grounds[index];
     size_t n = 0;
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         const struct corpus_mutant *mutant = &hunt->corpus->mutants[m];
-        if (hunt->ground_of[m] != place || mutant->scenarios.count == 0 ||
+        if (hunt->ground_of[m] != index || mutant->scenarios.count == 0 ||
             hunt->options.only_general) {
             continue;
         }

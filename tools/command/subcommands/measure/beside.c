@@ -121,7 +121,7 @@ static bool agrees(const struct axes *axes, const cJSON *own,
 static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
                              const struct row *row)
 {
-    cJSON *own = axes_settings(axes, row->place);
+    cJSON *own = axes_settings(axes, row->grid_index);
     /* The first is a row of another node, and the second one of the same. */
     const cJSON *found[2] = {NULL, NULL};
     size_t counts[2] = {0, 0};

@@ -101,7 +101,7 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
     add_text(csv, measurement->operand);
     add_text(csv, row->request.node);
     for (size_t i = 0; i < measurement->axes.count; i++) {
-        add_text(csv, axes_value(&measurement->axes, row->place, i));
+        add_text(csv, axes_value(&measurement->axes, row->grid_index, i));
     }
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",", row->n_runs,
                  row->n_failed, row->n_unrecovered);

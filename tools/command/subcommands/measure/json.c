@@ -79,7 +79,7 @@ static void put_row(struct sim_json_writer *json,
                     const struct measurement *measurement,
                     const struct row *row)
 {
-    cJSON *settings = axes_settings(&measurement->axes, row->place);
+    cJSON *settings = axes_settings(&measurement->axes, row->grid_index);
     char *text = json_print(settings);
     sim_json_open_object(json, NULL);
     sim_json_put_raw(json, "settings", text, strlen(text));

@@ -23,7 +23,7 @@ static void set_up(const struct measurement *measurement, struct row *row)
     strvec_add_all(&request->set, &measurement->request.set);
     for (size_t i = 0; i < measurement->axes.count; i++) {
         strvec_add(&request->set, "%s",
-                   axes_setting(&measurement->axes, row->place, i));
+                   axes_setting(&measurement->axes, row->grid_index, i));
     }
     request->seeds = measurement->seeds;
     request->brief = true;
@@ -68,7 +68,7 @@ enum exit_code measure_prepare(struct measurement *measurement)
     measurement->rows = sim_calloc(n_rows, sizeof *measurement->rows);
     for (size_t i = 0; i < n_rows; i++) {
         struct row *row = &measurement->rows[measurement->n_rows++];
-        row->place = i / n_nodes;
+        row->grid_index = i / n_nodes;
         row->request = i < n_nodes ? measurement->request
                                    : measurement->rows[i % n_nodes].request;
         set_up(measurement, row);

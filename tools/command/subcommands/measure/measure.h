@@ -39,7 +39,7 @@ struct row_failure {
 };
 
 struct row {
-    size_t place; /* It is the position in the grid of the axes. */
+    size_t grid_index;          /* Position in the grid of the axes. */
     struct run_request request; /* The row owns its `set`. */
     char *text;                 /* It is the scenario as it is run. */
     uint64_t n_runs, n_failed;

@@ -49,9 +49,9 @@ static void put_label(struct page *page, const struct row *row)
 /* Opens a tag with the classes that select the row's colour and curve. */
 static void open_row(struct page *page, const char *tag, const struct row *row)
 {
-    size_t place = (size_t)(row - page->measurement->rows);
+    size_t index = (size_t)(row - page->measurement->rows);
     sim_text_add(&page->html, "<%s class=\"row row%zu\">", tag,
-                 page->measurement->n_rows <= PLOT_COLOURS ? place : 0);
+                 page->measurement->n_rows <= PLOT_COLOURS ? index : 0);
 }
 
 static void put_figure(struct page *page, struct figure figure)

@@ -83,7 +83,7 @@ struct strvec measure_keys(const struct measurement *measurement,
     for (size_t i = 0; i < axes->count; i++) {
         if (all || axes->columns[i].is_distinguishing) {
             strvec_add(&keys, "%s",
-                       row != NULL ? axes_value(axes, row->place, i)
+                       row != NULL ? axes_value(axes, row->grid_index, i)
                                    : axes->columns[i].key);
         }
     }
@@ -110,7 +110,7 @@ char *measure_implementations(const struct measurement *measurement)
 {
     struct sim_text text = {0};
     for (size_t i = 0;
-         i < measurement->n_rows && measurement->rows[i].place == 0; i++) {
+         i < measurement->n_rows && measurement->rows[i].grid_index == 0; i++) {
         const struct run_request *request = &measurement->rows[i].request;
         char *words = implementation_words(request->node,
                                            program_substituted(request->type));
