@@ -1,4 +1,4 @@
-/* The figures of a measurement, from samples whose answers are known. */
+/* The estimates of a measurement, from samples whose answers are known. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
@@ -24,8 +24,8 @@ static struct summary summarize(struct sample_set *samples)
 static bool is(const struct summary *summary, enum statistic statistic,
                unsigned kind, uint64_t value)
 {
-    return summary->figures[statistic].kind == kind &&
-           summary->figures[statistic].value == value;
+    return summary->estimates[statistic].kind == kind &&
+           summary->estimates[statistic].value == value;
 }
 
 Test(statistics, a_percentile_is_a_sample)
@@ -35,10 +35,10 @@ Test(statistics, a_percentile_is_a_sample)
         add(&samples, i, UINT64_C(10) * (200 - i), false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 1000));
-    cr_expect(is(&summary, STATISTIC_P99, FIGURE_EXACT, 1980));
-    cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 2000));
-    cr_expect(is(&summary, STATISTIC_MEAN, FIGURE_EXACT, 1005));
+    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1000));
+    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_EXACT, 1980));
+    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 2000));
+    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 1005));
     cr_expect_eq(summary.worst_seed, 1);
 }
 
@@ -49,10 +49,10 @@ Test(statistics, the_worst_may_be_the_lowest)
         add(&samples, i, i + 1, false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_P99, FIGURE_EXACT, 2));
-    cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 1));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, FIGURE_EXACT, 61));
+    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_EXACT, 2));
+    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 1));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
 }
 
 /* The ranks of the exact sign test, from the binomial distribution. */
@@ -63,7 +63,7 @@ Test(statistics, one_sample_a_run_gives_the_interval_of_the_textbooks)
     for (size_t k = 0; k < sizeof ranks / sizeof *ranks; k++) {
         uint32_t n = ranks[k][0];
         uint32_t low = ranks[k][1];
-        unsigned kind = low > 0 ? FIGURE_EXACT : FIGURE_NONE;
+        unsigned kind = low > 0 ? ESTIMATE_EXACT : ESTIMATE_NONE;
         struct sample_set samples = {.lower_is_worse = false};
         for (uint32_t i = 0; i < n; i++) {
             add(&samples, i, i + 1, false);
@@ -84,8 +84,8 @@ Test(statistics, copies_within_a_run_make_the_interval_no_narrower)
     }
     struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_samples, 100000);
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, FIGURE_EXACT, 61));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_EXACT, 61));
 }
 
 Test(statistics, the_interval_spans_a_tie_that_is_nearly_the_median)
@@ -95,8 +95,8 @@ Test(statistics, the_interval_spans_a_tie_that_is_nearly_the_median)
         add(&samples, i, i < 45 ? 0 : 1, false);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 0));
-    cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 1));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 0));
+    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 1));
 }
 
 Test(statistics, runs_that_never_recover_move_the_median_up)
@@ -107,11 +107,11 @@ Test(statistics, runs_that_never_recover_move_the_median_up)
     }
     struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_censored, 45);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 50));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, FIGURE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, FIGURE_ABOVE, 5000));
-    cr_expect(is(&summary, STATISTIC_P99, FIGURE_ABOVE, 5000));
-    cr_expect(is(&summary, STATISTIC_MEAN, FIGURE_ABOVE, 2265));
+    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 50));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_LOW, ESTIMATE_EXACT, 40));
+    cr_expect(is(&summary, STATISTIC_MEDIAN_HIGH, ESTIMATE_ABOVE, 5000));
+    cr_expect(is(&summary, STATISTIC_P99, ESTIMATE_ABOVE, 5000));
+    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_ABOVE, 2265));
     cr_expect_eq(summary.worst_seed, 56);
 }
 
@@ -123,9 +123,9 @@ Test(statistics, a_wait_that_is_censored_early_counts_as_a_longer_one)
         add(&samples, i, UINT64_C(10) * (i + 1), i == 1);
     }
     struct summary summary = summarize(&samples);
-    cr_expect(is(&summary, STATISTIC_MEDIAN, FIGURE_EXACT, 30));
-    cr_expect(is(&summary, STATISTIC_WORST, FIGURE_EXACT, 40));
-    cr_expect(is(&summary, STATISTIC_MEAN, FIGURE_EXACT, 29));
+    cr_expect(is(&summary, STATISTIC_MEDIAN, ESTIMATE_EXACT, 30));
+    cr_expect(is(&summary, STATISTIC_WORST, ESTIMATE_EXACT, 40));
+    cr_expect(is(&summary, STATISTIC_MEAN, ESTIMATE_EXACT, 29));
 }
 
 /* A sample is its run's level, from 0 to 1000, and up to 200 more: the median
@@ -146,8 +146,8 @@ Test(statistics, the_interval_covers_the_true_median_19_times_in_20)
             }
         }
         struct summary summary = summarize(&samples);
-        n_covered += summary.figures[STATISTIC_MEDIAN_LOW].value <= 600 &&
-                     summary.figures[STATISTIC_MEDIAN_HIGH].value >= 600;
+        n_covered += summary.estimates[STATISTIC_MEDIAN_LOW].value <= 600 &&
+                     summary.estimates[STATISTIC_MEDIAN_HIGH].value >= 600;
     }
     cr_expect(n_covered >= 940 && n_covered <= 985, "%u of %u", n_covered,
               n_seeds);

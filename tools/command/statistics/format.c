@@ -18,34 +18,35 @@ struct sim_phrase format_exact(uint64_t value)
 }
 
 /* Rounds a lower bound down, so that it remains a lower bound. */
-struct sim_phrase format_rounded(struct figure figure)
+struct sim_phrase format_rounded(struct estimate estimate)
 {
-    const char *sign = figure.kind == FIGURE_ABOVE ? ">" : "";
+    const char *sign = estimate.kind == ESTIMATE_ABOVE ? ">" : "";
     uint64_t step = 1;
-    if (figure.kind == FIGURE_NONE) {
+    if (estimate.kind == ESTIMATE_NONE) {
         return sim_phrase("-");
     }
-    while (step < 1000 && figure.value >= 1000 * step) {
+    while (step < 1000 && estimate.value >= 1000 * step) {
         step *= 10;
     }
-    uint64_t up = figure.kind == FIGURE_ABOVE ? 0 : step / 2;
-    uint64_t value = (figure.value + up) / step * step;
+    uint64_t up = estimate.kind == ESTIMATE_ABOVE ? 0 : step / 2;
+    uint64_t value = (estimate.value + up) / step * step;
     if (value >= 100000) {
         return sim_phrase("%s%s", sign, report_grouped(value / 1000).text);
     }
-    if (value == figure.value) { /* An exact value needs no zeros at its end. */
+    if (value ==
+        estimate.value) { /* An exact value needs no zeros at its end. */
         return sim_phrase("%s%s", sign, format_exact(value).text);
     }
     return sim_phrase("%s%" PRIu64 ".%0*" PRIu64, sign, value / 1000,
                       step == 10 ? 2 : 1, value % 1000 / step);
 }
 
-struct sim_phrase format_interval(const struct figure *figures)
+struct sim_phrase format_interval(const struct estimate *estimates)
 {
-    struct figure low = figures[STATISTIC_MEDIAN_LOW];
-    if (low.kind != FIGURE_EXACT) {
+    struct estimate low = estimates[STATISTIC_MEDIAN_LOW];
+    if (low.kind != ESTIMATE_EXACT) {
         return format_rounded(low);
     }
     return sim_phrase("%s..%s", format_rounded(low).text,
-                      format_rounded(figures[STATISTIC_MEDIAN_HIGH]).text);
+                      format_rounded(estimates[STATISTIC_MEDIAN_HIGH]).text);
 }

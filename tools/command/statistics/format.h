@@ -5,11 +5,12 @@
 #include "sim/base/text.h"
 #include "tools/command/statistics/statistics.h"
 
-/* Returns a figure with three digits or more: "287", "35.1", ">58,000", "-". */
-struct sim_phrase format_rounded(struct figure figure);
+/* Returns an estimate with three digits or more: "287", "35.1", ">58,000", "-".
+ */
+struct sim_phrase format_rounded(struct estimate estimate);
 
 /* Returns the interval of a median: "281..295". */
-struct sim_phrase format_interval(const struct figure *figures);
+struct sim_phrase format_interval(const struct estimate *estimates);
 
 /* Returns all digits of a value: "287.125". */
 struct sim_phrase format_exact(uint64_t value);

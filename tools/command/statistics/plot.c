@@ -114,9 +114,9 @@ struct plot_axis plot_axis_of(const struct plot_series *series, size_t n_series,
             cover(&axis, &least, summary->masses[k].value);
         }
         if (summary->n_samples > 0) {
-            cover(&axis, &least, summary->figures[STATISTIC_WORST].value);
+            cover(&axis, &least, summary->estimates[STATISTIC_WORST].value);
         }
-        if (series[i].baseline.kind != FIGURE_NONE) {
+        if (series[i].baseline.kind != ESTIMATE_NONE) {
             cover(&axis, &least, series[i].baseline.value);
         }
     }
@@ -199,7 +199,7 @@ static void add_curve(struct sim_text *html, const struct plot_axis *axis,
     }
     if (summary->beyond > 0) {
         sim_text_add(html, "H%d",
-                     x_of(axis, summary->figures[STATISTIC_WORST].value));
+                     x_of(axis, summary->estimates[STATISTIC_WORST].value));
     }
     sim_text_put(html, "\"/>");
 }
@@ -252,18 +252,19 @@ static void add_bars(struct sim_text *html, const struct plot_axis *axis,
     sim_text_put(html, "\"/>");
     if (summary->beyond > 0) {
         sim_text_put(html, "<path class=\"beyond\" d=\"");
-        add_bar(html, axis, x_of(axis, summary->figures[STATISTIC_WORST].value),
+        add_bar(html, axis,
+                x_of(axis, summary->estimates[STATISTIC_WORST].value),
                 summary->beyond / tallest);
         sim_text_put(html, "\"/>");
     }
 }
 
 static void add_mark(struct sim_text *html, const struct plot_axis *axis,
-                     const char *kind, struct figure figure)
+                     const char *kind, struct estimate estimate)
 {
-    if (figure.kind == FIGURE_EXACT) {
+    if (estimate.kind == ESTIMATE_EXACT) {
         sim_text_add(html, "<path class=\"%s\" d=\"M%d 0V%d\"/>", kind,
-                     x_of(axis, figure.value), SIDE);
+                     x_of(axis, estimate.value), SIDE);
     }
 }
 
@@ -271,16 +272,16 @@ void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
                         const struct plot_series *series)
 {
     const struct summary *summary = series->summary;
-    const struct figure *figures = summary->figures;
+    const struct estimate *estimates = summary->estimates;
     begin_svg(html, axis, "histogram", "How the samples are distributed");
-    if (figures[STATISTIC_MEDIAN_LOW].kind == FIGURE_EXACT) {
+    if (estimates[STATISTIC_MEDIAN_LOW].kind == ESTIMATE_EXACT) {
         sim_text_add(html, "<path class=\"interval\" d=\"M%d 0V%dH%dV0z\"/>",
-                     x_of(axis, figures[STATISTIC_MEDIAN_LOW].value), SIDE,
-                     x_of(axis, figures[STATISTIC_MEDIAN_HIGH].value));
+                     x_of(axis, estimates[STATISTIC_MEDIAN_LOW].value), SIDE,
+                     x_of(axis, estimates[STATISTIC_MEDIAN_HIGH].value));
     }
     add_bars(html, axis, summary);
-    add_mark(html, axis, "p99", figures[STATISTIC_P99]);
-    add_mark(html, axis, "median", figures[STATISTIC_MEDIAN]);
+    add_mark(html, axis, "p99", estimates[STATISTIC_P99]);
+    add_mark(html, axis, "median", estimates[STATISTIC_MEDIAN]);
     add_mark(html, axis, "beside", series->baseline);
     sim_text_put(html, "</svg>");
 }

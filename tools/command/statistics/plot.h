@@ -24,7 +24,7 @@ enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };
  * unit. */
 struct plot_series {
     const struct summary *summary;
-    struct figure baseline; /* A median from another source, to be marked. */
+    struct estimate baseline; /* A median from another source, to be marked. */
 };
 
 /* The horizontal axis that several series share. */
@@ -49,7 +49,7 @@ void plot_add_labels(struct sim_text *html, const struct plot_axis *axis);
  */
 void plot_add_curves(struct sim_text *html, const struct plot_axis *axis);
 
-/* Appends the histogram of one series, with its figures as marks. */
+/* Appends the histogram of one series, with its estimates as marks. */
 void plot_add_histogram(struct sim_text *html, const struct plot_axis *axis,
                         const struct plot_series *series);
 

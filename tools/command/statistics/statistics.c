@@ -152,25 +152,25 @@ static int by_key(const void *a, const void *b)
     return (one > other) - (one < other);
 }
 
-static void reach(struct figure *figure, bool is_reached, uint64_t value)
+static void reach(struct estimate *estimate, bool is_reached, uint64_t value)
 {
-    if (is_reached && figure->kind == FIGURE_ABOVE) {
-        *figure = (struct figure){FIGURE_EXACT, value};
+    if (is_reached && estimate->kind == ESTIMATE_ABOVE) {
+        *estimate = (struct estimate){ESTIMATE_EXACT, value};
     }
 }
 
-/* Updates the figures after the samples of this value, which have ended. */
-static void note_figures(const struct walk *walk, uint64_t value,
-                         struct figure *figures)
+/* Updates the estimates after the samples of this value, which have ended. */
+static void update_estimates(const struct walk *walk, uint64_t value,
+                             struct estimate *estimates)
 {
     double reached = walk->reached + SLACK;
-    reach(&figures[STATISTIC_MEDIAN], reached >= walk->all * 0.5, value);
-    reach(&figures[STATISTIC_P99], reached >= walk->all * 0.99, value);
-    reach(&figures[STATISTIC_WORST], walk->left < 1, value);
-    if (figures[STATISTIC_MEDIAN_HIGH].kind == FIGURE_ABOVE) {
+    reach(&estimates[STATISTIC_MEDIAN], reached >= walk->all * 0.5, value);
+    reach(&estimates[STATISTIC_P99], reached >= walk->all * 0.99, value);
+    reach(&estimates[STATISTIC_WORST], walk->left < 1, value);
+    if (estimates[STATISTIC_MEDIAN_HIGH].kind == ESTIMATE_ABOVE) {
         int side = test(walk);
-        reach(&figures[STATISTIC_MEDIAN_LOW], side >= 0, value);
-        reach(&figures[STATISTIC_MEDIAN_HIGH], side > 0, value);
+        reach(&estimates[STATISTIC_MEDIAN_LOW], side >= 0, value);
+        reach(&estimates[STATISTIC_MEDIAN_HIGH], side > 0, value);
     }
 }
 
@@ -186,16 +186,16 @@ static const struct sample_point *point_at(const struct sample_set *samples,
 static void walk_all(const struct sample_set *samples, struct summary *summary)
 {
     const struct sample_point *worst = point_at(samples, samples->n_points - 1);
-    const struct figure above = {FIGURE_ABOVE, worst->key / 2};
-    struct figure *figures = summary->figures;
+    const struct estimate above = {ESTIMATE_ABOVE, worst->key / 2};
+    struct estimate *estimates = summary->estimates;
     struct walk walk = begin_walk(samples);
     double mean = 0;
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
-        figures[i] = above;
+        estimates[i] = above;
     }
     if (test(&walk) == 0) { /* The groups are too few for the test. */
-        figures[STATISTIC_MEDIAN_LOW] = (struct figure){FIGURE_NONE, 0};
-        figures[STATISTIC_MEDIAN_HIGH] = (struct figure){FIGURE_NONE, 0};
+        estimates[STATISTIC_MEDIAN_LOW] = (struct estimate){ESTIMATE_NONE, 0};
+        estimates[STATISTIC_MEDIAN_HIGH] = (struct estimate){ESTIMATE_NONE, 0};
     }
     for (size_t i = 0; i < samples->n_points; i++) {
         const struct sample_point *point = point_at(samples, i);
@@ -211,14 +211,14 @@ static void walk_all(const struct sample_set *samples, struct summary *summary)
                                                 : summary->n_masses] = mass;
         summary->n_masses++;
         mean += mass.share * (double)mass.value;
-        note_figures(&walk, mass.value, figures);
+        update_estimates(&walk, mass.value, estimates);
     }
-    if (figures[STATISTIC_WORST].kind == FIGURE_ABOVE) {
+    if (estimates[STATISTIC_WORST].kind == ESTIMATE_ABOVE) {
         summary->beyond = 1 - walk.reached / walk.all;
     }
     mean += summary->beyond * (double)above.value;
-    figures[STATISTIC_MEAN] =
-        (struct figure){figures[STATISTIC_WORST].kind, (uint64_t)(mean + 0.5)};
+    estimates[STATISTIC_MEAN] = (struct estimate){
+        estimates[STATISTIC_WORST].kind, (uint64_t)(mean + 0.5)};
     summary->worst_seed = worst->seed;
     free(walk.groups);
 }
@@ -226,7 +226,7 @@ static void walk_all(const struct sample_set *samples, struct summary *summary)
 struct summary sample_set_summarize(struct sample_set *samples)
 {
     struct summary summary = {.n_samples = 0};
-    struct figure *figures = summary.figures;
+    struct estimate *estimates = summary.estimates;
     if (samples->n_points > 0) {
         qsort(samples->points, samples->n_points, sizeof *samples->points,
               by_key);
@@ -234,9 +234,9 @@ struct summary sample_set_summarize(struct sample_set *samples)
         walk_all(samples, &summary);
     }
     if (samples->lower_is_worse) {
-        struct figure high = figures[STATISTIC_MEDIAN_LOW];
-        figures[STATISTIC_MEDIAN_LOW] = figures[STATISTIC_MEDIAN_HIGH];
-        figures[STATISTIC_MEDIAN_HIGH] = high;
+        struct estimate high = estimates[STATISTIC_MEDIAN_LOW];
+        estimates[STATISTIC_MEDIAN_LOW] = estimates[STATISTIC_MEDIAN_HIGH];
+        estimates[STATISTIC_MEDIAN_HIGH] = high;
     }
     free(samples->points);
     sim_intern_free(samples->keys);

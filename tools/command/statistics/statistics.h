@@ -1,4 +1,4 @@
-/* Computes figures from samples that may be censored, and that depend on each
+/* Computes estimates from samples that may be censored, and that depend on each
  * other within a run.
  *
  * Shares are the estimates of Kaplan and Meier: a censored sample counts as
@@ -22,11 +22,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct figure {
+struct estimate {
     enum {
-        FIGURE_NONE,
-        FIGURE_EXACT,
-        FIGURE_ABOVE, /* Censored samples give only a lower bound. */
+        ESTIMATE_NONE,
+        ESTIMATE_EXACT,
+        ESTIMATE_ABOVE, /* Censored samples give only a lower bound. */
     } kind;
     uint64_t value;
 };
@@ -50,7 +50,7 @@ struct mass {
 /* It is all zero if there were no samples. */
 struct summary {
     uint64_t n_samples, n_censored;
-    struct figure figures[STATISTIC_COUNT];
+    struct estimate estimates[STATISTIC_COUNT];
     uint64_t worst_seed;
     struct mass *masses; /* They are owned, and in ascending order. */
     size_t n_masses;

@@ -188,7 +188,7 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
     grid_finish(grid, markdown, out);
 }
 
-/* --- figures -------------------------------------------------------------- */
+/* --- metrics -------------------------------------------------------------- */
 
 static bool all_came_to_the_end(const struct compare *compare,
                                 uint32_t scenario, uint64_t i)
@@ -223,13 +223,13 @@ static uint64_t sum(const struct compare *compare, uint32_t node,
     return count;
 }
 
-#define N_FIGURES 9u
+#define N_METRICS 9u
 
-struct figures {
+struct metrics {
     struct {
         const char *name;
         struct sim_phrase value;
-    } rows[N_FIGURES];
+    } rows[N_METRICS];
 };
 
 static struct sim_phrase longest_recovery(const struct outcome_metrics *all)
@@ -242,11 +242,11 @@ static struct sim_phrase longest_recovery(const struct outcome_metrics *all)
     return seconds(all->recoveries > 0, all->longest_recovery_us);
 }
 
-static struct figures figures_of(const struct outcome_metrics *all,
+static struct metrics metrics_of(const struct outcome_metrics *all,
                                  uint64_t runs)
 {
     uint64_t count = all->recoveries;
-    return (struct figures){{
+    return (struct metrics){{
         {"leaders elected per run", ratio(all->elections, runs)},
         {"commits per run", ratio(all->commits, runs)},
         {"messages per commit", ratio(all->messages, all->commits)},
@@ -261,22 +261,22 @@ static struct figures figures_of(const struct outcome_metrics *all,
     }};
 }
 
-static void print_figures(const struct compare *compare, bool markdown,
+static void print_metrics(const struct compare *compare, bool markdown,
                           FILE *out)
 {
     uint32_t n_nodes = compare->options.n_nodes;
-    struct figures columns[COMPARE_MAX_NODES] = {0};
+    struct metrics columns[COMPARE_MAX_NODES] = {0};
     uint64_t runs = 0;
     for (uint32_t n = 0; n < n_nodes; n++) {
         struct outcome_metrics all;
         runs = sum(compare, n, &all);
-        columns[n] = figures_of(&all, runs);
+        columns[n] = metrics_of(&all, runs);
     }
     struct grid *grid = grid_of_nodes(compare, "figure", true);
-    for (size_t f = 0; f < N_FIGURES; f++) {
+    for (size_t f = 0; f < N_METRICS; f++) {
         grid_add(grid, "%s", columns[0].rows[f].name);
         for (uint32_t n = 0; n < n_nodes; n++) {
-            /* Each figure rests on leaders or commits. */
+            /* Each metric rests on leaders or commits. */
             if (sim_traits_of(compare->options.nodes[n].type).hides_commits) {
                 grid_add(grid, "hidden");
             } else {
@@ -369,7 +369,7 @@ void compare_print(const struct compare *compare, bool markdown, FILE *out)
     print_implementations(compare, markdown, out);
     print_scenarios(compare, markdown, out);
     print_ends(compare, markdown, out);
-    print_figures(compare, markdown, out);
+    print_metrics(compare, markdown, out);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         print_reasons(compare, n, markdown, out);
     }

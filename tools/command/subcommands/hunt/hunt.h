@@ -75,8 +75,8 @@ struct hunt_start {
     uint32_t scenario; /* by place */
     uint64_t seed;
     char draws[DRAWS_SIZE]; /* of that run, as a request has them */
-    bool *drawn, *needed; /* by place in the scenario's list of nemeses */
-    uint32_t n_open; /* ablations that are not over */
+    bool *drawn, *needed;   /* by place in the scenario's list of nemeses */
+    uint32_t n_open;        /* ablations that are not over */
     uint32_t n_needed;
     bool checked;        /* the control has repeated the run */
     bool shared;         /* it ends in the same word there: the mutant was not
@@ -138,7 +138,7 @@ struct hunt_start *hunt_start_of(const struct hunt *hunt, size_t mutant,
 
 void hunt_free(struct hunt *hunt);
 
-/* --- what came of it (figures.c, summary.c) ------------------------------- */
+/* --- what came of it (metrics.c, summary.c) ------------------------------- */
 
 /* How many of a mutant's starts found it, as far as the control has checked. */
 uint32_t hunt_found(const struct hunt *hunt, size_t mutant);

@@ -84,12 +84,12 @@ void hunt__draw(const struct hunt_scenario *scenario,
                 const struct hunt_start *at, bool *drawn);
 void hunt__free_scenario(struct hunt_scenario *scenario);
 
-/* --- figures (figures.c) -------------------------------------------------- */
+/* --- metrics (metrics.c) -------------------------------------------------- */
 
-/* A cell of a table, or a figure, fits into this size. */
+/* A cell of a table, or a metric, fits into this size. */
 #define HUNT_CELL_SIZE 256u
 
-enum hunt_figure { FIGURE_RUNS, FIGURE_STEPS, FIGURE_TIME };
+enum hunt_metric { METRIC_RUNS, METRIC_STEPS, METRIC_TIME };
 
 /* Returns whether the start found its mutant, and the control passes there. */
 bool hunt__is_found(const struct hunt_start *start);
@@ -97,15 +97,15 @@ bool hunt__is_found(const struct hunt_start *start);
 /* Returns how many finds are void, because the control fails likewise. */
 uint32_t hunt__count_shared(const struct hunt *hunt);
 
-/* Computes a figure over the finished starts of a mutant, whose finds were
+/* Computes a metric over the finished starts of a mutant, whose finds were
  * checked. An escape counts as more than any number. */
 void hunt__measure(const struct hunt *hunt, size_t mutant,
-                   enum hunt_figure figure, uint64_t *median, uint64_t *worst);
+                   enum hunt_metric metric, uint64_t *median, uint64_t *worst);
 
 /* Returns the median, or the upper of two, and sorts the numbers. */
 uint64_t hunt__median_of(uint64_t *numbers, size_t count);
 
-struct sim_phrase hunt__words(uint64_t number, enum hunt_figure figure);
+struct sim_phrase hunt__words(uint64_t number, enum hunt_metric metric);
 
 /* Prints the tables of the mutants and the nemeses (table.c). */
 void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out);

@@ -121,11 +121,11 @@ static void print_medians(const struct hunt *hunt, FILE *out)
     uint64_t *medians = sim_calloc(hunt->corpus->count, sizeof *medians);
     for (size_t m = 0; m < hunt->corpus->count; m++) {
         uint64_t worst;
-        hunt__measure(hunt, m, FIGURE_TIME, &medians[m], &worst);
+        hunt__measure(hunt, m, METRIC_TIME, &medians[m], &worst);
     }
     uint64_t median = hunt__median_of(medians, hunt->corpus->count);
     fprintf(out, "Median time to detection over all mutants: %s.\n",
-            hunt__words(median, FIGURE_TIME).text);
+            hunt__words(median, METRIC_TIME).text);
     free(medians);
 }
 

@@ -67,18 +67,18 @@ static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
 static void add_mutant(const struct hunt *hunt, size_t mutant,
                        struct grid *grid)
 {
-    static const enum hunt_figure figures[] = {FIGURE_RUNS, FIGURE_STEPS,
-                                               FIGURE_TIME};
+    static const enum hunt_metric metrics[] = {METRIC_RUNS, METRIC_STEPS,
+                                               METRIC_TIME};
     grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
     grid_add(grid, "%" PRIu32 " of %" PRIu32, hunt_found(hunt, mutant),
              hunt_begun(hunt, mutant));
     add_catchers(hunt, mutant, grid);
-    for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++) {
+    for (size_t i = 0; i < sizeof metrics / sizeof metrics[0]; i++) {
         uint64_t median;
         uint64_t worst;
-        hunt__measure(hunt, mutant, figures[i], &median, &worst);
-        grid_add(grid, "%s", hunt__words(median, figures[i]).text);
-        grid_add(grid, "%s", hunt__words(worst, figures[i]).text);
+        hunt__measure(hunt, mutant, metrics[i], &median, &worst);
+        grid_add(grid, "%s", hunt__words(median, metrics[i]).text);
+        grid_add(grid, "%s", hunt__words(worst, metrics[i]).text);
     }
     add_needs(hunt, mutant, grid);
 }

@@ -16,8 +16,8 @@
 /* The name heads several columns. */
 #define MAX_NAME 16u
 
-/* In thousandths, figures stay exact. */
-#define MAX_FIGURE 9e12
+/* In thousandths, estimates stay exact. */
+#define MAX_VALUE 9e12
 
 static bool refuse(const char *operand, const char *problem)
 {
@@ -103,7 +103,8 @@ bool beside_take_axis(const cJSON *file, const char *operand, struct axes *axes)
     return good;
 }
 
-/* --- its figures ---------------------------------------------------------- */
+/* --- its estimates ----------------------------------------------------------
+ */
 
 static bool agrees(const struct axes *axes, const cJSON *own,
                    const cJSON *other)
@@ -138,16 +139,16 @@ static const cJSON *find_row(const cJSON *rows, const struct axes *axes,
     return counts[which] == 1 ? found[which] : NULL;
 }
 
-static struct figure read_figure(const cJSON *object, const char *name)
+static struct estimate read_estimate(const cJSON *object, const char *name)
 {
     const cJSON *number = json_member(object, name);
     if (!cJSON_IsNumber(number) || number->valuedouble < 0 ||
-        number->valuedouble > MAX_FIGURE) {
-        return (struct figure){FIGURE_NONE, 0};
+        number->valuedouble > MAX_VALUE) {
+        return (struct estimate){ESTIMATE_NONE, 0};
     }
     bool is_bound = json_list_has(json_member(object, "lower_bounds"), name);
-    return (struct figure){is_bound ? FIGURE_ABOVE : FIGURE_EXACT,
-                           (uint64_t)(number->valuedouble * 1000 + 0.5)};
+    return (struct estimate){is_bound ? ESTIMATE_ABOVE : ESTIMATE_EXACT,
+                             (uint64_t)(number->valuedouble * 1000 + 0.5)};
 }
 
 static char *name_of(const cJSON *file, const char *operand)
@@ -174,9 +175,9 @@ bool beside_fill(const cJSON *file, const char *operand,
             find_row(json_member(file, "rows"), &measurement->axes, row);
         for (size_t q = 0; q < QUANTITY_COUNT; q++) {
             for (size_t s = 0; s < STATISTIC_COUNT; s++) {
-                row->beside[q][s] = read_figure(
+                row->beside[q][s] = read_estimate(
                     json_member(other, quantities[q].name), statistic_names[s]);
-                any = any || row->beside[q][s].kind != FIGURE_NONE;
+                any = any || row->beside[q][s].kind != ESTIMATE_NONE;
             }
         }
     }

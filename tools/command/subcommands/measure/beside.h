@@ -1,6 +1,6 @@
-/* Other figures that stand beside those of a measurement: an earlier report in
- * JSON, or a file of the same form with published figures. Only its "rows" are
- * needed, and of each only what is known:
+/* Other estimates that stand beside those of a measurement: an earlier report
+ * in JSON, or a file of the same form with published estimates. Only its "rows"
+ * are needed, and of each only what is known:
  *
  *   {"name": "paper", "source": "Figure 16 of ...", "rows": [
  *     {"settings": {"raft.election_timeout": ["150ms", "155ms"]},
@@ -24,8 +24,8 @@ cJSON *beside_read(const char *operand);
 bool beside_take_axis(const cJSON *file, const char *operand,
                       struct axes *axes);
 
-/* Gives the rows their figures. Returns false, after printing why, if none gets
- * any. */
+/* Gives the rows their estimates. Returns false, after printing why, if none
+ * gets any. */
 bool beside_fill(const cJSON *file, const char *operand,
                  struct measurement *measurement);
 

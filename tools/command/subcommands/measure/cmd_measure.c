@@ -138,7 +138,8 @@ static void add_option(struct sim_text *line, const char *name,
     quoting_add(line, value);
 }
 
-/* Returns the command with what decides the figures: without -j and outputs. */
+/* Returns the command with what decides the estimates: without -j and outputs.
+ */
 static char *command_of(const struct command *command)
 {
     const struct measurement *measurement = &command->measurement;

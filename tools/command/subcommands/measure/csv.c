@@ -41,11 +41,12 @@ static void add_text(struct sim_text *csv, const char *text)
     sim_text_put(csv, is_quoted ? "\"," : ",");
 }
 
-static void add_figure(struct sim_text *csv, struct figure figure)
+static void add_estimate(struct sim_text *csv, struct estimate estimate)
 {
-    sim_text_add(csv, "%s%s,", figure.kind == FIGURE_ABOVE ? ">" : "",
-                 figure.kind == FIGURE_NONE ? ""
-                                            : format_exact(figure.value).text);
+    sim_text_add(csv, "%s%s,", estimate.kind == ESTIMATE_ABOVE ? ">" : "",
+                 estimate.kind == ESTIMATE_NONE
+                     ? ""
+                     : format_exact(estimate.value).text);
 }
 
 static void end_line(struct sim_text *csv)
@@ -82,9 +83,9 @@ static void add_quantity(struct sim_text *csv,
 {
     const struct summary *summary = &row->summaries[quantity];
     for (unsigned s = 0; s < STATISTIC_COUNT; s++) {
-        add_figure(csv, summary->figures[s]);
+        add_estimate(csv, summary->estimates[s]);
         if (measure_has_beside(measurement, quantity, (enum statistic)s)) {
-            add_figure(csv, row->beside[quantity][s]);
+            add_estimate(csv, row->beside[quantity][s]);
         }
     }
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",", summary->n_samples,

@@ -13,7 +13,7 @@ static const struct help_line description[] = {
     {NULL, NULL},
 };
 
-static const struct help_line figures[] = {
+static const struct help_line estimates[] = {
     {NULL, "Each row has the median with its 95% confidence interval, the 99th "
            "percentile, the worst and the mean of these, within the scenario's "
            "duration:"},
@@ -108,7 +108,7 @@ static const struct help_line usual[] = {
 
 const struct help_section measure_help[] = {
     {"DESCRIPTION", description}, {help_usual_options, usual},
-    {"FIGURES", figures},         {"JSON OUTPUT", json},
+    {"FIGURES", estimates},       {"JSON OUTPUT", json},
     {"EXIT STATUS", exit_status}, {"ENVIRONMENT", help_environment},
     {"EXAMPLES", examples},       {NULL, NULL},
 };

@@ -16,19 +16,19 @@ static void put_taken(struct sim_json_writer *json, const char *name,
     free(text);
 }
 
-static void put_figures(struct sim_json_writer *json,
-                        const struct figure *figures)
+static void put_estimates(struct sim_json_writer *json,
+                          const struct estimate *estimates)
 {
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
-        struct sim_phrase number = figures[i].kind == FIGURE_NONE
+        struct sim_phrase number = estimates[i].kind == ESTIMATE_NONE
                                        ? sim_phrase("null")
-                                       : format_exact(figures[i].value);
+                                       : format_exact(estimates[i].value);
         sim_json_put_raw(json, statistic_names[i], number.text,
                          strlen(number.text));
     }
     sim_json_open_list(json, "lower_bounds");
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
-        if (figures[i].kind == FIGURE_ABOVE) {
+        if (estimates[i].kind == ESTIMATE_ABOVE) {
             sim_json_put_text(json, NULL, statistic_names[i]);
         }
     }
@@ -43,7 +43,7 @@ static void put_quantity(struct sim_json_writer *json,
     sim_json_open_object(json, quantities[quantity].name);
     sim_json_put_number(json, "samples", summary->n_samples);
     sim_json_put_number(json, "censored", summary->n_censored);
-    put_figures(json, summary->figures);
+    put_estimates(json, summary->estimates);
     if (summary->n_samples > 0) {
         sim_json_put_seed(json, "worst_seed", summary->worst_seed);
         put_taken(json, "worst_command",
@@ -51,7 +51,7 @@ static void put_quantity(struct sim_json_writer *json,
     }
     if (measurement->beside_name != NULL) {
         sim_json_open_object(json, "beside");
-        put_figures(json, row->beside[quantity]);
+        put_estimates(json, row->beside[quantity]);
         sim_json_close_object(json);
     }
     sim_json_close_object(json);

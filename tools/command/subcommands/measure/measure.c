@@ -163,7 +163,7 @@ static void take_samples(struct row *row, struct origin origin,
     }
 }
 
-/* Computes a row's figures. A run that has not recovered may be the worst,
+/* Computes a row's estimates. A run that has not recovered may be the worst,
  * however short its wait was. That does not apply to latencies, because nearly
  * every run leaves some open. */
 static void summarize(struct row *row)
@@ -174,7 +174,7 @@ static void summarize(struct row *row)
             *summary = sample_set_summarize(&row->sample_sets[i]);
         }
         if (summary->n_censored > 0 && i != SIM_SAMPLED_LATENCY) {
-            summary->figures[STATISTIC_WORST].kind = FIGURE_ABOVE;
+            summary->estimates[STATISTIC_WORST].kind = ESTIMATE_ABOVE;
         }
     }
 }

@@ -47,7 +47,7 @@ struct row {
     uint32_t lacks; /* The scenario would use these missing SIM_FEATURE_... */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
-    struct figure beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* See beside.h. */
+    struct estimate beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* See beside.h. */
     struct row_failure *failures;
     size_t n_failures, failures_capacity;
 };
@@ -63,10 +63,11 @@ struct measurement {
     const char *failures; /* It is a directory. */
     const char *program;  /* It is raftsim's name, as typed. */
     const char *operand;  /* It is the scenario, as typed. */
-    char *command;        /* This command makes the figures again. */
+    char *command;        /* This command makes the estimates again. */
 
     char *path, *description; /* They are those of the scenario. */
-    char *beside_name; /* It is NULL if no other figures stand beside these. */
+    char
+        *beside_name; /* It is NULL if no other estimates stand beside these. */
     char *beside_source; /* It says where those are from, or is NULL. */
     struct row *rows;    /* They are ordered by the grid, then by the node. */
     size_t n_rows;
@@ -113,7 +114,7 @@ char *measure_implementations(const struct measurement *measurement);
 char *measure_lacks(const struct measurement *measurement, size_t node);
 
 /* These return whether any row has samples of the quantity, and whether any has
- * a figure beside its own. */
+ * an estimate beside its own. */
 bool measure_has(const struct measurement *measurement, size_t quantity);
 bool measure_has_beside(const struct measurement *measurement, size_t quantity,
                         enum statistic statistic);

@@ -54,10 +54,11 @@ static void open_row(struct page *page, const char *tag, const struct row *row)
                  page->measurement->n_rows <= PLOT_COLOURS ? index : 0);
 }
 
-static void put_figure(struct page *page, struct figure figure)
+static void put_estimate(struct page *page, struct estimate estimate)
 {
-    put_text(page, figure.kind == FIGURE_ABOVE ? "<b class=\"bad\">" : "<b>",
-             format_rounded(figure).text, "</b>");
+    put_text(page,
+             estimate.kind == ESTIMATE_ABOVE ? "<b class=\"bad\">" : "<b>",
+             format_rounded(estimate).text, "</b>");
 }
 
 /* --- the head ------------------------------------------------------------- */
@@ -95,12 +96,12 @@ static void put_head(struct page *page)
 
 /* --- the overview --------------------------------------------------------- */
 
-/* Appends a figure, with the one that stands beside it. */
-static void put_figures(struct page *page, const struct row *row,
-                        size_t quantity, enum statistic statistic)
+/* Appends an estimate, with the one that stands beside it. */
+static void put_estimates(struct page *page, const struct row *row,
+                          size_t quantity, enum statistic statistic)
 {
-    struct figure beside = row->beside[quantity][statistic];
-    put_figure(page, row->summaries[quantity].figures[statistic]);
+    struct estimate beside = row->beside[quantity][statistic];
+    put_estimate(page, row->summaries[quantity].estimates[statistic]);
     if (measure_has_beside(page->measurement, quantity, statistic)) {
         put_text(page, "<small class=\"other\">", format_rounded(beside).text,
                  "</small>");
@@ -130,9 +131,9 @@ static void put_overview_row(struct page *page, const struct row *row)
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         if (measure_has(page->measurement, q)) {
             put(page, "<td class=\"first\">");
-            put_figures(page, row, q, typical_of(q));
+            put_estimates(page, row, q, typical_of(q));
             put(page, "<td>");
-            put_figures(page, row, q, STATISTIC_P99);
+            put_estimates(page, row, q, STATISTIC_P99);
         }
     }
     put_count(page, "<td class=\"first\">", row->n_runs, "");
@@ -201,7 +202,7 @@ static void put_cell(struct page *page, const struct row *row, size_t quantity,
                      enum statistic statistic)
 {
     put(page, "<span class=\"cell\">");
-    put_figures(page, row, quantity, statistic);
+    put_estimates(page, row, quantity, statistic);
     put(page, "</span>");
 }
 
@@ -210,19 +211,19 @@ static void widen(size_t *width, const char *text)
     *width = strlen(text) > *width ? strlen(text) : *width;
 }
 
-/* Opens the rows with the widths of the longest label, interval and figure,
+/* Opens the rows with the widths of the longest label, interval and estimate,
  * because each row is a grid of its own. */
 static void open_rows(struct page *page, size_t quantity)
 {
     size_t widths[3] = {0, 0, 0};
     for (size_t i = 0; i < page->measurement->n_rows; i++) {
         const struct row *row = &page->measurement->rows[i];
-        const struct figure *figures = row->summaries[quantity].figures;
+        const struct estimate *estimates = row->summaries[quantity].estimates;
         char *label = measure_label(page->measurement, row);
         widen(&widths[0], label);
-        widen(&widths[1], format_interval(figures).text);
+        widen(&widths[1], format_interval(estimates).text);
         for (size_t k = 0; k < STATISTIC_COUNT; k++) {
-            widen(&widths[2], format_rounded(figures[k]).text);
+            widen(&widths[2], format_rounded(estimates[k]).text);
             widen(&widths[2], format_rounded(row->beside[quantity][k]).text);
         }
         free(label);
@@ -251,7 +252,7 @@ static void put_row(struct page *page, const struct plot_axis *axis,
     plot_add_histogram(&page->html, axis, &axis->series[index]);
     put_cell(page, row, quantity, STATISTIC_MEDIAN);
     put_text(page, "<span class=\"cell\"><small>",
-             format_interval(summary->figures).text, "</small></span>");
+             format_interval(summary->estimates).text, "</small></span>");
     put_cell(page, row, quantity, STATISTIC_P99);
     put_cell(page, row, quantity, STATISTIC_WORST);
     put_count(page, "</summary>\n<p>", summary->n_samples, " samples");
@@ -260,7 +261,7 @@ static void put_row(struct page *page, const struct plot_axis *axis,
         return;
     }
     put_count(page, ", ", summary->n_censored, " of them censored; mean ");
-    put_figure(page, summary->figures[STATISTIC_MEAN]);
+    put_estimate(page, summary->estimates[STATISTIC_MEAN]);
     put_taken(page, ". The worst is in this run:</p><code>",
               measure_view_command(page->measurement, row, summary->worst_seed),
               "</code></details>\n");
@@ -345,7 +346,7 @@ static void put_worst_runs(struct page *page)
         put(page, "<p>");
         put_label(page, row);
         put_text(page, " <span class=\"note\">", quantities[lead].brief, ": ");
-        put_figure(page, summary->figures[STATISTIC_WORST]);
+        put_estimate(page, summary->estimates[STATISTIC_WORST]);
         put(page, lead < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
         put_taken(page, "</p><code>",
                   measure_view_command(measurement, row, summary->worst_seed),

@@ -62,16 +62,17 @@ static struct grid *new_table(const struct measurement *measurement,
     return grid;
 }
 
-static void add_figures(struct grid *grid,
-                        const struct measurement *measurement,
-                        const struct row *row, size_t quantity)
+static void add_estimates(struct grid *grid,
+                          const struct measurement *measurement,
+                          const struct row *row, size_t quantity)
 {
     const struct summary *summary = &row->summaries[quantity];
     for (size_t i = 0; i < N_COLUMNS; i++) {
         enum statistic statistic = columns[i].statistic;
-        grid_add(grid, "%s", format_rounded(summary->figures[statistic]).text);
+        grid_add(grid, "%s",
+                 format_rounded(summary->estimates[statistic]).text);
         if (statistic == STATISTIC_MEDIAN) {
-            grid_add(grid, "%s", format_interval(summary->figures).text);
+            grid_add(grid, "%s", format_interval(summary->estimates).text);
         }
         if (measure_has_beside(measurement, quantity, statistic)) {
             grid_add(grid, "(%s)",
@@ -96,7 +97,7 @@ static void print_quantity(const struct measurement *measurement,
     struct grid *grid = new_table(measurement, quantity);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         add_keys(grid, measurement, &measurement->rows[i], false);
-        add_figures(grid, measurement, &measurement->rows[i], quantity);
+        add_estimates(grid, measurement, &measurement->rows[i], quantity);
     }
     grid_finish(grid, false, out);
 }
@@ -170,8 +171,8 @@ static void print_worst(const struct measurement *measurement, FILE *out)
         size_t own = measure_lead(row);
         if (own < lead ||
             (own == lead && lead < SIM_SAMPLED_COUNT &&
-             row->summaries[lead].figures[STATISTIC_WORST].value >
-                 worst->summaries[lead].figures[STATISTIC_WORST].value)) {
+             row->summaries[lead].estimates[STATISTIC_WORST].value >
+                 worst->summaries[lead].estimates[STATISTIC_WORST].value)) {
             worst = row;
             lead = own;
         }

@@ -152,7 +152,7 @@ bool measure_has_beside(const struct measurement *measurement, size_t quantity,
 {
     for (size_t i = 0; i < measurement->n_rows; i++) {
         if (measurement->rows[i].beside[quantity][statistic].kind !=
-            FIGURE_NONE) {
+            ESTIMATE_NONE) {
             return true;
         }
     }

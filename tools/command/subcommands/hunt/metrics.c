@@ -1,4 +1,4 @@
-/* Computes the figures of a hunt: how often, after how much, and medians. */
+/* Computes the metrics of a hunt: how often, after how much, and medians. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>
@@ -53,18 +53,18 @@ uint32_t hunt_false_alarms(const struct hunt *hunt)
 /* A start that did not find it needed more than any other. */
 #define NEVER UINT64_MAX
 
-static uint64_t figure_of(const struct hunt_start *start,
-                          enum hunt_figure figure)
+static uint64_t metric_of(const struct hunt_start *start,
+                          enum hunt_metric metric)
 {
     if (!hunt__is_found(start)) {
         return NEVER;
     }
-    switch (figure) {
-    case FIGURE_RUNS:
+    switch (metric) {
+    case METRIC_RUNS:
         return start->runs;
-    case FIGURE_STEPS:
+    case METRIC_STEPS:
         return start->steps;
-    case FIGURE_TIME:
+    case METRIC_TIME:
         return start->cpu_us;
     }
     return NEVER;
@@ -77,7 +77,7 @@ uint64_t hunt__median_of(uint64_t *numbers, size_t count)
 }
 
 void hunt__measure(const struct hunt *hunt, size_t mutant,
-                   enum hunt_figure figure, uint64_t *median, uint64_t *worst)
+                   enum hunt_metric metric, uint64_t *median, uint64_t *worst)
 {
     uint64_t *numbers = sim_calloc(hunt->options.starts, sizeof *numbers);
     size_t count = 0;
@@ -87,7 +87,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
         if ((start->state == HUNT_FOUND && start->checked) ||
             start->state == HUNT_ESCAPED) {
-            numbers[count++] = figure_of(start, figure);
+            numbers[count++] = metric_of(start, metric);
         }
     }
     if (count > 0) {
@@ -97,12 +97,12 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
     free(numbers);
 }
 
-struct sim_phrase hunt__words(uint64_t number, enum hunt_figure figure)
+struct sim_phrase hunt__words(uint64_t number, enum hunt_metric metric)
 {
     if (number == NEVER) {
         return sim_phrase("-");
     }
-    return figure == FIGURE_TIME
+    return metric == METRIC_TIME
                ? sim_phrase("%s", sim_seconds_cut(number, 3).text)
                : sim_phrase("%" PRIu64, number);
 }
