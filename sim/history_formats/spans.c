@@ -7,7 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/history_formats/formats.h"
-#include "sim/history_formats/settle.h"
+#include "sim/history_formats/normalize.h"
 
 /* --- times ---------------------------------------------------------------- */
 
@@ -171,11 +171,11 @@ static bool read_result(struct operations *operations,
         return false;
     }
     *(reads ? &operation->result.value : &request->value) =
-        settle_name(operations, &fields->of[FIELD_VALUE]);
+        normalize_id(operations, &fields->of[FIELD_VALUE]);
     if (request->kind != SIM_HISTORY_COMPARE_AND_SET) {
         return check_plain(operations, fields, has_ended);
     }
-    request->expected = settle_name(operations, &fields->of[FIELD_EXPECTED]);
+    request->expected = normalize_id(operations, &fields->of[FIELD_EXPECTED]);
     return fields_need(operations, fields, FIELD_EXPECTED,
                        "a compare_and_set") &&
            (!has_ended ||

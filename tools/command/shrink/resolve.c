@@ -35,7 +35,7 @@ static void resolve_below(cJSON *value)
 }
 
 /* Applies the "chance" of each nemesis, which is 0 or 1 by now. */
-static void settle_nemeses(cJSON *scenario)
+static void resolve_nemeses(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");
     for (int i = 0; i < cJSON_GetArraySize(nemeses); i++) {
@@ -48,7 +48,7 @@ static void settle_nemeses(cJSON *scenario)
 }
 
 /* Turns leases off if check-quorum, on which they rest, was not drawn. */
-static void settle_leases(cJSON *scenario)
+static void resolve_leases(cJSON *scenario)
 {
     cJSON *raft = get(scenario, "raft");
     if (cJSON_IsFalse(get(raft, "check_quorum"))) {
@@ -59,8 +59,8 @@ static void settle_leases(cJSON *scenario)
 void shrink_resolve(cJSON *scenario)
 {
     resolve_below(scenario);
-    settle_leases(scenario);
+    resolve_leases(scenario);
     drop(scenario, "$schema");
-    settle_nemeses(scenario);
+    resolve_nemeses(scenario);
     shrink_remove_nodes(scenario, shrink_nodes_of(scenario) + 1, SIM_MAX_NODES);
 }

@@ -6,18 +6,19 @@
  * history of Jepsen's that has "get" or "append", as Porcupine's do. What is
  * appended is an item on a key that holds lists, and text on any other.
  */
-#ifndef SIM_HISTORY_FORMATS_SETTLE_H
-#define SIM_HISTORY_FORMATS_SETTLE_H
+#ifndef SIM_HISTORY_FORMATS_NORMALIZE_H
+#define SIM_HISTORY_FORMATS_NORMALIZE_H
 
 #include "sim/history_formats/operations.h"
 
 /* Does what operations_name() does, for a value in JSON Lines. */
-uint64_t settle_name(struct operations *operations,
-                     const struct data_value *value);
+uint64_t normalize_id(struct operations *operations,
+                      const struct data_value *value);
 
-/* Settles the values once all operations are there. Each key starts with
+/* Normalizes the values once all operations are there. Each key starts with
  * `initial`, which is not in the file. Returns false if the history is
  * refused. */
-bool settle(struct operations *operations, const struct data_value *initial);
+bool normalize_values(struct operations *operations,
+                      const struct data_value *initial);
 
 #endif

@@ -1,4 +1,4 @@
-#include "sim/history_formats/settle.h"
+#include "sim/history_formats/normalize.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,8 +12,8 @@
 /* A name's note loses a bit when the file has it as a number or a string. */
 enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
 
-uint64_t settle_name(struct operations *operations,
-                     const struct data_value *value)
+uint64_t normalize_id(struct operations *operations,
+                      const struct data_value *value)
 {
     struct names *names = &operations->names;
     uint64_t name = operations_name(operations, value);
@@ -134,8 +134,8 @@ static uint64_t as_appended(struct operations *operations, uint8_t shape,
     return names_as_item(&operations->names, meaning != 0 ? meaning : value);
 }
 
-static bool settle_appends(struct operations *operations,
-                           const uint64_t *meanings)
+static bool normalize_appends(struct operations *operations,
+                              const uint64_t *meanings)
 {
     size_t n_names = sim_intern_count(operations->names.table) + 1;
     uint8_t *shapes = sim_calloc(n_names, sizeof *shapes);
@@ -172,7 +172,8 @@ static bool settle_appends(struct operations *operations,
 
 /* --- the whole history ---------------------------------------------------- */
 
-bool settle(struct operations *operations, const struct data_value *initial)
+bool normalize_values(struct operations *operations,
+                      const struct data_value *initial)
 {
     struct names *names = &operations->names;
     uint64_t first = names_add(names, initial);
@@ -195,7 +196,7 @@ bool settle(struct operations *operations, const struct data_value *initial)
             each->request.value = meanings[each->request.value];
         }
     }
-    bool is_settled = !has_appends || settle_appends(operations, meanings);
+    bool is_valid = !has_appends || normalize_appends(operations, meanings);
     free(meanings);
-    return is_settled;
+    return is_valid;
 }
