@@ -53,7 +53,7 @@ static bool begin(struct operations *operations, const struct event *event,
     struct operation added = {
         .client = client,
         .outcome = SIM_HISTORY_UNANSWERED,
-        .began = operations->n_moments++,
+        .began = operations->n_events++,
         .began_at = (size_t)(event->at - operations->text),
     };
     if (!operations_kind(operations, &event->function, &added.request) ||
@@ -114,7 +114,7 @@ static bool end(struct operations *operations, const struct event *event,
     } else if (type == EVENT_OK) {
         operation->outcome = SIM_HISTORY_RETURNED;
         operation->result.succeeded = true;
-        operation->ended = operations->n_moments++;
+        operation->ended = operations->n_events++;
         operation->ended_at = (size_t)(event->at - operations->text);
         operations->values[open].ok = event->value;
     }

@@ -182,30 +182,31 @@ size_t operations_line(const struct operations *operations, size_t at)
 
 /* --- for the checker ------------------------------------------------------ */
 
-#define NO_MOMENT UINT32_MAX
+#define NO_OPERATION UINT32_MAX
 
 struct sim_history *operations_history(const struct operations *operations,
                                        uint32_t **numbers)
 {
-    uint32_t *moments = sim_calloc(operations->n_moments, sizeof *moments);
+    uint32_t *operation_at =
+        sim_calloc(operations->n_events, sizeof *operation_at);
     uint32_t *ids = sim_calloc(operations->count, sizeof *ids);
     struct sim_history *history = sim_history_new();
     sim_history_set_contents(history, &operations->contents);
     sim_history_set_initial(history, operations->initial);
-    for (uint64_t i = 0; i < operations->n_moments; i++) {
-        moments[i] = NO_MOMENT;
+    for (uint64_t i = 0; i < operations->n_events; i++) {
+        operation_at[i] = NO_OPERATION;
     }
     for (uint32_t i = 0; i < operations->count; i++) {
         const struct operation *operation = &operations->items[i];
-        moments[operation->began] = i;
+        operation_at[operation->began] = i;
         if (operation->outcome == SIM_HISTORY_RETURNED) {
-            moments[operation->ended] = i;
+            operation_at[operation->ended] = i;
         }
     }
     *numbers = sim_calloc(operations->count, sizeof **numbers);
-    for (uint64_t at = 0; at < operations->n_moments; at++) {
-        uint32_t i = moments[at];
-        if (i == NO_MOMENT) {
+    for (uint64_t at = 0; at < operations->n_events; at++) {
+        uint32_t i = operation_at[at];
+        if (i == NO_OPERATION) {
             continue;
         }
         const struct operation *operation = &operations->items[i];
@@ -219,7 +220,7 @@ struct sim_history *operations_history(const struct operations *operations,
             sim_history_fail(history, ids[i]);
         }
     }
-    free(moments);
+    free(operation_at);
     free(ids);
     return history;
 }

@@ -53,10 +53,10 @@ struct operations {
     struct notes notes;
     struct operation *items;
     size_t count, capacity;
-    uint64_t n_moments; /* It counts the beginnings and ends so far. */
-    uint64_t initial;   /* Each key has this value at first. */
-    bool has_keys;      /* The operations have a field for the key. */
-    bool has_gets;      /* A read is called "get". */
+    uint64_t n_events; /* It counts the beginnings and ends so far. */
+    uint64_t initial;  /* Each key has this value at first. */
+    bool has_keys;     /* The operations have a field for the key. */
+    bool has_gets;     /* A read is called "get". */
 
     struct operation_time *times; /* In FORMAT_LINES, an operation has two. */
     size_t times_capacity;

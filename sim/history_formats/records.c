@@ -7,7 +7,7 @@ static bool take_call(struct operations *operations,
     struct operation added = {
         .outcome = SIM_HISTORY_UNANSWERED,
         .client = operations_name(operations, &fields->of[FIELD_CLIENT]),
-        .began = operations->n_moments++,
+        .began = operations->n_events++,
         .began_at = (size_t)(fields->map.begin - operations->text),
     };
     struct sim_history_request *request = &added.request;
@@ -47,7 +47,7 @@ static bool take_answer(struct operations *operations,
     enum sim_history_kind kind = operation->request.kind;
     *operations_note(operations, number) = SIM_INTERN_NO_NOTE;
     operation->outcome = SIM_HISTORY_RETURNED;
-    operation->ended = operations->n_moments++;
+    operation->ended = operations->n_events++;
     operation->ended_at = (size_t)(fields->map.begin - operations->text);
     operation->result.value =
         operations_name(operations, &fields->of[FIELD_VALUE]);

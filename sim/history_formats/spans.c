@@ -206,7 +206,7 @@ bool span_take(struct operations *operations, const struct fields *fields)
 
 /* --- their order ---------------------------------------------------------- */
 
-struct moment {
+struct endpoint {
     struct operation_time time;
     uint32_t operation;
     bool is_end;
@@ -214,8 +214,8 @@ struct moment {
 
 static int by_time(const void *x, const void *y)
 {
-    const struct moment *a = x;
-    const struct moment *b = y;
+    const struct endpoint *a = x;
+    const struct endpoint *b = y;
     int order = compare_times(&a->time, &b->time);
     if (order != 0) {
         return order;
@@ -228,21 +228,23 @@ static int by_time(const void *x, const void *y)
 
 void spans_finish(struct operations *operations)
 {
-    struct moment *moments = sim_calloc(2 * operations->count, sizeof *moments);
+    struct endpoint *endpoints =
+        sim_calloc(2 * operations->count, sizeof *endpoints);
     size_t n = 0;
     for (uint32_t i = 0; i < operations->count; i++) {
-        moments[n++] =
-            (struct moment){operations->times[(size_t)2 * i], i, false};
+        endpoints[n++] =
+            (struct endpoint){operations->times[(size_t)2 * i], i, false};
         if (operations->items[i].outcome == SIM_HISTORY_RETURNED) {
-            moments[n++] =
-                (struct moment){operations->times[(size_t)2 * i + 1], i, true};
+            endpoints[n++] = (struct endpoint){
+                operations->times[(size_t)2 * i + 1], i, true};
         }
     }
-    qsort(moments, n, sizeof *moments, by_time);
+    qsort(endpoints, n, sizeof *endpoints, by_time);
     for (size_t at = 0; at < n; at++) {
-        struct operation *operation = &operations->items[moments[at].operation];
-        *(moments[at].is_end ? &operation->ended : &operation->began) = at;
+        struct operation *operation =
+            &operations->items[endpoints[at].operation];
+        *(endpoints[at].is_end ? &operation->ended : &operation->began) = at;
     }
-    operations->n_moments = n;
-    free(moments);
+    operations->n_events = n;
+    free(endpoints);
 }

@@ -232,7 +232,7 @@ static bool stands_still(const struct sim_result *end)
 }
 
 /* Finds where a stall begins: with the wait that was in vain, or with the
- * moment at which time stood still. */
+ * instant at which time stood still. */
 static void find_stall(struct sim_simulation *simulation,
                        const struct times *times, struct failing_run *run)
 {

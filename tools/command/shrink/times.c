@@ -94,13 +94,13 @@ uint64_t times_draw_end_us(struct shrink *shrink)
 
 struct gaps {
     struct shrink_changes base;
-    cJSON *script;     /* The struct owns this unchanged copy. */
-    uint64_t *moments; /* They ascend from 0. */
-    uint64_t *wanted;  /* Each moment is to have this gap before it. */
-    size_t n_moments;
+    cJSON *script;      /* The struct owns this unchanged copy. */
+    uint64_t *instants; /* They ascend from 0. */
+    uint64_t *wanted;   /* Each instant is to have this gap before it. */
+    size_t n_instants;
 };
 
-static void find_moments(struct gaps *gaps)
+static void find_instants(struct gaps *gaps)
 {
     const cJSON *steps = get(gaps->script, "faults");
     const cJSON *step;
@@ -114,11 +114,11 @@ static void find_moments(struct gaps *gaps)
         all[n++] = time_of(step, "at") + time_of(step, "for");
     }
     qsort(all, n, sizeof *all, sim_compare_numbers);
-    gaps->moments = all;
-    gaps->n_moments = 1;
+    gaps->instants = all;
+    gaps->n_instants = 1;
     for (size_t i = 1; i < n; i++) {
-        if (all[i] != all[gaps->n_moments - 1]) {
-            all[gaps->n_moments++] = all[i];
+        if (all[i] != all[gaps->n_instants - 1]) {
+            all[gaps->n_instants++] = all[i];
         }
     }
 }
@@ -126,19 +126,19 @@ static void find_moments(struct gaps *gaps)
 static uint64_t moved(const struct gaps *gaps, const uint64_t *times,
                       uint64_t us)
 {
-    const uint64_t *moment = bsearch(&us, gaps->moments, gaps->n_moments,
-                                     sizeof us, sim_compare_numbers);
-    return times[moment - gaps->moments];
+    const uint64_t *instant = bsearch(&us, gaps->instants, gaps->n_instants,
+                                      sizeof us, sim_compare_numbers);
+    return times[instant - gaps->instants];
 }
 
 static cJSON *apply(const struct shrink_changes *self, const bool *chosen)
 {
     const struct gaps *gaps = (const struct gaps *)self;
     cJSON *script = cJSON_Duplicate(gaps->script, 1);
-    uint64_t *times = sim_calloc(gaps->n_moments, sizeof *times);
+    uint64_t *times = sim_calloc(gaps->n_instants, sizeof *times);
     cJSON *step;
-    for (size_t i = 1; i < gaps->n_moments; i++) {
-        uint64_t gap_us = gaps->moments[i] - gaps->moments[i - 1];
+    for (size_t i = 1; i < gaps->n_instants; i++) {
+        uint64_t gap_us = gaps->instants[i] - gaps->instants[i - 1];
         if (gaps->wanted[i] != gap_us && *chosen++) {
             gap_us = gaps->wanted[i];
         }
@@ -164,10 +164,10 @@ typedef uint64_t gap_rule(uint64_t gap_us, uint64_t parameter);
 static struct gaps gaps_new(cJSON *script, gap_rule *want, uint64_t parameter)
 {
     struct gaps gaps = {.base.apply = apply, .script = script};
-    find_moments(&gaps);
-    gaps.wanted = sim_calloc(gaps.n_moments, sizeof *gaps.wanted);
-    for (size_t i = 1; i < gaps.n_moments; i++) {
-        uint64_t gap_us = gaps.moments[i] - gaps.moments[i - 1];
+    find_instants(&gaps);
+    gaps.wanted = sim_calloc(gaps.n_instants, sizeof *gaps.wanted);
+    for (size_t i = 1; i < gaps.n_instants; i++) {
+        uint64_t gap_us = gaps.instants[i] - gaps.instants[i - 1];
         gaps.wanted[i] = want(gap_us, parameter);
         gaps.base.count += gaps.wanted[i] != gap_us ? 1 : 0;
     }
@@ -177,7 +177,7 @@ static struct gaps gaps_new(cJSON *script, gap_rule *want, uint64_t parameter)
 static void gaps_clear(struct gaps *gaps)
 {
     free(gaps->wanted);
-    free(gaps->moments);
+    free(gaps->instants);
     cJSON_Delete(gaps->script);
 }
 

@@ -222,15 +222,15 @@ cJSON *values_certain(const struct edit_site *site)
                : NULL;
 }
 
-/* Returns whether it is a fault's time. times.c handles a script's moments. */
+/* Returns whether it is a fault's time. times.c handles a script's instants. */
 static bool is_fault_time(const struct edit_site *site)
 {
-    bool is_moment = site->shrink->best.form != SHRINK_RANDOM &&
-                     is_in(site, "faults") && site->depth == 3;
+    bool is_instant = site->shrink->best.form != SHRINK_RANDOM &&
+                      is_in(site, "faults") && site->depth == 3;
     return (has_form(site, SIM_FORM_DURATION) ||
             has_form(site, SIM_FORM_SHIFT) ||
             has_form(site, SIM_FORM_DISTRIBUTION)) &&
-           ((is_of_action(site) && !is_moment) ||
+           ((is_of_action(site) && !is_instant) ||
             (is_in(site, "network") && site->depth == 4 &&
              has_form(site, SIM_FORM_DURATION)));
 }
