@@ -33,8 +33,8 @@ static bool take_call(struct operations *operations,
     return operations->problem == NULL;
 }
 
-static bool take_answer(struct operations *operations,
-                        const struct fields *fields, uint64_t number)
+static bool take_response(struct operations *operations,
+                          const struct fields *fields, uint64_t number)
 {
     uint32_t open = *operations_note(operations, number);
     if (open == SIM_INTERN_NO_NOTE) {
@@ -97,5 +97,5 @@ bool record_take(struct operations *operations, const struct fields *fields)
                                  "number");
     }
     return data_is(record, "call") ? take_call(operations, fields, number)
-                                   : take_answer(operations, fields, number);
+                                   : take_response(operations, fields, number);
 }

@@ -52,10 +52,10 @@ const char *control_name(const struct control *control)
 
 /* --- a run ---------------------------------------------------------------- */
 
-static enum control_answer answer_of(const struct child_end *end)
+static enum control_result result_of(const struct child_end *end)
 {
     if (end->kind == CHILD_STOPPED) {
-        return CONTROL_OVER;
+        return CONTROL_STOPPED;
     }
     if (end->kind == CHILD_NOT_STARTED) {
         return CONTROL_UNUSABLE;
@@ -68,8 +68,9 @@ static enum control_answer answer_of(const struct child_end *end)
 }
 
 /* Runs the control. Its standard error is shown only to say why nothing ran. */
-static enum control_answer ask(const struct oracle *oracle, char *const *argv,
-                               FILE *input, bool shows_errors)
+static enum control_result run_once(const struct oracle *oracle,
+                                    char *const *argv, FILE *input,
+                                    bool shows_errors)
 {
     const struct child_options options = {.argv = argv,
                                           .on_path = true,
@@ -86,10 +87,10 @@ static enum control_answer ask(const struct oracle *oracle, char *const *argv,
         fprintf(stderr, "raftsim: cannot run %s: %s\n", argv[0],
                 strerror(child.end.code));
     }
-    return answer_of(&child.end);
+    return result_of(&child.end);
 }
 
-enum control_answer control_run(const struct control *control,
+enum control_result control_run(const struct control *control,
                                 const cJSON *scenario, uint64_t first,
                                 uint64_t last, const struct oracle *oracle)
 {
@@ -99,7 +100,7 @@ enum control_answer control_run(const struct control *control,
         argv[5] = "--node";
         argv[6] = control->node;
     }
-    enum control_answer answer = CONTROL_UNUSABLE;
+    enum control_result result = CONTROL_UNUSABLE;
     char *text = json_print(scenario);
     FILE *input = tmpfile(); /* It has no name, so nothing is left behind. */
     if (input == NULL || fputs(text, input) < 0 || fflush(input) != 0) {
@@ -107,13 +108,13 @@ enum control_answer control_run(const struct control *control,
                 strerror(errno));
     } else {
         /* If it did not run, a second run shows why. */
-        for (int i = 0; i < 2 && answer == CONTROL_UNUSABLE; i++) {
-            answer = ask(oracle, (char *const *)argv, input, i > 0);
+        for (int i = 0; i < 2 && result == CONTROL_UNUSABLE; i++) {
+            result = run_once(oracle, (char *const *)argv, input, i > 0);
         }
     }
     if (input != NULL) {
         fclose(input);
     }
     free(text);
-    return answer;
+    return result;
 }

@@ -12,11 +12,11 @@
 
 #include "tools/command/shrink/oracle.h"
 
-enum control_answer {
+enum control_result {
     CONTROL_PASSES,
     CONTROL_FAILS,
     CONTROL_UNUSABLE, /* It did not run the scenario, and said why on stderr. */
-    CONTROL_OVER,     /* The oracle stopped before it had an answer. */
+    CONTROL_STOPPED,  /* The oracle stopped before it had an answer. */
 };
 
 /* A zeroed struct means that there is no control. */
@@ -34,7 +34,7 @@ struct control control_of(const char *word, const char *program);
 const char *control_name(const struct control *control);
 
 /* Runs the scenario with the seeds from `first` to `last`. */
-enum control_answer control_run(const struct control *control,
+enum control_result control_run(const struct control *control,
                                 const struct cJSON *scenario, uint64_t first,
                                 uint64_t last, const struct oracle *oracle);
 

@@ -208,8 +208,9 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     const struct sim_result *end = sim_simulation_result(simulation);
     struct failing_run *run = &part->latest;
     run->steps = end->violated ? end->violation.step : end->steps;
-    uint64_t breach = sim_simulation_rule_step(simulation);
-    run->steps = sim_max(breach, run->steps); /* The audit may find it. */
+    uint64_t violation_step = sim_simulation_rule_step(simulation);
+    run->steps =
+        sim_max(violation_step, run->steps); /* The audit may find it. */
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
     run->all_steps = sim_simulation_whereabouts(simulation).step;
     run->end_us = end->time_us;

@@ -163,11 +163,12 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
     shrink->fresh_seed = 10000; /* Those below are for changes. */
     shrink->prng = sim_prng_stream(1, SIM_STREAM_SCENARIO, 0, 0);
     if (shrink->control.command != NULL) {
-        shrink->control_said =
+        shrink->control_result =
             control_run(&shrink->control, best->scenario, best->run.seed,
                         best->run.seed, &shrink->oracle);
-        if (shrink->control_said == CONTROL_UNUSABLE ||
-            (shrink->control_said == CONTROL_FAILS && shrink->needs_control)) {
+        if (shrink->control_result == CONTROL_UNUSABLE ||
+            (shrink->control_result == CONTROL_FAILS &&
+             shrink->needs_control)) {
             return false;
         }
     }

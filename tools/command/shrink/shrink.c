@@ -160,7 +160,7 @@ static void show(struct shrink *shrink)
 bool shrink_is_controlled(const struct shrink *shrink)
 {
     return shrink->control.command != NULL &&
-           shrink->control_said == CONTROL_PASSES;
+           shrink->control_result == CONTROL_PASSES;
 }
 
 bool shrink_control_passes(const struct shrink *shrink,

@@ -49,8 +49,8 @@ struct shrunk {
 
 struct shrink {
     struct oracle oracle;
-    struct control control;           /* It is zeroed if there is none. */
-    enum control_answer control_said; /* The control is asked again only if it
+    struct control control;             /* It is zeroed if there is none. */
+    enum control_result control_result; /* The control is asked again only if it
                                          passed the original failure. */
     bool needs_control;       /* Any run that does less fails too, except on the
                                  control. */

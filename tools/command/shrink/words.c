@@ -207,15 +207,15 @@ static char *description(const struct shrink *shrink, const char *file,
     sim_text_add(&words, "%s %s, seed %llu:",
                  shrink->is_smaller ? "Shrunk from" : "Not shrunk. From", name,
                  seed);
-    bool is_told =
+    bool lists_steps =
         result->form != SHRINK_RANDOM && !has_clients(result->scenario);
-    if (is_told) {
+    if (lists_steps) {
         add_script(&words, result->scenario);
     }
     if (result->form != SHRINK_CERTAIN) {
         sim_text_add(&words,
                      " %s randomness is left; seed %" PRIu64 " reproduces it.",
-                     is_told ? "Some" : "some", result->run.seed);
+                     lists_steps ? "Some" : "some", result->run.seed);
     }
     sim_text_add(&words, " The %s after %s: %s",
                  result->run.stalls ? "stall begins" : "failure,",
@@ -226,7 +226,7 @@ static char *description(const struct shrink *shrink, const char *file,
     return words.bytes;
 }
 
-static const char *const order[] = {
+static const char *const key_order[] = {
     "description", "shrunk_with", "machine_version",
     "seed",        "nodes",       "members",
     "duration",    "raft",        "snapshots",
@@ -234,13 +234,13 @@ static const char *const order[] = {
     "clocks",      "workload",    "initial",
     "faults",      "nemeses",     "expect"};
 
-static void put_in_order(cJSON *scenario)
+static void sort_keys(cJSON *scenario)
 {
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
+    for (size_t i = 0; i < sizeof key_order / sizeof *key_order; i++) {
         cJSON *item =
-            cJSON_DetachItemFromObjectCaseSensitive(scenario, order[i]);
+            cJSON_DetachItemFromObjectCaseSensitive(scenario, key_order[i]);
         if (item != NULL) {
-            cJSON_AddItemToObject(scenario, order[i], item);
+            cJSON_AddItemToObject(scenario, key_order[i], item);
         }
     }
 }
@@ -295,6 +295,6 @@ void shrink_describe(struct shrink *shrink, const char *file,
         drop(result->scenario, "faults");
     }
     drop_mutes(result->scenario);
-    put_in_order(result->scenario);
+    sort_keys(result->scenario);
     free(text);
 }

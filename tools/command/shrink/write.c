@@ -65,8 +65,8 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
                           cJSON_IsString(get(get(from, "disk"), "fsync"));
     unsigned n_disks = are_disks_said ? 1 : 2 + shrink_nodes_of(from);
     assert(n_disks > 0);
-    unsigned n_orders = get(from, "nemeses") != NULL ? 2 : 1;
-    for (unsigned i = 0; i < n_orders * n_disks && !shrink_is_over(shrink);
+    unsigned n_timings = get(from, "nemeses") != NULL ? 2 : 1;
+    for (unsigned i = 0; i < n_timings * n_disks && !shrink_is_over(shrink);
          i++) {
         manner.early = i >= n_disks;
         manner.even_disks = i % n_disks > 0;

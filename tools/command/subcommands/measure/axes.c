@@ -55,14 +55,14 @@ cJSON *axes_settings(const struct axes *axes, size_t row)
 /* Returns whether two positions of an axis differ first in this column. */
 static bool distinguishes(const struct axes_column *column, size_t a, size_t b)
 {
-    bool tells =
+    bool differs =
         strcmp(column->settings.items[a], column->settings.items[b]) != 0;
-    while (tells && column->follows) {
+    while (differs && column->follows) {
         column--;
-        tells =
+        differs =
             strcmp(column->settings.items[a], column->settings.items[b]) == 0;
     }
-    return tells;
+    return differs;
 }
 
 void axes_find_distinguishing(struct axes *axes)

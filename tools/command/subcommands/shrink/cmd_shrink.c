@@ -148,12 +148,12 @@ static enum exit_code print_not_seen(const struct shrinking *shrinking,
     const struct oracle *oracle = &shrinking->shrink.oracle;
     const char *file = input_name(path);
     const struct shrink *shrink = &shrinking->shrink;
-    if (shrink->control_said == CONTROL_UNUSABLE) {
+    if (shrink->control_result == CONTROL_UNUSABLE) {
         fprintf(stderr, "raftsim: --control %s: it cannot run this scenario\n",
                 control_name(&shrink->control));
         return EXIT_BAD_INPUT;
     }
-    if (shrink->control_said == CONTROL_FAILS && shrink->needs_control) {
+    if (shrink->control_result == CONTROL_FAILS && shrink->needs_control) {
         fprintf(stderr,
                 "raftsim: %s: cannot shrink this failure, because %s does not "
                 "meet the expectation either; name an implementation that "
@@ -310,7 +310,7 @@ static void print_control(const struct shrink *shrink)
         fputs("  not run without the defect: to make sure that it passes "
               "there, name a correct implementation with --control\n",
               stderr);
-    } else if (shrink->control_said == CONTROL_PASSES) {
+    } else if (shrink->control_result == CONTROL_PASSES) {
         fprintf(stderr, "  passes with %s\n", control_name(&shrink->control));
     } else {
         fprintf(stderr,
