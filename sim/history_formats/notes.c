@@ -55,7 +55,7 @@ const char *notes_reason(enum skip reason)
     return skips[reason].reason;
 }
 
-const char *notes_words(enum skip reason, size_t count)
+const char *notes_noun(enum skip reason, size_t count)
 {
     return count == 1 ? skips[reason].one : skips[reason].many;
 }

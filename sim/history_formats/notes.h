@@ -53,7 +53,7 @@ struct sim_text *notes_remark(struct notes *notes);
 
 /* Return the reason's name for programs, and its noun for people. */
 const char *notes_reason(enum skip reason);
-const char *notes_words(enum skip reason, size_t count);
+const char *notes_noun(enum skip reason, size_t count);
 
 void notes_free(struct notes *notes);
 

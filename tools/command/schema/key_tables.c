@@ -8,7 +8,7 @@
 #include "sim/base/memory.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/grid.h"
-#include "tools/command/schema/key_words.h"
+#include "tools/command/schema/key_text.h"
 
 enum column { TERM, VALUE, MEANING, USUAL, N_COLUMNS };
 

@@ -1,6 +1,6 @@
 command_sources += files(
   'key_tables.c',
-  'key_words.c',
+  'key_text.c',
   'schema.c',
   'schema_parts.c',
 )

@@ -9,7 +9,7 @@
 #include "sim/base/json_pretty.h"
 #include "sim/scenario/action_table.h"
 #include "tools/command/cli/json_tree.h"
-#include "tools/command/schema/key_words.h"
+#include "tools/command/schema/key_text.h"
 #include "tools/command/schema/schema_parts.h"
 
 #define DEFINITIONS "#/$defs/"

@@ -1,6 +1,7 @@
 command_sources += files(
   'acts.c',
   'control.c',
+  'describe.c',
   'edits.c',
   'expectations.c',
   'nodes.c',
@@ -15,6 +16,5 @@ command_sources += files(
   'times.c',
   'values.c',
   'variants.c',
-  'words.c',
   'write.c',
 )

@@ -245,7 +245,8 @@ bool shrink_write_elections(struct shrink *shrink);
  * need be after fixing what the nodes draw and what a crash leaves. */
 bool shrink_make_sure(struct shrink *shrink);
 
-/* --- words.c -------------------------------------------------------------- */
+/* --- describe.c --------------------------------------------------------------
+ */
 
 /* Gives the result its description (what happens in it, and what goes wrong)
  * and the seed that it needs, and puts its keys in the order in which a person

@@ -72,7 +72,7 @@ static inline bool has_clients(const cJSON *scenario)
 
 /* Returns a nemesis that never strikes. A nemesis draws by its position in the
  * list, so this takes the place of a removed one, and the others keep their
- * draws. None is left in the result (words.c). */
+ * draws. None is left in the result (describe.c). */
 static inline cJSON *new_mute(void)
 {
     return cJSON_Parse(

@@ -7,14 +7,14 @@
 
 struct sim_phrase format_exact(uint64_t value)
 {
-    struct sim_phrase words =
+    struct sim_phrase phrase =
         sim_phrase("%" PRIu64 ".%03u", value / 1000, (unsigned)(value % 1000));
-    char *end = words.text + strlen(words.text);
+    char *end = phrase.text + strlen(phrase.text);
     while (end[-1] == '0') {
         end--;
     }
     end[end[-1] == '.' ? -1 : 0] = '\0';
-    return words;
+    return phrase;
 }
 
 /* Rounds a lower bound down, so that it remains a lower bound. */

@@ -161,7 +161,7 @@ static void add_violations(struct grid *grid, const struct compare *compare)
 
 static void print_ends(const struct compare *compare, bool markdown, FILE *out)
 {
-    static const char *const words[COMPARE_END_COUNT] = {
+    static const char *const names[COMPARE_END_COUNT] = {
         "not run",
         "as expected",
         "lacks a required feature",
@@ -176,7 +176,7 @@ static void print_ends(const struct compare *compare, bool markdown, FILE *out)
         if (end == COMPARE_NOT_RUN && compare->end == DRIVER_DONE) {
             continue;
         }
-        grid_add(grid, "%s", words[end]);
+        grid_add(grid, "%s", names[end]);
         for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
             grid_add(grid, "%" PRIu64, count_ends(compare, n, end));
         }
@@ -335,12 +335,12 @@ static void print_differences(const struct compare_node *node, bool markdown,
 }
 
 /* Adds a cell that a user has written, so that none of it is markup. */
-static void add_as_text(struct grid *grid, const char *words, bool markdown)
+static void add_as_text(struct grid *grid, const char *text, bool markdown)
 {
     struct sim_text cell = {0};
-    for (; *words != '\0'; words++) {
-        bool is_markup = markdown && strchr("\\`*_~[]<>&$", *words) != NULL;
-        sim_text_add(&cell, "%s%c", is_markup ? "\\" : "", *words);
+    for (; *text != '\0'; text++) {
+        bool is_markup = markdown && strchr("\\`*_~[]<>&$", *text) != NULL;
+        sim_text_add(&cell, "%s%c", is_markup ? "\\" : "", *text);
     }
     grid_add(grid, "%s", cell.bytes);
     free(cell.bytes);
@@ -354,11 +354,11 @@ static void print_implementations(const struct compare *compare, bool markdown,
     struct grid *grid = grid_new(heads, 2);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         const struct compare_node *node = &compare->options.nodes[n];
-        char *words =
+        char *text =
             implementation_words(node->word, program_substituted(node->type));
         grid_add(grid, "%s", node->type->name);
-        add_as_text(grid, words, markdown);
-        free(words);
+        add_as_text(grid, text, markdown);
+        free(text);
     }
     print_heading("What was compared", markdown, out);
     grid_finish(grid, markdown, out);

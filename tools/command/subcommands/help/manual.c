@@ -100,15 +100,15 @@ static void print_shipped(FILE *out)
                          : NULL;
         if (scenario != NULL || run_request_composes(path)) {
             cJSON *tree = json_parse(text, size);
-            char *words =
+            char *sentence =
                 sim_format("%s", json_text_or_empty(tree, "description"));
             cJSON_Delete(tree);
-            char *end = strstr(words, ". ");
+            char *end = strstr(sentence, ". ");
             if (end != NULL) {
                 end[1] = '\0';
             }
-            help_as_text.item(names.items[i], words, out);
-            free(words);
+            help_as_text.item(names.items[i], sentence, out);
+            free(sentence);
             sim_scenario_free(scenario);
         }
         sim_scenario_problems_free(&problems);

@@ -83,9 +83,9 @@ static struct strvec cells_of(const char *row)
          row = end + 1) {
         int size = (int)(end - row) - 2;
         char *cell = sim_format("%.*s", size > 0 ? size : 0, row + 2);
-        char *words = plain(cell, cells.count > 0 || cell[0] != '`');
-        strvec_add(&cells, "%s", words);
-        free(words);
+        char *plain_text = plain(cell, cells.count > 0 || cell[0] != '`');
+        strvec_add(&cells, "%s", plain_text);
+        free(plain_text);
         free(cell);
     }
     return cells;
@@ -154,9 +154,10 @@ static const char **print_paragraph(const char **line, FILE *out)
          line++) {
         sim_text_add(&text, " %s", *line);
     }
-    char *words = plain(text.bytes, true);
-    terminal_hang(out, TERMINAL_PLAIN, words, INDENT + (unsigned)width, WIDTH);
-    free(words);
+    char *plain_text = plain(text.bytes, true);
+    terminal_hang(out, TERMINAL_PLAIN, plain_text, INDENT + (unsigned)width,
+                  WIDTH);
+    free(plain_text);
     free(text.bytes);
     return line;
 }
@@ -167,9 +168,9 @@ static const char **print_block(const char **line, FILE *out)
         return print_code(line, out);
     }
     if (**line == '#') {
-        char *words = plain(*line + strspn(*line, "# "), false);
-        fprintf(out, "%s\n", words);
-        free(words);
+        char *plain_text = plain(*line + strspn(*line, "# "), false);
+        fprintf(out, "%s\n", plain_text);
+        free(plain_text);
         return line + 1;
     }
     return **line == '|' ? print_table(line, out) : print_paragraph(line, out);

@@ -202,7 +202,7 @@ static void add_notes(struct sim_text *text,
         if (skipped->count > 0) {
             sim_text_add(
                 text, "  Skipped %zu %s (%sline %zu).\n", skipped->count,
-                notes_words((enum skip)i, skipped->count),
+                notes_noun((enum skip)i, skipped->count),
                 skipped->count > 1 ? "first in " : "",
                 operations_line(operations,
                                 (size_t)(skipped->first - operations->text)));

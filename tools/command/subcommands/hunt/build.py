@@ -47,8 +47,8 @@ class Builder:
         self.objects = dict(zip(sources, pool.map(self.compile, sources)))
         self.link("control", self.objects)
 
-    def call(self, *words: str, top: Path = TOP, text: bytes = b"") -> bytes:
-        return subprocess.run([*self.cc, *words], cwd=top, input=text,
+    def call(self, *args: str, top: Path = TOP, text: bytes = b"") -> bytes:
+        return subprocess.run([*self.cc, *args], cwd=top, input=text,
                               capture_output=True, check=True).stdout
 
     def compile(self, source: str, changed: Path = TOP) -> str:

@@ -17,7 +17,7 @@ TOKEN = re.compile(
     re.VERBOSE | re.DOTALL | re.MULTILINE,
 )
 
-# A token, what it becomes, and the word for that in the name of the mutant.
+# A token, what it becomes, and the label for that in the name of the mutant.
 BINARY = {
     "<": ("<=", "le"),
     "<=": ("<", "lt"),
@@ -58,12 +58,12 @@ class Change:
     start: int  # the first character that is replaced
     old: str
     new: str  # as reports show it: "true"
-    word: str
+    label: str
     code: str  # as it is written into the file: "true || (a < b)"
 
     @property
     def name(self) -> str:
-        return f"{self.file.replace('/', '-')}-{self.line}-{self.column}-{self.word}"
+        return f"{self.file.replace('/', '-')}-{self.line}-{self.column}-{self.label}"
 
     def apply(self, text: str) -> str:
         """Returns the changed text, in which all lines keep their numbers."""
@@ -71,9 +71,9 @@ class Change:
 
 
 def change_at(file: str, text: str, function: str, start: int, end: int, new: str,
-              word: str, code: str) -> Change:
+              label: str, code: str) -> Change:
     line, column = text.count("\n", 0, start) + 1, start - text.rfind("\n", 0, start)
-    return Change(file, function, line, column, start, text[start:end], new, word, code)
+    return Change(file, function, line, column, start, text[start:end], new, label, code)
 
 
 def patch_of(file: str, old: str, new: str) -> str:
@@ -88,16 +88,16 @@ class Source:
         self.file = file
         self.text = text
         self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
-        self.words = [m[0] for m in self.tokens]
+        self.texts = [m[0] for m in self.tokens]
 
     def changes(self) -> Iterator[Change]:
         at = 0
         function = ""
-        while at < len(self.words):
-            if self.words[at] == "(":
-                function = self.words[at - 1]
+        while at < len(self.texts):
+            if self.texts[at] == "(":
+                function = self.texts[at - 1]
                 at = self.partner(at)
-            elif self.words[at] == "{" and self.words[at - 1] == ")":
+            elif self.texts[at] == "{" and self.texts[at - 1] == ")":
                 end = self.partner(at)
                 yield from self.in_body(function, at + 1, end)
                 at = end
@@ -105,17 +105,17 @@ class Source:
 
     def in_body(self, function: str, at: int, end: int) -> Iterator[Change]:
         while at < end:
-            if self.words[at] in ASSERTIONS:
+            if self.texts[at] in ASSERTIONS:
                 at = self.partner(at + 1)
-            for first, last, new, word in self.edits(at):
+            for first, last, new, label in self.edits(at):
                 start, stop = self.tokens[first].start(), self.tokens[last].end()
-                yield change_at(self.file, self.text, function, start, stop, new, word,
+                yield change_at(self.file, self.text, function, start, stop, new, label,
                                 new + "\n" * self.text.count("\n", start, stop))
             at += 1
 
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str]]:
-        """Yields the changes at a token: first and last token, new text, and word."""
-        word = self.words[at]
+        """Yields the changes at a token: first and last token, new text, and label."""
+        word = self.texts[at]
         token = self.tokens[at]
         if word in ANYWHERE:
             yield (at, at, *ANYWHERE[word])
@@ -133,10 +133,10 @@ class Source:
     def end_of_statement(self, at: int) -> int | None:
         """Returns the end of a statement here without which the function is still C:
         a call, an assignment, or a jump without a value. Else returns None."""
-        word, following = self.words[at], self.words[at + 1]
+        word, following = self.texts[at], self.texts[at + 1]
         start = self.tokens[at].start()
         begins_line = self.text[self.text.rfind("\n", 0, start):start].isspace()
-        if not begins_line or self.words[at - 1] not in (";", "{", "}", ":"):
+        if not begins_line or self.texts[at - 1] not in (";", "{", "}", ":"):
             return None
         if word in JUMPS and following == ";":
             return at + 1
@@ -144,20 +144,20 @@ class Source:
         if word in KEYWORDS or declares or not (word.isidentifier() or word in "*("):
             return None
         acts = following == "("
-        while self.words[at] != ";":
-            if self.words[at] in CLOSING.values():
+        while self.texts[at] != ";":
+            if self.texts[at] in CLOSING.values():
                 return None  # it was a part of an initializer, or of the head of a loop
             acts = acts or bool(re.fullmatch(r"([-+*/%&|^]|<<|>>)?=|\+\+|--",
-                                             self.words[at]))
-            at = (self.partner(at) if self.words[at] in CLOSING else at) + 1
+                                             self.texts[at]))
+            at = (self.partner(at) if self.texts[at] in CLOSING else at) + 1
         return at if acts else None
 
     def partner(self, at: int) -> int:
         """Returns the bracket that closes this one."""
-        opening, depth = self.words[at], 1
+        opening, depth = self.texts[at], 1
         while depth > 0:
             at += 1
-            depth += {opening: 1, CLOSING[opening]: -1}.get(self.words[at], 0)
+            depth += {opening: 1, CLOSING[opening]: -1}.get(self.texts[at], 0)
         return at
 
 

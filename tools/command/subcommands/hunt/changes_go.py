@@ -31,37 +31,37 @@ class GoSource:
     def __init__(self, file: str, text: str) -> None:
         self.file, self.text = file, text
         self.tokens = [m for m in TOKEN.finditer(text) if not m["skipped"]]
-        self.words = [m[0] for m in self.tokens]
+        self.texts = [m[0] for m in self.tokens]
 
     def changes(self) -> Iterator[Change]:
         function, at = "", 0
-        while at < len(self.words):
-            if self.words[at] == "func" and self.begins_line(at):
-                name = self.after(at + 1) if self.words[at + 1] == "(" else at + 1
-                function = self.words[name]
-            if self.words[at] == "{" and function and self.ends_line(self.after(at) - 1):
+        while at < len(self.texts):
+            if self.texts[at] == "func" and self.begins_line(at):
+                name = self.after(at + 1) if self.texts[at + 1] == "(" else at + 1
+                function = self.texts[name]
+            if self.texts[at] == "{" and function and self.ends_line(self.after(at) - 1):
                 yield from self.in_body(function, at + 1, self.after(at) - 1)
             at = self.after(at)
             function = "" if self.ends_line(at - 1) else function
 
     def in_body(self, function: str, at: int, stop: int) -> Iterator[Change]:
         while at < stop:
-            for first, last, new, word, code in self.edits(at):
+            for first, last, new, label, code in self.edits(at):
                 start, end = self.tokens[first].start(), self.tokens[last].end()
-                yield change_at(self.file, self.text, function, start, end, new, word,
+                yield change_at(self.file, self.text, function, start, end, new, label,
                                 code.replace("%s", self.text[start:end]))
-            at = self.after(at + 1) if self.words[at] in DECLARATIONS else at + 1
+            at = self.after(at + 1) if self.texts[at] in DECLARATIONS else at + 1
 
     def edits(self, at: int) -> Iterator[tuple[int, int, str, str, str]]:
-        """Yields first and last token, new text, word, and code with %s for the old."""
-        word = self.words[at]
+        """Yields first and last token, new text, label, and code with %s for the old."""
+        word = self.texts[at]
         if word in ANYWHERE or word in BINARY and self.is_binary(at):
             new, name = (ANYWHERE | BINARY)[word]
             yield at, at, new, name, new
         elif word == "if":
             first = end = at + 1
             while not self.is_block(end):
-                first = end + 1 if self.words[end] == ";" else first
+                first = end + 1 if self.texts[end] == ";" else first
                 end = self.after(end)
             yield first, end - 1, "true", "always", "true || (%s)"
             yield first, end - 1, "false", "never", "false && (%s)"
@@ -70,21 +70,21 @@ class GoSource:
 
     def is_block(self, at: int) -> bool:
         """Tells the block of an `if` from a literal in its header."""
-        if self.words[at] != "{":
+        if self.texts[at] != "{":
             return False
         following = self.after(at)
-        return self.ends_line(following - 1) or self.words[following] in ("else", "}")
+        return self.ends_line(following - 1) or self.texts[following] in ("else", "}")
 
     def is_binary(self, at: int) -> bool:
         return self.ends_operand(at - 1) and not self.begins_line(at) and (
-            self.words[at] not in PREFIXES or self.text[self.tokens[at].end()].isspace()
+            self.texts[at] not in PREFIXES or self.text[self.tokens[at].end()].isspace()
             or self.tokens[at - 1].end() == self.tokens[at].start()
-            and self.words[at - 1] != "]")
+            and self.texts[at - 1] != "]")
 
     def end_of_statement(self, at: int) -> int | None:
         """Returns the last token of a call, an assignment, or a jump without a value."""
-        word = self.words[at]
-        if not self.begins_line(at) or not (self.words[at - 1] in "{:"
+        word = self.texts[at]
+        if not self.begins_line(at) or not (self.texts[at - 1] in "{:"
                                             or self.ends_statement(at - 1)):
             return None
         if word in JUMPS and self.ends_line(at):
@@ -92,20 +92,20 @@ class GoSource:
         if word in KEYWORDS or not (word.isidentifier() or word in ("*", "<-")):
             return None
         acts = False
-        while self.words[at] not in (":=", ":", *CLOSING.values()):
-            acts = acts or bool(ACTS.fullmatch(self.words[at]))
+        while self.texts[at] not in (":=", ":", *CLOSING.values()):
+            acts = acts or bool(ACTS.fullmatch(self.texts[at]))
             at = self.after(at)
             if self.ends_line(at - 1) and self.ends_statement(at - 1):
                 return at - 1 if acts else None
         return None  # a declaration, a label, or a part of a composite literal
 
     def ends_operand(self, at: int) -> bool:
-        word = self.words[at]
+        word = self.texts[at]
         return word not in KEYWORDS and (word[-1].isalnum() or word[-1] in "_)]}\"'`")
 
     def ends_statement(self, at: int) -> bool:
         """Tells whether Go puts a semicolon after this token at the end of a line."""
-        return self.ends_operand(at) or self.words[at] in {"++", "--", *JUMPS}
+        return self.ends_operand(at) or self.texts[at] in {"++", "--", *JUMPS}
 
     def ends_line(self, at: int) -> bool:
         return at + 1 == len(self.tokens) or self.begins_line(at + 1)
@@ -117,7 +117,7 @@ class GoSource:
         """Returns the next token, or that after the bracket which closes this one."""
         depth = 0
         while True:
-            depth += (self.words[at] in CLOSING) - (self.words[at] in CLOSING.values())
+            depth += (self.texts[at] in CLOSING) - (self.texts[at] in CLOSING.values())
             at += 1
             if depth <= 0:
                 return at

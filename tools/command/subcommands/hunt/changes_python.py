@@ -25,7 +25,7 @@ DROPPED = (ast.Assign, ast.AugAssign, ast.Delete, ast.Break, ast.Continue)
 # The positions within an f-string depend on the version of Python.
 SKIPPED = (ast.Assert, ast.JoinedStr)
 
-Edit = tuple[int, int, str, str, str]  # start, end, new text, word, and code
+Edit = tuple[int, int, str, str, str]  # start, end, new text, label, and code
 
 
 def operands(node: ast.AST) -> list[ast.expr]:
@@ -84,8 +84,8 @@ class PythonSource:
         for left in operands(node)[:-1]:
             found = OPERATOR.match(self.text, self.span(left)[1])
             if found and found[1] in OPERATORS:
-                new, word = OPERATORS[found[1]]
-                yield *found.span(1), new, word, new
+                new, label = OPERATORS[found[1]]
+                yield *found.span(1), new, label, new
         if isinstance(node, (ast.If, ast.IfExp)):
             start, end = self.span(node.test)
             yield start, end, "True", "always", f"True or ({self.text[start:end]})"

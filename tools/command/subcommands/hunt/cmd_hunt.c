@@ -295,14 +295,14 @@ static void print_results(const struct command *command,
 
 /* Writes the page without a date, so that a new one can be compared. */
 static bool write_page(const struct command *command,
-                       const struct results *results, char **words)
+                       const struct results *results, char **argv)
 {
     struct output_capture page;
     output_capture_begin(&page);
     FILE *file = page.file;
     fputs("# What the hunt found\n\n    raftsim", file);
-    for (; *words != NULL; words++) {
-        fprintf(file, " %s", *words);
+    for (; *argv != NULL; argv++) {
+        fprintf(file, " %s", *argv);
     }
     fprintf(file, "\n\nraftsim %s%s%s\n\n", RAFTSIM_VERSION,
             results->end == DRIVER_INTERRUPTED ? ", interrupted: incomplete"

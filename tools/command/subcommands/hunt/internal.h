@@ -105,7 +105,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
 /* Returns the median, or the upper of two, and sorts the numbers. */
 uint64_t hunt__median_of(uint64_t *numbers, size_t count);
 
-struct sim_phrase hunt__words(uint64_t number, enum hunt_metric metric);
+struct sim_phrase hunt__format(uint64_t number, enum hunt_metric metric);
 
 /* Prints the tables of the mutants and the nemeses (table.c). */
 void hunt__print_tables(const struct hunt *hunt, bool markdown, FILE *out);

@@ -22,45 +22,44 @@
 
 /* Returns the command for the script, which is in the checkout that this
  * command was built from. */
-static struct strvec builder_words(const struct mechanical_options *options)
+static struct strvec builder_argv(const struct mechanical_options *options)
 {
-    struct strvec words = {0};
+    struct strvec argv = {0};
     char *script = self_sibling_path(
         "raftsim-scenarios/../tools/command/subcommands/hunt/build.py");
     char *archive = self_sibling_path("../sim/libraftsim.a");
-    strvec_add(&words, "python3");
-    strvec_add(&words, "-B"); /* Python leaves nothing in the checkout. */
-    strvec_add(&words, "%s", script);
-    strvec_add(&words, "--jobs=%" PRIu32, options->common->workers);
+    strvec_add(&argv, "python3");
+    strvec_add(&argv, "-B"); /* Python leaves nothing in the checkout. */
+    strvec_add(&argv, "%s", script);
+    strvec_add(&argv, "--jobs=%" PRIu32, options->common->workers);
     if (options->count > 0) {
-        strvec_add(&words, "--draw=%" PRIu64, options->count);
-        strvec_add(&words, "--seed=%" PRIu64,
+        strvec_add(&argv, "--draw=%" PRIu64, options->count);
+        strvec_add(&argv, "--seed=%" PRIu64,
                    options->seed.given ? options->seed.value : 1);
     }
     if (options->only != NULL) {
-        strvec_add(&words, "--only=%s", options->only);
+        strvec_add(&argv, "--only=%s", options->only);
     }
     if (options->node != NULL) {
-        strvec_add(&words, "--node=%s", options->node);
-        strvec_add(&words, "--raftsim=%s", options->common->control);
+        strvec_add(&argv, "--node=%s", options->node);
+        strvec_add(&argv, "--raftsim=%s", options->common->control);
     }
     for (size_t i = 0; i < options->sources.count; i++) {
-        strvec_add(&words, "--source=%s", options->sources.items[i]);
+        strvec_add(&argv, "--source=%s", options->sources.items[i]);
     }
-    strvec_add(&words, "--");
-    strvec_add(&words, "%s", archive);
-    strvec_add(&words, "%s", options->build);
+    strvec_add(&argv, "--");
+    strvec_add(&argv, "%s", archive);
+    strvec_add(&argv, "%s", options->build);
     free(archive);
     free(script);
-    return words;
+    return argv;
 }
 
 /* Returns the script's output, or NULL if it failed and printed why. */
-static cJSON *call_builder(const struct strvec *words)
+static cJSON *call_builder(const struct strvec *argv)
 {
-    const struct child_options options = {.argv = (char *const *)words->items,
-                                          .on_path = true,
-                                          .out = CHILD_PIPE};
+    const struct child_options options = {
+        .argv = (char *const *)argv->items, .on_path = true, .out = CHILD_PIPE};
     struct child child;
     struct sim_text text = {0};
     bool ended = !child_start(&child, &options);
@@ -120,15 +119,15 @@ bool mechanical_init(struct mechanical *hunt,
         !can_read_scenarios(options->common)) {
         return false;
     }
-    struct strvec words = builder_words(options);
-    if (access(words.items[2], R_OK) == 0) {
-        hunt->built = call_builder(&words);
+    struct strvec argv = builder_argv(options);
+    if (access(argv.items[2], R_OK) == 0) {
+        hunt->built = call_builder(&argv);
     } else {
         fputs("raftsim: mechanical mutants are built from the sources of "
               "raftsim; use the command in the build folder of a checkout\n",
               stderr);
     }
-    strvec_free(&words);
+    strvec_free(&argv);
     if (!json_number(json_member(hunt->built, "possible"), &hunt->possible)) {
         return false;
     }

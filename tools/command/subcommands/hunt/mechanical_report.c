@@ -11,7 +11,7 @@
 #define CODE_WIDTH 44
 
 static const struct {
-    const char *id, *words;
+    const char *id, *text;
 } results[MECHANICAL_RESULTS] = {
     [MECHANICAL_UNDECIDED] = {"undecided", "undecided"},
     [MECHANICAL_FOUND] = {"found", "found by a check"},
@@ -66,7 +66,7 @@ static void add_row(struct grid *grid, const struct mechanical_mutant *mutant,
     } else if (mutant->found_by[0] != '\0') {
         grid_add(grid, "found: %s", mutant->found_by);
     } else {
-        grid_add(grid, "%s", results[mutant->result].words);
+        grid_add(grid, "%s", results[mutant->result].text);
     }
     if (mutant->scenario == NULL) {
         grid_add(grid, "%s", "");
@@ -84,7 +84,7 @@ static void print_totals(const struct mechanical *hunt, bool markdown,
     struct grid *grid = grid_new(heads, sizeof heads / sizeof heads[0]);
     for (size_t result = 0; result < MECHANICAL_RESULTS; result++) {
         if (result != MECHANICAL_UNDECIDED || count(hunt, result) > 0) {
-            grid_add(grid, "%s", results[result].words);
+            grid_add(grid, "%s", results[result].text);
             grid_add(grid, "%zu", count(hunt, result));
         }
     }

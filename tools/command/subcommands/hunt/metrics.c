@@ -97,7 +97,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
     free(numbers);
 }
 
-struct sim_phrase hunt__words(uint64_t number, enum hunt_metric metric)
+struct sim_phrase hunt__format(uint64_t number, enum hunt_metric metric)
 {
     if (number == NEVER) {
         return sim_phrase("-");

@@ -125,7 +125,7 @@ static void print_medians(const struct hunt *hunt, FILE *out)
     }
     uint64_t median = hunt__median_of(medians, hunt->corpus->count);
     fprintf(out, "Median time to detection over all mutants: %s.\n",
-            hunt__words(median, METRIC_TIME).text);
+            hunt__format(median, METRIC_TIME).text);
     free(medians);
 }
 

@@ -77,8 +77,8 @@ static void add_mutant(const struct hunt *hunt, size_t mutant,
         uint64_t median;
         uint64_t worst;
         hunt__measure(hunt, mutant, metrics[i], &median, &worst);
-        grid_add(grid, "%s", hunt__words(median, metrics[i]).text);
-        grid_add(grid, "%s", hunt__words(worst, metrics[i]).text);
+        grid_add(grid, "%s", hunt__format(median, metrics[i]).text);
+        grid_add(grid, "%s", hunt__format(worst, metrics[i]).text);
     }
     add_needs(hunt, mutant, grid);
 }

@@ -18,7 +18,7 @@ enum quantity {
     QUANTITY_COUNT,
 };
 
-struct quantity_words {
+struct quantity_text {
     const char *name;  /* JSON and CSV use it. */
     const char *title; /* People read it. */
     const char *brief; /* It is a short title for the head of a column. */
@@ -27,7 +27,7 @@ struct quantity_words {
     enum plot_unit unit;
 };
 
-extern const struct quantity_words quantities[QUANTITY_COUNT];
+extern const struct quantity_text quantities[QUANTITY_COUNT];
 
 /* JSON and CSV use these names. */
 extern const char *const statistic_names[STATISTIC_COUNT];
@@ -86,7 +86,8 @@ enum exit_code measure_code(const struct measurement *measurement);
 
 void measure_clear(struct measurement *measurement);
 
-/* --- words that the outputs share (words.c) ------------------------------- */
+/* --- texts that the outputs share (labels.c) -------------------------------
+ */
 
 /* Returns the command that shows a run of the row, to be freed. */
 char *measure_view_command(const struct measurement *measurement,
@@ -105,7 +106,7 @@ struct strvec measure_keys(const struct measurement *measurement,
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
-/* Returns the words for all its implementations
+/* Returns the names of all its implementations
  * (report/implementation.h), to be freed. */
 char *measure_implementations(const struct measurement *measurement);
 

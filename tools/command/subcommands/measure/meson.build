@@ -5,10 +5,10 @@ command_sources += files(
   'csv.c',
   'help.c',
   'json.c',
+  'labels.c',
   'measure.c',
   'page.c',
   'screen.c',
-  'words.c',
 )
 command_sources += custom_target('measure_page_style',
   input: 'page.css',

@@ -18,32 +18,31 @@
 
 /* Appends "node 2", "nodes 1 and 3", or a word as it is written: "all". */
 /* NOLINTNEXTLINE(misc-no-recursion): groups are lists of lists. */
-static void add_nodes(struct sim_text *words, const cJSON *nodes)
+static void add_nodes(struct sim_text *out, const cJSON *nodes)
 {
     if (cJSON_IsString(nodes)) {
-        sim_text_put(words, nodes->valuestring);
+        sim_text_put(out, nodes->valuestring);
     } else if (cJSON_IsNumber(nodes)) {
-        sim_text_add(words, "node %.0f", nodes->valuedouble);
+        sim_text_add(out, "node %.0f", nodes->valuedouble);
     } else if (cJSON_IsArray(nodes)) {
-        sim_text_put(words,
-                     cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
+        sim_text_put(out, cJSON_GetArraySize(nodes) == 1 ? "node " : "nodes ");
         for (const cJSON *each = nodes->child; each != NULL;
              each = each->next) {
             if (each != nodes->child) {
-                sim_text_put(words, each->next == NULL ? " and " : ", ");
+                sim_text_put(out, each->next == NULL ? " and " : ", ");
             }
             if (cJSON_IsNumber(each)) {
-                sim_text_add(words, "%.0f", each->valuedouble);
+                sim_text_add(out, "%.0f", each->valuedouble);
             } else if (cJSON_IsString(each)) {
-                sim_text_put(words, each->valuestring);
+                sim_text_put(out, each->valuestring);
             } else if (cJSON_IsArray(each)) {
-                add_nodes(words, each);
+                add_nodes(out, each);
             }
         }
     }
 }
 
-static void add_request(struct sim_text *words, const cJSON *what,
+static void add_request(struct sim_text *out, const cJSON *what,
                         const char *verb)
 {
     const char *way = cJSON_GetStringValue(get(what, "as"));
@@ -51,43 +50,43 @@ static void add_request(struct sim_text *words, const cJSON *what,
         verb = strcmp(way, "append") == 0 ? " appends to " : " deletes ";
     }
     if (get(what, "client") != NULL) {
-        sim_text_add(words, "client %.0f", get(what, "client")->valuedouble);
+        sim_text_add(out, "client %.0f", get(what, "client")->valuedouble);
     } else {
-        sim_text_put(words, "a client");
+        sim_text_put(out, "a client");
     }
     const char *key = cJSON_GetStringValue(get(what, "key"));
-    sim_text_add(words, "%s%s", verb, key != NULL ? key : "all keys");
+    sim_text_add(out, "%s%s", verb, key != NULL ? key : "all keys");
     if (get(what, "value") != NULL) {
-        sim_text_add(words, " = %s", cJSON_GetStringValue(get(what, "value")));
+        sim_text_add(out, " = %s", cJSON_GetStringValue(get(what, "value")));
     }
-    sim_text_put(words, " at ");
+    sim_text_put(out, " at ");
 }
 
-static void add_operands(struct sim_text *words, enum sim_operands operands,
+static void add_operands(struct sim_text *out, enum sim_operands operands,
                          const cJSON *value)
 {
     switch (operands) {
     case SIM_OPERANDS_NODES:
-        add_nodes(words, value);
+        add_nodes(out, value);
         break;
     case SIM_OPERANDS_SETTINGS:
-        add_nodes(words, get(value, "nodes"));
+        add_nodes(out, get(value, "nodes"));
         break;
     case SIM_OPERANDS_SERVER:
-        add_nodes(words, get(value, "to"));
+        add_nodes(out, get(value, "to"));
         break;
     case SIM_OPERANDS_ENDS:
-        sim_text_put(words, "from ");
-        add_nodes(words, get(value, "from"));
-        sim_text_put(words, " to ");
-        add_nodes(words, get(value, "to"));
-        sim_text_put(words,
+        sim_text_put(out, "from ");
+        add_nodes(out, get(value, "from"));
+        sim_text_put(out, " to ");
+        add_nodes(out, get(value, "to"));
+        sim_text_put(out,
                      cJSON_IsTrue(get(value, "both_ways")) ? " and back" : "");
         break;
     case SIM_OPERANDS_REPLACEMENT:
-        add_nodes(words, get(value, "node"));
-        sim_text_put(words, " by ");
-        add_nodes(words, get(value, "by"));
+        add_nodes(out, get(value, "node"));
+        sim_text_put(out, " by ");
+        add_nodes(out, get(value, "by"));
         break;
     case SIM_OPERANDS_GROUPS:
     case SIM_OPERANDS_PAIRS:
@@ -123,7 +122,7 @@ static const char *day_trouble(const cJSON *clock)
                : NULL;
 }
 
-static void add_step(struct sim_text *words, const cJSON *step)
+static void add_step(struct sim_text *out, const cJSON *step)
 {
     const struct sim_action_type *type = script_action(step);
     const cJSON *value = get(step, type->key.name);
@@ -131,47 +130,46 @@ static void add_step(struct sim_text *words, const cJSON *step)
                               ? day_trouble(value)
                               : disk_trouble(get(step, "disk"));
     if (type->effect == SIM_EFFECT_CLIENT) {
-        add_request(words, value, type->phrase.before);
+        add_request(out, value, type->phrase.before);
     } else {
-        sim_text_put(words, type->phrase.before);
+        sim_text_put(out, type->phrase.before);
     }
-    add_operands(words, type->operands, value);
-    sim_text_put(words, trouble != NULL ? trouble : type->phrase.after);
+    add_operands(out, type->operands, value);
+    sim_text_put(out, trouble != NULL ? trouble : type->phrase.after);
 }
 
 /* Appends "from node 1", or nothing if the rule is for any node. */
-static void add_end(struct sim_text *words, const char *word,
-                    const cJSON *nodes)
+static void add_end(struct sim_text *out, const char *word, const cJSON *nodes)
 {
     if (nodes != NULL && !cJSON_IsString(nodes)) {
-        sim_text_put(words, word);
-        add_nodes(words, nodes);
+        sim_text_put(out, word);
+        add_nodes(out, nodes);
     }
 }
 
-static void add_rule(struct sim_text *words, const cJSON *rule)
+static void add_rule(struct sim_text *out, const cJSON *rule)
 {
     const char *kind = cJSON_GetStringValue(get(rule, "kind"));
     const cJSON *number = get(rule, "number");
-    sim_text_put(words, number != NULL ? "the " : "each ");
-    sim_text_put(words, kind != NULL ? kind : "message");
+    sim_text_put(out, number != NULL ? "the " : "each ");
+    sim_text_put(out, kind != NULL ? kind : "message");
     if (number != NULL && cJSON_IsArray(number)) {
-        sim_text_add(words, "s number %.0f to %.0f", number->child->valuedouble,
+        sim_text_add(out, "s number %.0f to %.0f", number->child->valuedouble,
                      number->child->next->valuedouble);
     } else if (number != NULL) {
-        sim_text_add(words, " number %.0f", number->valuedouble);
+        sim_text_add(out, " number %.0f", number->valuedouble);
     }
-    add_end(words, " from ", get(rule, "from"));
-    add_end(words, " to ", get(rule, "to"));
+    add_end(out, " from ", get(rule, "from"));
+    add_end(out, " to ", get(rule, "to"));
     const char *arrival =
         get(rule, "again") != NULL ? " arrives twice" : " arrives late";
-    sim_text_put(words, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);
+    sim_text_put(out, cJSON_IsTrue(get(rule, "lost")) ? " is lost" : arrival);
 }
 
 /* A description names at most this many steps. */
 #define MAX_DESCRIBED 12
 
-static void add_script(struct sim_text *words, const cJSON *scenario)
+static void add_script(struct sim_text *out, const cJSON *scenario)
 {
     const cJSON *lists[] = {get(get(scenario, "network"), "messages"),
                             get(scenario, "faults")};
@@ -181,18 +179,18 @@ static void add_script(struct sim_text *words, const cJSON *scenario)
         cJSON_ArrayForEach(each, lists[i])
         {
             if (n_described == MAX_DESCRIBED) {
-                sim_text_put(words, "; and so on.");
+                sim_text_put(out, "; and so on.");
                 return;
             }
-            sim_text_put(words, n_described++ == 0 ? " " : "; ");
+            sim_text_put(out, n_described++ == 0 ? " " : "; ");
             if (i == 0) {
-                add_rule(words, each);
+                add_rule(out, each);
             } else {
-                add_step(words, each);
+                add_step(out, each);
             }
         }
     }
-    sim_text_put(words, n_described == 0 ? " no fault is needed." : ".");
+    sim_text_put(out, n_described == 0 ? " no fault is needed." : ".");
 }
 
 /* --- the description ------------------------------------------------------ */
@@ -201,29 +199,29 @@ static char *description(const struct shrink *shrink, const char *file,
                          unsigned long long seed)
 {
     const struct shrunk *result = &shrink->result;
-    struct sim_text words = {0};
+    struct sim_text out = {0};
     /* Users commit the result, so it has no path of their machine. */
     const char *name = file[0] == '/' ? strrchr(file, '/') + 1 : file;
-    sim_text_add(&words, "%s %s, seed %llu:",
+    sim_text_add(&out, "%s %s, seed %llu:",
                  shrink->is_smaller ? "Shrunk from" : "Not shrunk. From", name,
                  seed);
     bool lists_steps =
         result->form != SHRINK_RANDOM && !has_clients(result->scenario);
     if (lists_steps) {
-        add_script(&words, result->scenario);
+        add_script(&out, result->scenario);
     }
     if (result->form != SHRINK_CERTAIN) {
-        sim_text_add(&words,
+        sim_text_add(&out,
                      " %s randomness is left; seed %" PRIu64 " reproduces it.",
                      lists_steps ? "Some" : "some", result->run.seed);
     }
-    sim_text_add(&words, " The %s after %s: %s",
+    sim_text_add(&out, " The %s after %s: %s",
                  result->run.stalls ? "stall begins" : "failure,",
                  sim_count(result->run.steps, "step").text,
                  shrink->oracle.wanted.type == FAILURE_DIED
                      ? shrink->oracle.wanted.kind
-                     : result->run.words);
-    return words.bytes;
+                     : result->run.message);
+    return out.bytes;
 }
 
 static const char *const key_order[] = {

@@ -1,4 +1,4 @@
-/* Makes the words that the outputs of a measurement share. */
+/* Makes the texts that the outputs of a measurement share. */
 #include <stdlib.h>
 
 #include "tools/command/cli/terminal.h"
@@ -7,7 +7,7 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/measure/measure.h"
 
-const struct quantity_words quantities[QUANTITY_COUNT] = {
+const struct quantity_text quantities[QUANTITY_COUNT] = {
     [SIM_SAMPLED_TO_LEADER] =
         {"to_leader_ms", "From a fault to the next leader, in ms",
          "To a leader",
@@ -112,10 +112,10 @@ char *measure_implementations(const struct measurement *measurement)
     for (size_t i = 0;
          i < measurement->n_rows && measurement->rows[i].grid_index == 0; i++) {
         const struct run_request *request = &measurement->rows[i].request;
-        char *words = implementation_words(request->node,
-                                           program_substituted(request->type));
-        sim_text_add(&text, "%s%s", i > 0 ? " and " : "", words);
-        free(words);
+        char *name = implementation_words(request->node,
+                                          program_substituted(request->type));
+        sim_text_add(&text, "%s%s", i > 0 ? " and " : "", name);
+        free(name);
     }
     return text.bytes;
 }

@@ -1,7 +1,7 @@
 /* What the schema and the manual both say of a key of the scenario format,
  * made from its row (sim/scenario/keys.h). */
-#ifndef TOOLS_KEY_WORDS_H
-#define TOOLS_KEY_WORDS_H
+#ifndef TOOLS_KEY_TEXT_H
+#define TOOLS_KEY_TEXT_H
 
 #include <cjson/cJSON.h>
 

@@ -1,4 +1,4 @@
-#include "tools/command/schema/key_words.h"
+#include "tools/command/schema/key_text.h"
 
 #include <inttypes.h>
 #include <string.h>
