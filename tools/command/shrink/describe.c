@@ -198,7 +198,7 @@ static void add_script(struct sim_text *out, const cJSON *scenario)
 static char *description(const struct shrink *shrink, const char *file,
                          unsigned long long seed)
 {
-    const struct shrunk *result = &shrink->result;
+    const struct repro *result = &shrink->result;
     struct sim_text out = {0};
     /* Users commit the result, so it has no path of their machine. */
     const char *name = file[0] == '/' ? strrchr(file, '/') + 1 : file;
@@ -269,7 +269,7 @@ static void drop_mutes(cJSON *scenario)
 void shrink_describe(struct shrink *shrink, const char *file,
                      unsigned long long seed, const char *node)
 {
-    const struct shrunk *result = &shrink->result;
+    const struct repro *result = &shrink->result;
     char *text = description(shrink, file, seed);
     put(result->scenario, "description", cJSON_CreateString(text));
     drop(result->scenario, "shrunk_with");

@@ -22,14 +22,14 @@ struct waits {
     uint64_t short_us, whole_us;
 };
 
-static struct waits waits_of(const struct shrunk *shrunk)
+static struct waits waits_of(const struct repro *repro)
 {
-    if (!shrunk->run.stalls) {
+    if (!repro->run.stalls) {
         return (struct waits){0, 0};
     }
-    char *text = json_print(shrunk->scenario);
+    char *text = json_print(repro->scenario);
     struct sim_scenario *scenario =
-        sim_scenario_parse(text, strlen(text), &shrunk->run.seed, NULL);
+        sim_scenario_parse(text, strlen(text), &repro->run.seed, NULL);
     struct waits waits = {SHORT_WAIT * scenario->raft.election_timeout_max_us,
                           scenario->expect.progress_within_us};
     sim_scenario_free(scenario);
@@ -40,30 +40,30 @@ static struct waits waits_of(const struct shrunk *shrunk)
 }
 
 /* Makes its run again with this wait. Returns whether it still fails. */
-static bool run_again(struct shrink *shrink, struct shrunk *shrunk,
+static bool run_again(struct shrink *shrink, struct repro *repro,
                       uint64_t wait_us)
 {
-    const struct candidate candidate = {.scenario = shrunk->scenario,
-                                        .seed = shrunk->run.seed,
+    const struct candidate candidate = {.scenario = repro->scenario,
+                                        .seed = repro->run.seed,
                                         .n_seeds = 1,
                                         .budget = SIM_UNLIMITED,
                                         .most_steps = shrink->first.steps,
                                         .max_steps = shrink->most_all_steps + 1,
                                         .wait_us = wait_us};
-    return oracle_test(&shrink->oracle, &candidate, &shrunk->run);
+    return oracle_test(&shrink->oracle, &candidate, &repro->run);
 }
 
 /* --- results -------------------------------------------------------------- */
 
 /* Gives a stall a shorter "progress_within", unless the control needs more. */
-static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
+static void shorten_wait(struct shrink *shrink, struct repro *stall,
                          uint64_t wait_us)
 {
     const struct sim_key *key = sim_key_find("expect.progress_within");
     uint64_t seed = stall->run.seed;
     uint64_t n_seeds = stall->form == SHRINK_CERTAIN ? SEEDS_OF_THE_CONTROL : 1;
-    struct shrunk shorter = {0};
-    shrunk_assign(&shorter, stall);
+    struct repro shorter = {0};
+    repro_assign(&shorter, stall);
     put_time(section_of(shorter.scenario, "expect"), key->name, wait_us);
     if (wait_us == key->default_value) {
         drop_setting(shorter.scenario, "expect", key->name);
@@ -71,14 +71,14 @@ static void shorten_wait(struct shrink *shrink, struct shrunk *stall,
     if (run_again(shrink, &shorter, 0) &&
         shorter.run.steps <= stall->run.steps &&
         shrink_control_passes(shrink, shorter.scenario, seed, n_seeds)) {
-        shrunk_assign(stall, &shorter);
+        repro_assign(stall, &shorter);
     }
     cJSON_Delete(shorter.scenario);
 }
 
 /* Shortens the wait so that the whole run is no longer than the failure's. A
  * simpler cluster may take more steps while it stalls. */
-static void fit_wait(struct shrink *shrink, struct shrunk *stall)
+static void fit_wait(struct shrink *shrink, struct repro *stall)
 {
     const struct failing_run *run = &stall->run;
     struct waits waits = waits_of(stall);
@@ -92,19 +92,19 @@ static void fit_wait(struct shrink *shrink, struct shrunk *stall)
 
 static void offer_checked(struct shrink *shrink, bool is_sure)
 {
-    struct shrunk offered = {0};
-    shrunk_assign(&offered, &shrink->checked);
+    struct repro offered = {0};
+    repro_assign(&offered, &shrink->checked);
     if (offered.form == SHRINK_CERTAIN && !is_sure) {
         offered.form = SHRINK_SCRIPT;
     }
-    bool is_better = shrunk_rank(&offered) <= shrunk_rank(&shrink->result) &&
+    bool is_better = repro_rank(&offered) <= repro_rank(&shrink->result) &&
                      offered.run.steps <= shrink->first.steps &&
-                     shrunk_actions(&offered) <= shrink->most_actions;
+                     repro_actions(&offered) <= shrink->most_actions;
     if (is_better && offered.run.all_steps > shrink->first.all_steps) {
         fit_wait(shrink, &offered);
     }
     if (is_better && offered.run.all_steps <= shrink->first.all_steps) {
-        shrunk_assign(&shrink->result, &offered);
+        repro_assign(&shrink->result, &offered);
     }
     cJSON_Delete(offered.scenario);
 }
@@ -126,17 +126,17 @@ static uint64_t count_values(const cJSON *item)
 
 bool shrink_has_gained(const struct shrink *shrink)
 {
-    const struct shrunk *result = &shrink->result;
+    const struct repro *result = &shrink->result;
     return result->run.steps < shrink->first.steps ||
-           shrunk_actions(result) < shrink->first.actions ||
-           (shrunk_is_small(result) &&
+           repro_actions(result) < shrink->first.actions ||
+           (repro_is_small(result) &&
             count_values(result->scenario) < shrink->first_values);
 }
 
 void shrink_begin_results(struct shrink *shrink)
 {
     struct waits waits = waits_of(&shrink->best);
-    uint64_t actions = shrunk_actions(&shrink->best);
+    uint64_t actions = repro_actions(&shrink->best);
     shrink->first = shrink->best.run;
     shrink->first.actions = actions;
     shrink->first_values = count_values(shrink->best.scenario);
@@ -146,14 +146,14 @@ void shrink_begin_results(struct shrink *shrink)
     /* A run may grow as far as fit_wait() can make up for it. */
     uint64_t growth = waits.short_us > 0 ? waits.whole_us / waits.short_us : 0;
     shrink->most_all_steps = shrink->first.all_steps * (1 + growth / 4);
-    shrunk_assign(&shrink->result, &shrink->best);
+    repro_assign(&shrink->result, &shrink->best);
 }
 
 void shrink_wait_as_usual(struct shrink *shrink)
 {
     uint64_t usual_us = sim_key_find("expect.progress_within")->default_value;
     struct waits waits = waits_of(&shrink->result);
-    shrunk_assign(&shrink->best, &shrink->result);
+    repro_assign(&shrink->best, &shrink->result);
     if (waits.short_us <= usual_us && usual_us < waits.whole_us &&
         !settings_may_stall(shrink)) {
         shorten_wait(shrink, &shrink->result, usual_us);
@@ -170,7 +170,7 @@ static void wait_longer(struct shrink *shrink)
 
 static void go_back(struct shrink *shrink)
 {
-    shrunk_assign(&shrink->best, &shrink->checked);
+    repro_assign(&shrink->best, &shrink->checked);
     shrink->is_checked = true;
     while (shrink->wait_us > 0 && !oracle_is_done(&shrink->oracle) &&
            !run_again(shrink, &shrink->best, shrink->wait_us)) {
@@ -179,16 +179,16 @@ static void go_back(struct shrink *shrink)
     shrink->checked_spent = shrink->oracle.spent;
 }
 
-void shrink_resume(struct shrink *shrink, const struct shrunk *from)
+void shrink_resume(struct shrink *shrink, const struct repro *from)
 {
     shrink->wait_us = waits_of(from).short_us;
-    shrunk_assign(&shrink->checked, from);
+    repro_assign(&shrink->checked, from);
     go_back(shrink);
 }
 
 bool shrink_check(struct shrink *shrink, bool needed)
 {
-    struct shrunk whole = shrink->best;
+    struct repro whole = shrink->best;
     uint64_t spent = shrink->oracle.spent - shrink->checked_spent;
     if (shrink->is_checked ||
         (!needed && shrink->wait_us > 0 && spent < shrink->checked.run.cost)) {
@@ -199,7 +199,7 @@ bool shrink_check(struct shrink *shrink, bool needed)
         go_back(shrink);
         return false;
     }
-    shrunk_assign(&shrink->checked, &whole);
+    repro_assign(&shrink->checked, &whole);
     shrink->checked_spent = shrink->oracle.spent;
     shrink->is_checked = true;
     if (whole.run.all_steps > shrink->first.all_steps) {

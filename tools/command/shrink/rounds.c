@@ -50,8 +50,8 @@ static void finish_round(struct shrink *shrink)
         shrink_reduce(shrink);
         shrink_offer(shrink, false);
     }
-    struct shrunk uncertain = {0};
-    shrunk_assign(&uncertain, &shrink->checked);
+    struct repro uncertain = {0};
+    repro_assign(&uncertain, &shrink->checked);
     shrink_begin_stage(shrink, "making it deterministic");
     if (shrink->best.form == SHRINK_CERTAIN ||
         write_some_run(shrink, SHRINK_CERTAIN)) {
@@ -68,9 +68,9 @@ static void finish_round(struct shrink *shrink)
 
 static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
 {
-    uint64_t weight = shrunk_weight(&shrink->result);
+    uint64_t weight = repro_weight(&shrink->result);
     bool certain = shrink->result.form == SHRINK_CERTAIN;
-    if (!shrunk_is_small(&shrink->result)) {
+    if (!repro_is_small(&shrink->result)) {
         return idle_rounds >= 3;
     }
     return shrink->seeds_per_change >= SEEDS_IF_SMALL ||
@@ -79,7 +79,7 @@ static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
 
 /* Reduces a script that needs no seed as it is, before any round loosens it. It
  * may not get more actions. Returns whether that is enough. */
-static bool reduce_script(struct shrink *shrink, const struct shrunk *script)
+static bool reduce_script(struct shrink *shrink, const struct repro *script)
 {
     shrink_resume(shrink, script);
     shrink_begin_stage(shrink, "trying other seeds");
@@ -93,23 +93,23 @@ static bool reduce_script(struct shrink *shrink, const struct shrunk *script)
 
 static void make_rounds(struct shrink *shrink)
 {
-    struct shrunk random = {0}; /* It is the best before it is written down. */
+    struct repro random = {0}; /* It is the best before it is written down. */
     uint64_t rank = UINT64_MAX;
     unsigned idle_rounds = 0;
-    shrunk_assign(&random, &shrink->best);
-    bool done = shrunk_is_script(&random) && reduce_script(shrink, &random);
+    repro_assign(&random, &shrink->best);
+    bool done = repro_is_script(&random) && reduce_script(shrink, &random);
     for (; !done && shrink->seeds_per_change <= LAST_ROUND_SEEDS;
          shrink->seeds_per_change *= 4) {
         shrink_resume(shrink, &random);
         shrink_begin_stage(shrink, "leaving out parts");
         shrink_reduce(shrink);
         shrink_offer(shrink, false);
-        shrunk_assign(&random, &shrink->checked);
+        repro_assign(&random, &shrink->checked);
         shrink_resume(shrink, &random);
         finish_round(shrink);
-        bool gained = shrunk_rank(&shrink->result) < rank - rank / 8;
+        bool gained = repro_rank(&shrink->result) < rank - rank / 8;
         idle_rounds = gained ? 0 : idle_rounds + 1;
-        rank = shrunk_rank(&shrink->result);
+        rank = repro_rank(&shrink->result);
         done =
             oracle_is_done(&shrink->oracle) || is_enough(shrink, idle_rounds);
     }
@@ -123,7 +123,7 @@ static void make_rounds(struct shrink *shrink)
 static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                       uint64_t steps)
 {
-    struct shrunk *best = &shrink->best;
+    struct repro *best = &shrink->best;
     bool dies = shrink->oracle.wanted.type == FAILURE_DIED;
     struct candidate candidate = {.scenario = best->scenario,
                                   .seed = best->run.seed,
@@ -157,7 +157,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
 bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps)
 {
-    struct shrunk *best = &shrink->best;
+    struct repro *best = &shrink->best;
     shrink_resolve(best->scenario);
     shrink->seeds_per_change = FIRST_ROUND_SEEDS;
     shrink->fresh_seed = 10000; /* Those below are for changes. */

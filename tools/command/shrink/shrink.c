@@ -38,41 +38,41 @@
 
 /* --- sizes ---------------------------------------------------------------- */
 
-bool shrunk_is_script(const struct shrunk *shrunk)
+bool repro_is_script(const struct repro *repro)
 {
-    return get(shrunk->scenario, "nemeses") == NULL &&
-           !has_clients(shrunk->scenario);
+    return get(repro->scenario, "nemeses") == NULL &&
+           !has_clients(repro->scenario);
 }
 
-uint64_t shrunk_actions(const struct shrunk *shrunk)
+uint64_t repro_actions(const struct repro *repro)
 {
-    uint64_t written = script_size(shrunk->scenario);
-    return shrunk_is_script(shrunk) ? written
-                                    : sim_max(written, shrunk->run.actions);
+    uint64_t written = script_size(repro->scenario);
+    return repro_is_script(repro) ? written
+                                  : sim_max(written, repro->run.actions);
 }
 
-uint64_t shrunk_weight(const struct shrunk *shrunk)
+uint64_t repro_weight(const struct repro *repro)
 {
-    return run_weight(shrunk->run.steps, shrunk_actions(shrunk));
+    return run_weight(repro->run.steps, repro_actions(repro));
 }
 
-bool shrunk_is_small(const struct shrunk *shrunk)
+bool repro_is_small(const struct repro *repro)
 {
-    return shrunk->run.steps <= SHRINK_FEW_STEPS &&
-           shrunk_actions(shrunk) <= SHRINK_FEW_ACTIONS;
+    return repro->run.steps <= SHRINK_FEW_STEPS &&
+           repro_actions(repro) <= SHRINK_FEW_ACTIONS;
 }
 
-uint64_t shrunk_rank(const struct shrunk *shrunk)
+uint64_t repro_rank(const struct repro *repro)
 {
     static const uint64_t penalties[] = {
         [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
-    uint64_t factor = shrunk->form == SHRINK_CERTAIN ? 1 : 2;
+    uint64_t factor = repro->form == SHRINK_CERTAIN ? 1 : 2;
     uint64_t small = run_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
-    return factor * shrunk_weight(shrunk) + penalties[shrunk->form] +
-           (shrunk_is_small(shrunk) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
+    return factor * repro_weight(repro) + penalties[repro->form] +
+           (repro_is_small(repro) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
 }
 
-void shrunk_assign(struct shrunk *to, const struct shrunk *from)
+void repro_assign(struct repro *to, const struct repro *from)
 {
     cJSON *copy = cJSON_Duplicate(from->scenario, 1);
     cJSON_Delete(to->scenario);
@@ -192,7 +192,7 @@ static struct candidate candidate_of(const struct shrink *shrink,
     /* Nothing tells how far a stall has come before it is over. */
     uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
     uint32_t n_seeds = shrink->seeds_per_change *
-                       (shrunk_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
+                       (repro_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
     return (struct candidate){
         .scenario = scenario,
         .goal = certain ? GOAL_EVERY : GOAL_FIRST,
@@ -207,29 +207,29 @@ static struct candidate candidate_of(const struct shrink *shrink,
         .wait_us = shrink->wait_us};
 }
 
-static bool is_gain(const struct shrink *shrink, const struct shrunk *changed,
+static bool is_gain(const struct shrink *shrink, const struct repro *changed,
                     enum shrink_gain gain)
 {
-    const struct shrunk *best = &shrink->best;
+    const struct repro *best = &shrink->best;
     if (changed->form != best->form) {
         return true;
     }
-    if (shrunk_actions(changed) > shrunk_actions(best) &&
-        shrunk_actions(changed) > shrink->most_actions) {
+    if (repro_actions(changed) > repro_actions(best) &&
+        repro_actions(changed) > shrink->most_actions) {
         return false;
     }
     switch (gain) {
     case SHRINK_SIMPLER:
         return best->form != SHRINK_CERTAIN ||
-               shrunk_weight(changed) <= shrunk_weight(best);
+               repro_weight(changed) <= repro_weight(best);
     case SHRINK_NO_HEAVIER:
-        return shrunk_weight(changed) <= shrunk_weight(best);
+        return repro_weight(changed) <= repro_weight(best);
     case SHRINK_LIGHTER:
-        return shrunk_weight(changed) < shrunk_weight(best);
+        return repro_weight(changed) < repro_weight(best);
     case SHRINK_ROUNDER:
         break;
     }
-    return shrunk_weight(changed) <= shrunk_weight(best) + 4;
+    return repro_weight(changed) <= repro_weight(best) + 4;
 }
 
 /* Makes the scenario of a candidate that reached its goal the best, if it
@@ -238,8 +238,8 @@ static bool take(struct shrink *shrink, const struct candidate *candidate,
                  const struct failing_run *run, enum shrink_form form,
                  enum shrink_gain gain)
 {
-    struct shrunk changed = {cJSON_Duplicate(candidate->scenario, 1), form,
-                             *run};
+    struct repro changed = {cJSON_Duplicate(candidate->scenario, 1), form,
+                            *run};
     uint64_t n_seeds = candidate->goal == GOAL_EVERY ? candidate->n_seeds : 1;
     bool good =
         is_gain(shrink, &changed, gain) &&
@@ -321,7 +321,7 @@ bool shrink_try_variants(struct shrink *shrink,
 
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
 {
-    uint64_t weight = shrunk_weight(&shrink->best);
+    uint64_t weight = repro_weight(&shrink->best);
     cJSON *same = shrink_copy(shrink);
     struct candidate candidate =
         candidate_of(shrink, same, SHRINK_RANDOM, gain);
@@ -330,7 +330,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
                      4 * shrink_effort(shrink));
     return try_candidate(shrink, same, &candidate, shrink->best.form, gain) &&
            (gain == SHRINK_SIMPLER ||
-            shrunk_weight(&shrink->best) < weight - weight / 8);
+            repro_weight(&shrink->best) < weight - weight / 8);
 }
 
 bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario)

@@ -41,7 +41,7 @@ enum shrink_form {
 };
 
 /* This scenario fails in this run. */
-struct shrunk {
+struct repro {
     struct cJSON *scenario; /* The struct owns it. */
     enum shrink_form form;
     struct failing_run run;
@@ -58,16 +58,16 @@ struct shrink {
     uint64_t first_values;    /* Its scenario has so many values. */
     uint64_t most_actions;    /* A result has at most so many. */
     uint64_t most_all_steps;  /* This limits a run on the way there. */
-    struct shrunk best;       /* The passes work on this one. */
-    struct shrunk result;     /* It is the smallest of all rounds. */
+    struct repro best;        /* The passes work on this one. */
+    struct repro result;      /* It is the smallest of all rounds. */
     bool is_smaller;          /* The result is smaller than the failure. */
 
     /* Waiting for progress is most of what a stall costs. So changes are tried
      * with a short wait, and from time to time the best has to stall for all of
      * "progress_within". If it does not, the changes since the last such check
      * are undone, and the wait becomes longer. */
-    uint64_t wait_us;      /* With 0, the scenario decides. */
-    struct shrunk checked; /* It was the best at the last check, run in full. */
+    uint64_t wait_us;     /* With 0, the scenario decides. */
+    struct repro checked; /* It was the best at the last check, run in full. */
     uint64_t checked_spent; /* This was `oracle.spent` then. */
     bool is_checked;        /* No change was taken since. */
 
@@ -104,22 +104,22 @@ enum shrink_gain {
 
 /* Returns whether its faults and requests are all steps: it has no nemeses and
  * no workload. */
-bool shrunk_is_script(const struct shrunk *shrunk);
+bool repro_is_script(const struct repro *repro);
 
 /* Returns the steps and rules of a script, or else the actions that took effect
  * in the run. */
-uint64_t shrunk_actions(const struct shrunk *shrunk);
+uint64_t repro_actions(const struct repro *repro);
 
-uint64_t shrunk_weight(const struct shrunk *shrunk);
+uint64_t repro_weight(const struct repro *repro);
 
-bool shrunk_is_small(const struct shrunk *shrunk);
+bool repro_is_small(const struct repro *repro);
 
 /* Returns a rank, where less is better. A scenario that needs its seed is of
  * less use, but a small one is better than any large one. */
-uint64_t shrunk_rank(const struct shrunk *shrunk);
+uint64_t repro_rank(const struct repro *repro);
 
 /* Makes `to` a copy of `from`. */
-void shrunk_assign(struct shrunk *to, const struct shrunk *from);
+void repro_assign(struct repro *to, const struct repro *from);
 
 /* Returns what one change may cost, by the `seeds_per_change`. */
 uint64_t shrink_effort(const struct shrink *shrink);
@@ -186,7 +186,7 @@ bool shrink_control_passes(const struct shrink *shrink,
 /* --- results.c ------------------------------------------------------------ */
 
 /* Resumes from a checked scenario. A stall begins with the short wait again. */
-void shrink_resume(struct shrink *shrink, const struct shrunk *from);
+void shrink_resume(struct shrink *shrink, const struct repro *from);
 
 /* Brings `checked` up to date. Returns false if the best was undone instead.
  * Unless it is `needed`, a stall is not checked before the runs since the

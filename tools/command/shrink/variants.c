@@ -53,7 +53,7 @@ bool variants_try(struct shrink *shrink)
         shrink->oracle.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
     bool found = false;
     while (!found && shrink->best.form != SHRINK_CERTAIN &&
-           !shrunk_is_small(&shrink->best) && shrink->oracle.spent < until &&
+           !repro_is_small(&shrink->best) && shrink->oracle.spent < until &&
            !shrink_is_over(shrink)) {
         cJSON *variants[SHRINK_VARIANTS];
         for (size_t i = 0; i < SHRINK_VARIANTS; i++) {

@@ -50,7 +50,7 @@ static cJSON *record(struct shrink *shrink, struct sim_recording *recording)
 static cJSON *script_in(const struct shrink *shrink, const cJSON *log,
                         const struct script_manner *manner)
 {
-    const struct shrunk *best = &shrink->best;
+    const struct repro *best = &shrink->best;
     return script_of(best->scenario, log, best->run.seed, best->run.end_us,
                      manner);
 }
@@ -141,7 +141,7 @@ bool shrink_make_sure(struct shrink *shrink)
     static const char *const unfinished[] = {NULL, "lost", "kept"};
     bool was_written = shrink->best.form == SHRINK_CERTAIN;
     uint64_t own_seed = shrink->best.run.seed;
-    if (!was_written && !shrunk_is_script(&shrink->best)) {
+    if (!was_written && !repro_is_script(&shrink->best)) {
         return false;
     }
     bool sure = shrink_is_sure(shrink, shrink->best.scenario);

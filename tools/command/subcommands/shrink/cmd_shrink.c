@@ -323,7 +323,7 @@ static void print_control(const struct shrink *shrink)
 static void print_result(const struct shrinking *shrinking)
 {
     const struct shrink *shrink = &shrinking->shrink;
-    const struct shrunk *result = &shrink->result;
+    const struct repro *result = &shrink->result;
     uint64_t us = wall_clock_us() - shrink->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s", shrinking->file,
             shrinking->seed, shrink->oracle.wanted.what);
@@ -332,7 +332,7 @@ static void print_result(const struct shrinking *shrinking)
             shrink->is_smaller ? "" : "not shrunk: ",
             sim_count(shrink->first.steps, "step").text, result->run.steps,
             result->run.stalls ? " before the stall," : "",
-            sim_count(shrunk_actions(result), "action").text);
+            sim_count(repro_actions(result), "action").text);
     if (result->form == SHRINK_CERTAIN) {
         fputs("; any seed reproduces it\n", stderr);
     } else {
