@@ -243,9 +243,9 @@ static void sort_keys(cJSON *scenario)
     }
 }
 
-/* Removes the muted nemeses. Those that move up keep their draws, and so the
- * run stays the same. */
-static void drop_mutes(cJSON *scenario)
+/* Removes the placeholders of nemeses. Those that move up keep their draws, and
+ * so the run stays the same. */
+static void drop_placeholders(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");
     int n_kept = 0;
@@ -253,7 +253,7 @@ static void drop_mutes(cJSON *scenario)
         cJSON *nemesis = cJSON_GetArrayItem(nemeses, n_kept);
         const cJSON *given = get(nemesis, "draws_as");
         int draws_as = given != NULL ? given->valueint : was;
-        if (is_mute(nemesis)) {
+        if (is_placeholder(nemesis)) {
             cJSON_DeleteItemFromArray(nemeses, n_kept);
         } else if (draws_as == n_kept++) {
             drop(nemesis, "draws_as");
@@ -292,7 +292,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
     if (cJSON_GetArraySize(get(result->scenario, "faults")) == 0) {
         drop(result->scenario, "faults");
     }
-    drop_mutes(result->scenario);
+    drop_placeholders(result->scenario);
     sort_keys(result->scenario);
     free(text);
 }

@@ -42,7 +42,7 @@ static void collect(struct edits *edits, const struct edit_site *above)
             .is_of_raft =
                 above->is_of_raft ||
                 (item->string != NULL && strcmp(item->string, "raft") == 0)};
-        if (site.key.type == NULL || is_mute(item)) {
+        if (site.key.type == NULL || is_placeholder(item)) {
             continue;
         }
         cJSON *value = edits->rule(&site);

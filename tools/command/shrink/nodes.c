@@ -44,7 +44,7 @@ static bool keep(cJSON *value, const struct sim_key *key, unsigned depth,
             return false;
         }
         if (are_nemeses) {
-            cJSON_ReplaceItemViaPointer(value, each, new_mute());
+            cJSON_ReplaceItemViaPointer(value, each, new_placeholder());
         } else {
             cJSON_Delete(cJSON_DetachItemViaPointer(value, each));
         }

@@ -23,13 +23,13 @@ static bool try_seeds(struct shrink *shrink)
 }
 
 /* Leaves out the nemeses that never strike, which changes the others' draws. */
-static bool drop_mutes(struct shrink *shrink)
+static bool drop_placeholders(struct shrink *shrink)
 {
     cJSON *changed = shrink_copy(shrink);
     cJSON *nemeses = get(changed, "nemeses");
     int n = cJSON_GetArraySize(nemeses);
     for (int i = n - 1; i >= 0; i--) {
-        if (is_mute(cJSON_GetArrayItem(nemeses, i))) {
+        if (is_placeholder(cJSON_GetArrayItem(nemeses, i))) {
             cJSON_DeleteItemFromArray(nemeses, i);
         }
     }
@@ -48,13 +48,13 @@ static const struct pass reducing[] = {
     {.run = times_cut},
     {.rule = values_drop, .parameter = 1},
     {.run = nodes_cut},
-    {.rule = values_mute},
+    {.rule = values_drop_nemesis},
     {.rule = values_drop_action},
     {.run = variants_try, .repeats = true},
     {.run_with = settings_simplify, .parameter = 0},
     {.run_with = settings_simplify, .parameter = 1},
     {.rule = values_drop, .parameter = 2},
-    {.run = drop_mutes},
+    {.run = drop_placeholders},
     {.run = try_seeds},
     {.run_with = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
     {.run_with = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},

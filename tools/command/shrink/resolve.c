@@ -39,8 +39,8 @@ static void resolve_nemeses(cJSON *scenario)
 {
     cJSON *nemeses = get(scenario, "nemeses");
     for (int i = 0; i < cJSON_GetArraySize(nemeses); i++) {
-        if (is_mute(cJSON_GetArrayItem(nemeses, i))) {
-            cJSON_ReplaceItemInArray(nemeses, i, new_mute());
+        if (is_placeholder(cJSON_GetArrayItem(nemeses, i))) {
+            cJSON_ReplaceItemInArray(nemeses, i, new_placeholder());
         } else {
             drop(cJSON_GetArrayItem(nemeses, i), "chance");
         }

@@ -119,7 +119,7 @@ static uint64_t count_values(const cJSON *item)
 {
     uint64_t count = item->child == NULL ? 1 : 0;
     for (const cJSON *each = item->child; each != NULL; each = each->next) {
-        count += is_mute(each) ? 0 : count_values(each);
+        count += is_placeholder(each) ? 0 : count_values(each);
     }
     return count;
 }

@@ -46,7 +46,7 @@ void shrink_end_at(cJSON *scenario, uint64_t duration_us)
         cJSON *nemesis = cJSON_GetArrayItem(nemeses, i);
         drop_from(nemesis, "until", duration_us);
         if (time_of(nemesis, "from") >= duration_us) {
-            cJSON_ReplaceItemInArray(nemeses, i, new_mute());
+            cJSON_ReplaceItemInArray(nemeses, i, new_placeholder());
         }
     }
     drop_from(get(scenario, "workload"), "stop", duration_us);

@@ -73,13 +73,13 @@ static inline bool has_clients(const cJSON *scenario)
 /* Returns a nemesis that never strikes. A nemesis draws by its position in the
  * list, so this takes the place of a removed one, and the others keep their
  * draws. None is left in the result (describe.c). */
-static inline cJSON *new_mute(void)
+static inline cJSON *new_placeholder(void)
 {
     return cJSON_Parse(
         "{\"heal\": \"network\", \"every\": \"1h\", \"chance\": 0}");
 }
 
-static inline bool is_mute(const cJSON *nemesis)
+static inline bool is_placeholder(const cJSON *nemesis)
 {
     const cJSON *chance = get(nemesis, "chance");
     return cJSON_IsNumber(chance) && chance->valueint == 0;

@@ -46,9 +46,10 @@ static bool is_given(const struct edit_site *site)
 
 /* --- leaving out ---------------------------------------------------------- */
 
-cJSON *values_mute(const struct edit_site *site)
+cJSON *values_drop_nemesis(const struct edit_site *site)
 {
-    return is_in(site, "nemeses") && site->depth == 2 ? new_mute() : NULL;
+    return is_in(site, "nemeses") && site->depth == 2 ? new_placeholder()
+                                                      : NULL;
 }
 
 /* Returns whether it is a rule for a message. No other item of a list in

@@ -6,7 +6,7 @@
 #include "tools/command/shrink/edits.h"
 
 /* Makes a nemesis never strike. */
-edit_rule values_mute;
+edit_rule values_drop_nemesis;
 
 /* Leaves out a step of the script, or a rule for a message. */
 edit_rule values_drop_action;
