@@ -210,7 +210,7 @@ static char *description(const struct shrink *shrink, const char *file,
     if (lists_steps) {
         add_script(&out, result->scenario);
     }
-    if (result->form != SHRINK_CERTAIN) {
+    if (result->form != SHRINK_ANY_SEED) {
         sim_text_add(&out,
                      " %s randomness is left; seed %" PRIu64 " reproduces it.",
                      lists_steps ? "Some" : "some", result->run.seed);
@@ -285,7 +285,7 @@ void shrink_describe(struct shrink *shrink, const char *file,
             PROGRAM_HAS_ONE_STREAM(version) ? 4 : MACHINE_VERSION);
     }
     drop(result->scenario, "seed");
-    if (result->form != SHRINK_CERTAIN) {
+    if (result->form != SHRINK_ANY_SEED) {
         cJSON_AddStringToObject(result->scenario, "seed",
                                 sim_phrase("%" PRIu64, result->run.seed).text);
     }

@@ -18,7 +18,7 @@ struct pass {
 
 static bool try_seeds(struct shrink *shrink)
 {
-    return shrink->best.form != SHRINK_CERTAIN &&
+    return shrink->best.form != SHRINK_ANY_SEED &&
            shrink_try_seeds(shrink, SHRINK_LIGHTER);
 }
 
@@ -69,9 +69,9 @@ static const struct pass reducing[] = {
     {.rule = values_fix, .parameter = 2},
     {.rule = values_certain},
     {.rule = values_halve, .gain = SHRINK_LIGHTER, .repeats = true},
-    {.run = shrink_write_elections, .from = SHRINK_CERTAIN},
-    {.run = times_move_steps, .from = SHRINK_CERTAIN},
-    {.run = nodes_stop, .from = SHRINK_CERTAIN},
+    {.run = shrink_write_elections, .from = SHRINK_ANY_SEED},
+    {.run = times_move_steps, .from = SHRINK_ANY_SEED},
+    {.run = nodes_stop, .from = SHRINK_ANY_SEED},
 };
 
 static const struct pass polishing[] = {

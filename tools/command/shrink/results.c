@@ -61,7 +61,8 @@ static void shorten_wait(struct shrink *shrink, struct repro *stall,
 {
     const struct sim_key *key = sim_key_find("expect.progress_within");
     uint64_t seed = stall->run.seed;
-    uint64_t n_seeds = stall->form == SHRINK_CERTAIN ? SEEDS_OF_THE_CONTROL : 1;
+    uint64_t n_seeds =
+        stall->form == SHRINK_ANY_SEED ? SEEDS_OF_THE_CONTROL : 1;
     struct repro shorter = {0};
     repro_assign(&shorter, stall);
     put_time(section_of(shorter.scenario, "expect"), key->name, wait_us);
@@ -90,11 +91,11 @@ static void fit_wait(struct shrink *shrink, struct repro *stall)
     }
 }
 
-static void offer_checked(struct shrink *shrink, bool is_sure)
+static void offer_checked(struct shrink *shrink, bool is_confirmed)
 {
     struct repro offered = {0};
     repro_assign(&offered, &shrink->checked);
-    if (offered.form == SHRINK_CERTAIN && !is_sure) {
+    if (offered.form == SHRINK_ANY_SEED && !is_confirmed) {
         offered.form = SHRINK_SCRIPT;
     }
     bool is_better = repro_rank(&offered) <= repro_rank(&shrink->result) &&
@@ -109,9 +110,9 @@ static void offer_checked(struct shrink *shrink, bool is_sure)
     cJSON_Delete(offered.scenario);
 }
 
-void shrink_offer(struct shrink *shrink, bool is_sure)
+void shrink_offer(struct shrink *shrink, bool is_confirmed)
 {
-    offer_checked(shrink, shrink_check(shrink, true) && is_sure);
+    offer_checked(shrink, shrink_check(shrink, true) && is_confirmed);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */

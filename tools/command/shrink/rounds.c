@@ -50,31 +50,31 @@ static void finish_round(struct shrink *shrink)
         shrink_reduce(shrink);
         shrink_offer(shrink, false);
     }
-    struct repro uncertain = {0};
-    repro_assign(&uncertain, &shrink->checked);
+    struct repro seeded = {0};
+    repro_assign(&seeded, &shrink->checked);
     shrink_begin_stage(shrink, "making it deterministic");
-    if (shrink->best.form == SHRINK_CERTAIN ||
-        write_some_run(shrink, SHRINK_CERTAIN)) {
+    if (shrink->best.form == SHRINK_ANY_SEED ||
+        write_some_run(shrink, SHRINK_ANY_SEED)) {
         shrink_begin_stage(shrink, "leaving out steps and rules");
         shrink_reduce(shrink);
     } else {
-        shrink_resume(shrink, &uncertain);
+        shrink_resume(shrink, &seeded);
     }
-    cJSON_Delete(uncertain.scenario);
+    cJSON_Delete(seeded.scenario);
     shrink_begin_stage(shrink, "rounding times");
     shrink_polish(shrink);
-    shrink_offer(shrink, shrink_make_sure(shrink));
+    shrink_offer(shrink, shrink_confirm_any_seed(shrink));
 }
 
 static bool is_enough(const struct shrink *shrink, unsigned idle_rounds)
 {
     uint64_t weight = repro_weight(&shrink->result);
-    bool certain = shrink->result.form == SHRINK_CERTAIN;
+    bool any_seed = shrink->result.form == SHRINK_ANY_SEED;
     if (!repro_is_small(&shrink->result)) {
         return idle_rounds >= 3;
     }
     return shrink->seeds_per_change >= SEEDS_IF_SMALL ||
-           (certain && (weight <= TINY || idle_rounds > 0));
+           (any_seed && (weight <= TINY || idle_rounds > 0));
 }
 
 /* Reduces a script that needs no seed as it is, before any round loosens it. It
@@ -146,7 +146,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
         shrink->most_all_steps = steps;
         shrink_begin_stage(shrink, "following the recording");
         if (recording == NULL ||
-            !shrink_write_down(shrink, SHRINK_CERTAIN, recording)) {
+            !shrink_write_down(shrink, SHRINK_ANY_SEED, recording)) {
             return false;
         }
     }

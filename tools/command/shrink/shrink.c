@@ -30,8 +30,8 @@
 
 /* So many seeds all have to fail where no chance is to be left: for each
  * change, and in the end. Long runs get fewer, but at least FEWEST_SEEDS. */
-#define SEEDS_TO_TRUST 12u
-#define SEEDS_TO_BE_SURE 200u
+#define SEEDS_PER_SCRIPT 12u
+#define SEEDS_TO_CONFIRM 200u
 #define FEWEST_SEEDS 3u
 
 #define REPORT_INTERVAL_US UINT64_C(200000)
@@ -65,8 +65,8 @@ bool repro_is_small(const struct repro *repro)
 uint64_t repro_rank(const struct repro *repro)
 {
     static const uint64_t penalties[] = {
-        [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_CERTAIN] = 0};
-    uint64_t factor = repro->form == SHRINK_CERTAIN ? 1 : 2;
+        [SHRINK_RANDOM] = 200, [SHRINK_SCRIPT] = 100, [SHRINK_ANY_SEED] = 0};
+    uint64_t factor = repro->form == SHRINK_ANY_SEED ? 1 : 2;
     uint64_t small = run_weight(SHRINK_FEW_STEPS, SHRINK_FEW_ACTIONS);
     return factor * repro_weight(repro) + penalties[repro->form] +
            (repro_is_small(repro) ? 0 : 2 * small + penalties[SHRINK_RANDOM]);
@@ -185,8 +185,9 @@ static struct candidate candidate_of(const struct shrink *shrink,
                                      enum shrink_gain gain)
 {
     const struct failing_run *run = &shrink->best.run;
-    bool certain = form == SHRINK_CERTAIN;
-    bool may_grow = certain || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
+    bool any_seed = form == SHRINK_ANY_SEED;
+    bool may_grow =
+        any_seed || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
     uint64_t steps = sim_min(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
                              shrink->first.steps);
     /* Nothing tells how far a stall has come before it is over. */
@@ -195,13 +196,13 @@ static struct candidate candidate_of(const struct shrink *shrink,
                        (repro_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
     return (struct candidate){
         .scenario = scenario,
-        .goal = certain ? GOAL_EVERY : GOAL_FIRST,
-        .seed = certain ? 1 : run->seed,
-        .next_seed = certain ? 2 : 1,
-        .n_seeds = certain ? afford_all(shrink, SEEDS_TO_TRUST, FEWEST_SEEDS)
-                           : n_seeds,
+        .goal = any_seed ? GOAL_EVERY : GOAL_FIRST,
+        .seed = any_seed ? 1 : run->seed,
+        .next_seed = any_seed ? 2 : 1,
+        .n_seeds = any_seed ? afford_all(shrink, SEEDS_PER_SCRIPT, FEWEST_SEEDS)
+                            : n_seeds,
         .run_cost = run->cost,
-        .budget = certain ? SIM_UNLIMITED : shrink_effort(shrink),
+        .budget = any_seed ? SIM_UNLIMITED : shrink_effort(shrink),
         .most_steps = steps,
         .max_steps = sim_min(steps + more, shrink->most_all_steps + 1),
         .wait_us = shrink->wait_us};
@@ -220,7 +221,7 @@ static bool is_gain(const struct shrink *shrink, const struct repro *changed,
     }
     switch (gain) {
     case SHRINK_SIMPLER:
-        return best->form != SHRINK_CERTAIN ||
+        return best->form != SHRINK_ANY_SEED ||
                repro_weight(changed) <= repro_weight(best);
     case SHRINK_NO_HEAVIER:
         return repro_weight(changed) <= repro_weight(best);
@@ -333,13 +334,13 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
             repro_weight(&shrink->best) < weight - weight / 8);
 }
 
-bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario)
+bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario)
 {
     cJSON *copy = cJSON_Duplicate(scenario, 1);
     struct candidate candidate =
-        candidate_of(shrink, copy, SHRINK_CERTAIN, SHRINK_ROUNDER);
-    candidate.n_seeds = afford_all(shrink, SEEDS_TO_BE_SURE, SEEDS_TO_TRUST);
-    return try_candidate(shrink, copy, &candidate, SHRINK_CERTAIN,
+        candidate_of(shrink, copy, SHRINK_ANY_SEED, SHRINK_ROUNDER);
+    candidate.n_seeds = afford_all(shrink, SEEDS_TO_CONFIRM, SEEDS_PER_SCRIPT);
+    return try_candidate(shrink, copy, &candidate, SHRINK_ANY_SEED,
                          SHRINK_ROUNDER);
 }
 

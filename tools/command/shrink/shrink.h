@@ -35,9 +35,9 @@
 #define SHRINK_FEW_ACTIONS 12u
 
 enum shrink_form {
-    SHRINK_RANDOM,  /* The scenario is as it came. */
-    SHRINK_SCRIPT,  /* Each fault has its time, but it needs its seed. */
-    SHRINK_CERTAIN, /* Each seed has to fail. */
+    SHRINK_RANDOM,   /* The scenario is as it came. */
+    SHRINK_SCRIPT,   /* Each fault has its time, but it needs its seed. */
+    SHRINK_ANY_SEED, /* Each seed has to fail. */
 };
 
 /* This scenario fails in this run. */
@@ -144,8 +144,8 @@ bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
                      enum shrink_form form);
 
 /* Tries this many scenarios (taken over) side by side, each with a few fresh
- * seeds. The first that fails becomes the best if it is lighter. SHRINK_CERTAIN
- * has no variants. */
+ * seeds. The first that fails becomes the best if it is lighter.
+ * SHRINK_ANY_SEED has no variants. */
 #define SHRINK_VARIANTS 8u
 bool shrink_try_variants(struct shrink *shrink,
                          struct cJSON *variants[SHRINK_VARIANTS]);
@@ -156,7 +156,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
 
 /* Returns whether this scenario, like the best, fails with each of many seeds.
  * If so, a copy becomes the best. */
-bool shrink_is_sure(struct shrink *shrink, const struct cJSON *scenario);
+bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario);
 
 /* These changes are independent. Derive from the struct to add context. */
 struct shrink_changes {
@@ -198,8 +198,8 @@ bool shrink_check(struct shrink *shrink, bool needed);
 void shrink_begin_results(struct shrink *shrink);
 
 /* Makes the best the result if it is as good, and within those limits.
- * `is_sure` says that every seed fails. */
-void shrink_offer(struct shrink *shrink, bool is_sure);
+ * `is_confirmed` says that every seed fails. */
+void shrink_offer(struct shrink *shrink, bool is_confirmed);
 
 /* Gives a stall that was seen to last the usual wait, which shows it too. */
 void shrink_wait_as_usual(struct shrink *shrink);
@@ -243,7 +243,7 @@ bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if
  * need be after fixing what the nodes draw and what a crash leaves. */
-bool shrink_make_sure(struct shrink *shrink);
+bool shrink_confirm_any_seed(struct shrink *shrink);
 
 /* --- describe.c --------------------------------------------------------------
  */

@@ -73,7 +73,7 @@ cJSON *values_drop_action(const struct edit_site *site)
 /* Returns whether it keeps chance out of the elections. */
 static bool pins_elections(const struct edit_site *site)
 {
-    return site->shrink->best.form == SHRINK_CERTAIN && is_in(site, "raft") &&
+    return site->shrink->best.form == SHRINK_ANY_SEED && is_in(site, "raft") &&
            (is_named(site, "election_timeout") ||
             is_named(site, "random_seed"));
 }

@@ -54,7 +54,7 @@ bool variants_try(struct shrink *shrink)
     uint64_t until =
         shrink->oracle.spent + CHANGES_IN_VAIN * shrink_effort(shrink);
     bool found = false;
-    while (!found && shrink->best.form != SHRINK_CERTAIN &&
+    while (!found && shrink->best.form != SHRINK_ANY_SEED &&
            !repro_is_small(&shrink->best) && shrink->oracle.spent < until &&
            !shrink_is_over(shrink)) {
         cJSON *variants[SHRINK_VARIANTS];

@@ -61,7 +61,7 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
                        struct script_manner manner, enum shrink_form form)
 {
     const cJSON *from = shrink->best.scenario;
-    bool are_disks_said = form != SHRINK_CERTAIN ||
+    bool are_disks_said = form != SHRINK_ANY_SEED ||
                           cJSON_IsString(get(get(from, "disk"), "fsync"));
     unsigned n_disks = are_disks_said ? 1 : 2 + shrink_nodes_of(from);
     assert(n_disks > 0);
@@ -81,10 +81,10 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
 bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
                        struct sim_recording *recording)
 {
-    bool certain = form == SHRINK_CERTAIN;
-    const struct script_manner *manners = certain ? without_seed : with_seed;
-    size_t n = certain ? sizeof without_seed / sizeof *without_seed
-                       : sizeof with_seed / sizeof *with_seed;
+    bool any_seed = form == SHRINK_ANY_SEED;
+    const struct script_manner *manners = any_seed ? without_seed : with_seed;
+    size_t n = any_seed ? sizeof without_seed / sizeof *without_seed
+                        : sizeof with_seed / sizeof *with_seed;
     cJSON *log = record(shrink, recording);
     bool done = false;
     for (size_t i = 0; log != NULL && i < n && !done; i++) {
@@ -100,7 +100,7 @@ bool shrink_write_as_it_is(struct shrink *shrink)
     cJSON *log = record(shrink, NULL);
     bool done = log != NULL &&
                 shrink_try_form(shrink, script_in(shrink, log, with_seed),
-                                SHRINK_CERTAIN);
+                                SHRINK_ANY_SEED);
     cJSON_Delete(log);
     return done && shrink_check(shrink, true);
 }
@@ -121,8 +121,8 @@ bool shrink_write_elections(struct shrink *shrink)
 
 /* Returns whether every seed fails with the nodes' random numbers of this seed
  * and, unless it is NULL, with this fate of unfinished writes. */
-static bool is_sure_with(struct shrink *shrink, uint64_t seed,
-                         const char *unfinished)
+static bool always_fails_with(struct shrink *shrink, uint64_t seed,
+                              const char *unfinished)
 {
     cJSON *changed = shrink_copy(shrink);
     put(section_of(changed, "raft"), "random_seed",
@@ -131,24 +131,24 @@ static bool is_sure_with(struct shrink *shrink, uint64_t seed,
         put(section_of(changed, "disk"), "unfinished_writes",
             cJSON_CreateString(unfinished));
     }
-    bool sure = shrink_is_sure(shrink, changed);
+    bool fails = shrink_try_any_seed(shrink, changed);
     cJSON_Delete(changed);
-    return sure;
+    return fails;
 }
 
-bool shrink_make_sure(struct shrink *shrink)
+bool shrink_confirm_any_seed(struct shrink *shrink)
 {
     static const char *const unfinished[] = {NULL, "lost", "kept"};
-    bool was_written = shrink->best.form == SHRINK_CERTAIN;
+    bool was_written = shrink->best.form == SHRINK_ANY_SEED;
     uint64_t own_seed = shrink->best.run.seed;
     if (!was_written && !repro_is_script(&shrink->best)) {
         return false;
     }
-    bool sure = shrink_is_sure(shrink, shrink->best.scenario);
-    for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !sure &&
+    bool fails = shrink_try_any_seed(shrink, shrink->best.scenario);
+    for (unsigned i = 0; i < 3 * (was_written ? SEEDS_OF_NODES : 1) && !fails &&
                          !oracle_is_done(&shrink->oracle);
          i++) {
-        sure = is_sure_with(shrink, own_seed + i / 3, unfinished[i % 3]);
+        fails = always_fails_with(shrink, own_seed + i / 3, unfinished[i % 3]);
     }
-    return sure;
+    return fails;
 }

@@ -333,7 +333,7 @@ static void print_result(const struct shrinking *shrinking)
             sim_count(shrink->first.steps, "step").text, result->run.steps,
             result->run.stalls ? " before the stall," : "",
             sim_count(repro_actions(result), "action").text);
-    if (result->form == SHRINK_CERTAIN) {
+    if (result->form == SHRINK_ANY_SEED) {
         fputs("; any seed reproduces it\n", stderr);
     } else {
         const char *limit = limit_of(&shrink->oracle);
