@@ -39,8 +39,8 @@ static void collect(struct edits *edits, const struct edit_site *above)
             .key = edits_key_below(&above->key, item),
             .section = above->depth == 0 ? item->string : above->section,
             .depth = above->depth + 1,
-            .is_of_raft =
-                above->is_of_raft ||
+            .is_in_raft =
+                above->is_in_raft ||
                 (item->string != NULL && strcmp(item->string, "raft") == 0)};
         if (site.key.type == NULL || is_placeholder(item)) {
             continue;

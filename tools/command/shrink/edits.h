@@ -17,7 +17,7 @@ struct edit_site {
     struct sim_key key;  /* This is the value's row. */
     const char *section; /* The value is at or within this top-level key. */
     unsigned depth;      /* That key has depth 1. */
-    bool is_of_raft;     /* The value is within any key "raft". */
+    bool is_in_raft;     /* The value is within any key "raft". */
 };
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is

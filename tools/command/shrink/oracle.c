@@ -39,7 +39,7 @@
 
 /* Seeds are tried in parts, whatever the number of workers: at most this many,
  * each of a cost that is worth a process. */
-#define MOST_PARTS 8u
+#define MAX_PARTS 8u
 #define COST_OF_A_PART 10000u
 
 /* The acts of the event that ends a process fit into this size. */
@@ -212,14 +212,14 @@ static void measure(struct part *part, struct sim_simulation *simulation)
     run->steps =
         sim_max(violation_step, run->steps); /* The audit may find it. */
     run->time_us = end->violated ? end->violation.time_us : end->time_us;
-    run->all_steps = sim_simulation_whereabouts(simulation).step;
+    run->total_steps = sim_simulation_whereabouts(simulation).step;
     run->end_us = end->time_us;
     run->actions = end->faults + end->wishes + end->proposals;
     run->cost =
         end->bytes_sent / BYTES_SENT_IN_A_STEP +
         (!program_is_type(part->oracle.node_type)
-             ? COST_OF_A_RUN + run->all_steps
-             : COST_OF_PROGRAMS + run->all_steps * COST_OF_A_PROGRAM_STEP);
+             ? COST_OF_A_RUN + run->total_steps
+             : COST_OF_PROGRAMS + run->total_steps * COST_OF_A_PROGRAM_STEP);
 }
 
 static bool stands_still(const struct sim_result *end)
@@ -282,7 +282,7 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
             if (run->events < COUNTED_EVENTS || run->events % 32 == 0) {
                 measure(part, simulation);
             }
-            run->steps = run->all_steps = now.step; /* The audit counts. */
+            run->steps = run->total_steps = now.step; /* The audit counts. */
             run->time_us = run->end_us = now.time_us;
             run->events++;
         }
@@ -299,14 +299,15 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     /* An audit that was cut short might have found something worse. */
     return failure_equal(&failure, &oracle->wanted) &&
            (!oracle->knows_stall || oracle->stall == run->stall) &&
-           (failure.type != FAILURE_EXPECTATION || run->all_steps < max_steps);
+           (failure.type != FAILURE_EXPECTATION ||
+            run->total_steps < max_steps);
 }
 
 /* Takes in the latest run. Returns false if the part needs no more. */
 static bool take_run(struct part *part, bool fails)
 {
     const struct candidate *candidate = &part->candidate;
-    if (!fails || part->latest.steps > candidate->most_steps) {
+    if (!fails || part->latest.steps > candidate->max_failing_step) {
         part->found = part->found && candidate->goal != GOAL_EVERY;
         return candidate->goal != GOAL_EVERY;
     }
@@ -433,7 +434,7 @@ static uint32_t count_parts(const struct oracle *oracle,
     uint64_t all = candidate->n_seeds * candidate->run_cost;
     uint64_t n = sim_min(all, candidate->budget) /
                  sim_max(candidate->run_cost, COST_OF_A_PART);
-    return (uint32_t)sim_max(1, sim_min(n, MOST_PARTS));
+    return (uint32_t)sim_max(1, sim_min(n, MAX_PARTS));
 }
 
 /* Returns a part with all seeds of the candidate, whose scenario is `text`. */

@@ -31,18 +31,18 @@ struct candidate {
     uint64_t budget;   /* no more seeds are begun once runs have cost this much;
                           or SIM_UNLIMITED */
     uint64_t run_cost; /* as expected, to share out the seeds; 0: unknown */
-    uint64_t most_steps; /* a failure of more `steps` does not count */
-    uint64_t max_steps;  /* a run is stopped there */
-    uint64_t wait_us;    /* in place of a longer "progress_within"; 0: none */
+    uint64_t max_failing_step; /* a failure of more `steps` does not count */
+    uint64_t max_steps;        /* a run is stopped there */
+    uint64_t wait_us; /* in place of a longer "progress_within"; 0: none */
 };
 
 /* A run that failed. */
 struct failing_run {
     uint64_t seed;
-    bool stalls;                /* it failed for what did not happen in time */
-    uint64_t steps;             /* until it failed, or until the stall began, */
-    uint64_t time_us;           /* and that time, virtual */
-    uint64_t all_steps, end_us; /* with the stall, or the audit */
+    bool stalls;      /* it failed for what did not happen in time */
+    uint64_t steps;   /* until it failed, or until the stall began, */
+    uint64_t time_us; /* and that time, virtual */
+    uint64_t total_steps, end_us; /* with the stall, or the audit */
     uint64_t actions; /* faults, and requests of clients and the operator */
     uint64_t cost;    /* for making it, in about the time of a step */
     uint64_t events;  /* that its process survived, if it did not; else 0 */

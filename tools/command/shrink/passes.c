@@ -58,16 +58,16 @@ static const struct pass reducing[] = {
     {.run = try_seeds},
     {.run_with = times_close_gaps, .parameter = 10000, .from = SHRINK_SCRIPT},
     {.run_with = times_close_gaps, .from = SHRINK_SCRIPT, .repeats = true},
-    {.rule = values_lessen, .parameter = 1},
-    {.rule = values_lessen, .parameter = 2},
-    {.rule = values_lessen, .repeats = true},
+    {.rule = values_reduce, .parameter = 1},
+    {.rule = values_reduce, .parameter = 2},
+    {.rule = values_reduce, .repeats = true},
     {.rule = values_drop, .parameter = 3},
     {.rule = values_drop, .parameter = 4},
     {.rule = values_drop, .parameter = 5},
-    {.rule = values_fix, .parameter = 0},
-    {.rule = values_fix, .parameter = 1},
-    {.rule = values_fix, .parameter = 2},
-    {.rule = values_certain},
+    {.rule = values_make_constant, .parameter = 0},
+    {.rule = values_make_constant, .parameter = 1},
+    {.rule = values_make_constant, .parameter = 2},
+    {.rule = values_make_certain},
     {.rule = values_halve, .gain = SHRINK_LIGHTER, .repeats = true},
     {.run = shrink_write_elections, .from = SHRINK_ANY_SEED},
     {.run = times_move_steps, .from = SHRINK_ANY_SEED},
@@ -100,7 +100,7 @@ static bool run_pass(struct shrink *shrink, const struct pass *pass)
         any = any || again;
         again = again && pass->repeats;
     }
-    return !shrink_check(shrink, false) || any;
+    return !shrink_verify(shrink, false) || any;
 }
 
 void shrink_reduce(struct shrink *shrink)
@@ -111,7 +111,7 @@ void shrink_reduce(struct shrink *shrink)
         for (size_t i = 0; n_idle < n && !shrink_is_over(shrink); i++) {
             n_idle = run_pass(shrink, &reducing[i % n]) ? 0 : n_idle + 1;
         }
-    } while (!shrink_check(shrink, true));
+    } while (!shrink_verify(shrink, true));
 }
 
 void shrink_polish(struct shrink *shrink)

@@ -43,13 +43,14 @@ static struct waits waits_of(const struct repro *repro)
 static bool run_again(struct shrink *shrink, struct repro *repro,
                       uint64_t wait_us)
 {
-    const struct candidate candidate = {.scenario = repro->scenario,
-                                        .seed = repro->run.seed,
-                                        .n_seeds = 1,
-                                        .budget = SIM_UNLIMITED,
-                                        .most_steps = shrink->first.steps,
-                                        .max_steps = shrink->most_all_steps + 1,
-                                        .wait_us = wait_us};
+    const struct candidate candidate = {
+        .scenario = repro->scenario,
+        .seed = repro->run.seed,
+        .n_seeds = 1,
+        .budget = SIM_UNLIMITED,
+        .max_failing_step = shrink->original.steps,
+        .max_steps = shrink->max_total_steps + 1,
+        .wait_us = wait_us};
     return oracle_test(&shrink->oracle, &candidate, &repro->run);
 }
 
@@ -84,27 +85,27 @@ static void fit_wait(struct shrink *shrink, struct repro *stall)
     const struct failing_run *run = &stall->run;
     struct waits waits = waits_of(stall);
     uint64_t seconds = waits.whole_us / SECOND_US * 9 / 10 *
-                       (shrink->first.all_steps - run->steps) /
-                       (run->all_steps - run->steps);
+                       (shrink->original.total_steps - run->steps) /
+                       (run->total_steps - run->steps);
     if (seconds > 0 && seconds * SECOND_US >= waits.short_us) {
         shorten_wait(shrink, stall, seconds * SECOND_US);
     }
 }
 
-static void offer_checked(struct shrink *shrink, bool is_confirmed)
+static void offer_verified(struct shrink *shrink, bool is_confirmed)
 {
     struct repro offered = {0};
-    repro_assign(&offered, &shrink->checked);
+    repro_assign(&offered, &shrink->verified);
     if (offered.form == SHRINK_ANY_SEED && !is_confirmed) {
         offered.form = SHRINK_SCRIPT;
     }
     bool is_better = repro_rank(&offered) <= repro_rank(&shrink->result) &&
-                     offered.run.steps <= shrink->first.steps &&
-                     repro_actions(&offered) <= shrink->most_actions;
-    if (is_better && offered.run.all_steps > shrink->first.all_steps) {
+                     offered.run.steps <= shrink->original.steps &&
+                     repro_actions(&offered) <= shrink->max_actions;
+    if (is_better && offered.run.total_steps > shrink->original.total_steps) {
         fit_wait(shrink, &offered);
     }
-    if (is_better && offered.run.all_steps <= shrink->first.all_steps) {
+    if (is_better && offered.run.total_steps <= shrink->original.total_steps) {
         repro_assign(&shrink->result, &offered);
     }
     cJSON_Delete(offered.scenario);
@@ -112,7 +113,7 @@ static void offer_checked(struct shrink *shrink, bool is_confirmed)
 
 void shrink_offer(struct shrink *shrink, bool is_confirmed)
 {
-    offer_checked(shrink, shrink_check(shrink, true) && is_confirmed);
+    offer_verified(shrink, shrink_verify(shrink, true) && is_confirmed);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
@@ -128,29 +129,29 @@ static uint64_t count_values(const cJSON *item)
 bool shrink_has_gained(const struct shrink *shrink)
 {
     const struct repro *result = &shrink->result;
-    return result->run.steps < shrink->first.steps ||
-           repro_actions(result) < shrink->first.actions ||
+    return result->run.steps < shrink->original.steps ||
+           repro_actions(result) < shrink->original.actions ||
            (repro_is_small(result) &&
-            count_values(result->scenario) < shrink->first_values);
+            count_values(result->scenario) < shrink->n_original_values);
 }
 
 void shrink_begin_results(struct shrink *shrink)
 {
     struct waits waits = waits_of(&shrink->best);
     uint64_t actions = repro_actions(&shrink->best);
-    shrink->first = shrink->best.run;
-    shrink->first.actions = actions;
-    shrink->first_values = count_values(shrink->best.scenario);
+    shrink->original = shrink->best.run;
+    shrink->original.actions = actions;
+    shrink->n_original_values = count_values(shrink->best.scenario);
     /* A script has to name the elections and the lost messages that a seed gets
      * for nothing. */
-    shrink->most_actions = sim_max(actions, SHRINK_FEW_ACTIONS);
+    shrink->max_actions = sim_max(actions, SHRINK_FEW_ACTIONS);
     /* A run may grow as far as fit_wait() can make up for it. */
     uint64_t growth = waits.short_us > 0 ? waits.whole_us / waits.short_us : 0;
-    shrink->most_all_steps = shrink->first.all_steps * (1 + growth / 4);
+    shrink->max_total_steps = shrink->original.total_steps * (1 + growth / 4);
     repro_assign(&shrink->result, &shrink->best);
 }
 
-void shrink_wait_as_usual(struct shrink *shrink)
+void shrink_restore_default_wait(struct shrink *shrink)
 {
     uint64_t usual_us = sim_key_find("expect.progress_within")->default_value;
     struct waits waits = waits_of(&shrink->result);
@@ -165,34 +166,34 @@ void shrink_wait_as_usual(struct shrink *shrink)
 
 static void wait_longer(struct shrink *shrink)
 {
-    uint64_t whole_us = shrink->first.end_us - shrink->first.time_us;
+    uint64_t whole_us = shrink->original.end_us - shrink->original.time_us;
     shrink->wait_us = shrink->wait_us < whole_us / 8 ? shrink->wait_us * 4 : 0;
 }
 
 static void go_back(struct shrink *shrink)
 {
-    repro_assign(&shrink->best, &shrink->checked);
-    shrink->is_checked = true;
+    repro_assign(&shrink->best, &shrink->verified);
+    shrink->is_verified = true;
     while (shrink->wait_us > 0 && !oracle_is_done(&shrink->oracle) &&
            !run_again(shrink, &shrink->best, shrink->wait_us)) {
         wait_longer(shrink);
     }
-    shrink->checked_spent = shrink->oracle.spent;
+    shrink->verified_spent = shrink->oracle.spent;
 }
 
 void shrink_resume(struct shrink *shrink, const struct repro *from)
 {
     shrink->wait_us = waits_of(from).short_us;
-    repro_assign(&shrink->checked, from);
+    repro_assign(&shrink->verified, from);
     go_back(shrink);
 }
 
-bool shrink_check(struct shrink *shrink, bool needed)
+bool shrink_verify(struct shrink *shrink, bool needed)
 {
     struct repro whole = shrink->best;
-    uint64_t spent = shrink->oracle.spent - shrink->checked_spent;
-    if (shrink->is_checked ||
-        (!needed && shrink->wait_us > 0 && spent < shrink->checked.run.cost)) {
+    uint64_t spent = shrink->oracle.spent - shrink->verified_spent;
+    if (shrink->is_verified ||
+        (!needed && shrink->wait_us > 0 && spent < shrink->verified.run.cost)) {
         return true;
     }
     if (shrink->wait_us > 0 && !run_again(shrink, &whole, 0)) {
@@ -200,11 +201,11 @@ bool shrink_check(struct shrink *shrink, bool needed)
         go_back(shrink);
         return false;
     }
-    repro_assign(&shrink->checked, &whole);
-    shrink->checked_spent = shrink->oracle.spent;
-    shrink->is_checked = true;
-    if (whole.run.all_steps > shrink->first.all_steps) {
-        offer_checked(shrink, false); /* Later there may be no time. */
+    repro_assign(&shrink->verified, &whole);
+    shrink->verified_spent = shrink->oracle.spent;
+    shrink->is_verified = true;
+    if (whole.run.total_steps > shrink->original.total_steps) {
+        offer_verified(shrink, false); /* Later there may be no time. */
     }
     return true;
 }

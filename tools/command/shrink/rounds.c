@@ -34,7 +34,7 @@ static bool write_some_run(struct shrink *shrink, enum shrink_form form)
         if (i > 0 && !shrink_try_seeds(shrink, SHRINK_SIMPLER)) {
             break;
         }
-        if (shrink_write_down(shrink, form, NULL)) {
+        if (shrink_write_script(shrink, form, NULL)) {
             return true;
         }
     }
@@ -51,7 +51,7 @@ static void finish_round(struct shrink *shrink)
         shrink_offer(shrink, false);
     }
     struct repro seeded = {0};
-    repro_assign(&seeded, &shrink->checked);
+    repro_assign(&seeded, &shrink->verified);
     shrink_begin_stage(shrink, "making it deterministic");
     if (shrink->best.form == SHRINK_ANY_SEED ||
         write_some_run(shrink, SHRINK_ANY_SEED)) {
@@ -83,10 +83,10 @@ static bool reduce_script(struct shrink *shrink, const struct repro *script)
 {
     shrink_resume(shrink, script);
     shrink_begin_stage(shrink, "trying other seeds");
-    if (!shrink_write_as_it_is(shrink)) {
+    if (!shrink_rewrite_script(shrink)) {
         return false;
     }
-    shrink->most_actions = shrink->first.actions;
+    shrink->max_actions = shrink->original.actions;
     finish_round(shrink);
     return is_enough(shrink, 0);
 }
@@ -104,7 +104,7 @@ static void make_rounds(struct shrink *shrink)
         shrink_begin_stage(shrink, "leaving out parts");
         shrink_reduce(shrink);
         shrink_offer(shrink, false);
-        repro_assign(&random, &shrink->checked);
+        repro_assign(&random, &shrink->verified);
         shrink_resume(shrink, &random);
         finish_round(shrink);
         bool gained = repro_rank(&shrink->result) < rank - rank / 8;
@@ -129,7 +129,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
                                   .seed = best->run.seed,
                                   .n_seeds = 1,
                                   .budget = SIM_UNLIMITED,
-                                  .most_steps = SIM_UNLIMITED,
+                                  .max_failing_step = SIM_UNLIMITED,
                                   .max_steps = SIM_UNLIMITED};
     uint64_t began_us = wall_clock_us();
     bool found = oracle_test(&shrink->oracle, &candidate, &best->run);
@@ -141,12 +141,12 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
         shrink->oracle.knows_stall = true;
         shrink->oracle.stall = best->run.stall;
     } else {
-        best->run.steps = best->run.all_steps = best->run.cost = steps;
-        shrink->first = best->run;
-        shrink->most_all_steps = steps;
+        best->run.steps = best->run.total_steps = best->run.cost = steps;
+        shrink->original = best->run;
+        shrink->max_total_steps = steps;
         shrink_begin_stage(shrink, "following the recording");
         if (recording == NULL ||
-            !shrink_write_down(shrink, SHRINK_ANY_SEED, recording)) {
+            !shrink_write_script(shrink, SHRINK_ANY_SEED, recording)) {
             return false;
         }
     }
@@ -154,7 +154,7 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
     return true;
 }
 
-bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
+bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps)
 {
     struct repro *best = &shrink->best;
@@ -177,7 +177,7 @@ bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
     }
     shrink_begin_results(shrink);
     make_rounds(shrink);
-    shrink_wait_as_usual(shrink);
+    shrink_restore_default_wait(shrink);
     shrink->is_smaller = shrink_has_gained(shrink);
     return true;
 }

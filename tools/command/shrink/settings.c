@@ -42,7 +42,7 @@ static struct setting setting_of(const cJSON *scenario, const char *section,
     return setting;
 }
 
-bool settings_have(const struct edit_site *site)
+bool settings_include(const struct edit_site *site)
 {
     return site->depth == 2 && site->item->string != NULL &&
            setting_of(site->shrink->best.scenario, site->section, &site->key)
@@ -59,7 +59,7 @@ bool settings_may_stall(const struct shrink *shrink)
 {
     const cJSON *network = get(shrink->best.scenario, "network");
     const cJSON *disk = get(shrink->best.scenario, "disk");
-    return shrink->first.stalls && !shrink_is_controlled(shrink) &&
+    return shrink->original.stalls && !shrink_is_controlled(shrink) &&
            !(is_plain(network, "delay") && cJSON_GetArraySize(network) == 1 &&
              is_plain(disk, "fsync") && get(disk, "write") == NULL &&
              get(disk, "by_node") == NULL);

@@ -14,7 +14,7 @@ bool settings_simplify(struct shrink *shrink, uint64_t choice);
 cJSON *settings_draw(struct shrink *shrink, cJSON *scenario, uint32_t ppm);
 
 /* Returns whether the value is one of these settings. */
-bool settings_have(const struct edit_site *site);
+bool settings_include(const struct edit_site *site);
 
 /* Returns whether other timeouts, limits or features could stall correct nodes
  * too, with no control to notice: they were chosen for a world that is still

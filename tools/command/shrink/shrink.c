@@ -84,19 +84,19 @@ void repro_assign(struct repro *to, const struct repro *from)
 
 /* Returns how many runs like the best's cost as much as `n_short` short
  * runs. */
-static uint32_t afford(const struct shrink *shrink, uint64_t n_short,
-                       uint64_t fewest)
+static uint32_t affordable_runs(const struct shrink *shrink, uint64_t n_short,
+                                uint64_t fewest)
 {
     uint64_t cost = sim_max(shrink->best.run.cost, SHORT_RUN);
     return (uint32_t)sim_max(n_short * SHORT_RUN / cost, fewest);
 }
 
 /* Does the same for runs that all have to fail. Each death takes a process. */
-static uint32_t afford_all(const struct shrink *shrink, uint64_t n_short,
-                           uint64_t fewest)
+static uint32_t affordable_failing_runs(const struct shrink *shrink,
+                                        uint64_t n_short, uint64_t fewest)
 {
     bool dies = shrink->oracle.wanted.type == FAILURE_DIED;
-    return afford(shrink, dies ? n_short / 4 : n_short, fewest);
+    return affordable_runs(shrink, dies ? n_short / 4 : n_short, fewest);
 }
 
 uint64_t shrink_effort(const struct shrink *shrink)
@@ -108,13 +108,13 @@ uint64_t shrink_effort(const struct shrink *shrink)
 void shrink_begin_stage(struct shrink *shrink, const char *stage)
 {
     shrink->stage = stage;
-    shrink->most_spent =
+    shrink->stage_limit =
         shrink->oracle.spent + CHANGES_OF_A_STAGE * shrink_effort(shrink);
 }
 
 bool shrink_is_over(const struct shrink *shrink)
 {
-    return shrink->oracle.spent >= shrink->most_spent ||
+    return shrink->oracle.spent >= shrink->stage_limit ||
            oracle_is_done(&shrink->oracle);
 }
 
@@ -139,7 +139,7 @@ static void show(struct shrink *shrink)
     snprintf(text, sizeof text,
              "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
              " changes kept, %" PRIu64 " runs",
-             shrink->stage, shrink->best.run.steps, shrink->n_taken,
+             shrink->stage, shrink->best.run.steps, shrink->n_accepted,
              shrink->n_tried, shrink->oracle.n_runs);
     const struct oracle *oracle = &shrink->oracle;
     bool by_runs = oracle->max_runs > 0;
@@ -189,9 +189,10 @@ static struct candidate candidate_of(const struct shrink *shrink,
     bool may_grow =
         any_seed || gain == SHRINK_SIMPLER || gain == SHRINK_ROUNDER;
     uint64_t steps = sim_min(run->steps + (may_grow ? run->steps / 2 + 64 : 0),
-                             shrink->first.steps);
+                             shrink->original.steps);
     /* Nothing tells how far a stall has come before it is over. */
-    uint64_t more = 2 * (run->all_steps - run->steps) + (run->stalls ? 512 : 1);
+    uint64_t more =
+        2 * (run->total_steps - run->steps) + (run->stalls ? 512 : 1);
     uint32_t n_seeds = shrink->seeds_per_change *
                        (repro_is_small(&shrink->best) ? 1 : MORE_IF_CHEAP);
     return (struct candidate){
@@ -199,12 +200,13 @@ static struct candidate candidate_of(const struct shrink *shrink,
         .goal = any_seed ? GOAL_EVERY : GOAL_FIRST,
         .seed = any_seed ? 1 : run->seed,
         .next_seed = any_seed ? 2 : 1,
-        .n_seeds = any_seed ? afford_all(shrink, SEEDS_PER_SCRIPT, FEWEST_SEEDS)
+        .n_seeds = any_seed ? affordable_failing_runs(shrink, SEEDS_PER_SCRIPT,
+                                                      FEWEST_SEEDS)
                             : n_seeds,
         .run_cost = run->cost,
         .budget = any_seed ? SIM_UNLIMITED : shrink_effort(shrink),
-        .most_steps = steps,
-        .max_steps = sim_min(steps + more, shrink->most_all_steps + 1),
+        .max_failing_step = steps,
+        .max_steps = sim_min(steps + more, shrink->max_total_steps + 1),
         .wait_us = shrink->wait_us};
 }
 
@@ -216,7 +218,7 @@ static bool is_gain(const struct shrink *shrink, const struct repro *changed,
         return true;
     }
     if (repro_actions(changed) > repro_actions(best) &&
-        repro_actions(changed) > shrink->most_actions) {
+        repro_actions(changed) > shrink->max_actions) {
         return false;
     }
     switch (gain) {
@@ -248,8 +250,8 @@ static bool take(struct shrink *shrink, const struct candidate *candidate,
     cJSON_Delete(good ? shrink->best.scenario : changed.scenario);
     if (good) {
         shrink->best = changed;
-        shrink->is_checked = false;
-        shrink->n_taken++;
+        shrink->is_verified = false;
+        shrink->n_accepted++;
     }
     return good;
 }
@@ -339,7 +341,8 @@ bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario)
     cJSON *copy = cJSON_Duplicate(scenario, 1);
     struct candidate candidate =
         candidate_of(shrink, copy, SHRINK_ANY_SEED, SHRINK_ROUNDER);
-    candidate.n_seeds = afford_all(shrink, SEEDS_TO_CONFIRM, SEEDS_PER_SCRIPT);
+    candidate.n_seeds =
+        affordable_failing_runs(shrink, SEEDS_TO_CONFIRM, SEEDS_PER_SCRIPT);
     return try_candidate(shrink, copy, &candidate, SHRINK_ANY_SEED,
                          SHRINK_ROUNDER);
 }
@@ -377,14 +380,14 @@ static size_t try_chunks(struct shrink *shrink,
 bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain)
 {
-    uint64_t n_taken = shrink->n_taken;
+    uint64_t n_accepted = shrink->n_accepted;
     bool *chosen = sim_calloc(changes->count + 1, sizeof *chosen);
     for (size_t chunk = changes->count; chunk > 0;) {
         size_t n_open = try_chunks(shrink, changes, chosen, chunk, gain);
         chunk = chunk == 1 ? 0 : (sim_min(chunk, n_open) + 1) / 2;
     }
     free(chosen);
-    return shrink->n_taken > n_taken;
+    return shrink->n_accepted > n_accepted;
 }
 
 struct cJSON *shrink_draw(struct shrink *shrink,

@@ -52,31 +52,32 @@ struct shrink {
     struct control control;             /* It is zeroed if there is none. */
     enum control_result control_result; /* The control is asked again only if it
                                          passed the original failure. */
-    bool needs_control;       /* Any run that does less fails too, except on the
-                                 control. */
-    struct failing_run first; /* No result may be larger than this failure. */
-    uint64_t first_values;    /* Its scenario has so many values. */
-    uint64_t most_actions;    /* A result has at most so many. */
-    uint64_t most_all_steps;  /* This limits a run on the way there. */
-    struct repro best;        /* The passes work on this one. */
-    struct repro result;      /* It is the smallest of all rounds. */
-    bool is_smaller;          /* The result is smaller than the failure. */
+    bool needs_control; /* Any run that does less fails too, except on the
+                           control. */
+    struct failing_run
+        original;               /* No result may be larger than this failure. */
+    uint64_t n_original_values; /* Its scenario has so many values. */
+    uint64_t max_actions;       /* A result has at most so many. */
+    uint64_t max_total_steps;   /* This limits a run on the way there. */
+    struct repro best;          /* The passes work on this one. */
+    struct repro result;        /* It is the smallest of all rounds. */
+    bool is_smaller;            /* The result is smaller than the failure. */
 
     /* Waiting for progress is most of what a stall costs. So changes are tried
      * with a short wait, and from time to time the best has to stall for all of
      * "progress_within". If it does not, the changes since the last such check
      * are undone, and the wait becomes longer. */
-    uint64_t wait_us;     /* With 0, the scenario decides. */
-    struct repro checked; /* It was the best at the last check, run in full. */
-    uint64_t checked_spent; /* This was `oracle.spent` then. */
-    bool is_checked;        /* No change was taken since. */
+    uint64_t wait_us;      /* With 0, the scenario decides. */
+    struct repro verified; /* It was the best at the last check, run in full. */
+    uint64_t verified_spent; /* This was `oracle.spent` then. */
+    bool is_verified;        /* No change was taken since. */
 
-    uint32_t seeds_per_change; /* Long runs get fewer. */
-    uint64_t fresh_seed;       /* No seed from here on was tried. */
-    struct sim_prng prng;      /* It draws the variants. */
-    uint64_t most_spent;       /* The present form is left at this effort. */
-    uint64_t n_tried, n_taken; /* They count changes. */
-    const char *stage;         /* The progress bar shows it. */
+    uint32_t seeds_per_change;    /* Long runs get fewer. */
+    uint64_t fresh_seed;          /* No seed from here on was tried. */
+    struct sim_prng prng;         /* It draws the variants. */
+    uint64_t stage_limit;         /* The present form is left at this effort. */
+    uint64_t n_tried, n_accepted; /* They count changes. */
+    const char *stage;            /* The progress bar shows it. */
     struct progress_bar bar;
     bool reports_progress; /* Lines of JSON take the place of the bar. */
     uint64_t started_us;
@@ -88,7 +89,7 @@ struct shrink {
  * `recording`, or NULL, has the decisions of the run, which had `steps`, in
  * case the seed does not show the failure any more. Returns false if the
  * failure does not show, or the control cannot be used. */
-bool shrink_all(struct shrink *shrink, struct sim_recording *recording,
+bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
@@ -188,10 +189,10 @@ bool shrink_control_passes(const struct shrink *shrink,
 /* Resumes from a checked scenario. A stall begins with the short wait again. */
 void shrink_resume(struct shrink *shrink, const struct repro *from);
 
-/* Brings `checked` up to date. Returns false if the best was undone instead.
+/* Brings `verified` up to date. Returns false if the best was undone instead.
  * Unless it is `needed`, a stall is not checked before the runs since the
  * last check have cost as much. */
-bool shrink_check(struct shrink *shrink, bool needed);
+bool shrink_verify(struct shrink *shrink, bool needed);
 
 /* Makes the best, which is the original failure, the result, and sets the
  * limits for later ones. */
@@ -202,7 +203,7 @@ void shrink_begin_results(struct shrink *shrink);
 void shrink_offer(struct shrink *shrink, bool is_confirmed);
 
 /* Gives a stall that was seen to last the usual wait, which shows it too. */
-void shrink_wait_as_usual(struct shrink *shrink);
+void shrink_restore_default_wait(struct shrink *shrink);
 
 /* Returns whether the result has fewer steps or actions than the failure. If it
  * is small anyway, fewer values in its scenario count as well. */
@@ -232,11 +233,11 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* Writes the best's run down in this form. `recording`, or NULL, is followed in
  * place of the seed. Returns false if no such script shows the failure. */
-bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
-                       struct sim_recording *recording);
+bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
+                         struct sim_recording *recording);
 
 /* Does the same for a script as it is. Returns false if it needs its seed. */
-bool shrink_write_as_it_is(struct shrink *shrink);
+bool shrink_rewrite_script(struct shrink *shrink);
 
 /* Writes elections as steps of the script, if that is less to read. */
 bool shrink_write_elections(struct shrink *shrink);

@@ -11,7 +11,7 @@
 #define BEAT_US UINT64_C(10000)
 
 /* Each pair of steps costs a candidate. */
-#define MOST_STEPS_TO_MOVE 12
+#define MAX_STEPS_TO_MOVE 12
 
 static void set_time(cJSON *object, const char *key, uint64_t us)
 {
@@ -190,12 +190,12 @@ static bool try_gaps(struct shrink *shrink, gap_rule *want, uint64_t parameter,
     return any;
 }
 
-static uint64_t closed(uint64_t gap_us, uint64_t most_us)
+static uint64_t closed(uint64_t gap_us, uint64_t max_us)
 {
-    if (most_us == 0) {
+    if (max_us == 0) {
         return gap_us < 4 * BEAT_US ? gap_us : gap_us / 2 / BEAT_US * BEAT_US;
     }
-    return gap_us < most_us ? gap_us : most_us;
+    return gap_us < max_us ? gap_us : max_us;
 }
 
 static uint64_t rounded(uint64_t gap_us, uint64_t grid_us)
@@ -204,9 +204,9 @@ static uint64_t rounded(uint64_t gap_us, uint64_t grid_us)
                             : (gap_us + grid_us / 2) / grid_us * grid_us;
 }
 
-bool times_close_gaps(struct shrink *shrink, uint64_t most_us)
+bool times_close_gaps(struct shrink *shrink, uint64_t max_us)
 {
-    return try_gaps(shrink, closed, most_us, SHRINK_NO_HEAVIER);
+    return try_gaps(shrink, closed, max_us, SHRINK_NO_HEAVIER);
 }
 
 cJSON *times_draw_gaps(struct shrink *shrink, cJSON *script, uint32_t ppm)
@@ -228,7 +228,7 @@ bool times_move_steps(struct shrink *shrink)
 {
     int n = cJSON_GetArraySize(get(shrink->best.scenario, "faults"));
     bool any = false;
-    for (int i = 0; i < n && n <= MOST_STEPS_TO_MOVE; i++) {
+    for (int i = 0; i < n && n <= MAX_STEPS_TO_MOVE; i++) {
         for (int j = i + 1; j < n && !shrink_is_over(shrink); j++) {
             cJSON *changed = shrink_copy(shrink);
             cJSON *steps = get(changed, "faults");

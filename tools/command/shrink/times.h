@@ -14,9 +14,9 @@ bool times_cut(struct shrink *shrink);
 /* Returns a round time before the best's failure, but not long before. */
 uint64_t times_draw_end_us(struct shrink *shrink);
 
-/* Shortens each gap between two instants of a script to `most_us`, or with 0 to
+/* Shortens each gap between two instants of a script to `max_us`, or with 0 to
  * half. The instants are where a step begins or ends, and the script's end. */
-bool times_close_gaps(struct shrink *shrink, uint64_t most_us);
+bool times_close_gaps(struct shrink *shrink, uint64_t max_us);
 
 /* Returns the script, which is taken over, with some gaps half as long: each
  * has this chance. */

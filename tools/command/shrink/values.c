@@ -27,7 +27,7 @@ static bool has_form(const struct edit_site *site, enum sim_form form)
 static bool is_of_action(const struct edit_site *site)
 {
     return (is_in(site, "faults") || is_in(site, "nemeses")) &&
-           site->depth > 2 && !site->is_of_raft;
+           site->depth > 2 && !site->is_in_raft;
 }
 
 /* Returns whether changing or removing the value would change the question: it
@@ -40,7 +40,7 @@ static bool is_given(const struct edit_site *site)
     }
     return (is_in(site, "initial") && site->depth > 1) ||
            is_named(site, "clock_drift") || is_named(site, "fifo") ||
-           ((site->is_of_raft || is_named(site, "timeout")) &&
+           ((site->is_in_raft || is_named(site, "timeout")) &&
             settings_may_stall(site->shrink));
 }
 
@@ -109,7 +109,7 @@ cJSON *values_drop(const struct edit_site *site)
         is_action(site) || (is_in(site, "nemeses") && site->depth == 2);
     return site->depth != site->parameter || has_own_pass || is_needed(site) ||
                    narrows_rule(site) || is_given(site) ||
-                   settings_have(site) || pins_elections(site)
+                   settings_include(site) || pins_elections(site)
                ? NULL
                : cJSON_CreateNull();
 }
@@ -124,16 +124,16 @@ cJSON *values_tidy(const struct edit_site *site)
                       sim_key_find("raft.election_timeout")->default_value;
     bool adds_chance =
         has_form(site, SIM_FORM_DISTRIBUTION) || is_named(site, "clients");
-    return (pins_elections(site)
-                ? ends_early
-                : is_in(site, "raft") || (settings_have(site) && !adds_chance))
+    return (pins_elections(site) ? ends_early
+                                 : is_in(site, "raft") ||
+                                       (settings_include(site) && !adds_chance))
                ? cJSON_CreateNull()
                : NULL;
 }
 
 /* --- amounts -------------------------------------------------------------- */
 
-cJSON *values_lessen(const struct edit_site *site)
+cJSON *values_reduce(const struct edit_site *site)
 {
     uint64_t now = 0;
     if (!(has_form(site, SIM_FORM_COUNT) || has_form(site, SIM_FORM_SIZE)) ||
@@ -200,7 +200,7 @@ static bool halve(cJSON *value)
 }
 /* NOLINTEND(misc-no-recursion) */
 
-cJSON *values_fix(const struct edit_site *site)
+cJSON *values_make_constant(const struct edit_site *site)
 {
     uint64_t skipped = site->parameter;
     bool says_when = is_in(site, "nemeses") && site->depth == 3;
@@ -213,7 +213,7 @@ cJSON *values_fix(const struct edit_site *site)
     return cJSON_Duplicate(find_duration(site->item, &skipped), 0);
 }
 
-cJSON *values_certain(const struct edit_site *site)
+cJSON *values_make_certain(const struct edit_site *site)
 {
     uint64_t ppm = 0;
     return has_form(site, SIM_FORM_CHANCE) && is_of_action(site) &&

@@ -19,13 +19,13 @@ edit_rule values_drop;
 edit_rule values_tidy;
 
 /* Sets a count or a size to `parameter`, or with 0 to half of what it is. */
-edit_rule values_lessen;
+edit_rule values_reduce;
 
 /* Replaces a distribution with its duration at the position `parameter`. */
-edit_rule values_fix;
+edit_rule values_make_constant;
 
 /* Sets a chance within an action to 100%. */
-edit_rule values_certain;
+edit_rule values_make_certain;
 
 /* Halves a time within a nemesis, an action or a rule for a message. */
 edit_rule values_halve;

@@ -20,8 +20,8 @@ struct ingredient {
 static const struct ingredient ingredients[] = {
     {values_drop_nemesis, 0, 40}, {values_drop_action, 0, 30},
     {values_drop, 1, 10},         {values_drop, 2, 20},
-    {values_lessen, 0, 60},       {values_fix, 0, 20},
-    {values_certain, 0, 20},      {values_halve, 0, 60},
+    {values_reduce, 0, 60},       {values_make_constant, 0, 20},
+    {values_make_certain, 0, 20}, {values_halve, 0, 60},
     {values_halve, 0, 60},
 };
 

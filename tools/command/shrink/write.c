@@ -78,8 +78,8 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
     return false;
 }
 
-bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
-                       struct sim_recording *recording)
+bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
+                         struct sim_recording *recording)
 {
     bool any_seed = form == SHRINK_ANY_SEED;
     const struct script_manner *manners = any_seed ? without_seed : with_seed;
@@ -92,17 +92,17 @@ bool shrink_write_down(struct shrink *shrink, enum shrink_form form,
                try_manner(shrink, log, manners[i], form);
     }
     cJSON_Delete(log);
-    return done && (recording != NULL || shrink_check(shrink, true));
+    return done && (recording != NULL || shrink_verify(shrink, true));
 }
 
-bool shrink_write_as_it_is(struct shrink *shrink)
+bool shrink_rewrite_script(struct shrink *shrink)
 {
     cJSON *log = record(shrink, NULL);
     bool done = log != NULL &&
                 shrink_try_form(shrink, script_in(shrink, log, with_seed),
                                 SHRINK_ANY_SEED);
     cJSON_Delete(log);
-    return done && shrink_check(shrink, true);
+    return done && shrink_verify(shrink, true);
 }
 
 bool shrink_write_elections(struct shrink *shrink)
