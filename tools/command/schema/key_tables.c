@@ -205,8 +205,8 @@ static void add_words(struct table *table, const struct sim_key_type *type)
 }
 
 /* Adds the keys beside `variant`, each after the last variant that has it. */
-static void add_beside(struct table *table, const struct sim_key_type *type,
-                       const struct sim_key *variant)
+static void add_siblings(struct table *table, const struct sim_key_type *type,
+                         const struct sim_key *variant)
 {
     struct sim_keys keys;
     struct sim_keys taking;
@@ -260,7 +260,7 @@ static void add_variants(struct table *table, const struct sim_key_type *type,
             put_lasting(&entry->cells[MEANING], &sim_action_types[i]);
         }
         add_nested(table, variant, &(struct sim_keys){0});
-        add_beside(table, type, variant);
+        add_siblings(table, type, variant);
     }
 }
 

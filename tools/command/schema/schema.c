@@ -259,18 +259,18 @@ static cJSON *of_one_action(void)
 {
     struct sim_keys keys;
     struct sim_keys taking;
-    cJSON *beside = object_with("for", of_lasting());
+    cJSON *siblings = object_with("for", of_lasting());
     sim_keys_below(&sim_key_actions, &keys);
     for (size_t i = SIM_ACTION_KIND_COUNT; i < keys.count; i++) {
         sim_keys_taking(sim_key_actions.type, keys.rows[i], &taking);
-        cJSON_AddItemToObject(beside, keys.names[i],
+        cJSON_AddItemToObject(siblings, keys.names[i],
                               taking.count == 1
                                   ? requiring(taking.names[0])
                                   : requiring_any(&taking, "anyOf"));
     }
     keys.count = SIM_ACTION_KIND_COUNT;
     cJSON *schema = requiring_any(&keys, "oneOf");
-    cJSON_AddItemToObject(schema, "dependentSchemas", beside);
+    cJSON_AddItemToObject(schema, "dependentSchemas", siblings);
     return schema;
 }
 

@@ -10,7 +10,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/failure/artifact.h"
 #include "tools/command/process/jobs_option.h"
-#include "tools/command/subcommands/measure/beside.h"
+#include "tools/command/subcommands/measure/baseline.h"
 
 /* Each wait after a fault is kept until its row is done. */
 #define MAX_SEEDS 1000000u
@@ -22,7 +22,7 @@ static char *(*const writers[N_OUTPUTS])(const struct measurement *) = {
 
 struct command {
     struct measurement measurement;
-    const char *beside;
+    const char *baseline;
     const char *paths[N_OUTPUTS]; /* NULL: not wanted */
 };
 
@@ -60,7 +60,7 @@ static const struct option_row options[] = {
     {.name = "beside",
      .value = "FILE",
      .type = &option_text,
-     .offset = offsetof(struct command, beside),
+     .offset = offsetof(struct command, baseline),
      .hint = HINT_FILE,
      .help = "Show the figures of FILE beside the new ones: an earlier --json, "
              "or published figures in that form. Without --vary, measure the "
@@ -163,8 +163,8 @@ static char *command_of(const struct command *command)
     for (size_t i = 0; i < measurement->nodes.count; i++) {
         add_option(&line, "node", measurement->nodes.items[i]);
     }
-    if (command->beside != NULL) {
-        add_option(&line, "beside", command->beside);
+    if (command->baseline != NULL) {
+        add_option(&line, "beside", command->baseline);
     }
     sim_text_add(&line, " --seeds %" PRIu64 "..%" PRIu64,
                  measurement->seeds.range.first, measurement->seeds.range.last);
@@ -174,7 +174,7 @@ static char *command_of(const struct command *command)
 static enum exit_code prepare(struct command *command)
 {
     struct measurement *measurement = &command->measurement;
-    const char *operand = command->beside;
+    const char *operand = command->baseline;
     measurement->command = command_of(command);
     if (!check(command)) {
         return EXIT_BAD_INPUT;
@@ -182,18 +182,18 @@ static enum exit_code prepare(struct command *command)
     if (operand == NULL) {
         return measure_prepare(measurement);
     }
-    cJSON *beside = beside_read(operand);
+    cJSON *baseline = baseline_read(operand);
     enum exit_code code =
-        beside != NULL &&
+        baseline != NULL &&
                 (measurement->axes.count > 0 ||
-                 beside_take_axis(beside, operand, &measurement->axes))
+                 baseline_take_axis(baseline, operand, &measurement->axes))
             ? measure_prepare(measurement)
             : EXIT_BAD_INPUT;
     if (code == EXIT_AS_EXPECTED &&
-        !beside_fill(beside, operand, measurement)) {
+        !baseline_fill(baseline, operand, measurement)) {
         code = EXIT_BAD_INPUT;
     }
-    cJSON_Delete(beside);
+    cJSON_Delete(baseline);
     return code;
 }
 

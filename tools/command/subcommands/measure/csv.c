@@ -66,7 +66,7 @@ static void add_titles(struct sim_text *csv,
         const char *name = quantities[q].name;
         for (unsigned s = 0; s < STATISTIC_COUNT; s++) {
             sim_text_add(csv, "%s_%s,", name, statistic_names[s]);
-            if (measure_has_beside(measurement, q, (enum statistic)s)) {
+            if (measure_has_baseline(measurement, q, (enum statistic)s)) {
                 sim_text_add(csv, "%s_%s_beside,", name, statistic_names[s]);
             }
         }
@@ -84,8 +84,8 @@ static void add_quantity(struct sim_text *csv,
     const struct summary *summary = &row->summaries[quantity];
     for (unsigned s = 0; s < STATISTIC_COUNT; s++) {
         add_estimate(csv, summary->estimates[s]);
-        if (measure_has_beside(measurement, quantity, (enum statistic)s)) {
-            add_estimate(csv, row->beside[quantity][s]);
+        if (measure_has_baseline(measurement, quantity, (enum statistic)s)) {
+            add_estimate(csv, row->baseline[quantity][s]);
         }
     }
     sim_text_add(csv, "%" PRIu64 ",%" PRIu64 ",", summary->n_samples,

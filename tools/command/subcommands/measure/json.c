@@ -49,9 +49,9 @@ static void put_quantity(struct sim_json_writer *json,
         put_taken(json, "worst_command",
                   measure_view_command(measurement, row, summary->worst_seed));
     }
-    if (measurement->beside_name != NULL) {
+    if (measurement->baseline_name != NULL) {
         sim_json_open_object(json, "beside");
-        put_estimates(json, row->beside[quantity]);
+        put_estimates(json, row->baseline[quantity]);
         sim_json_close_object(json);
     }
     sim_json_close_object(json);

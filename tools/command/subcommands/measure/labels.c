@@ -147,11 +147,11 @@ bool measure_has(const struct measurement *measurement, size_t quantity)
     return false;
 }
 
-bool measure_has_beside(const struct measurement *measurement, size_t quantity,
-                        enum statistic statistic)
+bool measure_has_baseline(const struct measurement *measurement,
+                          size_t quantity, enum statistic statistic)
 {
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        if (measurement->rows[i].beside[quantity][statistic].kind !=
+        if (measurement->rows[i].baseline[quantity][statistic].kind !=
             ESTIMATE_NONE) {
             return true;
         }

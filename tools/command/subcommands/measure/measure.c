@@ -280,6 +280,6 @@ void measure_clear(struct measurement *measurement)
     free(measurement->command);
     free(measurement->path);
     free(measurement->description);
-    free(measurement->beside_name);
-    free(measurement->beside_source);
+    free(measurement->baseline_name);
+    free(measurement->baseline_source);
 }

@@ -47,7 +47,8 @@ struct row {
     uint32_t lacks; /* The scenario would use these missing SIM_FEATURE_... */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
-    struct estimate beside[QUANTITY_COUNT][STATISTIC_COUNT]; /* See beside.h. */
+    struct estimate baseline[QUANTITY_COUNT]
+                            [STATISTIC_COUNT]; /* See baseline.h. */
     struct row_failure *failures;
     size_t n_failures, failures_capacity;
 };
@@ -66,10 +67,10 @@ struct measurement {
     char *command;        /* This command makes the estimates again. */
 
     char *path, *description; /* They are those of the scenario. */
-    char
-        *beside_name; /* It is NULL if no other estimates stand beside these. */
-    char *beside_source; /* It says where those are from, or is NULL. */
-    struct row *rows;    /* They are ordered by the grid, then by the node. */
+    char *baseline_name; /* It is NULL if no other estimates stand beside these.
+                          */
+    char *baseline_source; /* It says where those are from, or is NULL. */
+    struct row *rows;      /* They are ordered by the grid, then by the node. */
     size_t n_rows;
     enum driver_end end;
 };
@@ -117,8 +118,8 @@ char *measure_lacks(const struct measurement *measurement, size_t node);
 /* These return whether any row has samples of the quantity, and whether any has
  * an estimate beside its own. */
 bool measure_has(const struct measurement *measurement, size_t quantity);
-bool measure_has_beside(const struct measurement *measurement, size_t quantity,
-                        enum statistic statistic);
+bool measure_has_baseline(const struct measurement *measurement,
+                          size_t quantity, enum statistic statistic);
 
 /* Returns the quantity that decides which run of the row is the worst: the
  * first that has samples, or QUANTITY_COUNT. */

@@ -1,6 +1,6 @@
 command_sources += files(
   'axes.c',
-  'beside.c',
+  'baseline.c',
   'cmd_measure.c',
   'csv.c',
   'help.c',

@@ -100,20 +100,20 @@ static void put_head(struct page *page)
 static void put_estimates(struct page *page, const struct row *row,
                           size_t quantity, enum statistic statistic)
 {
-    struct estimate beside = row->beside[quantity][statistic];
+    struct estimate baseline = row->baseline[quantity][statistic];
     put_estimate(page, row->summaries[quantity].estimates[statistic]);
-    if (measure_has_beside(page->measurement, quantity, statistic)) {
-        put_text(page, "<small class=\"other\">", format_rounded(beside).text,
+    if (measure_has_baseline(page->measurement, quantity, statistic)) {
+        put_text(page, "<small class=\"other\">", format_rounded(baseline).text,
                  "</small>");
     }
 }
 
-static void put_beside_name(struct page *page, size_t quantity,
-                            enum statistic statistic)
+static void put_baseline_name(struct page *page, size_t quantity,
+                              enum statistic statistic)
 {
-    if (measure_has_beside(page->measurement, quantity, statistic)) {
+    if (measure_has_baseline(page->measurement, quantity, statistic)) {
         put_text(page, "<small class=\"other\">",
-                 page->measurement->beside_name, "</small>");
+                 page->measurement->baseline_name, "</small>");
     }
 }
 
@@ -165,9 +165,9 @@ static void put_overview(struct page *page)
         if (measure_has(measurement, q)) {
             put(page, q == QUANTITY_NEEDLESS ? "<td class=\"first\">mean"
                                              : "<td class=\"first\">median");
-            put_beside_name(page, q, typical_of(q));
+            put_baseline_name(page, q, typical_of(q));
             put(page, "<td>99%");
-            put_beside_name(page, q, STATISTIC_P99);
+            put_baseline_name(page, q, STATISTIC_P99);
         }
     }
     put(page,
@@ -181,10 +181,10 @@ static void put_overview(struct page *page)
 static void put_notes(struct page *page)
 {
     const struct measurement *measurement = page->measurement;
-    const char *source = measurement->beside_source;
-    if (measurement->beside_name != NULL) {
+    const char *source = measurement->baseline_source;
+    if (measurement->baseline_name != NULL) {
         put_text(page, "<p class=\"note\"><span class=\"other\">",
-                 measurement->beside_name, "</span>: ");
+                 measurement->baseline_name, "</span>: ");
         put_text(page, "", source != NULL ? source : "the figures of --beside.",
                  "</p>\n");
     }
@@ -224,7 +224,7 @@ static void open_rows(struct page *page, size_t quantity)
         widen(&widths[1], format_interval(estimates).text);
         for (size_t k = 0; k < STATISTIC_COUNT; k++) {
             widen(&widths[2], format_rounded(estimates[k]).text);
-            widen(&widths[2], format_rounded(row->beside[quantity][k]).text);
+            widen(&widths[2], format_rounded(row->baseline[quantity][k]).text);
         }
         free(label);
     }
@@ -280,9 +280,9 @@ static void put_legend(struct page *page, size_t quantity)
     if (has_beyond) {
         put(page, " <span class=\"beyond\">still waiting at this time</span>");
     }
-    if (measure_has_beside(measurement, quantity, STATISTIC_MEDIAN)) {
+    if (measure_has_baseline(measurement, quantity, STATISTIC_MEDIAN)) {
         put_text(page, " <span class=\"beside other\">",
-                 measurement->beside_name, "</span>");
+                 measurement->baseline_name, "</span>");
     }
     put(page, " <span>Open a row for its worst run.</span></p>\n");
 }
@@ -294,8 +294,9 @@ static void put_quantity(struct page *page, size_t quantity)
         sim_calloc(measurement->n_rows, sizeof *series);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
-        series[i] = (struct plot_series){
-            &row->summaries[quantity], row->beside[quantity][STATISTIC_MEDIAN]};
+        series[i] =
+            (struct plot_series){&row->summaries[quantity],
+                                 row->baseline[quantity][STATISTIC_MEDIAN]};
     }
     const struct plot_axis axis =
         plot_axis_of(series, measurement->n_rows, quantities[quantity].unit);

@@ -50,8 +50,8 @@ static struct grid *new_table(const struct measurement *measurement,
         if (columns[i].statistic == STATISTIC_MEDIAN) {
             strvec_add(&heads, ">95%% interval");
         }
-        if (measure_has_beside(measurement, quantity, columns[i].statistic)) {
-            strvec_add(&heads, ">(%s)", measurement->beside_name);
+        if (measure_has_baseline(measurement, quantity, columns[i].statistic)) {
+            strvec_add(&heads, ">(%s)", measurement->baseline_name);
         }
     }
     if (quantity < SIM_SAMPLED_COUNT) {
@@ -74,9 +74,9 @@ static void add_estimates(struct grid *grid,
         if (statistic == STATISTIC_MEDIAN) {
             grid_add(grid, "%s", format_interval(summary->estimates).text);
         }
-        if (measure_has_beside(measurement, quantity, statistic)) {
+        if (measure_has_baseline(measurement, quantity, statistic)) {
             grid_add(grid, "(%s)",
-                     format_rounded(row->beside[quantity][statistic]).text);
+                     format_rounded(row->baseline[quantity][statistic]).text);
         }
     }
     if (quantity < SIM_SAMPLED_COUNT) {
@@ -147,9 +147,9 @@ static void print_notes(const struct measurement *measurement, FILE *out)
                       "'>' marks a figure that is therefore a lower bound.",
                       0, terminal_width(out));
     }
-    if (measurement->beside_source != NULL) {
-        char *note = sim_format("(%s): %s", measurement->beside_name,
-                                measurement->beside_source);
+    if (measurement->baseline_source != NULL) {
+        char *note = sim_format("(%s): %s", measurement->baseline_name,
+                                measurement->baseline_source);
         terminal_wrap(out, note, 0, terminal_width(out));
         free(note);
     }

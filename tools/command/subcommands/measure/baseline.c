@@ -1,4 +1,4 @@
-#include "tools/command/subcommands/measure/beside.h"
+#include "tools/command/subcommands/measure/baseline.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -28,7 +28,7 @@ static bool refuse(const char *operand, const char *problem)
     return false;
 }
 
-cJSON *beside_read(const char *operand)
+cJSON *baseline_read(const char *operand)
 {
     char *path = shipped_find(operand);
     size_t size = 0;
@@ -82,7 +82,8 @@ static void take_settings(const cJSON *settings, struct axes *axes,
     }
 }
 
-bool beside_take_axis(const cJSON *file, const char *operand, struct axes *axes)
+bool baseline_take_axis(const cJSON *file, const char *operand,
+                        struct axes *axes)
 {
     const cJSON *rows = json_member(file, "rows");
     const cJSON *first = json_member(rows->child, "settings");
@@ -164,8 +165,8 @@ static char *name_of(const cJSON *file, const char *operand)
     return copy;
 }
 
-bool beside_fill(const cJSON *file, const char *operand,
-                 struct measurement *measurement)
+bool baseline_fill(const cJSON *file, const char *operand,
+                   struct measurement *measurement)
 {
     const char *source = json_text(file, "source");
     bool any = false;
@@ -175,14 +176,14 @@ bool beside_fill(const cJSON *file, const char *operand,
             find_row(json_member(file, "rows"), &measurement->axes, row);
         for (size_t q = 0; q < QUANTITY_COUNT; q++) {
             for (size_t s = 0; s < STATISTIC_COUNT; s++) {
-                row->beside[q][s] = read_estimate(
+                row->baseline[q][s] = read_estimate(
                     json_member(other, quantities[q].name), statistic_names[s]);
-                any = any || row->beside[q][s].kind != ESTIMATE_NONE;
+                any = any || row->baseline[q][s].kind != ESTIMATE_NONE;
             }
         }
     }
-    measurement->beside_name = name_of(file, operand);
-    measurement->beside_source = source != NULL ? sim_strdup(source) : NULL;
+    measurement->baseline_name = name_of(file, operand);
+    measurement->baseline_source = source != NULL ? sim_strdup(source) : NULL;
     return any ||
            refuse(operand, "it has figures for none of these rows; vary the "
                            "same keys with the same values, or leave --vary "

@@ -8,8 +8,8 @@
  *
  * One of its rows belongs to a row of the measurement if both agree in all keys
  * that both vary, and no other does; the node decides between several. */
-#ifndef TOOLS_BESIDE_H
-#define TOOLS_BESIDE_H
+#ifndef TOOLS_BASELINE_H
+#define TOOLS_BASELINE_H
 
 #include <cjson/cJSON.h>
 
@@ -17,16 +17,16 @@
 
 /* Returns the file that the operand names (cli/shipped.h), to be deleted,
  * or NULL, after printing why, if it is not of this form. */
-cJSON *beside_read(const char *operand);
+cJSON *baseline_read(const char *operand);
 
 /* Makes one axis of its rows. Returns false, after printing why, if they are
  * not rows of one. */
-bool beside_take_axis(const cJSON *file, const char *operand,
-                      struct axes *axes);
+bool baseline_take_axis(const cJSON *file, const char *operand,
+                        struct axes *axes);
 
 /* Gives the rows their estimates. Returns false, after printing why, if none
  * gets any. */
-bool beside_fill(const cJSON *file, const char *operand,
-                 struct measurement *measurement);
+bool baseline_fill(const cJSON *file, const char *operand,
+                   struct measurement *measurement);
 
 #endif
