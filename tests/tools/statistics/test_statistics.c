@@ -8,7 +8,7 @@
 static void add(struct sample_set *samples, uint32_t run, uint64_t value,
                 bool is_censored)
 {
-    sample_set_add(samples, (struct origin){run, run + 1}, value, 1,
+    sample_set_add(samples, (struct sample_origin){run, run + 1}, value, 1,
                    is_censored);
 }
 
@@ -80,7 +80,8 @@ Test(statistics, copies_within_a_run_make_the_interval_no_narrower)
 {
     struct sample_set samples = {.lower_is_worse = false};
     for (uint32_t i = 0; i < 100; i++) {
-        sample_set_add(&samples, (struct origin){i, i}, i + 1, 1000, false);
+        sample_set_add(&samples, (struct sample_origin){i, i}, i + 1, 1000,
+                       false);
     }
     struct summary summary = summarize(&samples);
     cr_expect_eq(summary.n_samples, 100000);

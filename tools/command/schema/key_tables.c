@@ -10,7 +10,7 @@
 #include "tools/command/cli/grid.h"
 #include "tools/command/schema/key_text.h"
 
-enum column { TERM, VALUE, MEANING, USUAL, N_COLUMNS };
+enum column { TERM, VALUE, MEANING, DEFAULT, N_COLUMNS };
 
 /* An entry is a line of a table, in Markdown. */
 struct entry {
@@ -139,9 +139,9 @@ static struct entry *add_key(struct table *table, const struct sim_key *key,
     put_value(&entry->cells[VALUE], key);
     put_meaning(&entry->cells[MEANING], key);
     if (usual != NULL) {
-        put_json(&entry->cells[USUAL], usual);
+        put_json(&entry->cells[DEFAULT], usual);
     } else if (key->required || key->default_text != NULL) {
-        sim_text_put(&entry->cells[USUAL],
+        sim_text_put(&entry->cells[DEFAULT],
                      key->required ? "required" : key->default_text);
     }
     return entry;
@@ -302,9 +302,9 @@ static char *line_of(const struct entry *entry)
     if (entry->cells[VALUE].size > 0) {
         sim_text_put(&text, " [");
         key_put_plain(&text, entry->cells[VALUE].bytes);
-        if (entry->cells[USUAL].size > 0) {
+        if (entry->cells[DEFAULT].size > 0) {
             sim_text_put(&text, entry->is_required ? "; " : "; default: ");
-            key_put_plain(&text, entry->cells[USUAL].bytes);
+            key_put_plain(&text, entry->cells[DEFAULT].bytes);
         }
         sim_text_put(&text, "]");
     }

@@ -58,7 +58,7 @@ static cJSON *share(uint64_t ppm)
 }
 
 /* Returns the value that a number stands for in this type, or NULL. */
-static cJSON *written(const struct sim_key_type *type, uint64_t number)
+static cJSON *json_of(const struct sim_key_type *type, uint64_t number)
 {
     struct sim_keyword words[SIM_MAX_KEYS];
     for (size_t i = sim_key_keywords(type, words); i > 0; i--) {
@@ -104,8 +104,8 @@ static cJSON *written(const struct sim_key_type *type, uint64_t number)
 static cJSON *range(const struct sim_key *key, const struct sim_key_type *item)
 {
     cJSON *ends = cJSON_CreateArray();
-    cJSON_AddItemToArray(ends, written(item, key->default_value));
-    cJSON_AddItemToArray(ends, written(item, key->default_high));
+    cJSON_AddItemToArray(ends, json_of(item, key->default_value));
+    cJSON_AddItemToArray(ends, json_of(item, key->default_high));
     return ends;
 }
 
@@ -129,12 +129,12 @@ cJSON *key_default(const struct sim_key *key, const struct sim_key_type *owner)
         for (key = type->keys; !sim_key_is_end(key); key++) {
             if (key->default_value != 0) {
                 cJSON_AddItemToObject(object, key->name,
-                                      written(key->type, key->default_value));
+                                      json_of(key->type, key->default_value));
             }
         }
         return object;
     }
-    return written(type, key->default_value);
+    return json_of(type, key->default_value);
 }
 
 /* --- texts ---------------------------------------------------------------- */

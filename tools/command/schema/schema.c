@@ -156,8 +156,9 @@ static cJSON *of_list(cJSON *definitions, const struct sim_key *key, bool open)
         const struct sim_key item = sim_key_item(key);
         bounded(schema, "minItems", 2, "maxItems", 2);
         /* A pair of nodes has no form with dots. */
-        return type->is_set ? schema
-                            : combine("anyOf", schema, schema_of_dots(&item));
+        return type->is_set
+                   ? schema
+                   : combine("anyOf", schema, schema_of_range_text(&item));
     }
     bool needs_one = type->form == SIM_FORM_SELECTION || type->if_empty != NULL;
     return bounded(schema, "minItems", needs_one ? 1 : 0, "maxItems", 0);
@@ -303,9 +304,9 @@ static cJSON *of_object(cJSON *definitions, const struct sim_key_type *type,
             append(schema, "allOf", of_one_action());
         }
     }
-    cJSON *across = schema_across_keys(type);
-    if (across != NULL) {
-        append(schema, "allOf", across);
+    cJSON *cross_key_rules = schema_of_cross_key_rules(type);
+    if (cross_key_rules != NULL) {
+        append(schema, "allOf", cross_key_rules);
     }
     return schema;
 }
@@ -401,10 +402,10 @@ static cJSON *of_type(cJSON *definitions, const struct sim_key *key, bool open)
     const struct sim_key_type *type = key->type;
     cJSON *schema = of_form(definitions, key, open);
     cJSON *words = of_words(type);
-    cJSON *across =
-        type->form == SIM_FORM_LIST ? schema_across_keys(type) : NULL;
-    if (across != NULL) {
-        append(schema, "allOf", across);
+    cJSON *cross_key_rules =
+        type->form == SIM_FORM_LIST ? schema_of_cross_key_rules(type) : NULL;
+    if (cross_key_rules != NULL) {
+        append(schema, "allOf", cross_key_rules);
     }
     if (words != NULL) {
         schema = schema == NULL ? words : combine("anyOf", schema, words);

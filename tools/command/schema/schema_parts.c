@@ -97,7 +97,7 @@ cJSON *schema_of_form(enum sim_form form)
     return schema;
 }
 
-cJSON *schema_of_dots(const struct sim_key *item)
+cJSON *schema_of_range_text(const struct sim_key *item)
 {
     bool is_count = item->type->form == SIM_FORM_COUNT;
     cJSON *schema = parse(
@@ -134,11 +134,11 @@ cJSON *schema_of_choice(void)
 #define ALWAYS(schema) DRAWS("items", schema)
 
 /* clang-format off */
-static const struct across {
+static const struct cross_key_rules {
     const char *path; /* the path of a key with this type, */
     bool of_items;    /* or with a list of it */
     const char *schema;
-} across[] = {
+} cross_key_rules[] = {
     {"raft", false,
      "{'if': {'required': ['lease_reads'],"
      "  'properties': {'lease_reads': " SOMETIMES("{'const': true}") "}},"
@@ -175,14 +175,15 @@ static const struct sim_key_type *type_at(const char *path, bool of_items)
     return of_items ? key->type->item : key->type;
 }
 
-cJSON *schema_across_keys(const struct sim_key_type *type)
+cJSON *schema_of_cross_key_rules(const struct sim_key_type *type)
 {
-    for (size_t i = 0; i < sizeof across / sizeof *across; i++) {
+    for (size_t i = 0; i < sizeof cross_key_rules / sizeof *cross_key_rules;
+         i++) {
         const struct sim_key_type *own =
-            type_at(across[i].path, across[i].of_items);
+            type_at(cross_key_rules[i].path, cross_key_rules[i].of_items);
         if (type == own ||
             (type->form == SIM_FORM_DISTRIBUTION && type->keys == own->keys)) {
-            return parse(across[i].schema);
+            return parse(cross_key_rules[i].schema);
         }
     }
     return NULL;

@@ -16,12 +16,12 @@ cJSON *schema_of_form(enum sim_form form);
 cJSON *schema_of_choice(void);
 
 /* Returns what else holds for an object or a list of this type, or NULL. */
-cJSON *schema_across_keys(const struct sim_key_type *type);
+cJSON *schema_of_cross_key_rules(const struct sim_key_type *type);
 
 /* Returns whether the reader knows this key only in order to refuse it. */
 bool schema_leaves_out(const struct sim_key_type *type, const char *name);
 
 /* Returns the schema of the string "A..B", whose ends are values of `item`. */
-cJSON *schema_of_dots(const struct sim_key *item);
+cJSON *schema_of_range_text(const struct sim_key *item);
 
 #endif

@@ -85,7 +85,7 @@ static bool has_room(const struct plot_axis *axis, uint64_t value, int gap)
 {
     for (size_t i = 0; i < axis->n_ticks; i++) {
         int distance = x_of(axis, value) - x_of(axis, axis->ticks[i].value);
-        if (axis->ticks[i].room > 0 && distance < gap && -distance < gap) {
+        if (axis->ticks[i].box_class > 0 && distance < gap && -distance < gap) {
             return false;
         }
     }
@@ -94,10 +94,11 @@ static bool has_room(const struct plot_axis *axis, uint64_t value, int gap)
 
 static void label_ticks(struct plot_axis *axis)
 {
-    for (unsigned room = 1; room <= sizeof gaps / sizeof *gaps; room++) {
+    for (unsigned box_class = 1; box_class <= sizeof gaps / sizeof *gaps;
+         box_class++) {
         for (size_t i = 0; i < axis->n_ticks; i++) {
-            if (has_room(axis, axis->ticks[i].value, gaps[room - 1])) {
-                axis->ticks[i].room = room;
+            if (has_room(axis, axis->ticks[i].value, gaps[box_class - 1])) {
+                axis->ticks[i].box_class = box_class;
             }
         }
     }
@@ -151,10 +152,11 @@ void plot_add_labels(struct sim_text *html, const struct plot_axis *axis)
     for (size_t i = 0; i < axis->n_ticks; i++) {
         const struct plot_tick *tick = &axis->ticks[i];
         int x = x_of(axis, tick->value);
-        if (tick->room > 0) {
+        if (tick->box_class > 0) {
             sim_text_add(
                 html, "<span class=\"room%u\" style=\"left:%d.%d%%\">%s</span>",
-                tick->room, x / 10, x % 10, label_of(axis, tick->value).text);
+                tick->box_class, x / 10, x % 10,
+                label_of(axis, tick->value).text);
         }
     }
     sim_text_put(html, "</div>");
@@ -197,7 +199,7 @@ static void add_curve(struct sim_text *html, const struct plot_axis *axis,
                  x_of(axis, summary->masses[i].value) == x);
         sim_text_add(html, "H%dV%d", x, y_of(share));
     }
-    if (summary->beyond > 0) {
+    if (summary->tail_share > 0) {
         sim_text_add(html, "H%d",
                      x_of(axis, summary->estimates[STATISTIC_WORST].value));
     }
@@ -236,7 +238,7 @@ static void add_bars(struct sim_text *html, const struct plot_axis *axis,
                      const struct summary *summary)
 {
     double bars[SIDE / BAR + 1] = {0};
-    double tallest = summary->beyond;
+    double tallest = summary->tail_share;
     for (size_t i = 0; i < summary->n_masses; i++) {
         int x = x_of(axis, summary->masses[i].value);
         double *bar = &bars[(x - MARGIN + BAR / 2) / BAR];
@@ -250,11 +252,11 @@ static void add_bars(struct sim_text *html, const struct plot_axis *axis,
         }
     }
     sim_text_put(html, "\"/>");
-    if (summary->beyond > 0) {
+    if (summary->tail_share > 0) {
         sim_text_put(html, "<path class=\"beyond\" d=\"");
         add_bar(html, axis,
                 x_of(axis, summary->estimates[STATISTIC_WORST].value),
-                summary->beyond / tallest);
+                summary->tail_share / tallest);
         sim_text_put(html, "\"/>");
     }
 }

@@ -14,8 +14,8 @@
 
 struct plot_tick {
     uint64_t value;
-    unsigned room; /* its label needs a box of this class, from 1; 0: it has
-                      none */
+    unsigned box_class; /* its label needs a box of this class, from 1; 0: it
+                      has none */
 };
 
 enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };

@@ -16,8 +16,8 @@
 struct sample_point {
     uint64_t key; /* Points sort by it: twice the value, plus 1 if censored. */
     uint64_t count;
-    uint64_t seed;   /* The first sample had this seed. */
-    uint32_t latest; /* It numbers the point's latest entry, from 1. */
+    uint64_t seed;       /* The first sample had this seed. */
+    uint32_t last_entry; /* It numbers the point's latest entry, from 1. */
 };
 
 /* An entry counts the samples of a point that are in one group. */
@@ -25,12 +25,12 @@ struct sample_entry {
     uint64_t count;
     uint32_t group;
     /* It numbers the point's previous entry from 1, or is 0. */
-    uint32_t before;
+    uint32_t previous_entry;
 };
 
 /* --- gathering ------------------------------------------------------------ */
 
-void sample_set_add(struct sample_set *samples, struct origin origin,
+void sample_set_add(struct sample_set *samples, struct sample_origin origin,
                     uint64_t value, uint64_t count, bool is_censored)
 {
     uint64_t key = 2 * value + (is_censored ? 1 : 0);
@@ -47,16 +47,16 @@ void sample_set_add(struct sample_set *samples, struct origin origin,
             (struct sample_point){.key = key, .seed = origin.seed};
     }
     struct sample_point *point = &samples->points[number - 1];
-    if (point->latest == 0 ||
-        samples->entries[point->latest - 1].group != origin.group) {
+    if (point->last_entry == 0 ||
+        samples->entries[point->last_entry - 1].group != origin.group) {
         samples->entries =
             sim_grow(samples->entries, &samples->entries_capacity,
                      samples->n_entries + 1, sizeof *samples->entries);
         samples->entries[samples->n_entries++] = (struct sample_entry){
-            .group = origin.group, .before = point->latest};
-        point->latest = (uint32_t)samples->n_entries;
+            .group = origin.group, .previous_entry = point->last_entry};
+        point->last_entry = (uint32_t)samples->n_entries;
     }
-    samples->entries[point->latest - 1].count += count;
+    samples->entries[point->last_entry - 1].count += count;
     point->count += count;
     samples->n_groups = origin.group + 1;
 }
@@ -112,12 +112,12 @@ static void pass(struct walk *walk, const struct sample_point *point)
         walk->greenwood += own * count / walk->left;
     }
     walk->left = rest;
-    for (uint32_t i = point->latest; i != 0;) {
+    for (uint32_t i = point->last_entry; i != 0;) {
         const struct sample_entry *entry = &walk->samples->entries[i - 1];
         struct group *group = &walk->groups[entry->group];
         group->left -= (double)entry->count;
         group->passed += (double)entry->count * (own - walk->greenwood);
-        i = entry->before;
+        i = entry->previous_entry;
     }
 }
 
@@ -125,7 +125,7 @@ static void pass(struct walk *walk, const struct sample_point *point)
  * above (1). How many of a group's samples have ended follows from its
  * influence on that share (the infinitesimal jackknife); without censoring that
  * is their count. */
-static int test(const struct walk *walk)
+static int sign_test(const struct walk *walk)
 {
     double sum = walk->reached - walk->all / 2;
     double rest = walk->all - walk->reached;
@@ -168,7 +168,7 @@ static void update_estimates(const struct walk *walk, uint64_t value,
     reach(&estimates[STATISTIC_P99], reached >= walk->all * 0.99, value);
     reach(&estimates[STATISTIC_WORST], walk->left < 1, value);
     if (estimates[STATISTIC_MEDIAN_HIGH].kind == ESTIMATE_ABOVE) {
-        int side = test(walk);
+        int side = sign_test(walk);
         reach(&estimates[STATISTIC_MEDIAN_LOW], side >= 0, value);
         reach(&estimates[STATISTIC_MEDIAN_HIGH], side > 0, value);
     }
@@ -193,7 +193,7 @@ static void walk_all(const struct sample_set *samples, struct summary *summary)
     for (size_t i = 0; i < STATISTIC_COUNT; i++) {
         estimates[i] = above;
     }
-    if (test(&walk) == 0) { /* The groups are too few for the test. */
+    if (sign_test(&walk) == 0) { /* The groups are too few for the test. */
         estimates[STATISTIC_MEDIAN_LOW] = (struct estimate){ESTIMATE_NONE, 0};
         estimates[STATISTIC_MEDIAN_HIGH] = (struct estimate){ESTIMATE_NONE, 0};
     }
@@ -214,9 +214,9 @@ static void walk_all(const struct sample_set *samples, struct summary *summary)
         update_estimates(&walk, mass.value, estimates);
     }
     if (estimates[STATISTIC_WORST].kind == ESTIMATE_ABOVE) {
-        summary->beyond = 1 - walk.reached / walk.all;
+        summary->tail_share = 1 - walk.reached / walk.all;
     }
-    mean += summary->beyond * (double)above.value;
+    mean += summary->tail_share * (double)above.value;
     estimates[STATISTIC_MEAN] = (struct estimate){
         estimates[STATISTIC_WORST].kind, (uint64_t)(mean + 0.5)};
     summary->worst_seed = worst->seed;

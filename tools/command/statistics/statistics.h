@@ -54,7 +54,7 @@ struct summary {
     uint64_t worst_seed;
     struct mass *masses; /* They are owned, and in ascending order. */
     size_t n_masses;
-    double beyond; /* This share is above the worst sample. */
+    double tail_share; /* This share is above the worst sample. */
 };
 
 struct sample_point;
@@ -73,12 +73,12 @@ struct sample_set {
 
 /* It says where samples come from. To bound the memory, several runs may be one
  * group; the groups are then taken as independent. */
-struct origin {
+struct sample_origin {
     uint32_t group; /* It counts from 0, and never falls. */
     uint64_t seed;
 };
 
-void sample_set_add(struct sample_set *samples, struct origin origin,
+void sample_set_add(struct sample_set *samples, struct sample_origin origin,
                     uint64_t value, uint64_t count, bool is_censored);
 
 /* Returns the summary, and leaves the set empty. */

@@ -29,7 +29,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
     struct hunt_control *control =
         hunt__control_at(hunt, task->ground, task->start);
     control->cpu_us = outcome->cpu_us;
-    if (hunt__has_left(outcome)) {
+    if (hunt__has_quit(outcome)) {
         driver_give_up(driver, task->job.executable,
                        "the control stopped by itself");
         return;
@@ -39,7 +39,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
     control->over = outcome->failure != NULL || did_enough(task, control);
     task->is_over = control->over;
     if (outcome->failure != NULL) {
-        hunt__name(outcome, control->what);
+        hunt__name_outcome(outcome, control->what);
         control->scenario =
             hunt->grounds[task->ground].scenarios[outcome->file];
         control->seed = outcome->seed;

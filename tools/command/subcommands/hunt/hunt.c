@@ -132,7 +132,7 @@ static void take_run(struct task *task, const struct outcome *outcome)
 {
     const struct hunt *hunt = task->hunter->hunt;
     struct hunt_start *at = hunt_start_of(hunt, task->mutant, task->start);
-    bool has_escaped = is_out_of_budget(at, outcome) || hunt__has_left(outcome);
+    bool has_escaped = is_out_of_budget(at, outcome) || hunt__has_quit(outcome);
     at->begun = true;
     at->cpu_us = outcome->cpu_us;
     if (has_escaped) {
@@ -142,12 +142,12 @@ static void take_run(struct task *task, const struct outcome *outcome)
     at->runs++;
     at->steps += outcome->steps;
     if (outcome->failure != NULL) {
-        hunt__name(outcome, at->what);
+        hunt__name_outcome(outcome, at->what);
         at->scenario = hunt->grounds[task->ground].scenarios[outcome->file];
         at->seed = outcome->seed;
         memcpy(at->draws, outcome->failure->draws, sizeof at->draws);
         end_start(task, HUNT_FOUND);
-        hunt__examine(task);
+        hunt__examine_find(task);
     }
 }
 

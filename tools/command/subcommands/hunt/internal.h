@@ -39,10 +39,11 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
  * unless there is a terminal. */
 void hunt__print_mutant(struct hunter *hunter, uint32_t mutant);
 
-/* --- the same run again (again.c) ----------------------------------------- */
+/* --- the same run again (ablation.c) -----------------------------------------
+ */
 
 /* Starts the check and the ablations of a start that has found its mutant. */
-void hunt__examine(const struct task *found);
+void hunt__examine_find(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
 
@@ -62,10 +63,11 @@ struct job *hunt__seeds_job(const struct task *task, const char *program,
 struct job *hunt__single_job(const struct task *task, const char *program);
 
 /* Writes a word for how a run ended (hunt.h), or "" if it was as expected. */
-void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE]);
+void hunt__name_outcome(const struct outcome *outcome,
+                        char what[FAILURE_WHAT_SIZE]);
 
 /* Returns whether the worker has left without an error, and without a run. */
-bool hunt__has_left(const struct outcome *outcome);
+bool hunt__has_quit(const struct outcome *outcome);
 
 /* --- grounds (grounds.c) -------------------------------------------------- */
 

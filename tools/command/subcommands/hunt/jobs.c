@@ -77,7 +77,8 @@ struct job *hunt__single_job(const struct task *task, const char *program)
     return job;
 }
 
-void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE])
+void hunt__name_outcome(const struct outcome *outcome,
+                        char what[FAILURE_WHAT_SIZE])
 {
     static const char *const deaths[] = {
         [DEATH_SIGNAL] = "crash",    [DEATH_SILENCE] = "hang",
@@ -96,7 +97,7 @@ void hunt__name(const struct outcome *outcome, char what[FAILURE_WHAT_SIZE])
     }
 }
 
-bool hunt__has_left(const struct outcome *outcome)
+bool hunt__has_quit(const struct outcome *outcome)
 {
     const struct failed_run *failure = outcome->failure;
     return failure != NULL && failure->id.death == DEATH_EXIT &&

@@ -169,7 +169,7 @@ static void note_failure(struct mechanical_mutant *mutant,
     note_run(mutant, outcome);
     if (id->type == FAILURE_DIED) {
         mutant->result = MECHANICAL_DIED;
-        hunt__name(outcome, mutant->found_by);
+        hunt__name_outcome(outcome, mutant->found_by);
     } else {
         mutant->result = MECHANICAL_FOUND;
         snprintf(mutant->found_by, sizeof mutant->found_by, "%.*s",
@@ -183,8 +183,8 @@ static void note_failure(struct mechanical_mutant *mutant,
 static void note_control(struct mechanical *hunt, const struct outcome *outcome)
 {
     uint64_t now_us = wall_clock_us();
-    hunt->longest_us = sim_max(hunt->longest_us, now_us - hunt->heard_us);
-    hunt->heard_us = now_us;
+    hunt->longest_us = sim_max(hunt->longest_us, now_us - hunt->last_run_us);
+    hunt->last_run_us = now_us;
     memcpy(hunt->hashes[hunt->control.job.n_done - 1], outcome->hash,
            RUN_HASH_SIZE);
 }
@@ -244,7 +244,7 @@ static struct job *next_job(struct driver *self)
 {
     struct mechanical *hunt = (struct mechanical *)self;
     if (hunt->control.job.take == NULL) {
-        hunt->heard_us = wall_clock_us();
+        hunt->last_run_us = wall_clock_us();
         return job_of(&hunt->control, WORKERS_SILENCE_US);
     }
     uint64_t silence_us = HANG_FACTOR * hunt->longest_us;

@@ -54,8 +54,8 @@ struct mechanical {
     uint64_t possible; /* The draw is from so many mutants. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE]; /* The control's runs have these. */
-    uint64_t heard_us, longest_us; /* The wall clock times those runs. */
+    char (*hashes)[RUN_HASH_SIZE];    /* The control's runs have these. */
+    uint64_t last_run_us, longest_us; /* The wall clock times those runs. */
     enum driver_end end;
 };
 

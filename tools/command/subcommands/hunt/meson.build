@@ -1,5 +1,5 @@
 command_sources += files(
-  'again.c',
+  'ablation.c',
   'cmd_hunt.c',
   'control.c',
   'corpus.c',

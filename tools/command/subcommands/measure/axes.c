@@ -7,12 +7,13 @@
 #include "sim/base/memory.h"
 #include "tools/command/runner/settings.h"
 
-struct axes_column *axes_add(struct axes *axes, const char *key, bool follows)
+struct axes_column *axes_add(struct axes *axes, const char *key,
+                             bool shares_axis)
 {
     axes->columns = sim_grow(axes->columns, &axes->capacity, axes->count + 1,
                              sizeof *axes->columns);
-    axes->columns[axes->count] =
-        (struct axes_column){.key = sim_strdup(key), .follows = follows};
+    axes->columns[axes->count] = (struct axes_column){
+        .key = sim_strdup(key), .shares_axis = shares_axis};
     return &axes->columns[axes->count++];
 }
 
@@ -20,7 +21,8 @@ size_t axes_count_rows(const struct axes *axes)
 {
     size_t count = 1;
     for (size_t i = 0; i < axes->count && count <= AXES_MAX_ROWS; i++) {
-        count *= axes->columns[i].follows ? 1 : axes->columns[i].settings.count;
+        count *=
+            axes->columns[i].shares_axis ? 1 : axes->columns[i].settings.count;
     }
     return count;
 }
@@ -29,7 +31,8 @@ const char *axes_setting(const struct axes *axes, size_t row, size_t column)
 {
     const struct strvec *settings = &axes->columns[column].settings;
     for (size_t i = column + 1; i < axes->count; i++) {
-        row /= axes->columns[i].follows ? 1 : axes->columns[i].settings.count;
+        row /=
+            axes->columns[i].shares_axis ? 1 : axes->columns[i].settings.count;
     }
     return settings->items[row % settings->count];
 }
@@ -57,7 +60,7 @@ static bool distinguishes(const struct axes_column *column, size_t a, size_t b)
 {
     bool differs =
         strcmp(column->settings.items[a], column->settings.items[b]) != 0;
-    while (differs && column->follows) {
+    while (differs && column->shares_axis) {
         column--;
         differs =
             strcmp(column->settings.items[a], column->settings.items[b]) == 0;
@@ -69,7 +72,7 @@ void axes_find_distinguishing(struct axes *axes)
 {
     for (size_t i = 0; i < axes->count; i++) {
         struct axes_column *column = &axes->columns[i];
-        column->is_distinguishing = !column->follows;
+        column->is_distinguishing = !column->shares_axis;
         for (size_t a = 0; a < column->settings.count; a++) {
             for (size_t b = 0; b < a && !column->is_distinguishing; b++) {
                 column->is_distinguishing = distinguishes(column, a, b);
@@ -119,7 +122,7 @@ static void add_value(struct axes_column *column, const char *value,
 }
 
 static void add_column(struct axes *axes, const char *key, const char *list,
-                       bool follows, struct sim_text *problem)
+                       bool shares_axis, struct sim_text *problem)
 {
     for (size_t i = 0; i < axes->count; i++) {
         if (strcmp(axes->columns[i].key, key) == 0) {
@@ -128,13 +131,13 @@ static void add_column(struct axes *axes, const char *key, const char *list,
             return;
         }
     }
-    struct axes_column *column = axes_add(axes, key, follows);
+    struct axes_column *column = axes_add(axes, key, shares_axis);
     struct strvec values = values_split(list);
     for (size_t i = 0; i < values.count && problem->size == 0; i++) {
         add_value(column, values.items[i], problem);
     }
     strvec_free(&values);
-    if (problem->size == 0 && follows &&
+    if (problem->size == 0 && shares_axis &&
         column->settings.count != column[-1].settings.count) {
         sim_text_add(problem, "expected %s, one for each of %s",
                      sim_count(column[-1].settings.count, "value").text,
@@ -147,10 +150,10 @@ static bool read_column(const struct option_row *row, const char *text,
 {
     struct axes *axes = field;
     struct sim_text problem = {0};
-    bool follows = row->type == &axes_with;
+    bool shares_axis = row->type == &axes_with;
     size_t size = strcspn(text, "=");
     char *key = sim_format("%.*s", (int)size, text);
-    if (follows && axes->count == 0) {
+    if (shares_axis && axes->count == 0) {
         sim_text_put(&problem, "it has to follow the --vary that it goes with");
     } else if (size == 0 || text[size] == '\0') {
         sim_text_put(&problem, "expected KEY=A,B,C, such as "
@@ -158,7 +161,7 @@ static bool read_column(const struct option_row *row, const char *text,
     } else if (strcmp(key, "seed") == 0) {
         sim_text_put(&problem, "all rows have the same seeds; use --seeds");
     } else {
-        add_column(axes, key, text + size + 1, follows, &problem);
+        add_column(axes, key, text + size + 1, shares_axis, &problem);
     }
     bool good = problem.size == 0 ||
                 options_refuse(row->name, text, "%s", problem.bytes);

@@ -14,7 +14,7 @@
 struct axes_column {
     char *key;
     struct strvec settings; /* KEY=VALUE; as many as all of its axis have */
-    bool follows;           /* it is on the axis of the column before */
+    bool shares_axis;       /* it is on the axis of the column before */
     bool is_distinguishing; /* see axes_find_distinguishing() */
 };
 
@@ -28,7 +28,8 @@ struct axes {
 extern const struct option_type axes_vary, axes_with;
 
 /* Returns a new column without settings, valid until the next one is added. */
-struct axes_column *axes_add(struct axes *axes, const char *key, bool follows);
+struct axes_column *axes_add(struct axes *axes, const char *key,
+                             bool shares_axis);
 
 /* Returns the grid's rows, or any number above AXES_MAX_ROWS if it has more. */
 size_t axes_count_rows(const struct axes *axes);

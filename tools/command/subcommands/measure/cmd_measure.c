@@ -157,7 +157,7 @@ static char *command_of(const struct command *command)
             sim_text_add(&list, ",%s",
                          strchr(column->settings.items[k], '=') + 1);
         }
-        add_option(&line, column->follows ? "with" : "vary", list.bytes);
+        add_option(&line, column->shares_axis ? "with" : "vary", list.bytes);
         free(list.bytes);
     }
     for (size_t i = 0; i < measurement->nodes.count; i++) {

@@ -98,7 +98,7 @@ static void add_quantity(struct sim_text *csv,
 static void add_row(struct sim_text *csv, const struct measurement *measurement,
                     const struct row *row)
 {
-    size_t lead = measure_lead(row);
+    size_t main_quantity = measure_main_quantity(row);
     add_text(csv, measurement->operand);
     add_text(csv, row->request.node);
     for (size_t i = 0; i < measurement->axes.count; i++) {
@@ -109,9 +109,9 @@ static void add_row(struct sim_text *csv, const struct measurement *measurement,
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
         add_quantity(csv, measurement, row, q);
     }
-    if (lead < QUANTITY_COUNT) {
-        char *command = measure_view_command(measurement, row,
-                                             row->summaries[lead].worst_seed);
+    if (main_quantity < QUANTITY_COUNT) {
+        char *command = measure_view_command(
+            measurement, row, row->summaries[main_quantity].worst_seed);
         add_text(csv, command);
         free(command);
     } else {

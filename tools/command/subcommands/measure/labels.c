@@ -120,7 +120,8 @@ char *measure_implementations(const struct measurement *measurement)
     return text.bytes;
 }
 
-char *measure_lacks(const struct measurement *measurement, size_t node)
+char *measure_missing_features(const struct measurement *measurement,
+                               size_t node)
 {
     struct sim_text text = {0};
     uint32_t lacks = 0;
@@ -137,7 +138,7 @@ char *measure_lacks(const struct measurement *measurement, size_t node)
     return text.bytes;
 }
 
-bool measure_has(const struct measurement *measurement, size_t quantity)
+bool measure_has_samples(const struct measurement *measurement, size_t quantity)
 {
     for (size_t i = 0; i < measurement->n_rows; i++) {
         if (measurement->rows[i].summaries[quantity].n_samples > 0) {
@@ -159,7 +160,7 @@ bool measure_has_baseline(const struct measurement *measurement,
     return false;
 }
 
-size_t measure_lead(const struct row *row)
+size_t measure_main_quantity(const struct row *row)
 {
     size_t quantity = 0;
     while (quantity < QUANTITY_COUNT &&

@@ -134,7 +134,7 @@ static void take_failure(const struct measurement *measurement, struct row *row,
     save(measurement, row, &failure->first);
 }
 
-static void take_samples(struct row *row, struct origin origin,
+static void take_samples(struct row *row, struct sample_origin origin,
                          const struct outcome *outcome)
 {
     const struct sim_samples *samples = outcome->samples;
@@ -191,8 +191,8 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     (void)driver;
     for (size_t i = 0; i < batch->n_outcomes; i++) {
         const struct outcome *outcome = &batch->outcomes[i];
-        const struct origin origin = {(uint32_t)(row->n_runs++ / group_size),
-                                      outcome->seed};
+        const struct sample_origin origin = {
+            (uint32_t)(row->n_runs++ / group_size), outcome->seed};
         row->lacks |= outcome->lacks | outcome->is_without;
         if (outcome->failure != NULL) {
             take_failure(measurement, row, outcome);

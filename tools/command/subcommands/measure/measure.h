@@ -113,17 +113,19 @@ char *measure_implementations(const struct measurement *measurement);
 
 /* Returns a sentence, to be freed, on the features that this one of `nodes`
  * lacks and the scenario would use, or NULL if there are none. */
-char *measure_lacks(const struct measurement *measurement, size_t node);
+char *measure_missing_features(const struct measurement *measurement,
+                               size_t node);
 
 /* These return whether any row has samples of the quantity, and whether any has
  * an estimate beside its own. */
-bool measure_has(const struct measurement *measurement, size_t quantity);
+bool measure_has_samples(const struct measurement *measurement,
+                         size_t quantity);
 bool measure_has_baseline(const struct measurement *measurement,
                           size_t quantity, enum statistic statistic);
 
 /* Returns the quantity that decides which run of the row is the worst: the
  * first that has samples, or QUANTITY_COUNT. */
-size_t measure_lead(const struct row *row);
+size_t measure_main_quantity(const struct row *row);
 
 /* --- the outputs; texts are to be freed ----------------------------------- */
 

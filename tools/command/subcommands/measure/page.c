@@ -129,7 +129,7 @@ static void put_overview_row(struct page *page, const struct row *row)
     put(page, "<th>");
     put_label(page, row);
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
-        if (measure_has(page->measurement, q)) {
+        if (measure_has_samples(page->measurement, q)) {
             put(page, "<td class=\"first\">");
             put_estimates(page, row, q, typical_of(q));
             put(page, "<td>");
@@ -151,7 +151,7 @@ static void put_overview(struct page *page)
               "rowspan=\"2\">",
               measure_label(measurement, NULL), "");
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
-        if (measure_has(measurement, q)) {
+        if (measure_has_samples(measurement, q)) {
             sim_text_add(
                 &page->html,
                 "<th colspan=\"2\" class=\"first\"><a href=\"#%s\">%s%s"
@@ -162,7 +162,7 @@ static void put_overview(struct page *page)
     }
     put(page, "<th colspan=\"3\" class=\"first\">Runs</tr>\n<tr>");
     for (size_t q = 0; q < QUANTITY_COUNT; q++) {
-        if (measure_has(measurement, q)) {
+        if (measure_has_samples(measurement, q)) {
             put(page, q == QUANTITY_NEEDLESS ? "<td class=\"first\">mean"
                                              : "<td class=\"first\">median");
             put_baseline_name(page, q, typical_of(q));
@@ -189,7 +189,7 @@ static void put_notes(struct page *page)
                  "</p>\n");
     }
     for (size_t i = 0; i < measurement->nodes.count; i++) {
-        char *lacks = measure_lacks(measurement, i);
+        char *lacks = measure_missing_features(measurement, i);
         if (lacks != NULL) {
             put_taken(page, "<p class=\"note\">", lacks, "</p>\n");
         }
@@ -243,7 +243,7 @@ static void put_row(struct page *page, const struct plot_axis *axis,
     put(page, "<summary class=\"line\"><span>");
     put_label(page, row);
     /* Nearly every run ends with some operation in flight. */
-    if (summary->beyond > 0 ||
+    if (summary->tail_share > 0 ||
         (summary->n_censored > 0 && quantity != SIM_SAMPLED_LATENCY)) {
         put_count(page, "<small class=\"bad\">", summary->n_censored, " of ");
         put_count(page, "", summary->n_samples, " censored</small>");
@@ -270,14 +270,14 @@ static void put_row(struct page *page, const struct plot_axis *axis,
 static void put_legend(struct page *page, size_t quantity)
 {
     const struct measurement *measurement = page->measurement;
-    bool has_beyond = false;
+    bool has_tail = false;
     for (size_t i = 0; i < measurement->n_rows; i++) {
-        has_beyond =
-            has_beyond || measurement->rows[i].summaries[quantity].beyond > 0;
+        has_tail =
+            has_tail || measurement->rows[i].summaries[quantity].tail_share > 0;
     }
     put(page, "<p class=\"legend\"><span class=\"median\">median, in its 95% "
               "interval</span> <span class=\"p99\">99%</span>");
-    if (has_beyond) {
+    if (has_tail) {
         put(page, " <span class=\"beyond\">still waiting at this time</span>");
     }
     if (measure_has_baseline(measurement, quantity, STATISTIC_MEDIAN)) {
@@ -338,17 +338,18 @@ static void put_worst_runs(struct page *page)
     put(page, "<section id=\"worst\">\n<h2>The worst run of each row</h2>\n");
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
-        size_t lead = measure_lead(row);
-        if (lead == QUANTITY_COUNT) {
+        size_t main_quantity = measure_main_quantity(row);
+        if (main_quantity == QUANTITY_COUNT) {
             continue;
         }
-        const struct summary *summary = &row->summaries[lead];
+        const struct summary *summary = &row->summaries[main_quantity];
         open_row(page, "div", row);
         put(page, "<p>");
         put_label(page, row);
-        put_text(page, " <span class=\"note\">", quantities[lead].brief, ": ");
+        put_text(page, " <span class=\"note\">",
+                 quantities[main_quantity].brief, ": ");
         put_estimate(page, summary->estimates[STATISTIC_WORST]);
-        put(page, lead < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
+        put(page, main_quantity < SIM_SAMPLED_COUNT ? " ms</span>" : "</span>");
         put_taken(page, "</p><code>",
                   measure_view_command(measurement, row, summary->worst_seed),
                   "</code></div>\n");
@@ -403,7 +404,7 @@ char *measure_page(const struct measurement *measurement)
         put_failures(&page);
     }
     for (size_t i = 0; i < QUANTITY_COUNT; i++) {
-        if (measure_has(measurement, i)) {
+        if (measure_has_samples(measurement, i)) {
             put_quantity(&page, i);
         }
     }

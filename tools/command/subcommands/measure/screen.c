@@ -89,7 +89,7 @@ static void print_quantity(const struct measurement *measurement,
                            size_t quantity, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, quantities[quantity].title);
-    if (!measure_has(measurement, quantity)) {
+    if (!measure_has_samples(measurement, quantity)) {
         fprintf(out, "\nnone: %s\n\n", quantities[quantity].if_none);
         return;
     }
@@ -112,13 +112,14 @@ static void print_runs(const struct measurement *measurement, FILE *out)
     struct grid *grid = grid_new(heads.items, heads.count);
     for (size_t i = 0; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
-        size_t lead = measure_lead(row);
+        size_t main_quantity = measure_main_quantity(row);
         add_keys(grid, measurement, row, true);
         grid_add(grid, "%" PRIu64, row->n_runs);
         grid_add(grid, "%" PRIu64, row->n_unrecovered);
         grid_add(grid, "%" PRIu64, row->n_failed);
-        if (lead < QUANTITY_COUNT) {
-            grid_add(grid, "%" PRIu64, row->summaries[lead].worst_seed);
+        if (main_quantity < QUANTITY_COUNT) {
+            grid_add(grid, "%" PRIu64,
+                     row->summaries[main_quantity].worst_seed);
         } else {
             grid_add(grid, "-");
         }
@@ -154,7 +155,7 @@ static void print_notes(const struct measurement *measurement, FILE *out)
         free(note);
     }
     for (size_t i = 0; i < measurement->nodes.count; i++) {
-        char *lacks = measure_lacks(measurement, i);
+        char *lacks = measure_missing_features(measurement, i);
         if (lacks != NULL) {
             print_plain(lacks, out);
         }
@@ -165,23 +166,26 @@ static void print_notes(const struct measurement *measurement, FILE *out)
 static void print_worst(const struct measurement *measurement, FILE *out)
 {
     const struct row *worst = &measurement->rows[0];
-    size_t lead = measure_lead(worst);
+    size_t main_quantity = measure_main_quantity(worst);
     for (size_t i = 1; i < measurement->n_rows; i++) {
         const struct row *row = &measurement->rows[i];
-        size_t own = measure_lead(row);
-        if (own < lead ||
-            (own == lead && lead < SIM_SAMPLED_COUNT &&
-             row->summaries[lead].estimates[STATISTIC_WORST].value >
-                 worst->summaries[lead].estimates[STATISTIC_WORST].value)) {
+        size_t own = measure_main_quantity(row);
+        if (own < main_quantity ||
+            (own == main_quantity && main_quantity < SIM_SAMPLED_COUNT &&
+             row->summaries[main_quantity].estimates[STATISTIC_WORST].value >
+                 worst->summaries[main_quantity]
+                     .estimates[STATISTIC_WORST]
+                     .value)) {
             worst = row;
-            lead = own;
+            main_quantity = own;
         }
     }
-    if (lead < SIM_SAMPLED_COUNT) {
+    if (main_quantity < SIM_SAMPLED_COUNT) {
         fputs("To see the worst run: ", out);
-        print_plain(measure_view_command(measurement, worst,
-                                         worst->summaries[lead].worst_seed),
-                    out);
+        print_plain(
+            measure_view_command(measurement, worst,
+                                 worst->summaries[main_quantity].worst_seed),
+            out);
     }
 }
 

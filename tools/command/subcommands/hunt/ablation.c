@@ -15,7 +15,7 @@ static struct hunt_start *start_of(const struct task *task)
 static bool ends_alike(const struct task *task, const struct outcome *outcome)
 {
     char what[FAILURE_WHAT_SIZE];
-    hunt__name(outcome, what);
+    hunt__name_outcome(outcome, what);
     return strcmp(what, start_of(task)->what) == 0;
 }
 
@@ -68,7 +68,7 @@ static void take_check(struct task *task, const struct outcome *outcome)
 {
     struct hunter *hunter = task->hunter;
     struct hunt_start *at = start_of(task);
-    if (hunt__has_left(outcome)) {
+    if (hunt__has_quit(outcome)) {
         driver_give_up(&hunter->driver, task->job.executable,
                        "the control did not report its run");
         return;
@@ -79,7 +79,7 @@ static void take_check(struct task *task, const struct outcome *outcome)
     hunt__print_mutant(hunter, task->mutant);
 }
 
-void hunt__examine(const struct task *found)
+void hunt__examine_find(const struct task *found)
 {
     struct hunter *hunter = found->hunter;
     struct hunt_start *at = start_of(found);
