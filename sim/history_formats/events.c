@@ -80,7 +80,7 @@ static bool is_about(struct operations *operations, const struct event *event,
         return false;
     }
     if (event->key.begin != NULL) {
-        said.key = operations_name(operations, &event->key);
+        said.key = operations_id(operations, &event->key);
     }
     return said.kind == request->kind && said.appends == request->appends &&
            said.key == request->key;
@@ -134,7 +134,7 @@ bool events_add(struct operations *operations, const struct event *event)
                                  "'%.*s'",
                                  DATA_SHOWN(event->type));
     }
-    uint64_t client = operations_name(operations, &event->client);
+    uint64_t client = operations_id(operations, &event->client);
     if (client == 0) {
         return operations_refuse(operations, event->at,
                                  "the process of an event cannot be nil");

@@ -141,8 +141,8 @@ static bool take_map(struct operations *operations,
             name_of(format), name_of(operations->format));
     }
     operations->format = format;
-    operations->names.is_json = fields.is_json;
-    operations->names.is_loose = format == FORMAT_LINES;
+    operations->ids.is_json = fields.is_json;
+    operations->ids.words_are_text = format == FORMAT_LINES;
     if (format == FORMAT_LINES) {
         return span_take(operations, &fields);
     }

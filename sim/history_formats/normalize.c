@@ -9,69 +9,68 @@
 
 /* --- numbers and strings in JSON Lines ------------------------------------ */
 
-/* A name's note loses a bit when the file has it as a number or a string. */
+/* An id's note loses a bit when the file has it as a number or a string. */
 enum { NOT_A_NUMBER = 1, NOT_A_STRING = 2 };
 
 uint64_t normalize_id(struct operations *operations,
                       const struct data_value *value)
 {
-    struct names *names = &operations->names;
-    uint64_t name = operations_name(operations, value);
-    if (name == 0 || value->tag != NULL) {
-        return name;
+    struct ids *ids = &operations->ids;
+    uint64_t id = operations_id(operations, value);
+    if (id == 0 || value->tag != NULL) {
+        return id;
     }
     if (value->kind == DATA_STRING) {
-        *operations_note(operations, name) &= ~(uint32_t)NOT_A_STRING;
+        *operations_note(operations, id) &= ~(uint32_t)NOT_A_STRING;
     } else if (value->kind == DATA_WORD) {
         size_t size = (size_t)(value->end - value->begin);
-        if (size != names->size ||
-            memcmp(names->bytes, value->begin, size) != 0) {
-            name = names_add_bytes(names, value->begin, size);
+        if (size != ids->size || memcmp(ids->bytes, value->begin, size) != 0) {
+            id = ids_add_bytes(ids, value->begin, size);
         }
-        *operations_note(operations, name) &= ~(uint32_t)NOT_A_NUMBER;
+        *operations_note(operations, id) &= ~(uint32_t)NOT_A_NUMBER;
     }
-    return name;
+    return id;
 }
 
-/* Returns the name of the number that `name` spells, or else `name`. */
-static uint64_t as_number(struct operations *operations, uint64_t name)
+/* Returns the id of the number that `id` spells, or else `id`. */
+static uint64_t as_number(struct operations *operations, uint64_t id)
 {
     uint32_t size;
     const char *bytes =
-        (const char *)sim_intern_bytes(operations->names.table, name, &size);
+        (const char *)sim_intern_bytes(operations->ids.table, id, &size);
     struct data_value word = {
         .begin = bytes, .end = bytes + size, .kind = DATA_WORD};
     char *spelling = sim_calloc((size_t)size + NUMBER_MORE_BYTES, 1);
     size_t spelled = number_spell(&word, true, spelling);
     if (spelled > 0 &&
         (spelled != size || memcmp(spelling, bytes, size) != 0)) {
-        name = names_add_bytes(&operations->names, spelling, spelled);
+        id = ids_add_bytes(&operations->ids, spelling, spelled);
     }
     free(spelling);
-    return name;
+    return id;
 }
 
 /* --- values that are the same --------------------------------------------- */
 
-/* Returns what each name stands for, to be freed. */
+/* Returns what each id stands for, to be freed. */
 static uint64_t *find_meanings(struct operations *operations, bool has_appends)
 {
-    static const uint8_t empty_list[] = {NAMES_OTHER, '[', ']'};
-    struct names *names = &operations->names;
+    static const uint8_t empty_list[] = {IDS_OTHER, '[', ']'};
+    struct ids *ids = &operations->ids;
     bool is_lines = operations->format == FORMAT_LINES;
-    uint64_t empty[] = {names_add_bytes(names, NULL, 0),
-                        names_add_bytes(names, empty_list, sizeof empty_list)};
-    size_t n = sim_intern_count(names->table) + 1;
+    uint64_t empty[] = {ids_add_bytes(ids, NULL, 0),
+                        ids_add_bytes(ids, empty_list, sizeof empty_list)};
+    size_t n = sim_intern_count(ids->table) + 1;
     uint64_t *meanings = sim_calloc(n, sizeof *meanings);
     uint64_t both = 0;
-    for (size_t name = 1; name < n; name++) {
-        uint32_t note = *operations_note(operations, name);
+    for (size_t id = 1; id < n; id++) {
+        uint32_t note = *operations_note(operations, id);
         bool is_number = is_lines && (note & NOT_A_NUMBER) == 0;
-        meanings[name] = is_number ? as_number(operations, name) : name;
+        meanings[id] = is_number ? as_number(operations, id) : id;
         if (is_number && both == 0 &&
-            (note & *operations_note(operations, meanings[name]) &
+            (note & *operations_note(operations, meanings[id]) &
              NOT_A_STRING) == 0) {
-            both = name;
+            both = id;
         }
     }
     if (is_lines || (format_is_jepsen(operations->format) &&
@@ -96,12 +95,12 @@ enum { HAS_LISTS = 1, HAS_LISTS_OF_LISTS = 2 };
 
 static uint8_t shape_of(const struct operations *operations, uint64_t value)
 {
-    struct name_part bytes = names_bytes(&operations->names, value);
-    if (!names_is_list(bytes)) {
+    struct value_bytes bytes = ids_bytes(&operations->ids, value);
+    if (!ids_is_list(bytes)) {
         return 0;
     }
     for (uint32_t i = 1; i + 1 < bytes.size; i++) {
-        if (bytes.at[i] == NAMES_OTHER && bytes.at[i + 1] == '[') {
+        if (bytes.at[i] == IDS_OTHER && bytes.at[i + 1] == '[') {
             return HAS_LISTS | HAS_LISTS_OF_LISTS;
         }
     }
@@ -112,8 +111,8 @@ static uint8_t shape_of(const struct operations *operations, uint64_t value)
 static bool opens_with(const struct operations *operations, uint64_t value,
                        const char *characters)
 {
-    struct name_part bytes = names_bytes(&operations->names, value);
-    return bytes.size > 2 && bytes.at[0] == NAMES_OTHER &&
+    struct value_bytes bytes = ids_bytes(&operations->ids, value);
+    return bytes.size > 2 && bytes.at[0] == IDS_OTHER &&
            memcmp(bytes.at + 1, characters, 2) == 0;
 }
 
@@ -129,17 +128,17 @@ static uint64_t as_appended(struct operations *operations, uint8_t shape,
         return meaning;
     }
     if ((shape & HAS_LISTS) == 0) {
-        return names_as_text(&operations->names, meaning);
+        return ids_as_text(&operations->ids, meaning);
     }
-    return names_as_item(&operations->names, meaning != 0 ? meaning : value);
+    return ids_as_item(&operations->ids, meaning != 0 ? meaning : value);
 }
 
 static bool normalize_appends(struct operations *operations,
                               const uint64_t *meanings)
 {
-    size_t n_names = sim_intern_count(operations->names.table) + 1;
-    uint8_t *shapes = sim_calloc(n_names, sizeof *shapes);
-    bool *grows = sim_calloc(n_names, sizeof *grows);
+    size_t n_ids = sim_intern_count(operations->ids.table) + 1;
+    uint8_t *shapes = sim_calloc(n_ids, sizeof *shapes);
+    bool *grows = sim_calloc(n_ids, sizeof *grows);
     uint8_t at_first = shape_of(operations, operations->initial);
     for (size_t i = 0; i < operations->count; i++) {
         const struct operation *each = &operations->items[i];
@@ -175,12 +174,12 @@ static bool normalize_appends(struct operations *operations,
 bool normalize_values(struct operations *operations,
                       const struct data_value *initial)
 {
-    struct names *names = &operations->names;
-    uint64_t first = names_add(names, initial);
-    if (names->problem != NULL) {
+    struct ids *ids = &operations->ids;
+    uint64_t first = ids_add(ids, initial);
+    if (ids->problem != NULL) {
         return operations_refuse(operations, operations->text,
                                  "--initial-value does not suit this file: %s",
-                                 names->problem);
+                                 ids->problem);
     }
     bool has_appends = false;
     for (size_t i = 0; i < operations->count; i++) {

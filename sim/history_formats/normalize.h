@@ -11,7 +11,7 @@
 
 #include "sim/history_formats/operations.h"
 
-/* Does what operations_name() does, for a value in JSON Lines. */
+/* Does what operations_id() does, for a value in JSON Lines. */
 uint64_t normalize_id(struct operations *operations,
                       const struct data_value *value);
 

@@ -14,7 +14,7 @@ static const uint8_t *bytes_of(const struct sim_history_contents *contents,
                                uint64_t value, uint32_t *size)
 {
     const struct operations *operations = (const struct operations *)contents;
-    return sim_intern_bytes(operations->names.table, value, size);
+    return sim_intern_bytes(operations->ids.table, value, size);
 }
 
 bool format_is_jepsen(enum format format)
@@ -47,13 +47,13 @@ struct operations operations_new(const char *text, size_t size)
         .text = text,
         .size = size,
         .lines_before = lines_before,
-        .names = names_new(),
+        .ids = ids_new(),
     };
 }
 
 void operations_free(struct operations *operations)
 {
-    names_free(&operations->names);
+    ids_free(&operations->ids);
     notes_free(&operations->notes);
     free(operations->lines_before);
     free(operations->items);
@@ -79,20 +79,20 @@ bool operations_refuse(struct operations *operations, const char *at,
 
 /* --- operations ----------------------------------------------------------- */
 
-uint64_t operations_name(struct operations *operations,
-                         const struct data_value *value)
+uint64_t operations_id(struct operations *operations,
+                       const struct data_value *value)
 {
-    struct names *names = &operations->names;
-    uint64_t name = names_add(names, value);
-    if (names->problem != NULL) {
-        operations_refuse(operations, names->problem_at, "%s", names->problem);
+    struct ids *ids = &operations->ids;
+    uint64_t id = ids_add(ids, value);
+    if (ids->problem != NULL) {
+        operations_refuse(operations, ids->problem_at, "%s", ids->problem);
     }
-    return name;
+    return id;
 }
 
-uint32_t *operations_note(struct operations *operations, uint64_t name)
+uint32_t *operations_note(struct operations *operations, uint64_t id)
 {
-    return sim_intern_note(operations->names.table, name);
+    return sim_intern_note(operations->ids.table, id);
 }
 
 bool operations_knows(const struct data_value *word,
@@ -149,7 +149,7 @@ bool operations_key(struct operations *operations, const char *at,
             has_key ? "none" : "one");
     }
     operations->has_keys = has_key;
-    request->key = operations_name(operations, key);
+    request->key = operations_id(operations, key);
     return operations->problem == NULL;
 }
 
@@ -189,7 +189,7 @@ struct sim_history *operations_history(const struct operations *operations,
 {
     uint32_t *operation_at =
         sim_calloc(operations->n_events, sizeof *operation_at);
-    uint32_t *ids = sim_calloc(operations->count, sizeof *ids);
+    uint32_t *history_ids = sim_calloc(operations->count, sizeof *history_ids);
     struct sim_history *history = sim_history_new();
     sim_history_set_contents(history, &operations->contents);
     sim_history_set_initial(history, operations->initial);
@@ -211,16 +211,17 @@ struct sim_history *operations_history(const struct operations *operations,
         }
         const struct operation *operation = &operations->items[i];
         if (operation->began != at) {
-            sim_history_return(history, ids[i], at, &operation->result);
+            sim_history_return(history, history_ids[i], at, &operation->result);
             continue;
         }
-        ids[i] = sim_history_invoke(history, 0, at, &operation->request);
-        (*numbers)[ids[i]] = i;
+        history_ids[i] =
+            sim_history_invoke(history, 0, at, &operation->request);
+        (*numbers)[history_ids[i]] = i;
         if (operation->outcome == SIM_HISTORY_FAILED) {
-            sim_history_fail(history, ids[i]);
+            sim_history_fail(history, history_ids[i]);
         }
     }
     free(operation_at);
-    free(ids);
+    free(history_ids);
     return history;
 }

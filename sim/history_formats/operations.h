@@ -9,7 +9,7 @@
 #define SIM_HISTORY_FORMATS_OPERATIONS_H
 
 #include "sim/history/linearizability.h"
-#include "sim/history_formats/names.h"
+#include "sim/history_formats/ids.h"
 #include "sim/history_formats/notes.h"
 
 enum format {
@@ -49,7 +49,7 @@ struct operations {
     size_t size;
     uint32_t *lines_before; /* Each block of the text has a count. */
     enum format format;
-    struct names names;
+    struct ids ids;
     struct notes notes;
     struct operation *items;
     size_t count, capacity;
@@ -81,12 +81,12 @@ bool operations_refuse(struct operations *operations, const char *at,
     __attribute__((format(printf, 3, 4)));
 
 /* Returns the number of a value; 0 for nothing, and if it is refused. */
-uint64_t operations_name(struct operations *operations,
-                         const struct data_value *value);
+uint64_t operations_id(struct operations *operations,
+                       const struct data_value *value);
 
-/* Returns the note on a name. That of a client, or of an operation's number in
+/* Returns the note on an id. That of a client, or of an operation's number in
  * a trace, holds the operation that is open under it. */
-uint32_t *operations_note(struct operations *operations, uint64_t name);
+uint32_t *operations_note(struct operations *operations, uint64_t id);
 
 /* Sets what a word such as "read" or "cas" asks for. Returns false if the word
  * is unknown. */

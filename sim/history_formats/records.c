@@ -6,7 +6,7 @@ static bool take_call(struct operations *operations,
 {
     struct operation added = {
         .outcome = SIM_HISTORY_UNANSWERED,
-        .client = operations_name(operations, &fields->of[FIELD_CLIENT]),
+        .client = operations_id(operations, &fields->of[FIELD_CLIENT]),
         .began = operations->n_events++,
         .began_at = (size_t)(fields->map.begin - operations->text),
     };
@@ -25,10 +25,9 @@ static bool take_call(struct operations *operations,
          !fields_need(operations, fields, FIELD_EXPECTED, "this call"))) {
         return false;
     }
-    request->key = operations_name(operations, &fields->of[FIELD_KEY]);
-    request->value = operations_name(operations, &fields->of[FIELD_VALUE]);
-    request->expected =
-        operations_name(operations, &fields->of[FIELD_EXPECTED]);
+    request->key = operations_id(operations, &fields->of[FIELD_KEY]);
+    request->value = operations_id(operations, &fields->of[FIELD_VALUE]);
+    request->expected = operations_id(operations, &fields->of[FIELD_EXPECTED]);
     *operations_note(operations, number) = operations_add(operations, &added);
     return operations->problem == NULL;
 }
@@ -50,7 +49,7 @@ static bool take_response(struct operations *operations,
     operation->ended = operations->n_events++;
     operation->ended_at = (size_t)(fields->map.begin - operations->text);
     operation->result.value =
-        operations_name(operations, &fields->of[FIELD_VALUE]);
+        operations_id(operations, &fields->of[FIELD_VALUE]);
     operation->result.saw_value = true;
     return operations->problem == NULL &&
            (kind == SIM_HISTORY_WRITE ||
@@ -90,7 +89,7 @@ bool record_take(struct operations *operations, const struct fields *fields)
         notes_skip(&operations->notes, SKIP_RECORD, fields->map.begin);
         return true;
     }
-    uint64_t number = operations_name(operations, operation);
+    uint64_t number = operations_id(operations, operation);
     if (operation->kind != DATA_WORD || number == 0) {
         return operations_refuse(operations, fields->map.begin,
                                  "a call or an answer needs \"operation\", its "

@@ -199,7 +199,7 @@ bool span_take(struct operations *operations, const struct fields *fields)
         !read_result(operations, fields, &added)) {
         return false;
     }
-    added.client = operations_name(operations, &fields->of[FIELD_CLIENT]);
+    added.client = operations_id(operations, &fields->of[FIELD_CLIENT]);
     operations_add(operations, &added);
     return operations->problem == NULL;
 }

@@ -98,13 +98,13 @@ static bool take_key(struct operations *operations, struct operation *operation,
 {
     struct data_value tuple[2];
     data_items(&values->invoked, tuple, 2);
-    operation->request.key = operations_name(operations, &tuple[0]);
+    operation->request.key = operations_id(operations, &tuple[0]);
     values->invoked = tuple[1];
     if (!is_tuple(operation, &values->ok, tuple)) {
         return true;
     }
     values->ok = tuple[1];
-    return operations_name(operations, &tuple[0]) == operation->request.key ||
+    return operations_id(operations, &tuple[0]) == operation->request.key ||
            operations_refuse(operations, operations->text + operation->ended_at,
                              "this is [key value] with another key than in "
                              "line %zu",
@@ -131,14 +131,14 @@ static bool read_change(struct operations *operations,
 {
     struct data_value change[2];
     if (request->kind == SIM_HISTORY_WRITE) {
-        request->value = operations_name(operations, value);
+        request->value = operations_id(operations, value);
         return value->begin != NULL;
     }
     if (!data_items(value, change, 2)) {
         return false;
     }
-    request->expected = operations_name(operations, &change[0]);
-    request->value = operations_name(operations, &change[1]);
+    request->expected = operations_id(operations, &change[0]);
+    request->value = operations_id(operations, &change[1]);
     return true;
 }
 
@@ -180,7 +180,7 @@ static bool read_values(struct operations *operations,
             "this is a transaction; only registers are checked");
     }
     if (reads) {
-        operation->result.value = operations_name(operations, &values->ok);
+        operation->result.value = operations_id(operations, &values->ok);
         return !is_shown || values->ok.begin != NULL ||
                operations_refuse(operations, at,
                                  "a read that is ok needs a value");

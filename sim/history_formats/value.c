@@ -51,9 +51,9 @@ void value_add_quoted(struct sim_text *text, const void *bytes, size_t size)
 
 /* Appends any value except a list with items. */
 static void add_item(struct sim_text *text, const struct operations *operations,
-                     struct name_part item)
+                     struct value_bytes item)
 {
-    if (item.size > 0 && item.at[0] == NAMES_OTHER) {
+    if (item.size > 0 && item.at[0] == IDS_OTHER) {
         add_escaped(text, item.at + 1, item.size - 1, false);
     } else if (item.size > 0 && !format_is_jepsen(operations->format) &&
                is_plain(item.at, item.size)) {
@@ -65,21 +65,21 @@ static void add_item(struct sim_text *text, const struct operations *operations,
 
 static void add_whole(struct sim_text *text,
                       const struct operations *operations,
-                      struct name_part value)
+                      struct value_bytes value)
 {
-    if (!names_is_list(value)) {
+    if (!ids_is_list(value)) {
         add_item(text, operations, value);
         return;
     }
     for (const char *before = "["; value.size > 0; before = " ") {
         sim_text_put(text, before);
-        add_item(text, operations, names_take_item(&value));
+        add_item(text, operations, ids_take_item(&value));
     }
     sim_text_put(text, "]");
 }
 
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
-                     struct name_part value)
+                     struct value_bytes value)
 {
     struct sim_text whole = {0};
     sim_text_put(&whole, "");
@@ -108,15 +108,14 @@ void value_add(struct sim_text *text, const struct operations *operations,
         sim_text_put(text, "nothing");
         return;
     }
-    value_add_bytes(text, operations, names_bytes(&operations->names, value));
+    value_add_bytes(text, operations, ids_bytes(&operations->ids, value));
 }
 
 void value_add_part(struct sim_text *text, const struct operations *operations,
                     uint64_t value)
 {
-    struct name_part rest = names_bytes(&operations->names, value);
-    struct name_part first =
-        names_is_list(rest) ? names_take_item(&rest) : rest;
+    struct value_bytes rest = ids_bytes(&operations->ids, value);
+    struct value_bytes first = ids_is_list(rest) ? ids_take_item(&rest) : rest;
     if (first.size > 0 && rest.size == 0) {
         value_add_bytes(text, operations, first);
     } else {

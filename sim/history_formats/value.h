@@ -17,7 +17,7 @@ void value_add_part(struct sim_text *text, const struct operations *operations,
 
 /* Does the same for a value's bytes, or for some of them. */
 void value_add_bytes(struct sim_text *text, const struct operations *operations,
-                     struct name_part value);
+                     struct value_bytes value);
 
 /* Appends any bytes, whole, as a string of JSON. */
 void value_add_quoted(struct sim_text *text, const void *bytes, size_t size);

@@ -47,14 +47,14 @@ static bool shows_value(const struct operation *operation, uint64_t *value)
 /* --- values that grow ----------------------------------------------------- */
 
 /* Returns whether the value contains the part; in a list, as whole items. */
-static bool contains(struct name_part value, struct name_part part)
+static bool contains(struct value_bytes value, struct value_bytes part)
 {
     assert(part.at != NULL);
     for (uint32_t i = 0; value.at != NULL && i + part.size <= value.size; i++) {
         uint32_t end = i + part.size;
         if (memcmp(value.at + i, part.at, part.size) == 0 &&
-            (part.at[0] != NAMES_ITEM || end == value.size ||
-             value.at[end] == NAMES_ITEM)) {
+            (part.at[0] != IDS_ITEM || end == value.size ||
+             value.at[end] == IDS_ITEM)) {
             return true;
         }
     }
@@ -78,13 +78,13 @@ static bool is_appended_to(const struct operations *operations, uint64_t key)
 static bool add_missing(struct sim_text *text, const struct verdict *verdict,
                         const struct operation *last)
 {
-    struct name_part seen =
-        names_bytes(&verdict->operations.names, last->result.value);
+    struct value_bytes seen =
+        ids_bytes(&verdict->operations.ids, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
         uint64_t part = other->request.value;
         if (other->request.appends && part != 0 && other->ended < last->began &&
-            !contains(seen, names_bytes(&verdict->operations.names, part))) {
+            !contains(seen, ids_bytes(&verdict->operations.ids, part))) {
             sim_text_put(text, ": the last read lacks ");
             value_add_part(text, &verdict->operations, part);
             sim_text_put(text, ", which had been appended before");
@@ -95,16 +95,16 @@ static bool add_missing(struct sim_text *text, const struct verdict *verdict,
 }
 
 /* Returns where two values first differ; in lists, where that item begins. */
-static uint32_t common_size(struct name_part a, struct name_part b)
+static uint32_t common_size(struct value_bytes a, struct value_bytes b)
 {
     uint32_t size = 0;
     while (size < a.size && size < b.size && a.at[size] == b.at[size]) {
         size++;
     }
-    bool is_list = names_is_list(a);
-    bool is_between = (size == a.size || a.at[size] == NAMES_ITEM) &&
-                      (size == b.size || b.at[size] == NAMES_ITEM);
-    while (is_list && !is_between && size > 0 && a.at[size - 1] != NAMES_ITEM) {
+    bool is_list = ids_is_list(a);
+    bool is_between = (size == a.size || a.at[size] == IDS_ITEM) &&
+                      (size == b.size || b.at[size] == IDS_ITEM);
+    while (is_list && !is_between && size > 0 && a.at[size - 1] != IDS_ITEM) {
         size--;
     }
     return is_list && !is_between && size > 0 ? size - 1 : size;
@@ -113,12 +113,12 @@ static uint32_t common_size(struct name_part a, struct name_part b)
 /* Appends how a value goes on from there: the next item of a list, or the rest
  * of a string. */
 static void add_rest(struct sim_text *text, const struct verdict *verdict,
-                     struct name_part value, uint32_t from)
+                     struct value_bytes value, uint32_t from)
 {
     assert(from < value.size);
-    struct name_part rest = {value.at + from, value.size - from};
+    struct value_bytes rest = {value.at + from, value.size - from};
     value_add_bytes(text, &verdict->operations,
-                    names_is_list(rest) ? names_take_item(&rest) : rest);
+                    ids_is_list(rest) ? ids_take_item(&rest) : rest);
 }
 
 /* Describes two reads that cannot both be right, because a value that only
@@ -126,15 +126,15 @@ static void add_rest(struct sim_text *text, const struct verdict *verdict,
 static void add_fork(struct sim_text *text, const struct verdict *verdict,
                      const struct operation *last)
 {
-    struct name_part seen =
-        names_bytes(&verdict->operations.names, last->result.value);
+    struct value_bytes seen =
+        ids_bytes(&verdict->operations.ids, last->result.value);
     for (size_t i = 0; i < verdict->found.n_window; i++) {
         const struct operation *other = in_window(verdict, i);
         if (other->request.kind != SIM_HISTORY_READ || other == last) {
             continue;
         }
-        struct name_part before =
-            names_bytes(&verdict->operations.names, other->result.value);
+        struct value_bytes before =
+            ids_bytes(&verdict->operations.ids, other->result.value);
         uint32_t common = common_size(before, seen);
         if (common == before.size) {
             continue;

@@ -18,10 +18,10 @@ static void put_string(struct sim_json_writer *json, const char *name,
 
 /* Writes any item's text as a string, and a keyword without its colon. */
 static void put_item(struct sim_json_writer *json, const char *name,
-                     struct name_part item)
+                     struct value_bytes item)
 {
     uint32_t skipped = 0;
-    if (item.size > 1 && item.at[0] == NAMES_OTHER) {
+    if (item.size > 1 && item.at[0] == IDS_OTHER) {
         skipped = item.at[1] == ':' ? 2 : 1;
     }
     put_string(json, name, item.at + skipped, item.size - skipped);
@@ -31,15 +31,15 @@ static void put_item(struct sim_json_writer *json, const char *name,
 static void put_value(struct sim_json_writer *json, const char *name,
                       const struct operations *operations, uint64_t value)
 {
-    struct name_part bytes = names_bytes(&operations->names, value);
+    struct value_bytes bytes = ids_bytes(&operations->ids, value);
     if (value == 0) {
         sim_json_put_null(json, name);
-    } else if (!names_is_list(bytes)) {
+    } else if (!ids_is_list(bytes)) {
         put_item(json, name, bytes);
     } else {
         sim_json_open_list(json, name);
         while (bytes.size > 0) {
-            put_item(json, NULL, names_take_item(&bytes));
+            put_item(json, NULL, ids_take_item(&bytes));
         }
         sim_json_close_list(json);
     }
