@@ -33,7 +33,7 @@ bool events_is_fault(const struct event *event)
 {
     struct sim_history_request request;
     return !events_is_numbered(event) &&
-           !operations_knows(&event->function, &request) &&
+           !operations_parse_kind(&event->function, &request) &&
            (data_is(&event->client, "nemesis") ||
             (data_is(&event->type, "info") && event->function.begin != NULL));
 }
@@ -56,7 +56,7 @@ static bool begin(struct operations *operations, const struct event *event,
         .began = operations->n_events++,
         .began_at = (size_t)(event->at - operations->text),
     };
-    if (!operations_kind(operations, &event->function, &added.request) ||
+    if (!operations_need_kind(operations, &event->function, &added.request) ||
         !operations_key(operations, event->at, &event->key, &added.request)) {
         return false;
     }
@@ -76,7 +76,7 @@ static bool is_about(struct operations *operations, const struct event *event,
 {
     struct sim_history_request said = *request;
     if (event->function.begin != NULL &&
-        !operations_knows(&event->function, &said)) {
+        !operations_parse_kind(&event->function, &said)) {
         return false;
     }
     if (event->key.begin != NULL) {

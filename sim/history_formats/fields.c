@@ -47,7 +47,7 @@ static enum field field_of(const struct data_value *name)
     return (enum field)field;
 }
 
-bool fields_is_slip(char first)
+bool fields_is_json_typo(char first)
 {
     return first == '\'' || first == '/' || (unsigned char)first >= 0xc2;
 }
@@ -63,7 +63,7 @@ struct data_reader fields_read(const struct data_value *map,
         if (fields->n_all++ == 0) {
             fields->is_json =
                 name.kind == DATA_STRING ||
-                (name.kind == DATA_WORD && fields_is_slip(*name.begin));
+                (name.kind == DATA_WORD && fields_is_json_typo(*name.begin));
         }
         enum field field = field_of(&name);
         if (fields->is_json && name.kind != DATA_STRING) {
@@ -146,10 +146,10 @@ void fields_note_ignored(struct operations *operations,
         struct ignored *note = notes_ignore(&operations->notes, &name);
         if (note != NULL && !note->is_guessed) {
             note->is_guessed = true;
-            note->like = (int)guess(operations->format, &name);
+            note->similar_field = (int)guess(operations->format, &name);
         }
-        if (note != NULL && note->like != FIELD_COUNT &&
-            fields->of[note->like].begin == NULL) {
+        if (note != NULL && note->similar_field != FIELD_COUNT &&
+            fields->of[note->similar_field].begin == NULL) {
             note->is_misspelt = true;
         }
     }
@@ -167,7 +167,7 @@ void fields_remark_misspelt(struct notes *notes)
             value_add_quoted(text, note->name.begin,
                              (size_t)(note->name.end - note->name.begin));
             sim_text_add(text, " probably means \"%s\"",
-                         known[note->like].name);
+                         known[note->similar_field].name);
         }
     }
     if (text != NULL) {

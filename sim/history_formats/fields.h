@@ -36,7 +36,7 @@ struct fields {
 /* Returns whether a word that begins so, in place of a field's name, is a
  * mistake in JSON: a comment, or a quotation mark or a space of another kind.
  */
-bool fields_is_slip(char first);
+bool fields_is_json_typo(char first);
 
 /* Returns the reader of the map at its end, or at a problem. */
 struct data_reader fields_read(const struct data_value *map,

@@ -105,9 +105,9 @@ static bool refuse_map(struct operations *operations,
     const char *text = map->begin - 1;
     if (!sim_json_open(&json, text, (size_t)(map->end + 1 - text)) &&
         json.problems[0].offset < json.size) {
-        const char *slip = text + json.problems[0].offset;
-        if (fields_is_slip(*slip)) {
-            at = slip;
+        const char *typo = text + json.problems[0].offset;
+        if (fields_is_json_typo(*typo)) {
+            at = typo;
             problem = json.problems[0].message;
         }
     }
@@ -251,19 +251,19 @@ static bool has_title(const char *at, const char *end)
 }
 
 /* Returns the name of the tool that compressed the file, or NULL. */
-static const char *packer_of(const char *text, const char *end)
+static const char *decompressor_of(const char *text, const char *end)
 {
     static const struct {
         const char *begin, *unpack;
-    } packers[] = {
+    } formats[] = {
         {"\x1f\x8b", "gunzip -c"},
         {"\x28\xb5\x2f\xfd", "zstd -dc"},
         {"\3757zXZ", "xz -dc"},
         {"BZh", "bunzip2 -c"},
     };
-    for (size_t i = 0; i < sizeof packers / sizeof *packers; i++) {
-        if (begins_with(text, end, packers[i].begin)) {
-            return packers[i].unpack;
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+        if (begins_with(text, end, formats[i].begin)) {
+            return formats[i].unpack;
         }
     }
     return NULL;
@@ -285,13 +285,13 @@ static bool take_all(struct operations *operations)
 
 bool formats_read(struct operations *operations)
 {
-    const char *packer =
-        packer_of(operations->text, operations->text + operations->size);
-    if (packer != NULL) {
+    const char *decompressor =
+        decompressor_of(operations->text, operations->text + operations->size);
+    if (decompressor != NULL) {
         return operations_refuse(operations, operations->text,
                                  "this file is compressed; use '%s FILE | "
                                  "raftsim check-history -'",
-                                 packer);
+                                 decompressor);
     }
     if (!take_all(operations)) {
         return false;

@@ -102,8 +102,8 @@ static bool is_json_word(const struct data_value *word)
 static void put_word(struct ids *ids, const struct data_value *word)
 {
     size_t size = (size_t)(word->end - word->begin);
-    size_t spelled = number_spell(word, ids->is_json || ids->words_are_text,
-                                  room(ids, size + NUMBER_MORE_BYTES));
+    size_t spelled = number_canonical(word, ids->is_json || ids->words_are_text,
+                                      room(ids, size + NUMBER_MORE_BYTES));
     if (spelled > 0) {
         ids->size += spelled;
         return;
@@ -361,8 +361,8 @@ static void put_list(struct ids *ids, struct value_bytes list)
                                   .end = (const char *)item.at + item.size,
                                   .kind = DATA_WORD};
         if (!ids->words_are_text ||
-            number_spell(&word, true,
-                         room(ids, item.size + NUMBER_MORE_BYTES)) == 0) {
+            number_canonical(&word, true,
+                             room(ids, item.size + NUMBER_MORE_BYTES)) == 0) {
             quote(ids, start);
         }
     }

@@ -76,7 +76,7 @@ static bool has_event_at(struct line *line, const char *at)
     } else {
         event->function = (struct data_value){0};
     }
-    bool is_known = operations_knows(&event->function, &request);
+    bool is_known = operations_parse_kind(&event->function, &request);
     if ((!has_type && !is_known) || !read_client(line, at) ||
         data_is(&event->client, "type")) {
         return false;

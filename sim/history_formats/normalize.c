@@ -41,7 +41,7 @@ static uint64_t as_number(struct operations *operations, uint64_t id)
     struct data_value word = {
         .begin = bytes, .end = bytes + size, .kind = DATA_WORD};
     char *spelling = sim_calloc((size_t)size + NUMBER_MORE_BYTES, 1);
-    size_t spelled = number_spell(&word, true, spelling);
+    size_t spelled = number_canonical(&word, true, spelling);
     if (spelled > 0 &&
         (spelled != size || memcmp(spelling, bytes, size) != 0)) {
         id = ids_add_bytes(&operations->ids, spelling, spelled);

@@ -36,7 +36,7 @@ struct ignored *notes_ignore(struct notes *notes, const struct data_value *name)
             return &notes->ignored[i];
         }
     }
-    if (notes->n_ignored == NOTES_MOST_IGNORED) {
+    if (notes->n_ignored == NOTES_MAX_IGNORED) {
         notes->ignores_more = true;
         return NULL;
     }
@@ -46,7 +46,7 @@ struct ignored *notes_ignore(struct notes *notes, const struct data_value *name)
 
 struct sim_text *notes_remark(struct notes *notes)
 {
-    assert(notes->n_remarks < NOTES_MOST_REMARKS);
+    assert(notes->n_remarks < NOTES_MAX_REMARKS);
     return &notes->remarks[notes->n_remarks++];
 }
 

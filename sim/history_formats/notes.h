@@ -17,10 +17,10 @@ enum skip {
 };
 
 /* This many ignored fields are named. */
-#define NOTES_MOST_IGNORED 16u
+#define NOTES_MAX_IGNORED 16u
 
 /* More than there are kinds of remarks; each is made once at most. */
-#define NOTES_MOST_REMARKS 8u
+#define NOTES_MAX_REMARKS 8u
 
 /* All zero: nothing to say. Positions are in the file's text. */
 struct notes {
@@ -31,13 +31,13 @@ struct notes {
     struct ignored {
         struct data_value name;
         bool is_guessed;
-        int like;         /* the field with a similar name, once guessed */
-        bool is_misspelt; /* a map with this name and without that field */
-    } ignored[NOTES_MOST_IGNORED];
+        int similar_field; /* the field with a similar name, once guessed */
+        bool is_misspelt;  /* a map with this name and without that field */
+    } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
     bool ignores_more;
     struct sim_text
-        remarks[NOTES_MOST_REMARKS]; /* sentences without their stop */
+        remarks[NOTES_MAX_REMARKS]; /* sentences without their stop */
     size_t n_remarks;
 };
 

@@ -112,7 +112,7 @@ static size_t insert_point(char *to, size_t n, int64_t exponent, bool is_exact)
     return n + 1;
 }
 
-size_t number_spell(const struct data_value *word, bool is_json, char *to)
+size_t number_canonical(const struct data_value *word, bool is_json, char *to)
 {
     struct number number = {0};
     if (word->kind != DATA_WORD ||

@@ -11,6 +11,6 @@
  * not a decimal number. All digits count, however many. In JSON, 1, 1.0 and 1e0
  * are one number; in EDN, 1 and 1N are an integer, 1.0 and 1e0 a floating-point
  * number, and 1M an exact decimal. */
-size_t number_spell(const struct data_value *word, bool is_json, char *to);
+size_t number_canonical(const struct data_value *word, bool is_json, char *to);
 
 #endif

@@ -95,8 +95,8 @@ uint32_t *operations_note(struct operations *operations, uint64_t id)
     return sim_intern_note(operations->ids.table, id);
 }
 
-bool operations_knows(const struct data_value *word,
-                      struct sim_history_request *request)
+bool operations_parse_kind(const struct data_value *word,
+                           struct sim_history_request *request)
 {
     static const struct {
         const char *word;
@@ -122,12 +122,12 @@ bool operations_knows(const struct data_value *word,
     return false;
 }
 
-bool operations_kind(struct operations *operations,
-                     const struct data_value *word,
-                     struct sim_history_request *request)
+bool operations_need_kind(struct operations *operations,
+                          const struct data_value *word,
+                          struct sim_history_request *request)
 {
     operations->has_gets = operations->has_gets || data_is(word, "get");
-    return operations_knows(word, request) ||
+    return operations_parse_kind(word, request) ||
            operations_refuse(
                operations, word->begin,
                "'%.*s' is not a known operation; only registers are checked, "

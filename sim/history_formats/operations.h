@@ -90,13 +90,13 @@ uint32_t *operations_note(struct operations *operations, uint64_t id);
 
 /* Sets what a word such as "read" or "cas" asks for. Returns false if the word
  * is unknown. */
-bool operations_knows(const struct data_value *word,
-                      struct sim_history_request *request);
+bool operations_parse_kind(const struct data_value *word,
+                           struct sim_history_request *request);
 
 /* Does the same, and refuses an unknown word. */
-bool operations_kind(struct operations *operations,
-                     const struct data_value *word,
-                     struct sim_history_request *request);
+bool operations_need_kind(struct operations *operations,
+                          const struct data_value *word,
+                          struct sim_history_request *request);
 
 /* Sets the key of the next operation, which stands at `at`. All have the field,
  * or none. */

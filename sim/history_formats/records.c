@@ -18,7 +18,7 @@ static bool take_call(struct operations *operations,
     }
     if (!fields_need(operations, fields, FIELD_KIND, "a call") ||
         !fields_need(operations, fields, FIELD_KEY, "a call") ||
-        !operations_kind(operations, &fields->of[FIELD_KIND], request) ||
+        !operations_need_kind(operations, &fields->of[FIELD_KIND], request) ||
         (request->kind != SIM_HISTORY_READ &&
          !fields_need(operations, fields, FIELD_VALUE, "this call")) ||
         (request->kind == SIM_HISTORY_COMPARE_AND_SET &&

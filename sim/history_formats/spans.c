@@ -192,7 +192,8 @@ bool span_take(struct operations *operations, const struct fields *fields)
     };
     fields_note_ignored(operations, fields);
     if (!fields_need(operations, fields, FIELD_KIND, "an operation") ||
-        !operations_kind(operations, &fields->of[FIELD_KIND], &added.request) ||
+        !operations_need_kind(operations, &fields->of[FIELD_KIND],
+                              &added.request) ||
         !read_times(operations, fields) ||
         !operations_key(operations, fields->map.begin, &fields->of[FIELD_KEY],
                         &added.request) ||

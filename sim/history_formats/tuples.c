@@ -21,7 +21,7 @@ static bool is_tuple(const struct operation *operation,
 /* --- whether there are keys ----------------------------------------------- */
 
 /* The first operation of each kind; NULL: none. */
-struct signs {
+struct examples {
     const struct operation *plain;      /* its value is not a tuple */
     const struct operation *plain_put;  /* nor is it a read */
     const struct operation *keyed_read; /* [3 nil] */
@@ -30,32 +30,33 @@ struct signs {
     const struct operation *pair_put;   /* a write of a list of two */
 };
 
-static void sign(const struct operation **first,
-                 const struct operation *operation, bool applies)
+static void keep_first(const struct operation **first,
+                       const struct operation *operation, bool applies)
 {
     *first = *first == NULL && applies ? operation : *first;
 }
 
-static struct signs find_signs(const struct operations *operations)
+static struct examples find_examples(const struct operations *operations)
 {
-    struct signs signs = {0};
+    struct examples examples = {0};
     for (size_t i = 0; i < operations->count; i++) {
         const struct operation *each = &operations->items[i];
         bool reads = each->request.kind == SIM_HISTORY_READ;
         struct data_value tuple[2];
         if (!is_tuple(each, &operations->values[i].invoked, tuple)) {
-            sign(&signs.plain, each, true);
-            sign(&signs.plain_put, each, !reads);
+            keep_first(&examples.plain, each, true);
+            keep_first(&examples.plain_put, each, !reads);
         } else if (each->request.kind == SIM_HISTORY_WRITE) {
-            sign(&signs.pair_put, each, true);
+            keep_first(&examples.pair_put, each, true);
         } else if (reads ? tuple[1].kind == DATA_NOTHING
                          : tuple[0].kind != DATA_LIST) {
-            sign(reads ? &signs.keyed_read : &signs.keyed_cas, each, true);
+            keep_first(reads ? &examples.keyed_read : &examples.keyed_cas, each,
+                       true);
         } else {
-            sign(&signs.unclear, each, true);
+            keep_first(&examples.unclear, each, true);
         }
     }
-    return signs;
+    return examples;
 }
 
 static size_t line_of(const struct operations *operations,
@@ -67,25 +68,25 @@ static size_t line_of(const struct operations *operations,
 /* Refuses a history in which only some operations have a key. */
 static bool has_tuples(struct operations *operations)
 {
-    struct signs signs = find_signs(operations);
-    if (signs.plain != NULL && signs.keyed_read != NULL) {
+    struct examples examples = find_examples(operations);
+    if (examples.plain != NULL && examples.keyed_read != NULL) {
         return operations_refuse(
-            operations, operations->text + signs.plain->began_at,
+            operations, operations->text + examples.plain->began_at,
             "this value is not [key value], but that of the read in line %zu "
             "is",
-            line_of(operations, signs.keyed_read));
+            line_of(operations, examples.keyed_read));
     }
-    if (signs.plain == NULL &&
-        (signs.keyed_read != NULL || signs.keyed_cas != NULL ||
-         signs.unclear == NULL)) {
+    if (examples.plain == NULL &&
+        (examples.keyed_read != NULL || examples.keyed_cas != NULL ||
+         examples.unclear == NULL)) {
         return true;
     }
-    if (signs.pair_put != NULL && signs.plain_put == NULL) {
+    if (examples.pair_put != NULL && examples.plain_put == NULL) {
         sim_text_add(
             notes_remark(&operations->notes),
             "A list of two, as in line %zu, is taken for one value and not for "
             "[key value], because not every read is invoked with [key nil]",
-            line_of(operations, signs.pair_put));
+            line_of(operations, examples.pair_put));
     }
     return false;
 }

@@ -85,7 +85,8 @@ static bool read_initial(const struct option_row *row, const char *text,
                               "'\"two words\"' or '[1, 2]'");
     }
     char *spelling = sim_calloc(size + NUMBER_MORE_BYTES, 1);
-    if (value->kind == DATA_WORD && number_spell(value, false, spelling) == 0 &&
+    if (value->kind == DATA_WORD &&
+        number_canonical(value, false, spelling) == 0 &&
         !data_is(value, "true") && !data_is(value, "false")) {
         value->kind = DATA_STRING;
     }
