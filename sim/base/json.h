@@ -163,7 +163,7 @@ bool json__scan(struct sim_json *json);
 /* What people, editors and word processors write and JSON does not have, if it
  * is that which stands at `*offset`: what it is and what to write, in a
  * sentence without its end. `*offset` is then where it begins. Else NULL.
- * (json_slips.c) */
+ * (json_mistakes.c) */
 const char *json__slip(const struct sim_json *json, size_t *offset);
 
 /* Notes a problem at a place of the text; `pointer` is handed over. */

@@ -4,7 +4,7 @@
  * None of them is wrong, but a reader of "as expected" would think that it was
  * tested.
  *
- * Each remark has a place in the scenario, and a kind whose name never
+ * Each remark has a location in the scenario, and a kind whose name never
  * changes. */
 #ifndef SIM_REMARKS_H
 #define SIM_REMARKS_H
@@ -46,7 +46,7 @@ struct sim_remark {
     char *text;    /* a sentence for people, without an end or a newline */
 };
 
-/* All zero is an empty list. There is one remark at most for each place. */
+/* All zero is an empty list. There is one remark at most for each location. */
 struct sim_remarks {
     struct sim_remark *items;
     size_t count, capacity;
@@ -54,13 +54,13 @@ struct sim_remarks {
 
 #define SIM_MAX_REMARKS_OF_KIND 100u
 
-/* Adds a remark with a text as for printf(), unless its place has one. After
+/* Adds a remark with a text as for printf(), unless its location has one. After
  * the maximum of a kind, a last remark says that the others are left out. */
 void sim_remarks_add(struct sim_remarks *remarks, enum sim_remark_kind kind,
                      const char *pointer, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Returns the remark of this place, or NULL. */
+/* Returns the remark of this location, or NULL. */
 const struct sim_remark *sim_remarks_find(const struct sim_remarks *remarks,
                                           const char *pointer);
 

@@ -1,6 +1,7 @@
-/* Holds many numbered items that each begin at some time, of which few are
- * active at once. A cursor moves through time and lists those that have begun,
- * and its owner removes those that are over. So no step looks at all items. */
+/* A schedule of many numbered items that each begin at some time, of which few
+ * are active at once. A cursor moves through time and lists those that have
+ * begun, and its owner removes those that are over. So no step looks at all
+ * items. */
 #ifndef SIM_TIMETABLE_H
 #define SIM_TIMETABLE_H
 

@@ -15,11 +15,11 @@
 #define STEPS_OF_A_SAVE 128u
 
 /* A node's last steps reach back so many election timeouts, unless they would
- * be too many to watch. */
+ * be too many to trace. */
 #define LAST_TIMEOUTS 4u
 #define MAX_LAST_STEPS 512u
 
-/* Each watched step walks the stacks of all threads, and a leak has many. */
+/* Each traced step walks the stacks of all threads, and a leak has many. */
 #define LAST_STEPS_OF_LEAK 4u
 
 const char *sim_state_change_name(enum sim_state_change_kind kind)
@@ -51,7 +51,8 @@ enum sim_state_change_kind sim_state_change_named(const char *name)
 }
 
 /* Goes back from a record by `count` of the node's steps, but only to the first
- * one that is not after `time_us`, and not beyond the start of that life. */
+ * one that is not after `time_us`, and not beyond the start of that
+ * incarnation. */
 static uint64_t step_before(const struct sim_recorder *rec, uint32_t record,
                             uint32_t count, uint64_t time_us)
 {
@@ -128,7 +129,7 @@ static void add_if_done(const struct sim_recorder *rec, uint32_t record,
     }
 }
 
-/* A step can break a rule about an aspect by these changes, the likeliest
+/* A step can break a rule about a kind of fact by these changes, the likeliest
  * first. A rule with REC_FACT_VIOLATION is about a change that is missing,
  * unless the step has changed the term. */
 static const struct {
@@ -266,8 +267,9 @@ static enum sim_state_change_kind lost_of(const struct sim_recorder *rec,
                : SIM_STATE_CHANGE_KINDS;
 }
 
-/* Returns the first step of the previous life whose change the start has lost,
- * or REC_NONE. A later change may still have been on its way to the disk. */
+/* Returns the first step of the previous incarnation whose change the start has
+ * lost, or REC_NONE. A later change may still have been on its way to the disk.
+ */
 static uint32_t first_lost(const struct sim_recorder *rec, uint32_t start,
                            enum sim_state_change_kind *kind)
 {

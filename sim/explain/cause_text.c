@@ -94,7 +94,7 @@ static void add_metric(struct sim_text *text, struct metric metric)
     }
 }
 
-/* Adds a field whose words come from the records. */
+/* Adds a field whose text comes from the records. */
 static void add_recorded(struct sim_text *text, const struct sim_recorder *rec,
                          const struct sim_cause *cause, struct field field)
 {

@@ -1,4 +1,4 @@
-/* The causes that sim/stall/ finds, in words. */
+/* Writes the causes that sim/stall/ finds as text. */
 #ifndef SIM_WHY_CAUSE_TEXT_H
 #define SIM_WHY_CAUSE_TEXT_H
 
@@ -17,14 +17,14 @@ size_t why__count_main(const struct sim_diagnosis *diagnosis);
 /* Returns the rule of the paper or the dissertation behind them, or NULL. */
 const char *why__rule_of_causes(const struct sim_diagnosis *diagnosis);
 
-/* --- clue.c --------------------------------------------------------------- */
+/* --- stall_summary.c ------------------------------------------------------ */
 
 /* Returns the main cause of a stall as a sentence of its own. */
 struct sim_stall_summary
 why__summarize_stall(const struct sim_recorder *rec,
                      const struct sim_diagnosis *diagnosis);
 
-/* --- ballots.c ------------------------------------------------------------ */
+/* --- votes.c -------------------------------------------------------------- */
 
 struct why_vote_text {
     const char *of_voter; /* "down" */

@@ -7,7 +7,7 @@
 #include "sim/model/kv.h"
 #include "sim/node/set_json.h"
 
-/* --- words ---------------------------------------------------------------- */
+/* --- text ----------------------------------------------------------------- */
 
 static void put_strings(struct sim_json_writer *json, const char *name,
                         const char *const *string, size_t count)

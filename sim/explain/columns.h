@@ -1,33 +1,30 @@
-/* What a run with a recorder did, for programs that draw it.
+/* Writes a recorded run as JSON, for programs that draw it. The object has
+ * these
+ * members, where "columns" are those of sim/base/columns.h:
  *
- * The object has these members. "Columns" are those of sim/base/columns.h.
- *
- *   names       lists of the words for what the columns count from 0: "record",
+ *   names       the names of the enumerations in the columns: "record",
  *               "input", "role", "message", "fate", "entry"
- *   nodes       their number
- *   records     columns, in the order in which things happened: a life that
- *               begins, a crash, a step, a write that became durable, an event
- *               of the world. "step" is the number of the latest step by then.
- *               The rest is the state of the node after it: "log" and "disk"
- *               are the last entries in memory and on disk, as numbers of
- *               `entries`. "client" of a step: the client that asks, plus one;
- * else 0 events      the words of each event among the records messages
- * columns: "made" is the step that made it, "arrived" the one that it came to,
- * or 0; "end_us" when it arrived or was lost, or 0 repeats     columns: steps
- * that a message came to once more entries     columns: all log entries that
- * ever were, as a tree: "parent" is the number of the entry before it. 0 is the
- * empty log commands    the words of each command among the entries members the
- * configurations: each holds from its "entry" on, in every log that has that
- * entry, until the next one operations  columns: what clients asked for, when
- * they were answered, and by which node; both are 0 where they were not
- *   requests    the words of each operation; "" where it never ended, and the
- *               clients have forgotten it
- *   conditions  what the world was like, from "time_us" until the next one:
- *               nodes that are "down", "paused", whose disk is "hung" or
- *               troubled ("disks"), whose clock runs otherwise ("clocks"), that
- *               clients do not reach ("no_clients"); "blocked" are pairs: from
- *               a node, to another
- */
+ *   nodes       the number of nodes
+ *   records     columns: each start, crash, step, durable write and event, in
+ *               order. "step" is the latest step by then, and the rest is the
+ *               node's state afterwards. "log" and "disk" are its last entries,
+ *               as numbers of `entries`. "client" is the caller plus one, or 0
+ *   events      the text of each event among the records
+ *   messages    columns: the step that "made" it, the one in which it "arrived"
+ *               or 0, and "end_us" when it arrived or was lost, or 0
+ *   repeats     columns: the steps that got a duplicate of a message
+ *   entries     columns: all log entries of the run, as a tree. "parent" is the
+ *               number of the entry before it, and 0 is the empty log
+ *   commands    the text of each command among the entries
+ *   members     the configurations. Each holds from its "entry" until the next
+ *               one, in every log that has that entry
+ *   operations  columns: what clients requested, and when and by which node
+ * they were answered; both are 0 if they were not requests    the text of each
+ * operation, or "" if it never ended conditions  the faults from "time_us"
+ * until the next row: nodes that are "down" or "paused", whose disk is "hung"
+ * or faulty ("disks"), whose clock is wrong ("clocks"), or that clients do not
+ * reach
+ *               ("no_clients"); and "blocked" links, as pairs of nodes */
 #ifndef SIM_EXPLAIN_COLUMNS_H
 #define SIM_EXPLAIN_COLUMNS_H
 
@@ -35,9 +32,9 @@
 #include "sim/explain/why.h"
 #include "sim/record/recorder.h"
 
-/* Writes these members into the object that is open. `clients` are those that
- * the recorder was told of. Records and messages are only those between two
- * times, after some that say how each node was at the first. */
+/* Writes these members into the object that is open. `clients` are those of the
+ * recorded run. Records and messages are only those between two times, after
+ * some that say how each node was at the first. */
 void sim_why_put_columns(const struct sim_recorder *rec,
                          const struct sim_clients *clients, uint64_t from_us,
                          uint64_t to_us, struct sim_json_writer *json);

@@ -1,4 +1,4 @@
-/* Puts a fact into the words of Raft. */
+/* Describes a fact in the terms of Raft. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
@@ -11,7 +11,7 @@ static struct sim_phrase log_up_to(struct sim_position last)
                : sim_phrase("its log up to %s", sim_phrase_entry(last).text);
 }
 
-/* --- lives ---------------------------------------------------------------- */
+/* --- starts and crashes --------------------------------------------------- */
 
 /* Adds the origin of the event that was reported right before. */
 static void add_origin(struct sim_text *text, const struct sim_recorder *rec,

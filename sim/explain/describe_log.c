@@ -1,4 +1,4 @@
-/* Puts into words what a step did to a log. */
+/* Describes what a step did to a log. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

@@ -1,4 +1,4 @@
-/* The words for reads. */
+/* Describes reads. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"

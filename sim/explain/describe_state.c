@@ -1,4 +1,4 @@
-/* Puts into words a message, the input of a step, and a node's final state. */
+/* Describes a message, the input of a step, and a node's final state. */
 #include <inttypes.h>
 
 #include "sim/explain/internal.h"
@@ -126,7 +126,7 @@ void why__describe_message(const struct sim_recorder *rec, uint32_t number,
                            : outcomes[sent->outcome]);
 }
 
-/* Describes the input of a step whose effects have no words of their own. */
+/* Describes the input of a step whose effects have no text of their own. */
 void why__describe_violation(const struct sim_recorder *rec, uint32_t record,
                              struct sim_text *text)
 {
@@ -170,8 +170,8 @@ static uint64_t since_us(const struct sim_recorder *rec, uint32_t record)
     return sim_rec_get(rec, at)->time_us;
 }
 
-/* Adds the latest warnings of the node's life. A thread that has died is often
- * why a node stalls, and nothing else in its state shows that. */
+/* Adds the latest warnings of the node's incarnation. A thread that has died is
+ * often why a node stalls, and nothing else in its state shows that. */
 static void add_warnings(const struct sim_recorder *rec, uint32_t record,
                          struct sim_text *text)
 {

@@ -1,4 +1,4 @@
-/* What was wrong in an epoch of the timeline, in words. */
+/* What was wrong in an epoch of the timeline, as text. */
 #include <inttypes.h>
 
 #include "sim/explain/cause_text.h"

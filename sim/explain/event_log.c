@@ -103,7 +103,7 @@ static void add_clocks(struct why_event_log *log)
     }
 }
 
-/* Adds the events of the account's time, and the faults that last into it. */
+/* Adds the events of the log's time, and the faults that last into it. */
 static void add_faults(struct why_event_log *log, uint64_t until_us)
 {
     const struct sim_recorder *rec = log->rec;

@@ -1,19 +1,19 @@
-/* What happened in the time in question, line by line: faults, leaders, changes
- * of the members, lost elections, and what a leader waited for. */
+/* The event log of a time span: a line for each fault, leader, change of the
+ * members and lost election, and for what a leader waited for. */
 #ifndef SIM_WHY_EVENT_LOG_H
 #define SIM_WHY_EVENT_LOG_H
 
 #include "sim/explain/internal.h"
 #include "sim/explain/symptoms.h"
 
-/* How much a line says; what says least is left out first. */
+/* The importance of a line. Less important ones are left out first. */
 enum why_weight { WHY_ESSENTIAL, WHY_USEFUL };
 
 struct why_event_line {
     struct sim_why_line line;
     enum why_weight weight;
-    uint32_t record; /* its place; REC_NONE: behind all of its time, */
-    uint32_t number; /* and among others of the same record */
+    uint32_t record; /* the sort key; REC_NONE: last of its time */
+    uint32_t number; /* the sort key within that record */
 };
 
 struct why_event_log {
@@ -21,7 +21,7 @@ struct why_event_log {
     const struct sim_stall_observer *observer;
     struct sim_interval time;
     bool brief;        /* leaves out what came before that time */
-    uint64_t began_us; /* what led there begins */
+    uint64_t began_us; /* the time of the earliest line that matters */
     struct why_event_line *lines;
     size_t n, capacity;
 };
@@ -30,7 +30,7 @@ struct why_event_log {
 struct why_event_line *why__add_line(struct why_event_log *log, uint32_t record,
                                      enum why_weight weight);
 
-/* Replaces the lines of the account with those that the questions need. The
+/* Replaces the lines with those that the symptoms need. The
  * caller has set `rec`, `observer`, `time` and `brief`. */
 void why__fill_event_log(struct why_event_log *log,
                          const struct sim_symptom *symptoms, size_t count);

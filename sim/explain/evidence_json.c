@@ -8,7 +8,7 @@
 /* A picture cannot show more messages of one step than this. */
 #define MAX_MESSAGES 16u
 
-/* --- exhibits ------------------------------------------------------------- */
+/* --- evidence ------------------------------------------------------------- */
 
 static void put_value(const struct why_case *failure, const char *name,
                       uint64_t value, struct sim_json_writer *json)

@@ -4,16 +4,14 @@
  *
  * The object has these members:
  *
- *   steps    one for each line of the text: "about" names the sides of the
- *            record that the line tells. It has the node's state "before" and
- *            "after", the message that it "received" or "sent", the "votes"
- *            that a new leader counted, the client's "operation", or the
- *            "caption" of an event, the links that it "cuts", and "until_us"
- *            if it ended. A breach that changes nothing has the messages that
- *            it "made"
- *   cause    the breach of a rule that is to blame, or null: its "step" in the
- *            same form, the "line" of the text if it is one, its "headline",
- *            its "exhibits" (sim/check/evidence.h), and all "nodes" then
+ *   steps    one for each line of the text: "about" names the kinds of fact
+ * that the line states. It has the node's state "before" and "after", the
+ * message that it "received" or "sent", the "votes" that a new leader counted,
+ * the client's "operation", or the "caption" of an event, the links that it
+ * "cuts", and "until_us" if it ended. A violation that changes nothing has the
+ * messages that it "made" cause    the violation of a rule that is to blame, or
+ * null: its "step" in the same form, the "line" of the text if it is one, its
+ * "headline", its "exhibits" (sim/check/evidence.h), and all "nodes" then
  *   failure  "headline" and "exhibits" of the violation or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us"
  *
@@ -33,7 +31,7 @@ struct why_case {
     const struct sim_why_story *story;
     struct sim_evidence evidence;          /* the violation's, or empty */
     const struct sim_symptom *symptom;     /* a stall's; else NULL */
-    const struct sim_diagnosis *diagnosis; /* the answer to that question */
+    const struct sim_diagnosis *diagnosis; /* the causes of that symptom */
 };
 
 void why__put_case(const struct why_case *failure, struct sim_json_writer *json,

@@ -1,5 +1,5 @@
 /* Turns the facts of a path into an explanation: the nearest lines in their
- * order, what happened to the world meanwhile, and the first breach. */
+ * order, what happened to the world meanwhile, and the first violation. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 
 /* Facts that are further away get no line, even where there is room. */
 #define FAR 6u
-#define FAR_FROM_VIOLATION 3u /* It applies if the path has a breach. */
+#define FAR_FROM_VIOLATION 3u /* It applies if the path has a violation. */
 
 /* --- lines ---------------------------------------------------------------- */
 
@@ -121,13 +121,13 @@ static void locate_line(const struct why_walk *walk,
     }
 }
 
-/* Returns whether a fact adds no words to a line of `n` facts. */
+/* Returns whether a fact adds no text to a line of `n` facts. */
 static bool is_silent(const struct why_fact *fact, size_t n)
 {
     return n > 1 && fact->kind == REC_FACT_VIOLATION;
 }
 
-/* Makes a line. The words for a breach follow those for the aspect of the step
+/* Makes a line. The text for a violation follows that for the part of the step
  * that it is about. */
 static void make_line(const struct why_walk *walk, const struct why_fact *facts,
                       size_t n, struct sim_why_line *line)
@@ -160,7 +160,7 @@ static void make_line(const struct why_walk *walk, const struct why_fact *facts,
     }
 }
 
-/* Makes the line of a breach, from only the fact that the rule is about. */
+/* Makes the line of a violation, from only the fact that the rule is about. */
 static void make_violation_line(const struct why_walk *walk,
                                 const struct sim_rule *rule,
                                 const struct why_fact *facts, size_t n,
@@ -193,7 +193,8 @@ static size_t count_lines(const struct why_walk *walk, uint32_t limit)
     return n;
 }
 
-/* Returns which lines to show. Near a breach, the rest is only background. */
+/* Returns which lines to show. Near a violation, the rest is only background.
+ */
 static struct choice choose(const struct why_walk *walk, size_t max)
 {
     uint32_t cap = walk->has_violation ? FAR_FROM_VIOLATION : FAR;
@@ -236,10 +237,11 @@ static bool any_is_to_blame(const struct why_walk *walk,
     return false;
 }
 
-/* Returns whether a later line takes the blame from the story's breach. A
- * defect may show several times, and the last does the harm: of two unconfirmed
- * reads, it is the stale one. But the node that the violation names keeps the
- * blame. The choice does not depend on how many lines are shown. */
+/* Returns whether a later line takes the blame from the explanation's
+ * violation. A defect may show several times, and the last does the harm: of
+ * two unconfirmed reads, it is the stale one. But the node that the violation
+ * names keeps the blame. The choice does not depend on how many lines are
+ * shown. */
 static bool takes_blame(const struct why_walk *walk,
                         const struct why_fact *fact, uint32_t cost,
                         const struct sim_why_line *broken)
@@ -286,7 +288,7 @@ static void make_lines(struct why_walk *walk, size_t max,
     }
 }
 
-/* --- the first breach of the run ------------------------------------------ */
+/* --- the first violation of the run --------------------------------------- */
 
 static void depend_on_violation(struct why_walk *walk,
                                 const struct sim_rule_violation *broken)
@@ -308,8 +310,8 @@ void why__explain_rule_violation(const struct sim_recorder *rec,
     free(walk.facts);
 }
 
-/* Looks beyond the path, because a breach may cause a violation in a way that
- * cannot be followed from outside. */
+/* Looks beyond the path, because a violation may cause a violation in a way
+ * that cannot be followed from outside. */
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story)
 {

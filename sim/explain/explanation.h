@@ -1,12 +1,12 @@
-/* Explanations from a recorder, as sim_why_tell() and sim_why_add_breach() of
- * sim/explain/why.h describe them. */
+/* Builds the explanation of a recorded run: the few steps that led to its
+ * violation, as a struct sim_why_story (sim/explain/why.h). */
 #ifndef SIM_WHY_EXPLANATION_H
 #define SIM_WHY_EXPLANATION_H
 
 #include "sim/explain/why.h"
 #include "sim/rules/rules.h"
 
-/* Call these after sim_recorder_end(). */
+/* Walks back from the violation. Call all of these after sim_recorder_end(). */
 void why__explain(const struct sim_recorder *rec,
                   const struct sim_violation *violation,
                   const struct sim_clients *clients, size_t max_lines,
@@ -21,8 +21,8 @@ void why__explain_first_violation(const struct sim_recorder *rec,
 void why__add_rule_violation(const struct sim_recorder *rec, bool safety_only,
                              struct sim_why_story *story);
 
-/* Makes the step to blame one of the lines. Call this when the story has all
- * the others. */
+/* Makes the step to blame one of the lines. Call this when the explanation has
+ * all the others. */
 void why__list_rule_violation(size_t max_lines, struct sim_why_story *story);
 
 /* Makes the line about the step, or the message, that breaks a rule. */

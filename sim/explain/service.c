@@ -1,4 +1,4 @@
-/* Explains the answers of a node's own service, in words and as a rule. No rule
+/* Explains the answers of a node's own service, as text and as a rule. No rule
  * of sim/rules/ is about them, because a service may answer rightly in ways
  * that raftsim cannot see. They are only looked at after the history has proved
  * one of them wrong. */
@@ -134,7 +134,7 @@ void why__depend_on_result(struct why_walk *walk, uint32_t number,
     }
 }
 
-/* --- words ---------------------------------------------------------------- */
+/* --- text ----------------------------------------------------------------- */
 
 static void add_entry(const struct why_walk *walk, const struct why_fact *fact,
                       struct sim_text *text)

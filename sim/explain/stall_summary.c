@@ -30,7 +30,7 @@ static const char *outcome_of(const struct sim_diagnosis *exchange)
     return "without effect";
 }
 
-/* Adds the words for requests of which none was accepted. Returns false if the
+/* Adds the text for requests of which none was accepted. Returns false if the
  * exchange is of another kind. */
 static bool add_rejections(struct sim_text *text,
                            const struct sim_diagnosis *exchange)

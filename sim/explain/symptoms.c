@@ -1,4 +1,4 @@
-/* Explains what did not happen, from the account of its time. */
+/* Explains what did not happen, from the event log of its time. */
 #include <stdlib.h>
 #include <string.h>
 

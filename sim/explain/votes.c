@@ -1,4 +1,4 @@
-/* Puts the rounds of an election into words. */
+/* Describes the rounds of an election. */
 #include <inttypes.h>
 
 #include "sim/explain/cause_text.h"

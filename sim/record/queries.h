@@ -1,11 +1,12 @@
 /* Answers questions about the records, such as which nodes voted or stored an
- * entry. Records and messages are named by their numbers. */
+ * entry. Records and messages are named by their numbers. A "tip" is the last
+ * entry of a log, and stands for that log (sim/model/log_tree.h). */
 #ifndef SIM_RECORD_QUERIES_H
 #define SIM_RECORD_QUERIES_H
 
 #include "sim/record/recorder.h"
 
-/* A line of an explanation is about one of these aspects of a record. */
+/* The kinds of fact about a record that a line of an explanation can state. */
 enum rec_fact_kind {
     REC_FACT_START,
     REC_FACT_CRASH,
@@ -52,7 +53,7 @@ static inline bool sim_rec_is_replication(const struct sim_message *message)
            message->kind == SIM_MESSAGE_INSTALL_REQUEST;
 }
 
-/* Returns whether it is a follower's answer to such a message. */
+/* Returns whether it is a follower's response to such a message. */
 static inline bool
 sim_rec_is_follower_response(const struct sim_message *message)
 {
@@ -142,13 +143,13 @@ uint32_t sim_rec_find_deletion(const struct sim_recorder *rec, uint32_t node,
 /* Returns the first record in which any log has the entry, or REC_NONE. */
 uint32_t sim_rec_first_with(const struct sim_recorder *rec, sim_tip entry);
 
-/* Returns the record, not after `record` and in the same life, in which the
- * node's commit index reached `index`; or REC_NONE. */
+/* Returns the record, not after `record` and in the same incarnation, in which
+ * the node's commit index reached `index`; or REC_NONE. */
 uint32_t sim_rec_find_commit(const struct sim_recorder *rec, uint32_t node,
                              uint64_t index, uint32_t record);
 
 /* Returns the index that the node's state machine has reached by `record`, from
- * the entries and snapshots that it was given in this life. */
+ * the entries and snapshots that it was given in this incarnation. */
 uint64_t sim_rec_applied(const struct sim_recorder *rec, uint32_t node,
                          uint32_t record);
 
@@ -178,7 +179,7 @@ uint64_t sim_rec_arrival_us(const struct sim_recorder *rec, uint32_t record);
 bool sim_rec_assumes(const struct sim_recorder *rec, uint32_t node,
                      uint32_t what);
 
-/* Returns whether it is a heartbeat that names no place in the log. */
+/* Returns whether it is a heartbeat that names no position in the log. */
 bool sim_rec_is_bare_heartbeat(const struct sim_recorder *rec,
                                const struct rec_message *sent);
 
@@ -222,7 +223,7 @@ sim_tip sim_rec_commit_tip(const struct sim_recorder *rec, uint32_t record);
 struct sim_position sim_rec_last_committed(const struct sim_recorder *rec,
                                            uint32_t record);
 
-/* Returns the place of the last change of the members in the log `tip`. */
+/* Returns the position of the last change of the members in the log `tip`. */
 static inline struct sim_position
 sim_rec_change_in(const struct sim_recorder *rec, sim_tip tip)
 {
@@ -241,7 +242,8 @@ uint32_t sim_rec_find_read(const struct sim_recorder *rec, uint32_t record,
 
 /* Returns the node itself, and the nodes that answered, between the two
  * records, a message that it made in `from` or later. `unmatched` gets the
- * senders of answers that cannot be matched, because a later step made them. */
+ * senders of responses that cannot be matched, because a later step made them.
+ */
 struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
                                   uint32_t to, struct sim_set *unmatched);
 

@@ -111,7 +111,7 @@ void sim_recorder_ask(struct sim_recorder *rec,
     }
 }
 
-/* --- a life of the recorder ---------------------------------------------- */
+/* --- construction --------------------------------------------------------- */
 
 struct sim_recorder *sim_recorder_new(const struct sim_log_tree *tree,
                                       struct sim_memberships *memberships,
@@ -204,7 +204,7 @@ void sim_recorder_end(struct sim_recorder *rec, enum sim_check check,
     }
 }
 
-/* --- lives of nodes ------------------------------------------------------- */
+/* --- starts and crashes --------------------------------------------------- */
 
 void sim_recorder_boot(struct sim_recorder *rec, uint32_t node, sim_tip durable,
                        struct sim_hard_state hard_state,
@@ -432,7 +432,7 @@ void sim_recorder_leaves(struct sim_recorder *rec, uint32_t number)
     sent->outcome = REC_IN_FLIGHT;
 }
 
-/* Keeps the fate if another copy has already arrived. */
+/* Keeps the outcome if another copy has already arrived. */
 void sim_recorder_lost(struct sim_recorder *rec, uint32_t number,
                        enum rec_outcome outcome)
 {

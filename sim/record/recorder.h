@@ -4,9 +4,9 @@
  * was made, left, was lost or arrived. It concludes nothing; rules,
  * explanations and the viewer read the records afterwards.
  *
- * It only watches: it holds no node, draws no random number, and the run's hash
- * is the same with it. Memory follows the length of the run, some 500 bytes a
- * step, so a run has a recorder only if something will read it.
+ * It only observes: it holds no node, draws no random number, and the run's
+ * hash is the same with it. Memory follows the length of the run, some 500
+ * bytes a step, so a run has a recorder only if something will read it.
  *
  * Calls come in the order of sim/check/checker.h: boot, step, durable, crash.
  * After a step, `send` is called for each of its messages in order, and later
@@ -31,21 +31,22 @@ enum rec_kind {
     REC_EVENT,   /* Something happened in the world. */
 };
 
-/* Few records need these fields, and a long run has millions of records. */
+/* The fields that few records need, kept apart because a long run has millions
+ * of records. */
 struct rec_rare {
-    uint64_t first_index; /* At a START, the disk begins with this entry. */
-    struct sim_world_event *event; /* An EVENT owns it; others have NULL. */
+    uint64_t first_index;          /* START: the first entry on the disk. */
+    struct sim_world_event *event; /* EVENT: the event, owned. Else NULL. */
     /* The rest is for a STEP. Each field is zero if the step did not do it. */
-    struct sim_position snapshot; /* It wrote this snapshot. */
-    struct sim_position restored; /* It restored this snapshot. */
-    /* The first command that it applied and that was not fresh has this index
-     * and this verdict. */
+    struct sim_position snapshot; /* The snapshot that it wrote. */
+    struct sim_position restored; /* The snapshot that it restored. */
+    /* The first applied command that its session did not take as new: its
+     * index, and what the session made of it. */
     uint64_t change_index;
     enum sim_verdict_of_session verdict;
-    uint32_t transfer_to; /* A TRANSFER's SIM_NONE means the best suited. */
-    uint64_t closed;      /* An applied entry closed this session. */
-    char *warning;        /* It gave this warning, which the record owns. */
-    char *preempted_at;   /* A thread was held up here. The record owns it. */
+    uint32_t transfer_to; /* A TRANSFER's target; SIM_NONE: any. */
+    uint64_t closed;      /* The session that an entry closed. */
+    char *warning;        /* The node's warning, owned. */
+    char *preempted_at;   /* Where a thread was preempted, owned. */
 };
 
 struct rec_record {
@@ -59,9 +60,9 @@ struct rec_record {
     bool put_off : 1;    /* It was rejected with SIM_LATER. */
     bool answered : 1;   /* The READ was answered or rejected. */
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
-    /* The node has not been told yet that its latest hard state is durable. */
+    /* The node has not been notified yet that its hard state is durable. */
     bool is_unreported : 1;
-    uint8_t exemptions; /* It is a sum of enum sim_exemption. */
+    uint8_t exemptions; /* A sum of enum sim_exemption. */
 
     /* Of the node's earlier records, `before` is the last START, CRASH or STEP,
      * and `stored` is the last START or DURABLE. Each may be REC_NONE. */
@@ -70,23 +71,23 @@ struct rec_record {
     sim_tip tip;
     uint64_t step;
     uint64_t time_us;
-    const struct sim_node_options *options; /* They are this life's, or NULL. */
-    struct rec_rare *rare; /* It is its own, or the recorder's all-zero one. */
+    const struct sim_node_options *options; /* The incarnation's, or NULL. */
+    struct rec_rare *rare; /* Its own, or the recorder's all-zero one. */
     struct sim_view view;
     /* The fields from here to `deadline_us` are for a STEP. */
-    uint32_t received;  /* This message is the input, unless it is REC_NONE. */
-    uint32_t n_applied; /* It applied so many entries. */
-    /* These slice the recorder's `tags`: the reads that may be answered. */
+    uint32_t received;  /* The input message's number, or REC_NONE. */
+    uint32_t n_applied; /* The number of entries applied. */
+    /* The reads that may be answered, as a slice of the recorder's `tags`. */
     uint32_t ready, n_ready;
-    uint64_t tag;         /* It names the request, or is 0. */
-    uint64_t local_us;    /* The node's clock showed this time. */
-    uint64_t deadline_us; /* Its timer is then set to this, or SIM_NEVER. */
+    uint64_t tag;         /* The request's identifier, or 0. */
+    uint64_t local_us;    /* The time on the node's clock. */
+    uint64_t deadline_us; /* Its timer after the step, or SIM_NEVER. */
     union {
-        /* A DURABLE has this on disk, and a START begins with it. */
+        /* DURABLE and START: the term and vote on the disk. */
         struct sim_hard_state disk;
         struct {
-            uint64_t applied_from; /* A STEP applied entries from here on. */
-            /* It accepted the request at this index. */
+            uint64_t applied_from; /* STEP: the first applied index. */
+            /* The index at which it accepted the request. */
             uint64_t accepted_index;
         };
     };
@@ -99,14 +100,14 @@ struct rec_result {
     bool is_read;
 };
 
-/* This describes a node in its latest life. */
+/* A node in its latest incarnation. */
 struct rec_machine {
     const struct sim_node_type *type;
     struct sim_traits traits;
-    const struct sim_node_options *options; /* They are NULL if unknown. */
-    uint64_t
-        hard_state_write; /* It names the latest, until that is reported. */
-    uint8_t exemptions;   /* It is a sum of enum sim_exemption. */
+    const struct sim_node_options *options; /* NULL if unknown. */
+    /* The latest write of the hard state, until it is reported as durable. */
+    uint64_t hard_state_write;
+    uint8_t exemptions; /* A sum of enum sim_exemption. */
 };
 
 enum rec_outcome {
@@ -121,11 +122,11 @@ enum rec_outcome {
 
 struct rec_message {
     uint32_t from, to;
-    uint32_t made;      /* The step with this record made it. */
-    uint32_t arrived;   /* This step first received it, or it is REC_NONE. */
-    uint64_t left_us;   /* It is SIM_NEVER if the message did not leave. */
-    uint64_t left_step; /* It left after this step. */
-    uint32_t left;      /* There were so many records when it left. */
+    uint32_t made;      /* The record of the step that sent it. */
+    uint32_t arrived;   /* The record that first got it, or REC_NONE. */
+    uint64_t left_us;   /* When it left the machine, or SIM_NEVER. */
+    uint64_t left_step; /* The last step before it left. */
+    uint32_t left;      /* The number of records when it left. */
     enum rec_outcome outcome;
     uint64_t lost_us;
     struct sim_message message;
@@ -134,21 +135,21 @@ struct rec_message {
 /* The recorder keeps operations, because the clients' history may not. */
 struct rec_operation {
     uint32_t client;
-    uint32_t node; /* This node answered. It is SIM_NONE until one does. */
+    uint32_t node; /* The node that responded, or SIM_NONE. */
     uint64_t called_us, answered_us;
-    size_t text; /* Its result is here in `texts`. SIZE_MAX means not ended. */
+    size_t text; /* Its result's offset in `texts`, or SIZE_MAX. */
 };
 
 struct sim_recorder {
     const struct sim_log_tree *tree;
     struct sim_memberships *memberships;
-    uint32_t n;
+    uint32_t n;  /* The number of nodes. */
     bool leases; /* Nodes may answer reads by lease. */
     /* People will see the records. Only then do operations get a text, because
      * that costs more than all rules. */
     bool is_shown;
     uint64_t step, time_us;
-    /* These hold `before` and `stored` for the next record of each node. */
+    /* For each node, the `before` and `stored` of its next record. */
     uint32_t *latest;
     uint32_t *stored;
     struct rec_machine *machines; /* The index is the node. */
@@ -167,9 +168,9 @@ struct sim_recorder {
     size_t n_results, results_capacity;
     char *texts;
     size_t n_texts, texts_capacity;
-    enum sim_check check; /* It ended the run, unless it is SIM_CHECK_COUNT. */
-    uint32_t failed; /* This step failed that check, unless it is REC_NONE. */
-    struct sim_timeline timeline; /* sim/stall/observer.h writes it, whole. */
+    enum sim_check check;         /* The failed check, or SIM_CHECK_COUNT. */
+    uint32_t failed;              /* The record that failed it, or REC_NONE. */
+    struct sim_timeline timeline; /* sim/stall/observer.h fills it. */
     /* The simulator refused the last step's outputs, so the node's log may
      * differ from what it wrote. */
     bool refused;

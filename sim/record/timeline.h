@@ -11,7 +11,7 @@
 
 #define SIM_TIMELINE_RECENT 256u
 
-/* [from_us, until_us) */
+/* The half-open time span [from_us, until_us). */
 struct sim_interval {
     uint64_t from_us, until_us;
 };
@@ -34,7 +34,7 @@ static inline bool sim_is_within(struct sim_interval time, uint64_t time_us)
 /* What can be true of a node, as bits. */
 enum sim_state {
     SIM_STATE_DOWN = 1 << 0,
-    SIM_STATE_REFUSING = 1 << 1, /* down: to start from a corrupted disk */
+    SIM_STATE_REFUSING = 1 << 1, /* down, because its disk is corrupted */
     SIM_STATE_PAUSED = 1 << 2,
     SIM_STATE_DISK_FAULTY = 1 << 3, /* a fault hangs, slows or fails it */
     SIM_STATE_DISK_HUNG = 1 << 4,   /* it finishes no write */
@@ -63,8 +63,8 @@ enum sim_state {
 
 struct sim_epoch_node {
     uint32_t states;
-    int32_t rate_ppm;        /* what its clock gains */
-    struct sim_set blocked;  /* nodes that none of its messages reach */
+    int32_t rate_ppm;        /* its clock's drift */
+    struct sim_set blocked;  /* the number of nodes */
     struct sim_set degraded; /* others, to which a fault delays or drops them */
 };
 
@@ -80,7 +80,7 @@ struct sim_epoch {
 struct sim_timeline {
     uint32_t n_nodes;
     bool is_bounded;
-    unsigned char *epochs; /* oldest first; never none */
+    unsigned char *epochs; /* oldest first; at least one */
     size_t count, capacity;
 };
 
@@ -104,7 +104,7 @@ const struct sim_epoch *sim_timeline_at(const struct sim_timeline *timeline,
 
 /* When something was true within an interval. All zero: never. */
 struct sim_extent {
-    uint64_t us;                 /* in all */
+    uint64_t us;                 /* the total time */
     struct sim_interval longest; /* without a break */
     uint64_t last_us;            /* when it last ended */
 };

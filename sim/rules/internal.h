@@ -1,39 +1,39 @@
-/* This header has the groups, and the arguments of a rule's checks. */
+/* The groups of rules, and the arguments that a rule's checks get. */
 #ifndef SIM_RULES_INTERNAL_H
 #define SIM_RULES_INTERNAL_H
 
 #include "sim/record/phrases.h"
 #include "sim/rules/rules.h"
 
-/* A follower received this append_request of its own term. */
+/* An append_request of its own term that a follower received. */
 struct rule_request {
-    struct sim_position prev; /* The request follows this entry. */
-    uint64_t end;             /* It covers the indexes up to this one. */
-    /* The sender has this log up to `end`. SIM_NO_TIP means no such request. */
+    struct sim_position prev; /* The entry before the request's. */
+    uint64_t end;             /* The last index that it covers. */
+    /* The sender's log up to `end`, or SIM_NO_TIP without such a request. */
     sim_tip expected;
 };
 
-/* A rule looks at this step, or start, of a node. */
+/* The step, or start, of a node that a rule checks. */
 struct rule_step {
     const struct sim_recorder *rec;
     uint32_t record;
-    const struct rec_record *r; /* It is the record with that number. */
+    const struct rec_record *r; /* The record with that number. */
     const struct sim_view *before, *after;
     sim_tip tip_before;
-    const struct rec_message *input; /* It is NULL unless a message came. */
+    const struct rec_message *input; /* The received message, or NULL. */
     struct rule_request request;
     const struct rec_machine *machine;
-    bool is_indirect; /* It may react to other messages than `input` shows. */
+    bool is_indirect; /* Whether it may react to other messages than `input`. */
     struct sim_text *how;          /* See sim_rules_check_record(). */
-    struct sim_evidence *evidence; /* A breach fills it, unless it is NULL. */
+    struct sim_evidence *evidence; /* Filled by a violation. May be NULL. */
 };
 
-/* A rule looks at this message, which has left. */
+/* A message that has left its machine, and that a rule checks. */
 struct rule_message {
     const struct sim_recorder *rec;
     const struct rec_message *sent;
-    const struct rec_record *made; /* This step made it. */
-    const struct rec_record *disk; /* Its sender had this disk when it left. */
+    const struct rec_record *made; /* The step that sent it. */
+    const struct rec_record *disk; /* The sender's disk when it left. */
     struct sim_text *how;
     struct sim_evidence *evidence;
 };
@@ -42,7 +42,7 @@ extern const struct sim_rule_group rules__votes, rules__log, rules__commit,
     rules__reads, rules__followers, rules__leaders, rules__messages,
     rules__storage;
 
-/* Adds words for a breach, and returns true. */
+/* Appends a description of the violation to `how`, and returns true. */
 bool rules__report(struct sim_text *how, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
@@ -52,10 +52,11 @@ static inline bool rules__receives(const struct rule_step *s,
     return s->input != NULL && s->input->message.kind == kind;
 }
 
-/* Returns whether the step makes an answer of this kind that says yes. */
+/* Returns whether the step sends a positive response of this kind. */
 bool rules__grants(const struct rule_step *s, enum sim_message_kind kind);
 
-/* Returns whether a leader has committed no entry of its term, and says so. */
+/* Returns whether a leader has committed no entry of its term, and then reports
+ * that. */
 bool rules__lacks_own_commit(const struct rule_step *s);
 
 struct rule_request rules__find_request(const struct rule_step *s);

@@ -1,5 +1,5 @@
-/* When a rule is off: what raftsim sees of a node does not tell whether it
- * keeps the rule. The row of each rule names the reasons that turn it off. */
+/* The reasons why a rule is off: what raftsim sees of a node does not show
+ * whether it keeps the rule. Each rule names the reasons that turn it off. */
 #ifndef SIM_RULES_OFF_H
 #define SIM_RULES_OFF_H
 
@@ -21,7 +21,7 @@ enum {
 
 struct sim_off_reason {
     uint32_t bit;     /* one SIM_OFF_... */
-    const char *name; /* reports hold it: it never changes */
+    const char *name; /* stored in reports, so it never changes */
     const char *text; /* continues "because" */
 };
 

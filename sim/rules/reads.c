@@ -294,7 +294,7 @@ static bool is_misled(const struct rule_step *s, uint32_t asked)
 /* Returns whether a read comes before the first commit of the leader's term. A
  * forwarded read may be confirmed earlier if it waits until that entry is
  * applied here. If it does not even wait for what was committed, or the
- * leader's message is wrong, that is the breach instead. */
+ * leader's message is wrong, that is the violation instead. */
 static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 {
     const struct sim_recorder *rec = s->rec;

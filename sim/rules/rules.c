@@ -234,7 +234,7 @@ static const struct sim_rule *check_sent(const struct sim_recorder *rec,
                              &phrase,
                              evidence};
     const struct sim_rule *rule = m.disk == NULL ? NULL : check_message(&m);
-    /* A message of a step that is wrong is not a breach of its own. */
+    /* A message of a step that is wrong is not a violation of its own. */
     if (rule == NULL || sim_rules_check_record(rec, sent->made, NULL) != NULL) {
         return NULL;
     }
@@ -354,7 +354,7 @@ static bool counts(const struct sim_rule *rule, bool safety_only)
     return rule != NULL && (!safety_only || rule->kind == SIM_SAFETY);
 }
 
-/* Adds the breach, unless its rule has one. Returns the new count. */
+/* Adds the violation, unless its rule has one. Returns the new count. */
 static size_t add_violation(struct sim_rule_violation *violations, size_t count,
                             struct sim_rule_violation broken)
 {

@@ -1,16 +1,16 @@
 /* The rules say what a correct node does in each step, as seen from outside.
  *
  * A rule comes from the paper or the dissertation, and a single step or message
- * can break it. It is checked against the records; where they leave a doubt,
- * there is no breach. So a sound implementation has none, whatever happens.
+ * can break it. It is checked against the records; where they are ambiguous,
+ * there is no violation. So a sound implementation has none, whatever happens.
  *
  * Each rule is one row, in the file of its group. A step breaks at most one
  * rule: the first, because the later ones may only follow from it. So a new row
- * goes after the rules whose breach would break it too. Its function says how
- * the rule was broken, and adds exhibits for the viewer. A rule about safety is
- * asked only at steps that the group's may_violate() lets through. If the steps
- * of some nodes do not show whether they keep it, it needs a form `by_states`,
- * or else `off_with` names the reasons. */
+ * goes after the rules whose violation would break it too. Its function says
+ * how the rule was broken, and adds evidence for the viewer. A rule about
+ * safety is asked only at steps that the group's may_violate() lets through. If
+ * the steps of some nodes do not show whether they keep it, it needs a form
+ * `by_states`, or else `off_with` names the reasons. */
 #ifndef SIM_RULES_H
 #define SIM_RULES_H
 
@@ -30,16 +30,16 @@ struct rule_step;
 struct rule_message;
 
 struct sim_rule {
-    const char *name; /* It never changes, because saved failures hold it. */
+    const char *name; /* Stored in saved failures, so it is fixed. */
     enum sim_rule_kind kind;
-    enum rec_fact_kind fact_kind; /* The rule is about this side of a step. */
-    /* `text` says what a correct node does, and cites the section. */
+    enum rec_fact_kind fact_kind; /* The part of a step that it is about. */
+    /* What a correct node does, with the section of the paper. */
     const char *text;
-    /* These few words follow "Node 3" to describe a breach. */
+    /* A few words about a violation, to follow "Node 3". */
     const char *fault;
 
     /* Each of these checks may be NULL. It returns whether the rule is broken,
-     * and if so has said how (see sim/rules/internal.h). */
+     * and if so has reported how (see sim/rules/internal.h). */
     bool (*start)(const struct rule_step *);
     bool (*step)(const struct rule_step *);
     /* This runs besides `step` for a node that batches events or has unreadable
@@ -62,12 +62,13 @@ struct sim_rule {
         const char *how; /* NULL ends the list. */
     } checks[SIM_RULE_MAX_CHECKS];
 
-    /* Adds exhibits for such a step if the check has none. It may be NULL. */
+    /* Adds evidence for such a step if the check has none. It may be NULL. */
     void (*show)(const struct rule_step *);
 
-    uint32_t off_with;    /* Each SIM_OFF_... in this sum turns the rule off. */
-    bool counts_majority; /* A breach may rest on another node's answer. */
-    /* After a breach, a leader is not at fault for a stale lease. */
+    uint32_t off_with;    /* The SIM_OFF_... bits that turn the rule off. */
+    bool counts_majority; /* Another node's response may be the cause. */
+    /* Leases rely on the rule: after a violation, a leader is not at fault for
+     * a stale lease. */
     bool leases_rely;
 };
 
@@ -84,7 +85,7 @@ struct sim_rule_group {
 const struct sim_rule_group *sim_rule_group(size_t number);
 
 /* These return the rule that the record, or the message as it left, breaks, or
- * NULL. Unless `how` is NULL, it gets words that continue a sentence about what
+ * NULL. Unless `how` is NULL, it gets text that continues a sentence about what
  * the node did: ", though it had voted for 2 in this term". */
 const struct sim_rule *sim_rules_check_record(const struct sim_recorder *rec,
                                               uint32_t record,
@@ -93,16 +94,16 @@ const struct sim_rule *sim_rules_check_message(const struct sim_recorder *rec,
                                                uint32_t number,
                                                struct sim_text *how);
 
-/* Returns the broken rule too, and fills in a headline and exhibits. It checks
+/* Returns the broken rule too, and fills in a headline and evidence. It checks
  * the message `number`, or `record` if `number` is REC_NONE. */
 const struct sim_rule *sim_rules_show(const struct sim_recorder *rec,
                                       uint32_t record, uint32_t number,
                                       struct sim_evidence *evidence);
 
 struct sim_rule_violation {
-    const struct sim_rule *rule; /* It is NULL if all rules were kept. */
-    uint32_t record;  /* This record breaks it, unless it is REC_NONE. */
-    uint32_t message; /* Otherwise this message breaks it. */
+    const struct sim_rule *rule; /* NULL if all rules were kept. */
+    uint32_t record;             /* The record that breaks it, or REC_NONE. */
+    uint32_t message; /* The message that breaks it, if no record does. */
 };
 
 /* Returns the first record of the run that breaks a rule, or else the first
@@ -110,8 +111,8 @@ struct sim_rule_violation {
 struct sim_rule_violation sim_rules_check_run(const struct sim_recorder *rec,
                                               bool safety_only);
 
-/* Finds the first breach of each rule, among records and then messages, up to
- * `room` of them. Returns their number. */
+/* Finds the first violation of each rule, among records and then messages, up
+ * to `room` of them. Returns their number. */
 size_t sim_rules_find_violations(const struct sim_recorder *rec,
                                  bool safety_only,
                                  struct sim_rule_violation *violations,

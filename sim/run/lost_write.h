@@ -1,4 +1,5 @@
-/* Tells a lost write from a stale read, where only clients can see either.
+/* Distinguishes a lost write from a stale read, where only clients can see
+ * either.
  *
  * Both show as a read that misses an acknowledged write. The write counts as
  * lost if a crash came between them, and no read has returned it since. The
@@ -16,14 +17,14 @@
 struct sim_lost_write {
     /* `write` is NULL if nothing was lost. */
     const struct sim_history_operation *write, *read;
-    struct sim_set crashed; /* These nodes crashed between the two. */
-    /* This is the first of those crashes that harmed a file, or the first. */
+    struct sim_set crashed; /* The nodes that crashed between the two. */
+    /* The first of those crashes that harmed a file, or else the first. */
     const struct sim_crash *crash;
     /* A majority crashed and a file lost data, or the write was still missing
      * when the cluster worked again. If not, a node may just have answered
      * before it had caught up. */
     bool is_clear;
-    uint64_t waited_us; /* Stale reads were repeated for so long, if at all. */
+    uint64_t waited_us; /* How long stale reads were repeated, or 0. */
 };
 
 /* Looks at a read that has missed the newer `value` of its key. */

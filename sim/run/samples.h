@@ -8,18 +8,19 @@
  * To the next leader: from the moment at which the leader stops working, or a
  * fault strikes while there is none, until a leader is elected. A leader that
  * works again before it is replaced gives no sample. If one that works loses
- * its place after a fault, and no other ever comes, the wait is from that loss.
+ * its leadership after a fault, and no other ever comes, the wait is from that
+ * loss.
  *
- * To the next answer: from each fault (see service.h) until a client has an
- * answer to a request that it sent after the fault.
+ * To the next answer: from each fault (see availability.h) until a client has
+ * an answer to a request that it sent after the fault.
  *
- * Faults before the first leader, or the first answer, set the stage: they give
- * a sample only if neither ever comes.
+ * Faults before the first leader, or the first answer, give a sample only if
+ * neither ever comes.
  *
  * Latency: from a client's first request for an operation until its answer.
  *
- * An election is needless if the leader before worked until it lost its place,
- * and neither handed over nor was removed.
+ * An election is needless if the leader before worked until it lost its
+ * leadership, and neither transferred it nor was removed.
  */
 #ifndef SIM_SAMPLES_H
 #define SIM_SAMPLES_H

@@ -1,5 +1,5 @@
 /* Asks the diagnosis of stalls why expectations were not met and why there was
- * no progress, and puts the answers into words. */
+ * no progress, and puts the answers into text. */
 #include "sim/run/symptoms.h"
 
 #include "sim/explain/cause_text.h"
@@ -7,7 +7,7 @@
 #include "sim/explain/symptoms.h"
 #include "sim/run/internal.h"
 
-/* Returns the topic under which a missing event is diagnosed. */
+/* Returns the symptom as which a missing event is diagnosed. */
 static enum sim_symptom_kind symptom_of_event(const struct sim_trigger *trigger)
 {
     switch (trigger->event) {
@@ -58,7 +58,7 @@ simulation__symptom_of_step(const struct sim_simulation *simulation,
     return symptom;
 }
 
-/* Returns the question of an unmet expectation, limited to the run's time. */
+/* Returns the symptom of an unmet expectation, limited to the run's time. */
 static struct sim_symptom question_of(const struct sim_simulation *simulation,
                                       uint32_t number)
 {
@@ -78,7 +78,7 @@ static struct sim_symptom question_of(const struct sim_simulation *simulation,
     return symptom;
 }
 
-/* Returns the question of a violation of progress, or NULL. */
+/* Returns the symptom of a violation of progress, or NULL. */
 static const struct sim_symptom *
 question_of_progress(const struct sim_simulation *simulation)
 {

@@ -1,12 +1,14 @@
-/* The diagnosis of sim_simulation_tell_obstacle(), as data. */
+/* Diagnoses a finished run that stalled or missed an expectation. It gives as
+ * data what sim_simulation_tell_obstacle() gives as text. */
 #ifndef SIM_RUN_SYMPTOMS_H
 #define SIM_RUN_SYMPTOMS_H
 
 #include "sim/simulation.h"
 #include "sim/stall/stall.h"
 
-/* Finds what was missed and why, for the same `number`. A run without `explain`
- * has no causes. They point into `symptom`, and that into the run. */
+/* Finds the symptom and its causes. `number` is as for that function. A run
+ * without `explain` has no causes. They point into `symptom`, and that points
+ * into the run. */
 void sim_simulation_diagnose(const struct sim_simulation *simulation,
                              uint32_t number, struct sim_symptom *symptom,
                              struct sim_diagnosis *diagnosis);

@@ -54,12 +54,12 @@ struct sim_action_type {
     enum sim_operands operands;
     enum sim_effect effect;
     enum sim_eligible eligible;
-    bool breaks; /* it makes life harder for the nodes */
+    bool breaks; /* it is a fault for the nodes */
     bool lasts;  /* until "for" or healing undoes it; see sim_action_lasts() */
     const char *lasts_with; /* but only if its value has this key; or NULL */
     uint32_t needs;   /* SIM_FEATURE_...: it cannot happen without these, */
     uint32_t uses;    /* and it makes use of these */
-    const char *idle; /* why it changed nothing, if it did not */
+    const char *idle; /* the reason to print if it changed nothing */
     struct {
         const char *before, *after;
     } phrase; /* around its nodes, in the description of a shrunk scenario */

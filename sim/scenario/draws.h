@@ -1,9 +1,8 @@
-/* Several seeds that share what a scenario leaves to chance before its run: its
- * "one_of" and the "chance" of its nemeses. Each such place belongs to one of
- * them, by its JSON pointer, and is drawn as with that seed alone. So a part of
- * what two seeds draw can be joined, and a part drawn anew. What happens in the
- * run comes from the run's own seed.
- */
+/* A scenario whose random choices come from several seeds, for a search that
+ * mutates and crosses scenarios. The choices are its "one_of" and the "chance"
+ * of its nemeses. A hash of its JSON pointer assigns each choice to one of the
+ * seeds, so that changing one seed redraws only some choices. What happens in
+ * the run comes from the run's own seed. */
 #ifndef SIM_DRAWS_H
 #define SIM_DRAWS_H
 

@@ -16,29 +16,29 @@ enum sim_form {
     SIM_FORM_FLAG,
     SIM_FORM_COUNT,
     SIM_FORM_SEED,
-    SIM_FORM_TEXT,         /* It has `min` to `max` bytes. */
-    SIM_FORM_KEYWORD,      /* Only the type's words are allowed. */
-    SIM_FORM_NODE,         /* It is a node's number. */
+    SIM_FORM_TEXT,         /* A string of `min` to `max` bytes. */
+    SIM_FORM_KEYWORD,      /* One of the type's keywords. */
+    SIM_FORM_NODE,         /* A node's number. */
     SIM_FORM_DURATION,     /* The unit is a microsecond. */
-    SIM_FORM_SHIFT,        /* It is a duration with a sign. */
+    SIM_FORM_SHIFT,        /* A duration with a sign. */
     SIM_FORM_CHANCE,       /* The unit is a part per million. */
-    SIM_FORM_DRIFT,        /* It is like a chance, but below 100%. */
-    SIM_FORM_RATE,         /* It is a clock's speed in parts per million. */
+    SIM_FORM_DRIFT,        /* Like a chance, but below 100%. */
+    SIM_FORM_RATE,         /* A clock's speed in parts per million. */
     SIM_FORM_SIZE,         /* The unit is a byte. */
     SIM_FORM_BANDWIDTH,    /* The unit is a byte a second. */
     SIM_FORM_FREQUENCY,    /* The unit is once in 1000 seconds. */
-    SIM_FORM_PERCENTILES,  /* It is an object of durations. */
-    SIM_FORM_DISTRIBUTION, /* It is a duration, or an object of `keys`. */
+    SIM_FORM_PERCENTILES,  /* An object of durations. */
+    SIM_FORM_DISTRIBUTION, /* A duration, or an object of `keys`. */
     SIM_FORM_RANGE,        /* Its two `item`s fill two uint64_t in a row. */
-    SIM_FORM_SELECTION,    /* It is an `item`, or a list of them. */
+    SIM_FORM_SELECTION,    /* An `item`, or a list of them. */
 
     /* "one_of" never stands in place of these. */
-    SIM_FORM_LIST,     /* It has `item`s. */
-    SIM_FORM_OBJECT,   /* It has `keys`, or is the type's `item`, if any. */
-    SIM_FORM_VARIANTS, /* It has one `variant()`, and the keys `with` it. */
+    SIM_FORM_LIST,     /* A list of `item`s. */
+    SIM_FORM_OBJECT,   /* An object of `keys`, or the type's `item`. */
+    SIM_FORM_VARIANTS, /* One `variant()`, and the keys `with` it. */
 };
 
-/* A value is read into this field of a struct. All zero means no field. */
+/* The field of a struct that a value is read into. All zero means none. */
 struct sim_field {
     size_t offset, size;
 };
@@ -68,26 +68,27 @@ struct sim_array {
 struct sim_key {
     const char *name;
     const struct sim_key_type *type;
-    struct sim_field at;    /* Without it, the reader gets the whole struct. */
-    struct sim_field given; /* This bool says that the key is in the file. */
+    struct sim_field at;    /* Its field; if none, the whole struct. */
+    struct sim_field given; /* A bool that is set if the key is present. */
     uint64_t min, max;      /* A `max` of 0 is no bound; sizes need one. */
-    uint64_t default_value; /* This is the default. */
-    uint64_t default_high;  /* A default range or distribution ends here. */
-    const char *default_text; /* It is the default in words; "" means none. */
+    uint64_t default_value;
+    uint64_t default_high;    /* The end of a default range or distribution. */
+    const char *default_text; /* The default as text; "" means none. */
     bool required;
     bool is_upper_bound; /* A run that does less meets this expectation. */
-    bool changes;        /* Its object needs at least one key with this mark. */
+    bool changes;        /* Its object needs at least one key with this flag. */
     bool drawn;          /* "one_of" may stand here and below. */
-    bool fixed; /* It may not. Without either flag, the key above decides. */
-    const struct sim_key *with; /* These keys stand beside a variant. */
-    const char *example;        /* It is a variant's value, as JSON. */
+    /* "one_of" may not. Without either flag, the key above decides. */
+    bool fixed;
+    const struct sim_key *with; /* The keys that stand beside a variant. */
+    const char *example;        /* A variant's value, as JSON. */
     const char *text;
 };
 
 struct sim_keyword {
     const char *name;
     uint64_t value;
-    const char *text; /* It may be NULL. */
+    const char *text; /* Its description, or NULL. */
 };
 
 struct scenario_reader;
@@ -105,33 +106,36 @@ typedef void scenario_check(struct scenario_reader *reader,
 
 struct sim_key_type {
     enum sim_form form;
-    const char *name; /* The manual uses it, or if it is NULL, the form's. */
+    const char *name; /* Its name in the manual; NULL: the form's. */
 
-    /* These words may stand in place of what the form allows, in this order. */
+    /* The keywords that may stand in place of what the form allows, in this
+     * order. */
     const char *(*name_of)(size_t value); /* NULL follows the last. */
     const struct sim_keyword *keywords;   /* An empty one ends them. */
     struct sim_keyword extra;
-    bool is_single; /* It takes only words that select at most one node. */
+    bool is_single; /* Only keywords that select one node are allowed. */
 
     const struct sim_key *keys;
     bool is_whole; /* Its keys' defaults hold only if it is left out itself. */
     bool inherits; /* Its keys' defaults are what the object above has. */
     const struct sim_key *(*variant)(size_t index); /* NULL follows the last. */
     const struct sim_key_type *item;
-    struct sim_array array; /* A list is stored here. */
+    struct sim_array array; /* Where a list is stored. */
     bool draws_items;       /* "one_of" may stand for an item of the list. */
     bool is_set;            /* No item stands twice in the list. */
-    uint32_t spread; /* Unless it is 0, a single x means x to x times this. */
+    /* If not 0, a single x means the range from x to x times this. */
+    uint32_t spread;
 
-    /* Error messages are made of these. */
-    const char *hint;       /* It says how to write the value. */
-    const char *if_empty;   /* It refuses an empty list, or an object without a
-                               key that is marked `changes`. */
-    const char *if_falling; /* It refuses a range whose end comes first. */
+    /* The parts of error messages. */
+    const char *hint; /* How to write the value. */
+    /* The error for an empty list, or for an object without a key that is
+     * marked `changes`. */
+    const char *if_empty;
+    const char *if_falling; /* The error for a range whose end comes first. */
 
-    scenario_parse *parse; /* It reads a value that is stored as a number. */
-    scenario_read *read;   /* If it is NULL, the form decides. */
-    scenario_check *check; /* It may be NULL. */
+    scenario_parse *parse; /* Reads a value that is stored as a number. */
+    scenario_read *read;   /* Reads any other value; NULL: by its form. */
+    scenario_check *check; /* Checks what was read, or is NULL. */
 };
 
 /* This row stands for the whole file (top.c). */
@@ -178,7 +182,7 @@ void sim_keys_taking(const struct sim_key_type *type, const struct sim_key *key,
 bool sim_keys_have(const struct sim_keys *keys, const char *name);
 bool sim_keys_have_row(const struct sim_keys *keys, const struct sim_key *key);
 
-/* Lists all words of a type, and returns their number. */
+/* Lists all keywords of a type, and returns their number. */
 size_t sim_key_keywords(const struct sim_key_type *type,
                         struct sim_keyword words[SIM_MAX_KEYS]);
 

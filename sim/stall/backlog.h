@@ -1,24 +1,24 @@
-/* Whether a request that has no answer yet only waits for its turn: entries
- * that logs had before it are still being committed. That is load, and no fault
- * of the nodes. */
+/* The backlog of a request: the entries that logs had before it, and that are
+ * still being committed. A request that waits behind them suffers from load,
+ * and not from a fault of the nodes. */
 #ifndef SIM_BACKLOG_H
 #define SIM_BACKLOG_H
 
 #include "sim/world/cluster.h"
 
 struct sim_backlog {
-    uint64_t log_end;      /* when it was asked: the last entry of any log */
-    uint64_t seen_commits; /* entries that were committed at the last look */
+    uint64_t log_end;      /* the last index of any log at the request */
+    uint64_t seen_commits; /* the commit count at the last update */
 };
 
-/* Returns the turn of a request that is made now. */
+/* Returns the backlog of a request that is made now. */
 struct sim_backlog sim_backlog_mark(const struct sim_cluster *cluster);
 
 /* Counts only the commits from now on. */
 void sim_backlog_update(struct sim_backlog *backlog,
                         const struct sim_cluster *cluster);
 
-/* Returns whether entries before it were committed since the last look. */
+/* Returns whether entries before it were committed since the last update. */
 bool sim_backlog_is_draining(const struct sim_backlog *backlog,
                              const struct sim_cluster *cluster);
 

@@ -1,7 +1,7 @@
-/* What the scenario's own disks and links make an answer take, where no fault
- * does: tells why a client waited.
+/* The baseline latency: how long a response takes with the scenario's disks and
+ * links, without any fault. It explains why a client waited.
  *
- * The simplest way is looked at. A command goes from the client to the leader,
+ * Only the simplest path counts. A command goes from the client to the leader,
  * which stores it and sends it to the others; a majority answers when their
  * disks have it. A read needs no disk. A follower asks the leader first. Each
  * part may have to wait until the one before it is done, so it counts twice.
@@ -19,7 +19,7 @@ bool sim_baseline_explains(const struct sim_cluster *cluster,
                            const struct sim_set *faulty,
                            const struct sim_set *absent, struct sim_wait *wait);
 
-/* Returns the duration that about half of all draws stay below. */
+/* Returns the approximate median of the distribution. */
 uint64_t sim_baseline_median_us(const struct sim_distribution *distribution);
 
 /* Returns what a small command takes in about half of all cases, from a client

@@ -1,4 +1,4 @@
-/* Causes: what was in the way of something that was expected, as data. */
+/* The causes of a stall or an unmet expectation, as data. */
 #ifndef SIM_STALL_CAUSES_H
 #define SIM_STALL_CAUSES_H
 

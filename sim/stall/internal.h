@@ -1,5 +1,5 @@
-/* What the files of the diagnosis call of each other. A function that returns
- * bool has added causes if it returns true, and otherwise none. */
+/* Functions that the files of the diagnosis share. One that returns bool has
+ * added causes if it returns true, and otherwise none. */
 #ifndef SIM_STALL_INTERNAL_H
 #define SIM_STALL_INTERNAL_H
 
@@ -10,10 +10,10 @@ struct stall {
     const struct sim_scenario *scenario;
     const struct sim_clients *clients;
     const struct sim_timeline *timeline;
-    const struct sim_recorder *rec; /* NULL: only waits are judged */
+    const struct sim_recorder *rec; /* NULL: only waits are classified */
     struct sim_diagnosis *diagnosis;
-    uint64_t until_us; /* the end of the time that the question is about */
-    bool stalls;       /* as in the question */
+    uint64_t until_us;         /* the end of the symptom's time */
+    bool stalls;               /* as in the symptom */
     struct sim_set exchangers; /* the nodes of the named exchange, if any */
 };
 
@@ -44,7 +44,7 @@ bool stall__add_faults(struct stall *stall, enum sim_cause_kind kind,
 /* Returns the set of two nodes, either of which may be SIM_NONE. */
 struct sim_set stall__pair(uint32_t a, uint32_t b);
 
-/* Return the last moment of the interval, and its epoch. */
+/* Return the last microsecond of the interval, and its epoch. */
 uint64_t stall__last_us(struct sim_interval time);
 const struct sim_epoch *stall__at_end(const struct stall *stall,
                                       struct sim_interval time);
@@ -64,7 +64,7 @@ const struct sim_node_options *stall__options(const struct stall *stall,
 struct sim_set stall__linked(const struct sim_epoch *epoch, uint32_t node,
                              const struct sim_set *among);
 
-/* Completes the epoch of this moment with its members and its majority. */
+/* Completes the current epoch with its members and its majority. */
 void stall__note_possible_majority(const struct sim_cluster *cluster,
                                    struct sim_epoch *epoch);
 
@@ -88,7 +88,7 @@ struct stall_traffic {
     } all, by_kind[SIM_MESSAGE_KIND_COUNT];
     uint64_t in_flight; /* at the end */
     uint64_t mean_us;   /* the arrived ones' delay; 0: none did */
-    uint64_t snapshots; /* that were begun, */
+    uint64_t snapshots; /* the number of transfers begun, */
     const struct rec_message *snapshot; /* and the first message of the last */
 };
 
@@ -103,13 +103,13 @@ void stall__close_gap(struct sim_interval *longest, uint64_t *last_us,
 struct stall_activity {
     struct stall_requests {
         uint64_t asked, served;
-        uint64_t refused;        /* for now, by a leader */
+        uint64_t refused;        /* by a leader, temporarily */
         struct sim_interval gap; /* the longest in which none was served */
     } commands, reads;
-    struct sim_interval unanswered; /* the longest in which no client was */
+    struct sim_interval unanswered; /* the longest without a response */
     uint64_t commit_us;             /* from append to commit, on average */
     uint32_t n_clients;
-    uint64_t operations, waited_us; /* that clients waited for; in all */
+    uint64_t operations, waited_us; /* finished operations; their total wait */
 };
 
 struct stall_activity stall__activity(const struct stall *stall,
@@ -158,7 +158,7 @@ void stall__other_leader(struct stall *stall, uint32_t node,
 /* Adds why there were too few commits, reads or answers. */
 void stall__service(struct stall *stall, const struct sim_symptom *symptom);
 
-/* Adds why the leader of that time served nothing of that topic. */
+/* Adds why the leader of that time served no request of that kind. */
 void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
                          uint32_t leader, struct sim_interval time);
 

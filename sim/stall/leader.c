@@ -156,7 +156,7 @@ static const struct {
     [SIM_SYMPTOM_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
 };
 
-/* Returns since when a request of that topic has waited, or SIM_NEVER. */
+/* Returns since when a request of that kind has waited, or SIM_NEVER. */
 static uint64_t waiting_since(const struct work *work,
                               enum sim_symptom_kind kind)
 {

@@ -14,14 +14,17 @@ struct sim_stall_observer {
     const struct sim_faults *faults;
     struct sim_timeline *timeline; /* the recorder's, or else `own` */
     struct sim_timeline own;
-    struct sim_timeline led; /* only whether any node leads, which reaches back
-                                further than `own` when faults are many */
-    bool is_off;             /* the timeline is not needed */
+    /* Only whether any node leads. It reaches back further than `own` if there
+     * are many faults. */
+    struct sim_timeline led;
+    bool is_off; /* the timeline is not needed */
     uint64_t
-        seen; /* faults, and changes of roles and members, at the last look */
+        /* The count of faults and changes of roles and members at the last
+         * update. */
+        seen;
 };
 
-/* Makes the watch the judge of the clients' waits. The other arguments outlive
+/* Lets the observer classify the clients' waits. The other arguments outlive
  * it, and its address must not change. */
 void sim_stall_observer_init(struct sim_stall_observer *observer,
                              const struct sim_cluster *cluster,

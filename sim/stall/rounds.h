@@ -6,7 +6,7 @@
 
 #include "sim/record/queries.h"
 
-/* A ballot says what became of a vote. */
+/* The outcome of one request for a vote: granted, or why it was not. */
 enum sim_vote_outcome {
     SIM_VOTE_GRANTED,
     SIM_VOTE_DOWN,   /* The voter is down, */
@@ -31,15 +31,15 @@ enum sim_vote_outcome {
 };
 
 struct sim_round {
-    uint32_t record; /* This step asks for the votes. */
+    uint32_t record; /* The record of the step that asks for the votes. */
     uint32_t node;
     bool pre; /* It asks for pre-votes. */
     uint64_t term;
-    uint32_t end; /* This record ends the round; n_records if none did. */
+    uint32_t end; /* The record that ends the round, or n_records. */
     uint64_t end_us;
     bool won;
-    struct sim_set given; /* These nodes have voted for it. */
-    /* The other voters are in the set of the reason why they did not. */
+    struct sim_set given; /* The nodes that granted their votes. */
+    /* The other voters, by the outcome of their votes. */
     struct sim_set withheld[SIM_VOTE_OUTCOME_COUNT];
 };
 

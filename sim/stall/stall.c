@@ -1,4 +1,4 @@
-/* Which diagnosis answers which question; and the questions that the settings
+/* Which diagnosis answers which symptom; and the symptoms that the settings
  * and the counts of a run answer alone. */
 #include "sim/stall/internal.h"
 #include "sim/world/host.h"

@@ -2,9 +2,9 @@
  * happened too often.
  *
  * A violation has a step to go back from. What never happened has none, so this
- * looks at the time in question. The timeline, which every run has, tells the
+ * looks at the time in question. The timeline, which every run has, gives the
  * main cause of a client's wait (sim/stall/observer.h). The records of a
- * recorded run add which elections failed and for want of whose votes, which
+ * recorded run add which elections failed and which votes they lacked, which
  * nodes a leader waited for, and what was slow.
  */
 #ifndef SIM_STALL_H
@@ -38,7 +38,7 @@ enum sim_symptom_kind {
     SIM_SYMPTOM_NO_VIOLATION, /* the scenario's property was not violated */
 };
 
-/* What was missed. Whatever finds that out also fills this in. */
+/* What was expected and not seen. The code that notices it fills this in. */
 struct sim_symptom {
     enum sim_symptom_kind kind;
     struct sim_interval time;
@@ -47,24 +47,24 @@ struct sim_symptom {
     const struct sim_trigger *trigger;
     const struct sim_wait *wait;
     struct sim_wait_counts waits;
-    bool stalls; /* Progress was violated: no fault is an excuse in that time */
-    uint64_t waited_us; /* for the same thing, before `time` was granted anew */
+    bool stalls;        /* Progress was violated, and no fault explains that. */
+    uint64_t waited_us; /* earlier waits, before the deadline was extended */
 };
 
 /* Finds the causes, if any, in a run with a recorder. They point into the
- * question. */
+ * symptom. */
 void sim_stall_diagnose(const struct sim_stall_observer *observer,
                         const struct sim_symptom *symptom,
                         struct sim_diagnosis *diagnosis);
 
-/* Returns the most telling part of the time in question: usually the longest in
- * which nothing came. */
+/* Returns the most informative part of the time in question: usually the
+ * longest in which nothing came. */
 struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
                                     const struct sim_symptom *symptom);
 
 /* Finds what a leader waited for in that part, whatever the main cause is. The
  * first cause has the leader and the time. There is none if no node led, or the
- * question is not about commits, reads or answers. */
+ * symptom is not about commits, reads or answers. */
 void sim_stall_diagnose_leader(const struct sim_stall_observer *observer,
                                const struct sim_symptom *symptom,
                                struct sim_diagnosis *diagnosis);

@@ -63,7 +63,7 @@ bool sim_world_event_has_link(const struct sim_world_event *event,
     return false;
 }
 
-/* --- faults in words ------------------------------------------------------ */
+/* --- faults as text ------------------------------------------------------- */
 
 static void add_end(struct sim_text *text, const char *before, uint32_t node)
 {
@@ -167,7 +167,7 @@ static void add_fault(struct sim_text *text,
     }
 }
 
-/* --- every event in words ------------------------------------------------- */
+/* --- every event as text -------------------------------------------------- */
 
 static void add_departure(struct sim_text *text, const char *how,
                           const struct sim_world_event *event)

@@ -1,5 +1,5 @@
-/* What happens to the world around the nodes, as data: faults, and what comes
- * of them. Observers read the fields; event.c alone puts them into words. */
+/* Events outside the nodes, as data: faults and their consequences. Observers
+ * read the fields, and only event.c writes them as text. */
 #ifndef SIM_TRACE_EVENT_H
 #define SIM_TRACE_EVENT_H
 
@@ -7,7 +7,7 @@
 #include "sim/scenario/action_table.h"
 #include "sim/trace/trace.h"
 
-/* Beside each kind, the fields that it fills. */
+/* The comments name the fields that each kind fills. */
 enum sim_world_event_kind {
     /* It has `action`, `nodes`, `links`, and its own `number`. */
     SIM_WORLD_FAULT,
@@ -28,43 +28,44 @@ enum sim_world_event_kind {
     SIM_WORLD_DOWN_BY_WRITE, /* A failed write took the node down. */
     /* The node is left with `term` and `number` entries. */
     SIM_WORLD_WRITES_LOST,
-    SIM_WORLD_FILES, /* `words` say what has happened to the node's files. */
+    SIM_WORLD_FILES, /* `text` says what has happened to the node's files. */
     SIM_WORLD_CLAIM, /* The node says that it leads `term`, which may be 0. */
-    SIM_WORLD_ORDER_DONE,        /* `words` say what the node has done. */
+    SIM_WORLD_ORDER_DONE,        /* `text` says what the node has done. */
     SIM_WORLD_CORRUPTION_SPARED, /* Too few intact disks would be left. */
     SIM_WORLD_NOTHING_TO_CORRUPT,
     SIM_WORLD_TORN_RECORD, /* `number` is the record's index. */
-    /* It has `record` and an entry's index in `number`, or a program's `words`.
+    /* It has `record` and an entry's index in `number`, or a program's `text`.
      */
     SIM_WORLD_START_REFUSED,
     SIM_WORLD_REQUEST_LOST, /* The request came from a client. */
     SIM_WORLD_ANSWER_LOST,  /* The answer was for a client. */
     /* These events concern the whole run. */
-    /* It has `action`, and `words` tell a request's fate. */
+    /* It has `action`, and `text` is the request's outcome. */
     SIM_WORLD_OPERATOR,
     SIM_WORLD_SCENARIO_END,   /* Everything heals. */
     SIM_WORLD_LAST_REQUESTS,  /* The last requests begin. */
-    SIM_WORLD_LAST_REQUEST,   /* `words` name the request. */
-    SIM_WORLD_LIVENESS_CHECK, /* `words` say what `node` has to do. */
+    SIM_WORLD_LAST_REQUEST,   /* `text` names the request. */
+    SIM_WORLD_LIVENESS_CHECK, /* `text` says what `node` has to do. */
     SIM_WORLD_OVERLOAD,       /* `number` entries are not committed. */
-    SIM_WORLD_TEXT, /* A program that uses the library has given `words`. */
+    SIM_WORLD_TEXT, /* A program that uses the library has given `text`. */
 };
 
 struct sim_world_event {
     enum sim_world_event_kind kind;
     uint32_t node;
-    /* This step or nemesis caused the event. It is NULL if none did. */
+    /* The step or nemesis that caused the event, or NULL. */
     const struct sim_action *origin;
-    /* For a healed fault, this is not the origin. */
+    /* The fault itself, which differs from `origin` if another step heals
+     * it. */
     const struct sim_action *action;
-    uint32_t *nodes; /* The nodes are as they were named. */
+    uint32_t *nodes; /* The affected nodes, in the order of the action. */
     /* A link leads from a to b, and SIM_NONE stands for the clients. A link may
      * be listed twice. */
     struct sim_pair *links;
     uint32_t n_nodes, n_links;
     bool hides_role; /* `role` and `term` are not known. */
     enum sim_role role;
-    /* Writes were unfinished, and the next field is their fate. */
+    /* Whether writes were unfinished. The next field is their outcome. */
     bool has_unfinished;
     enum sim_unfinished unfinished;
     enum sim_record record;
@@ -72,7 +73,7 @@ struct sim_world_event {
     const char *text;
 };
 
-/* Returns a copy with its own nodes, links and words, in one block to
+/* Returns a copy with its own nodes, links and text, in one block to
  * free(). */
 struct sim_world_event *
 sim_world_event_copy(const struct sim_world_event *event);
@@ -83,7 +84,7 @@ struct sim_set sim_world_event_nodes(const struct sim_world_event *event);
 bool sim_world_event_has_link(const struct sim_world_event *event,
                               uint32_t from, uint32_t to);
 
-/* Appends the words of the trace: "isolate: 3 1->3, 2->3, 3->1, 3->2
+/* Appends the text of the trace: "isolate: 3 1->3, 2->3, 3->1, 3->2
  * (/faults/0)". A long list ends with "...". */
 void sim_world_event_describe(struct sim_text *text,
                               const struct sim_world_event *event);
@@ -102,7 +103,8 @@ void sim_origin_describe(struct sim_text *text,
 void sim_trace_world_event(struct sim_trace *trace, uint64_t time_us,
                            const struct sim_world_event *event);
 
-/* Tells a sink whether a step or a nemesis caused the line that it is given. */
+/* Returns whether a step or a nemesis caused the line that a sink is being
+ * given. */
 bool sim_trace_has_cause(const struct sim_trace *trace);
 
 #endif
