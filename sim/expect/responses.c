@@ -51,7 +51,7 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
         }
     }
     struct sim_symptom symptom = {
-        .kind = SIM_SYMPTOM_SLOW_ANSWER, .wait = wait, .waits = counts};
+        .kind = SIM_SYMPTOM_SLOW_RESPONSE, .wait = wait, .waits = counts};
     expect__note(tracker, state, "/answered_within", symptom, NULL,
                  "expected an answer to each operation within %s, but %" PRIu64
                  " of %" PRIu64 " missed that; %s: ",

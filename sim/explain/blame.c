@@ -35,7 +35,7 @@ const char *sim_state_change_name(enum sim_state_change_kind kind)
         [SIM_STATE_CHANGE_APPLY] = "apply",
         [SIM_STATE_CHANGE_SEND] = "send",
         [SIM_STATE_CHANGE_RAISE] = "raise",
-        [SIM_STATE_CHANGE_ANSWER] = "answer",
+        [SIM_STATE_CHANGE_RESPONSE] = "answer",
     };
     return names[kind];
 }
@@ -105,7 +105,7 @@ static bool did(const struct sim_recorder *rec, uint32_t record,
         return change->value > 0;
     case SIM_STATE_CHANGE_SEND:
     case SIM_STATE_CHANGE_RAISE:
-    case SIM_STATE_CHANGE_ANSWER:
+    case SIM_STATE_CHANGE_RESPONSE:
     case SIM_STATE_CHANGE_KINDS:
         break;
     }
@@ -575,16 +575,16 @@ static void blame_change(const struct sim_recorder *rec, uint32_t record,
     locate_changes(rec, record, blame);
 }
 
-static void blame_answer(const struct sim_recorder *rec,
-                         const struct rec_result *result,
-                         struct sim_blame *blame)
+static void blame_response(const struct sim_recorder *rec,
+                           const struct rec_result *result,
+                           struct sim_blame *blame)
 {
     const struct rec_result *first = result;
     while (first > rec->results && first[-1].record == result->record) {
         first--;
     }
     blame_change(rec, result->record,
-                 (struct sim_state_change){SIM_STATE_CHANGE_ANSWER,
+                 (struct sim_state_change){SIM_STATE_CHANGE_RESPONSE,
                                            (uint64_t)(result - first)},
                  blame);
     blame->from_step = blame->step;
@@ -634,9 +634,10 @@ void sim_why_blame_harm(const struct sim_recorder *rec,
         blame->is_early = index > evidence->items[1].position.index;
     } else if (blame->node == SIM_NONE &&
                rec->check == SIM_CHECK_NO_VALID_ORDER) {
-        const struct rec_result *result = why__find_wrong_answer(rec, clients);
+        const struct rec_result *result =
+            why__find_wrong_response(rec, clients);
         if (result != NULL) {
-            blame_answer(rec, result, blame);
+            blame_response(rec, result, blame);
         }
     }
 }

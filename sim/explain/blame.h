@@ -19,7 +19,7 @@ enum sim_state_change_kind {
     SIM_STATE_CHANGE_SEND,
     SIM_STATE_CHANGE_RAISE,
     /* A wrong answer only shows a failure. Its statement may be right. */
-    SIM_STATE_CHANGE_ANSWER,
+    SIM_STATE_CHANGE_RESPONSE,
     SIM_STATE_CHANGE_KINDS
 };
 

@@ -205,10 +205,10 @@ static void add_new_term(struct sim_text *text, const struct sim_recorder *rec,
     sim_text_add(text, "adopts term %" PRIu64,
                  sim_rec_get(rec, record)->view.hard_state.term);
     SIM_REC_FOR_EACH_SENT (i, rec, record) {
-        const struct rec_message *answer = &rec->messages[i];
-        if (answer->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
-            !answer->message.granted) {
-            sim_text_add(text, ", refuses its vote to %" PRIu32, answer->to);
+        const struct rec_message *response = &rec->messages[i];
+        if (response->message.kind == SIM_MESSAGE_VOTE_RESPONSE &&
+            !response->message.granted) {
+            sim_text_add(text, ", refuses its vote to %" PRIu32, response->to);
         }
     }
 }

@@ -116,17 +116,17 @@ static void add_faults(struct why_event_log *log, uint64_t until_us)
             continue;
         }
         enum sim_world_event_kind kind = r->rare->event->kind;
-        bool answer = kind == SIM_WORLD_ANSWER_LOST;
+        bool response = kind == SIM_WORLD_RESPONSE_LOST;
         bool ends =
             kind == SIM_WORLD_FAULT_END || kind == SIM_WORLD_SCENARIO_END;
         if (kind == SIM_WORLD_REQUEST_LOST || kind == SIM_WORLD_LAST_REQUEST ||
             kind == SIM_WORLD_LAST_REQUESTS ||
-            kind == SIM_WORLD_LIVENESS_CHECK || (answer && answer_lost)) {
+            kind == SIM_WORLD_LIVENESS_CHECK || (response && answer_lost)) {
             continue;
         }
-        answer_lost = answer_lost || answer;
+        answer_lost = answer_lost || response;
         add_fact(log, (struct why_fact){.kind = REC_FACT_EVENT, .record = at},
-                 answer || ends ? WHY_USEFUL : WHY_ESSENTIAL);
+                 response || ends ? WHY_USEFUL : WHY_ESSENTIAL);
     }
 }
 

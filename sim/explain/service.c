@@ -28,8 +28,8 @@ static uint64_t value_of(const struct sim_history_operation *operation)
 
 /* Returns the service's answer, or NULL. */
 static const struct rec_result *
-find_answer(const struct sim_recorder *rec,
-            const struct sim_history_operation *operation)
+find_response(const struct sim_recorder *rec,
+              const struct sim_history_operation *operation)
 {
     for (size_t i = rec->n_results; i > 0; i--) {
         const struct rec_result *result = &rec->results[i - 1];
@@ -51,7 +51,7 @@ find_answer(const struct sim_recorder *rec,
 static uint32_t find_result(const struct sim_recorder *rec,
                             const struct sim_history_operation *operation)
 {
-    const struct rec_result *result = find_answer(rec, operation);
+    const struct rec_result *result = find_response(rec, operation);
     return result != NULL ? result->record : REC_NONE;
 }
 
@@ -274,7 +274,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
     const struct sim_history_operation *last =
         operation_of(walk, found->window[found->n_window - 1]);
     const char *rule = NULL;
-    *wrong = is_read(last) ? find_answer(walk->rec, last) : NULL;
+    *wrong = is_read(last) ? find_response(walk->rec, last) : NULL;
     if (walk->rec->n_results == 0) {
         return NULL;
     }
@@ -286,7 +286,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
         const struct sim_history_operation *operation =
             operation_of(walk, found->window[i]);
         if (reads_refused(walk, operation)) {
-            *wrong = find_answer(walk->rec, operation);
+            *wrong = find_response(walk->rec, operation);
             return "A write that is refused must never take effect. If the "
                    "server cannot know that, its answer has to count as "
                    "unknown.";
@@ -294,7 +294,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
         if (!is_premature(walk, operation, last)) {
             continue;
         }
-        *wrong = find_answer(walk->rec, operation);
+        *wrong = find_response(walk->rec, operation);
         if (!is_read(operation)) {
             return "A server answers a write with OK only after its entry is "
                    "committed (paper, 5.3). Until then, another leader may "

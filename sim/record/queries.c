@@ -146,9 +146,9 @@ bool sim_rec_commits_first(const struct sim_recorder *rec, uint32_t record)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     struct sim_view before = sim_rec_view_before(rec, record);
-    bool answers =
+    bool responses =
         r->input == SIM_INPUT_MESSAGE || r->input == SIM_INPUT_WRITTEN;
-    return r->kind == REC_STEP && answers && sim_rec_leads(rec, record) &&
+    return r->kind == REC_STEP && responses && sim_rec_leads(rec, record) &&
            r->view.commit_index > before.commit_index &&
            r->view.commit_index <= before.last.index;
 }
@@ -564,20 +564,21 @@ struct sim_set sim_rec_heard_from(const struct sim_recorder *rec, uint32_t from,
     sim_set_add(&heard, sim_rec_get(rec, to)->node);
     for (uint32_t at = to; at != REC_NONE && at > from;
          at = sim_rec_get(rec, at)->before) {
-        const struct rec_message *answer = sim_rec_input(rec, at);
-        if (answer == NULL || answer->message.term !=
-                                  sim_rec_get(rec, to)->view.hard_state.term) {
+        const struct rec_message *response = sim_rec_input(rec, at);
+        if (response == NULL ||
+            response->message.term !=
+                sim_rec_get(rec, to)->view.hard_state.term) {
             continue;
         }
-        const struct rec_message *question = sim_rec_input(rec, answer->made);
+        const struct rec_message *question = sim_rec_input(rec, response->made);
         bool own =
             question != NULL && question->from == sim_rec_get(rec, to)->node;
         if (own && question->made >= from) {
-            sim_set_add(&heard, answer->from);
+            sim_set_add(&heard, response->from);
         } else if (!own ||
-                   (answer->message.kind == SIM_MESSAGE_READ_RESPONSE &&
+                   (response->message.kind == SIM_MESSAGE_READ_RESPONSE &&
                     question->message.kind != SIM_MESSAGE_READ_REQUEST)) {
-            sim_set_add(unmatched, answer->from);
+            sim_set_add(unmatched, response->from);
         }
     }
     *unmatched = sim_set_without(unmatched, &heard);

@@ -243,7 +243,7 @@ void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 
 /* --- a step --------------------------------------------------------------- */
 
-static void note_answer(struct sim_recorder *rec, uint64_t tag)
+static void note_response(struct sim_recorder *rec, uint64_t tag)
 {
     uint32_t at = (uint32_t)rec->n_records - 1;
     while (at != REC_NONE && (rec->records[at].input != SIM_INPUT_READ ||
@@ -325,7 +325,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         break;
     case SIM_OUTPUT_READY:
         note_tag(rec, record, output->ready.tag);
-        note_answer(rec, output->ready.tag);
+        note_response(rec, output->ready.tag);
         break;
     case SIM_OUTPUT_RESULT:
         note_result(rec, output);
@@ -343,7 +343,7 @@ static void note_output(struct sim_recorder *rec, struct rec_record *record,
         record->put_off = output->rejected.reason == SIM_LATER;
         if (record->tag != output->rejected.tag ||
             record->input == SIM_INPUT_READ) {
-            note_answer(rec, output->rejected.tag);
+            note_response(rec, output->rejected.tag);
         }
         break;
     case SIM_OUTPUT_SEND:

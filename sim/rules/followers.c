@@ -199,12 +199,12 @@ static bool ignores_transfer(const struct rule_step *s)
  * or NULL. That is the first part again if the node said that it has
  * nothing. */
 static const struct rec_message *next_part(const struct sim_recorder *rec,
-                                           const struct rec_message *answer)
+                                           const struct rec_message *response)
 {
-    for (uint32_t i = sim_rec_sent_from(rec, answer->arrived);
+    for (uint32_t i = sim_rec_sent_from(rec, response->arrived);
          i < rec->n_messages; i++) {
         const struct rec_message *sent = &rec->messages[i];
-        if (sent->from == answer->to && sent->to == answer->from &&
+        if (sent->from == response->to && sent->to == response->from &&
             sent->message.kind == SIM_MESSAGE_INSTALL_REQUEST) {
             return sent;
         }
@@ -218,14 +218,14 @@ static bool ignores_snapshot(const struct rule_step *s)
         return false;
     }
     const struct sim_message *request = &s->input->message;
-    const struct rec_message *answer =
+    const struct rec_message *response =
         sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_INSTALL_RESPONSE);
     if (request->chunk_size == 0 || request->offset > 0 ||
-        request->place.index <= s->before->commit_index || answer == NULL ||
-        answer->message.granted || answer->arrived == REC_NONE) {
+        request->place.index <= s->before->commit_index || response == NULL ||
+        response->message.granted || response->arrived == REC_NONE) {
         return false;
     }
-    const struct rec_message *next = next_part(s->rec, answer);
+    const struct rec_message *next = next_part(s->rec, response);
     return next != NULL && next->message.offset == 0 &&
            next->message.term == request->term &&
            next->message.place.index == request->place.index &&

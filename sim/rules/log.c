@@ -58,7 +58,7 @@ bool rules__is_misplaced(const struct sim_recorder *rec,
 /* The search for an unanswered request goes back so many steps of a node. */
 #define RECENT_STEPS 64
 
-static int count_answers(const struct sim_recorder *rec, uint32_t record)
+static int count_responses(const struct sim_recorder *rec, uint32_t record)
 {
     int count = 0;
     SIM_REC_FOR_EACH_SENT (i, rec, record) {
@@ -85,7 +85,7 @@ static bool has_open_request(const struct rule_step *s)
         open += input != NULL &&
                 input->message.kind == SIM_MESSAGE_APPEND_REQUEST &&
                 input->message.term == s->input->message.term;
-        open -= count_answers(rec, at);
+        open -= count_responses(rec, at);
     }
     return open > 0;
 }

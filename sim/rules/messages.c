@@ -4,7 +4,7 @@
 #include "sim/rules/internal.h"
 
 /* So many answers show that a follower is there. */
-#define ENOUGH_ANSWERS 3u
+#define ENOUGH_RESPONSES 3u
 
 /* --- promises ------------------------------------------------------------ */
 
@@ -243,19 +243,19 @@ static bool sends_witness_first(const struct rule_message *m)
 /* --- a follower that lacks entries --------------------------------------- */
 
 /* Returns the answer to an append_request if it came by the record, or NULL. */
-static const struct rec_message *answer_to(const struct sim_recorder *rec,
-                                           const struct rec_message *request,
-                                           uint32_t record)
+static const struct rec_message *response_to(const struct sim_recorder *rec,
+                                             const struct rec_message *request,
+                                             uint32_t record)
 {
     if (request->arrived == REC_NONE || request->arrived > record) {
         return NULL;
     }
     SIM_REC_FOR_EACH_SENT (i, rec, request->arrived) {
-        const struct rec_message *answer = &rec->messages[i];
-        if (answer->to == request->from && answer->arrived <= record &&
-            answer->message.term == request->message.term &&
-            answer->message.kind == SIM_MESSAGE_APPEND_RESPONSE) {
-            return answer;
+        const struct rec_message *response = &rec->messages[i];
+        if (response->to == request->from && response->arrived <= record &&
+            response->message.term == request->message.term &&
+            response->message.kind == SIM_MESSAGE_APPEND_RESPONSE) {
+            return response;
         }
     }
     return NULL;
@@ -286,14 +286,14 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         if (sent->from != last->from || sent->to != last->to) {
             continue;
         }
-        const struct rec_message *answer = answer_to(rec, sent, last->made);
-        bool accepts = answer != NULL && answer->message.granted;
+        const struct rec_message *response = response_to(rec, sent, last->made);
+        bool accepts = response != NULL && response->message.granted;
         granted += accepts;
-        rejected += answer != NULL && !accepts;
+        rejected += response != NULL && !accepts;
         if (sent->message.kind != SIM_MESSAGE_APPEND_REQUEST ||
             sent->message.term != last->message.term ||
             sent->message.place.index != last->message.place.index ||
-            (sent->message.n_entries > 0 && (answer == NULL || accepts)) ||
+            (sent->message.n_entries > 0 && (response == NULL || accepts)) ||
             (granted > 0 && rejected > 0) ||
             end_for(rec, sent->made, sent->to) <= sent->message.place.index) {
             break;
@@ -303,7 +303,7 @@ static bool repeats_in_vain(const struct rule_step *s, uint32_t number)
         if (since_us <= 4 * s->r->options->election_timeout_max_us) {
             continue;
         }
-        if (granted + rejected < ENOUGH_ANSWERS) {
+        if (granted + rejected < ENOUGH_RESPONSES) {
             break;
         }
         return rules__report(s->how,

@@ -56,26 +56,26 @@ static uint32_t later_leader(const struct sim_recorder *rec, uint32_t record,
 /* Finds for each node the leader's step, in its term and before `record`, that
  * sent the latest message that the node answered; REC_NONE without an
  * answer. */
-static void find_answers(const struct sim_recorder *rec, uint32_t record,
-                         uint32_t *asked)
+static void find_responses(const struct sim_recorder *rec, uint32_t record,
+                           uint32_t *asked)
 {
     const struct rec_record *r = sim_rec_get(rec, record);
     for (uint32_t node = 0; node <= SIM_MAX_NODES; node++) {
         asked[node] = REC_NONE;
     }
     SIM_REC_FOR_EACH_BACK (at, rec, record) {
-        const struct rec_message *answer = sim_rec_input(rec, at);
+        const struct rec_message *response = sim_rec_input(rec, at);
         if (sim_rec_get(rec, at)->view.hard_state.term !=
             r->view.hard_state.term) {
             break;
         }
         const struct rec_message *question =
-            answer == NULL ? NULL : sim_rec_input(rec, answer->made);
+            response == NULL ? NULL : sim_rec_input(rec, response->made);
         if (question != NULL && question->from == r->node &&
-            answer->message.term == r->view.hard_state.term &&
-            (asked[answer->from] == REC_NONE ||
-             asked[answer->from] < question->made)) {
-            asked[answer->from] = question->made;
+            response->message.term == r->view.hard_state.term &&
+            (asked[response->from] == REC_NONE ||
+             asked[response->from] < question->made)) {
+            asked[response->from] = question->made;
         }
     }
 }
@@ -89,7 +89,7 @@ static uint32_t find_basis(const struct sim_recorder *rec, uint32_t record)
     const struct sim_configuration *members = sim_rec_members_of(rec, record);
     uint32_t asked[SIM_MAX_NODES + 1];
     uint32_t found = REC_NONE;
-    find_answers(rec, record, asked);
+    find_responses(rec, record, asked);
     for (uint32_t node = 1; node <= rec->n && members != NULL; node++) {
         struct sim_set set = {{0}};
         sim_set_add(&set, r->node);
@@ -317,16 +317,16 @@ static bool reads_before_own_entry(const struct rule_step *s, uint32_t asked)
 /* Returns the step in which the leader got the request, which is when it looks
  * at its commit index. */
 static uint32_t asked_by(const struct sim_recorder *rec,
-                         const struct rec_message *answer)
+                         const struct rec_message *response)
 {
-    SIM_REC_FOR_EACH_BACK (at, rec, answer->made) {
+    SIM_REC_FOR_EACH_BACK (at, rec, response->made) {
         const struct rec_message *sent = sim_rec_input(rec, at);
-        if (sent != NULL && sent->from == answer->to &&
+        if (sent != NULL && sent->from == response->to &&
             sent->message.kind == SIM_MESSAGE_READ_REQUEST) {
             return at;
         }
     }
-    return answer->made;
+    return response->made;
 }
 
 /* Returns whether the receiver of a confirmation answers a read by it, at once

@@ -44,11 +44,11 @@ static uint64_t highest_term(const struct sim_recorder *rec, uint32_t node,
  * although the candidate's log is as good as the node's. */
 static bool refuses_candidate(const struct rule_step *s)
 {
-    const struct rec_message *answer =
+    const struct rec_message *response =
         sim_rec_first_sent(s->rec, s->record, SIM_MESSAGE_VOTE_RESPONSE);
-    return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) && answer != NULL &&
-           !answer->message.granted && answer->to == s->input->from &&
-           answer->message.term == s->after->hard_state.term &&
+    return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) && response != NULL &&
+           !response->message.granted && response->to == s->input->from &&
+           response->message.term == s->after->hard_state.term &&
            s->input->message.term == s->after->hard_state.term &&
            sim_position_compare(s->input->message.place, s->before->last) >=
                0 &&

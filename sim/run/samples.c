@@ -73,7 +73,7 @@ static void close_faults(struct sim_sampler *sampler, uint64_t asked_us)
 {
     size_t n = 0;
     for (; n < sampler->n_faults && sampler->faults_us[n] <= asked_us; n++) {
-        add(sampler, SIM_SAMPLED_TO_ANSWER, sampler->faults_us[n], false);
+        add(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[n], false);
     }
     sampler->n_faults -= n;
     memmove(sampler->faults_us, sampler->faults_us + n,
@@ -301,7 +301,7 @@ void sim_sampler_end(struct sim_sampler *sampler)
     /* Where no client has asked since a fault, no answer is missing. */
     for (size_t i = 0; i < sampler->n_faults; i++) {
         if (sampler->faults_us[i] < sampler->unanswered_us) {
-            add(sampler, SIM_SAMPLED_TO_ANSWER, sampler->faults_us[i], true);
+            add(sampler, SIM_SAMPLED_TO_RESPONSE, sampler->faults_us[i], true);
         }
     }
     for (size_t index = 0; sim_histogram_next(&sampler->latencies, &index,

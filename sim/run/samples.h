@@ -43,7 +43,7 @@ struct sim_sample_list {
 
 enum sim_sampled {
     SIM_SAMPLED_TO_LEADER,
-    SIM_SAMPLED_TO_ANSWER,
+    SIM_SAMPLED_TO_RESPONSE,
     SIM_SAMPLED_LATENCY, /* Latencies are as exact as histogram.h makes them. */
     SIM_SAMPLED_COUNT,
 };

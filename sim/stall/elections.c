@@ -78,7 +78,7 @@ bool stall__lost_rounds(struct stall *stall, uint32_t node,
                   .timeout_us = options->election_timeout_min_us,
                   .max_timeout_us = options->election_timeout_max_us,
                   .took_us = message_us);
-    } else if (most == SIM_VOTE_LOST || most == SIM_VOTE_ANSWER_LOST) {
+    } else if (most == SIM_VOTE_LOST || most == SIM_VOTE_RESPONSE_LOST) {
         stall__add_origin(stall, find_lost(stall, tally.last[most]));
     }
     return true;

@@ -22,7 +22,7 @@ enum purpose {
 };
 
 /* The answer for each purpose. A transfer has none. */
-static const enum sim_message_kind answers[N_PURPOSES] = {
+static const enum sim_message_kind responses[N_PURPOSES] = {
     [FOR_COMMIT] = SIM_MESSAGE_APPEND_RESPONSE,
     [FOR_PRE_VOTE] = SIM_MESSAGE_PRE_VOTE_RESPONSE,
     [FOR_VOTE] = SIM_MESSAGE_VOTE_RESPONSE,
@@ -93,12 +93,13 @@ static void take_request(struct receiver *receiver,
     }
 }
 
-static void take_answer(struct receiver *receiver,
-                        const struct rec_message *sent)
+static void take_response(struct receiver *receiver,
+                          const struct rec_message *sent)
 {
     for (enum purpose purpose = 0; purpose < N_PURPOSES; purpose++) {
         struct series *series = &receiver->from[sent->to][purpose];
-        if (purpose != FOR_HANDOVER && answers[purpose] == sent->message.kind &&
+        if (purpose != FOR_HANDOVER &&
+            responses[purpose] == sent->message.kind &&
             (sent->message.kind != SIM_MESSAGE_APPEND_RESPONSE ||
              receiver->asked[sent->to] == purpose) &&
             series->accepted + series->declined < series->count) {
@@ -156,7 +157,7 @@ static void follow(const struct sim_recorder *rec, struct sim_interval time,
         for (uint32_t i = r->node == node ? sim_rec_sent_from(rec, at)
                                           : REC_NONE;
              i < rec->n_messages && rec->messages[i].made == at; i++) {
-            take_answer(receiver, &rec->messages[i]);
+            take_response(receiver, &rec->messages[i]);
         }
         take_effects(rec, at, node, receiver);
     }

@@ -74,7 +74,8 @@ bool stall__no_majority(struct stall *stall, struct sim_interval time);
 void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait);
 
 /* Adds details of the reason that stall__judge_wait() gave. */
-void stall__slow_answer(struct stall *stall, const struct sim_symptom *symptom);
+void stall__slow_response(struct stall *stall,
+                          const struct sim_symptom *symptom);
 
 /* --- measure.c: from the records ------------------------------------------ */
 

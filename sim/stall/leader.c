@@ -6,9 +6,9 @@
 
 /* Returns the node's last answer to entries or a snapshot that the leader got
  * by then, or NULL. */
-static const struct rec_message *last_answer(const struct sim_recorder *rec,
-                                             uint32_t leader, uint32_t node,
-                                             uint64_t until_us)
+static const struct rec_message *last_response(const struct sim_recorder *rec,
+                                               uint32_t leader, uint32_t node,
+                                               uint64_t until_us)
 {
     const struct rec_record *last = sim_rec_last_before(rec, leader, until_us);
     for (uint32_t at = last != NULL ? (uint32_t)(last - rec->records)
@@ -72,7 +72,7 @@ static void add_voters(struct stall *stall, uint32_t leader,
             continue;
         }
         const struct rec_message *last =
-            last_answer(stall->rec, leader, node, time.until_us);
+            last_response(stall->rec, leader, node, time.until_us);
         uint64_t last_us =
             last != NULL ? sim_rec_get(stall->rec, last->arrived)->time_us : 0;
         if (last == NULL) {
@@ -153,7 +153,7 @@ static const struct {
 } kinds[] = {
     [SIM_SYMPTOM_FEW_COMMITS] = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_NO_COMMANDS},
     [SIM_SYMPTOM_FEW_READS] = {SIM_CAUSE_NO_READS, SIM_CAUSE_NO_READ_REQUESTS},
-    [SIM_SYMPTOM_FEW_ANSWERS] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
+    [SIM_SYMPTOM_FEW_RESPONSES] = {SIM_CAUSE_NO_SERVICE, SIM_CAUSE_NO_REQUESTS},
 };
 
 /* Returns since when a request of that kind has waited, or SIM_NEVER. */
@@ -178,11 +178,11 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
     uint64_t served = after.commands.served + after.reads.served;
     struct sim_cause cause = {.time = time, .node = leader};
     if (waiting_since(&work, kind) == SIM_NEVER && served == 0) {
-        kind =
-            SIM_SYMPTOM_FEW_ANSWERS; /* Clients wait for other answers first. */
+        kind = SIM_SYMPTOM_FEW_RESPONSES; /* Clients wait for other answers
+                                             first. */
     }
     if (waiting_since(&work, kind) != SIM_NEVER &&
-        (kind != SIM_SYMPTOM_FEW_ANSWERS || served == 0)) {
+        (kind != SIM_SYMPTOM_FEW_RESPONSES || served == 0)) {
         struct sim_set members = sim_configuration_members(&epoch->members);
         cause.time.from_us = waiting_since(&work, kind);
         stall__add(stall, kinds[kind].stuck, cause);
@@ -194,7 +194,7 @@ void stall__stuck_leader(struct stall *stall, enum sim_symptom_kind kind,
         return;
     }
     if (waiting_since(&work, kind) != SIM_NEVER) {
-        stall__add(stall, SIM_CAUSE_NO_ANSWERS, cause);
+        stall__add(stall, SIM_CAUSE_NO_RESPONSES, cause);
     } else if (work.put_off != REC_NONE && kind != SIM_SYMPTOM_FEW_READS) {
         stall__add(stall, SIM_CAUSE_PUTS_OFF, cause);
         cause.other = find_successor(stall->rec, work.put_off);

@@ -151,7 +151,7 @@ static void measure_operations(const struct sim_recorder *rec,
                                struct sim_interval time,
                                struct stall_activity *activity)
 {
-    uint64_t *answers = sim_calloc(rec->n_operations + 1, sizeof *answers);
+    uint64_t *responses = sim_calloc(rec->n_operations + 1, sizeof *responses);
     size_t n = 0;
     for (size_t i = 0; i < rec->n_operations; i++) {
         const struct rec_operation *operation = &rec->operations[i];
@@ -169,15 +169,15 @@ static void measure_operations(const struct sim_recorder *rec,
             }
         }
         if (ended && operation->node != SIM_NONE && until_us >= time.from_us) {
-            answers[n++] = until_us;
+            responses[n++] = until_us;
         }
     }
-    answers[n++] = time.until_us;
-    qsort(answers, n, sizeof *answers, sim_compare_numbers);
+    responses[n++] = time.until_us;
+    qsort(responses, n, sizeof *responses, sim_compare_numbers);
     for (size_t i = 0; i < n; i++) {
-        stall__close_gap(&activity->unanswered, &time.from_us, answers[i]);
+        stall__close_gap(&activity->unanswered, &time.from_us, responses[i]);
     }
-    free(answers);
+    free(responses);
 }
 
 struct stall_activity stall__activity(const struct stall *stall,

@@ -112,9 +112,9 @@ static enum sim_vote_outcome outcome_of_loss(const struct sim_recorder *rec,
     case REC_IN_FLIGHT:
         return outcome_of_delay(rec, round, sent);
     case REC_LOST_BY_CUT:
-        return is_request ? SIM_VOTE_CUT : SIM_VOTE_ANSWER_CUT;
+        return is_request ? SIM_VOTE_CUT : SIM_VOTE_RESPONSE_CUT;
     case REC_LOST_BY_CHANCE:
-        return is_request ? SIM_VOTE_LOST : SIM_VOTE_ANSWER_LOST;
+        return is_request ? SIM_VOTE_LOST : SIM_VOTE_RESPONSE_LOST;
     case REC_RECEIVER_DOWN:
         return is_request ? SIM_VOTE_DOWN : SIM_VOTE_LATE;
     case REC_NEVER_LEFT: /* Its sender went down before. */
@@ -152,9 +152,9 @@ outcome_of_refusal(const struct sim_recorder *rec,
 }
 
 /* Returns the voter's answer to a request that arrived, or NULL. */
-static const struct rec_message *answer_to(const struct sim_recorder *rec,
-                                           const struct sim_round *round,
-                                           const struct rec_message *request)
+static const struct rec_message *response_to(const struct sim_recorder *rec,
+                                             const struct sim_round *round,
+                                             const struct rec_message *request)
 {
     enum sim_message_kind kind =
         round->pre ? SIM_MESSAGE_PRE_VOTE_RESPONSE : SIM_MESSAGE_VOTE_RESPONSE;
@@ -200,24 +200,24 @@ static enum sim_vote_outcome outcome_of(const struct sim_recorder *rec,
     if (request->arrived > round->end && !is_ended_by_message(rec, round)) {
         return outcome_of_delay(rec, round, request);
     }
-    const struct rec_message *answer = answer_to(rec, round, request);
-    if (answer == NULL) {
+    const struct rec_message *response = response_to(rec, round, request);
+    if (response == NULL) {
         return sim_rec_view_before(rec, request->arrived).leader != SIM_NONE
                    ? SIM_VOTE_LEADER
                    : SIM_VOTE_SILENT;
     }
-    if (!answer->message.granted) {
+    if (!response->message.granted) {
         return outcome_of_refusal(rec, round, request);
     }
-    if (answer->arrived == REC_NONE) {
-        return outcome_of_loss(rec, round, answer);
+    if (response->arrived == REC_NONE) {
+        return outcome_of_loss(rec, round, response);
     }
-    if (answer->arrived <= round->end) {
+    if (response->arrived <= round->end) {
         return SIM_VOTE_GRANTED;
     }
     return is_ended_by_message(rec, round)
                ? SIM_VOTE_OVER
-               : outcome_of_delay(rec, round, answer);
+               : outcome_of_delay(rec, round, response);
 }
 
 static void count_votes(const struct sim_recorder *rec, struct sim_round *round)

@@ -13,8 +13,8 @@ enum sim_vote_outcome {
     SIM_VOTE_PAUSED, /* or paused. */
     SIM_VOTE_CUT,    /* The request meets a cut, */
     SIM_VOTE_LOST,   /* or is lost by chance. */
-    SIM_VOTE_ANSWER_CUT,
-    SIM_VOTE_ANSWER_LOST,
+    SIM_VOTE_RESPONSE_CUT,
+    SIM_VOTE_RESPONSE_LOST,
     SIM_VOTE_DISK,    /* It waits for a disk until the round is over, */
     SIM_VOTE_LATE,    /* or for the network. */
     SIM_VOTE_OVER,    /* Another message had already ended the round. */

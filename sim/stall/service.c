@@ -5,7 +5,7 @@
 static bool is_about_service(enum sim_symptom_kind kind)
 {
     return kind == SIM_SYMPTOM_FEW_COMMITS || kind == SIM_SYMPTOM_FEW_READS ||
-           kind == SIM_SYMPTOM_FEW_ANSWERS;
+           kind == SIM_SYMPTOM_FEW_RESPONSES;
 }
 
 static uint64_t count_served(enum sim_symptom_kind kind,
@@ -60,7 +60,7 @@ static bool explain_gap(struct stall *stall, enum sim_symptom_kind kind,
         sim_timeline_at(stall->timeline, sim_middle_us(led.longest));
     struct stall_activity within = stall__activity(stall, led.longest);
     if ((epoch->of[leader].states & SIM_STATE_NO_CLIENTS) == 0 &&
-        kind == SIM_SYMPTOM_FEW_ANSWERS && count_served(kind, &within) > 1) {
+        kind == SIM_SYMPTOM_FEW_RESPONSES && count_served(kind, &within) > 1) {
         return false;
     }
     stall__stuck_leader(stall, kind, leader, led.longest);
@@ -140,7 +140,7 @@ struct sim_interval sim_stall_focus(const struct sim_stall_observer *observer,
         struct stall_activity activity = stall__activity(&stall, time);
         return gap_of(symptom->kind, &activity);
     }
-    if (symptom->kind == SIM_SYMPTOM_SLOW_ANSWER) {
+    if (symptom->kind == SIM_SYMPTOM_SLOW_RESPONSE) {
         return (struct sim_interval){symptom->wait->from_us,
                                      symptom->wait->until_us};
     }

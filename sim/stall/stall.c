@@ -232,15 +232,15 @@ void sim_stall_diagnose(const struct sim_stall_observer *observer,
         break;
     case SIM_SYMPTOM_FEW_COMMITS:
     case SIM_SYMPTOM_FEW_READS:
-    case SIM_SYMPTOM_FEW_ANSWERS:
+    case SIM_SYMPTOM_FEW_RESPONSES:
         stall__service(&stall, symptom);
         late_host(&stall, time);
         break;
     case SIM_SYMPTOM_MANY_COMMITS:
         stall__many_commits(&stall, symptom);
         break;
-    case SIM_SYMPTOM_SLOW_ANSWER:
-        stall__slow_answer(&stall, symptom);
+    case SIM_SYMPTOM_SLOW_RESPONSE:
+        stall__slow_response(&stall, symptom);
         late_host(&stall, time);
         break;
     case SIM_SYMPTOM_MEMBERS:

@@ -21,14 +21,15 @@ enum sim_symptom_kind {
                                does */
     SIM_SYMPTOM_FEW_COMMITS,  /* fewer than `count`, */
     SIM_SYMPTOM_FEW_READS,
-    SIM_SYMPTOM_FEW_ANSWERS,
-    SIM_SYMPTOM_MANY_COMMITS, /* or more */
-    SIM_SYMPTOM_SLOW_ANSWER,  /* `wait`, the longest of `waits`, was too long */
-    SIM_SYMPTOM_MEMBERS,      /* they are other ones at the end */
-    SIM_SYMPTOM_NOT_JOINT,    /* no change of them was joint */
-    SIM_SYMPTOM_LOG,          /* that of `node` differs from index `count` on */
-    SIM_SYMPTOM_STRAGGLER,    /* `node` is behind the others */
-    SIM_SYMPTOM_NO_MESSAGE,   /* such as `trigger` waits for */
+    SIM_SYMPTOM_FEW_RESPONSES,
+    SIM_SYMPTOM_MANY_COMMITS,  /* or more */
+    SIM_SYMPTOM_SLOW_RESPONSE, /* `wait`, the longest of `waits`, was too long
+                                */
+    SIM_SYMPTOM_MEMBERS,       /* they are other ones at the end */
+    SIM_SYMPTOM_NOT_JOINT,     /* no change of them was joint */
+    SIM_SYMPTOM_LOG,        /* that of `node` differs from index `count` on */
+    SIM_SYMPTOM_STRAGGLER,  /* `node` is behind the others */
+    SIM_SYMPTOM_NO_MESSAGE, /* such as `trigger` waits for */
     SIM_SYMPTOM_FEW_SNAPSHOTS,
     SIM_SYMPTOM_FEW_INSTALLS,
     SIM_SYMPTOM_MANY_INSTALLS,

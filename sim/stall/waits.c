@@ -163,7 +163,8 @@ void stall__judge_wait(struct sim_wait_judge *judge, struct sim_wait *wait)
     }
 }
 
-void stall__slow_answer(struct stall *stall, const struct sim_symptom *symptom)
+void stall__slow_response(struct stall *stall,
+                          const struct sim_symptom *symptom)
 {
     const struct sim_wait *wait = symptom->wait;
     struct sim_interval time = time_of(stall->timeline, wait);
@@ -181,6 +182,6 @@ void stall__slow_answer(struct stall *stall, const struct sim_symptom *symptom)
         n_reasons += symptom->waits.late_by[i] > 0;
     }
     if (n_reasons > 1) {
-        STALL_ADD(stall, SIM_CAUSE_LATE_ANSWERS, .waits = &symptom->waits);
+        STALL_ADD(stall, SIM_CAUSE_LATE_RESPONSES, .waits = &symptom->waits);
     }
 }

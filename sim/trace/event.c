@@ -210,7 +210,7 @@ static const struct {
     [SIM_WORLD_NOTHING_TO_CORRUPT] =
         {"the disk of node ", " is not corrupted: it has no such record"},
     [SIM_WORLD_REQUEST_LOST] = {"a client's request to node ", " is lost"},
-    [SIM_WORLD_ANSWER_LOST] = {"an answer of node ", " to a client is lost"},
+    [SIM_WORLD_RESPONSE_LOST] = {"an answer of node ", " to a client is lost"},
     [SIM_WORLD_OPERATOR] = {"request: ", ""},
     [SIM_WORLD_SCENARIO_END] = {"end of the scenario: everything heals", ""},
     [SIM_WORLD_LAST_REQUESTS] =

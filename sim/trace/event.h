@@ -37,8 +37,8 @@ enum sim_world_event_kind {
     /* It has `record` and an entry's index in `number`, or a program's `text`.
      */
     SIM_WORLD_START_REFUSED,
-    SIM_WORLD_REQUEST_LOST, /* The request came from a client. */
-    SIM_WORLD_ANSWER_LOST,  /* The answer was for a client. */
+    SIM_WORLD_REQUEST_LOST,  /* The request came from a client. */
+    SIM_WORLD_RESPONSE_LOST, /* The answer was for a client. */
     /* These events concern the whole run. */
     /* It has `action`, and `text` is the request's outcome. */
     SIM_WORLD_OPERATOR,

@@ -104,7 +104,7 @@ bool sim_cluster_is_heard(struct sim_cluster *cluster, uint32_t node)
     if (cluster->machines[node].responses_cut == 0) {
         return true;
     }
-    sim_cluster_report_node(cluster, SIM_WORLD_ANSWER_LOST, node);
+    sim_cluster_report_node(cluster, SIM_WORLD_RESPONSE_LOST, node);
     return false;
 }
 

@@ -190,7 +190,7 @@ Test(missed, an_operation_waits)
     static const struct tale tales[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': 'leader', "
                  "'for': '3s'}], 'expect': {'answered_within': '200ms'}",
-         .causes = {SIM_CAUSE_LATE_ANSWERS},
+         .causes = {SIM_CAUSE_LATE_RESPONSES},
          .words = "why they all waited: 9 because servers were down, 1 because "
                   "there was no leader",
          .lines = {"crash: node 1", "becomes leader of term 2",
@@ -710,7 +710,7 @@ Test(missed, the_narrowest_place_is_named)
                  "'faults': [{'at': '3s', 'cut': {'from': 'leader', 'to': "
                  "'clients'}, 'for': '3s'}], 'expect': {'during': [{'from': "
                  "'3500ms', 'until': '6s', 'answers_at_least': 100}]}",
-         .causes = {SIM_CAUSE_NO_ANSWERS, SIM_CAUSE_NO_CLIENTS},
+         .causes = {SIM_CAUSE_NO_RESPONSES, SIM_CAUSE_NO_CLIENTS},
          .words =
              "at 3.500000 s, node 1 leads and serves requests, but no client "
              "gets an answer until 6.000000 s: it is cut off from clients",
@@ -761,7 +761,7 @@ Test(missed, late_answers_are_counted_by_their_reasons)
              "'faults': [{'at': '2s', 'disk': {'nodes': 'all', 'fsync': "
              "'150ms'}, 'for': '3s'}, {'at': '6s', 'crash': 'leader', 'for': "
              "'1s'}], 'expect': {'answered_within': '60ms'}",
-         .causes = {SIM_CAUSE_LATE_ANSWERS},
+         .causes = {SIM_CAUSE_LATE_RESPONSES},
          .words = "why they all waited: # because disks were slow or failed, 4 "
                   "because servers were down, 3 because there was no leader",
          .lines = {"disk: 1 2 3 (/faults/0), until 5.000000 s: storing an "

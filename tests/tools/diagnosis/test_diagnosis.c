@@ -250,7 +250,7 @@ Test(diagnosis, an_apply_out_of_order)
 Test(diagnosis, the_answer_of_a_service)
 {
     static const struct sim_blame read = {
-        BLAMES(1, {SIM_STATE_CHANGE_ANSWER, 0})};
+        BLAMES(1, {SIM_STATE_CHANGE_RESPONSE, 0})};
 #define ANSWERS DID("answer", 0, 10)
 #define REPLIES DID("return", 0, 30) DID("send", 1, 20)
     static const struct row rows[] = {

@@ -79,7 +79,7 @@ diagnosis_first_place(const struct diagnosis *diagnosis)
 const struct diagnosis_place *
 diagnosis_guilty_place(const struct diagnosis *diagnosis)
 {
-    return diagnosis->statement.kind != SIM_STATE_CHANGE_ANSWER
+    return diagnosis->statement.kind != SIM_STATE_CHANGE_RESPONSE
                ? diagnosis_first_place(diagnosis)
                : NULL;
 }

@@ -365,7 +365,7 @@ static void set_answer(const struct search *search,
     diagnosis->statement = (struct diagnosis_statement){
         diagnosis__place(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
                          LINES_AFTER),
-        SIM_STATE_CHANGE_ANSWER, .step = found->step.number,
+        SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
         .held = find_held(diagnosis, found)};
     free(text);
     if (found[-1].what == WATCHED_RETURN && has_line(found - 1)) {
@@ -467,7 +467,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         const struct sim_state_change *change = &blame->changes[i];
         found = find_change(watched, blame->node, blame->from_step,
                             blame->change_step, change, blame->is_early);
-        if (found != NULL && change->kind == SIM_STATE_CHANGE_ANSWER) {
+        if (found != NULL && change->kind == SIM_STATE_CHANGE_RESPONSE) {
             set_answer(&search, found);
             return;
         }

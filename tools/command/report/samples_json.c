@@ -12,7 +12,7 @@
 
 static const char *const names[SIM_SAMPLED_COUNT] = {
     [SIM_SAMPLED_TO_LEADER] = "to_leader_us",
-    [SIM_SAMPLED_TO_ANSWER] = "to_answer_us",
+    [SIM_SAMPLED_TO_RESPONSE] = "to_answer_us",
     [SIM_SAMPLED_LATENCY] = "latency_us",
 };
 

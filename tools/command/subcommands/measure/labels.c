@@ -16,7 +16,7 @@ const struct quantity_text quantities[QUANTITY_COUNT] = {
          "no fault cost a leader its place, or the nodes do not show who "
          "leads",
          PLOT_MILLISECONDS},
-    [SIM_SAMPLED_TO_ANSWER] =
+    [SIM_SAMPLED_TO_RESPONSE] =
         {"to_answer_ms", "From a fault to the next answer, in ms",
          "To an answer",
          "For each fault: the time until a client has an answer to a request "

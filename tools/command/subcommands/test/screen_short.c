@@ -92,7 +92,7 @@ static void print_briefly(const struct screen *screen,
     }
     if (place != NULL) {
         fprintf(out, "%*s%s %s:%" PRIu64 "\n", INDENT, "",
-                example->diagnosis.statement.kind == SIM_STATE_CHANGE_ANSWER
+                example->diagnosis.statement.kind == SIM_STATE_CHANGE_RESPONSE
                     ? "Answered at"
                     : "At",
                 place->frames->file, place->frames->line);
