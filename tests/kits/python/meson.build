@@ -1,4 +1,4 @@
-foreach name : ['observer', 'parts', 'pauses', 'service']
+foreach name : ['observer', 'parts', 'preemption', 'service']
   test('kit_python_' + name, python, args: [files('run.py'), 'test_' + name + '.py'],
     suite: 'unit',
   )

@@ -172,7 +172,7 @@ class BusyLoops(Table):
     }
 
     def run_row(self, source):
-        busy, spins = module("busy"), []
+        busy, spins = module("busy_loops"), []
         names = {busy.ENTER: busy.enter, "spins": spins, "x": 0}
         with mock.patch.object(scheduler, "spin", lambda: spins.append(1)):
             exec(busy.compile_counted(source.encode(), self.id()), names)

@@ -6,7 +6,7 @@ locks, threads, sockets and files. What is built on those is Python's own code.
 """
 
 from . import bytecode, environment
-from .life import run
+from .incarnation import run
 from .node import Add, Members, Node, Refused, Remove
 
 __all__ = ["Add", "Members", "Node", "Refused", "Remove", "run"]

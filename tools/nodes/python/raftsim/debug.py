@@ -9,9 +9,9 @@ import sys
 from types import FrameType
 from typing import Any, NoReturn
 
+from .frames import is_of_raft, outwards, stack_of
 from .patching import is_library
 from .pipe import Json, pipe
-from .places import is_of_raft, outwards, stack_of
 from .scheduler import scheduler
 
 

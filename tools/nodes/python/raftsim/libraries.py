@@ -13,9 +13,9 @@ from collections.abc import Callable
 from typing import Any
 
 from . import prints, problems, refusals
-from .chance import entropy, serial_hash, serial_id
 from .clock import UPTIME_US, wall
 from .pipe import pipe
+from .randomness import entropy, serial_hash, serial_id
 from .scheduler import scheduler
 from .semaphores import SemLock
 from .threads import quiet_rlock, threads

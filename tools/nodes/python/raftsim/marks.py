@@ -2,7 +2,7 @@
 
 A mark tests its line's item in a list of the file, and calls the kit only if that is
 set. So a line costs a call when it first runs in a life, and afterwards only if
-pauses.py wants to see it again. Marks change no run by themselves.
+preemption.py wants to see it again. Marks change no run by themselves.
 """
 
 import ast
@@ -15,9 +15,9 @@ from contextlib import suppress
 from io import FileIO
 from typing import Any
 
+from .frames import FOLDER, GLUE, is_raft, sources_at
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json
-from .places import FOLDER, GLUE, is_raft, sources_at
 
 ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 

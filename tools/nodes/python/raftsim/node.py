@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 from typing import Any, NamedTuple
 
 from .addresses import Address
-from .busy import compile_file
+from .busy_loops import compile_file
 from .problems import GLUE
 
 

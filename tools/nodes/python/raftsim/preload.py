@@ -11,9 +11,9 @@ from contextlib import suppress
 from io import FileIO
 from os import access
 
-from .busy import compile_file
+from .busy_loops import compile_file
+from .frames import sources_at
 from .patching import is_library
-from .places import sources_at
 
 # Their imports are the same for all nodes. Another package may be the Raft itself.
 PACKAGES = {"aiohttp", "fastapi", "flask", "google", "grpc", "httpx", "msgpack",

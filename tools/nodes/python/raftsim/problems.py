@@ -10,10 +10,10 @@ from os import _exit, write
 from types import FrameType
 from typing import NoReturn
 
+from .frames import GLUE as GLUE
+from .frames import exception_item, is_of_raft, outwards
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
-from .places import GLUE as GLUE
-from .places import exception_item, is_of_raft, outwards
 
 # Each of these adds to the answer that reports a crash.
 before_crash: list[Callable[[Json], None]] = []

@@ -12,11 +12,11 @@ from typing import Any, NoReturn
 
 from . import problems
 from .addresses import Address, addresses
-from .chance import serial_hash
 from .channels import FAILURE_POLLS, Channel, await_event, traffic
 from .descriptors import FIRST, scatter, set_blocking, table
 from .machine import error, machine
 from .patching import replace
+from .randomness import serial_hash
 from .scheduler import scheduler
 
 ANY_IP = "0.0.0.0"

@@ -10,9 +10,9 @@ from collections.abc import Callable
 from typing import Any
 
 from . import problems
-from .chance import serial_hash
 from .patching import replace
 from .pipe import Json
+from .randomness import serial_hash
 from .scheduler import Signal, Task, scheduler
 
 # A pause inside a Queue or an Event finds less than one at a lock of the Raft.

@@ -15,8 +15,8 @@ from ctypes import POINTER, c_char_p, c_int, c_int64, c_void_p
 from typing import Any
 
 from . import problems
-from .chance import entropy
 from .paths import absolute, paths, sync
+from .randomness import entropy
 from .scheduler import scheduler
 
 # The numbers of sqlite3.h.

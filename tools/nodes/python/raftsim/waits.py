@@ -6,8 +6,8 @@ import sys
 from collections.abc import Iterable
 from types import CoroutineType, FrameType
 
+from .frames import is_of_raft, outwards, places_of, stack_of
 from .pipe import Json
-from .places import is_of_raft, outwards, places_of, stack_of
 from .scheduler import Scheduler, Task
 from .threads import Lock, QuietLock
 

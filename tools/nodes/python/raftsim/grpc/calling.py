@@ -4,7 +4,7 @@ import socket
 from collections.abc import Callable
 from typing import Any
 
-from ..chance import serial_hash
+from ..randomness import serial_hash
 from ..refusals import refuse
 from ..scheduler import Signal, scheduler
 from ..standins import refused_names

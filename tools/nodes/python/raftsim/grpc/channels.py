@@ -5,7 +5,7 @@ import functools
 from collections.abc import Callable
 from typing import Any
 
-from ..chance import serial_hash
+from ..randomness import serial_hash
 from ..scheduler import Signal, scheduler
 from ..threads import QuietLock
 from . import wire

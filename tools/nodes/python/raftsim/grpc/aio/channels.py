@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Generator, Iterator
 from contextlib import suppress
 from typing import Any
 
-from ...chance import serial_hash
+from ...randomness import serial_hash
 from .. import wire
 from ..calling import LOCALLY_CANCELLED, BaseChannel, Exchange, Method, RpcError
 from ..wire import ChannelConnectivity as State

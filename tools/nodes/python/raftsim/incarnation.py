@@ -9,9 +9,9 @@ import sys
 from os import _exit, fork, waitpid
 from typing import Any, NoReturn
 
-from . import busy, places, prints, problems
+from . import busy_loops, frames, prints, problems
 from .addresses import addresses
-from .chance import entropy
+from .admin_requests import Orders, members_in
 from .channels import traffic
 from .clock import wall
 from .declaration import declare, features_of, timeouts_us
@@ -19,18 +19,18 @@ from .machine import machine
 from .marks import marks
 from .node import Node
 from .observer import Observer
-from .orders import Orders, members_in
 from .patching import replace
 from .paths import paths
-from .pauses import Pauses
 from .pipe import Json, pipe
+from .preemption import Pauses
 from .preload import preload
 from .process import process
 from .proposals import Proposals
+from .randomness import entropy
 from .scheduler import Signal, scheduler
 from .service import Service
 from .threads import threads
-from .watch import Watch
+from .tracing import Watch
 
 # Start-up may sleep so long, and so many election timeouts more.
 START_US = 60_000_000
@@ -304,9 +304,9 @@ def run(kind: type[Node]) -> NoReturn:
     """Serves raftsim until it ends. Each life is a fork of this process, and so begins
     with the imports done, and with nothing of another life."""
     declaration = declare(kind)
-    places.glue_names += [f"{base.__qualname__}." for base in kind.__mro__]
+    frames.glue_names += [f"{base.__qualname__}." for base in kind.__mro__]
     entropy.check_imports()
-    busy.count_in_loaded(problems.GLUE)
+    busy_loops.count_in_loaded(problems.GLUE)
     while "life" not in (start := pipe.receive(ends=False)):
         pipe.answer({"declare": declaration} if start["input"] == "start" else {})
     preload(problems.GLUE)

@@ -7,7 +7,7 @@ from unittest import mock
 
 from kit import Table, module
 
-busy, marks, pauses = module("busy"), module("marks"), module("pauses")
+busy, marks, pauses = module("busy_loops"), module("marks"), module("preemption")
 scheduler = module("scheduler").scheduler
 marks.install()
 setattr(marks, "is_own", lambda path, _: path.startswith("/raft/"))
@@ -16,7 +16,7 @@ setattr(sys.modules["builtins"], busy.ENTER, busy.enter)
 
 def load(source: str, name: str) -> dict[str, Any]:
     names = {"clock": module("clock"), "Lock": module("threads").Lock,
-             "key": type("Peer", (module("chance").Ordered,), {})(),
+             "key": type("Peer", (module("randomness").Ordered,), {})(),
              "local": __import__("_threading_local").local()}
     exec(busy.compile_counted(source.encode(), f"/raft/{name}.py"), names)
     return names

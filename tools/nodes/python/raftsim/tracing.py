@@ -17,13 +17,13 @@ from typing import Any, NamedTuple
 
 from . import waits
 from .descriptors import table
+from .frames import GLUE, Place, exception_item, is_of_raft, outwards, places_of, stack_of
 from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
 from .paths import Named, paths
-from .pauses import Pauses
 from .pipe import Json
-from .places import GLUE, Place, exception_item, is_of_raft, outwards, places_of, stack_of
+from .preemption import Pauses
 from .scheduler import scheduler
 
 ROLES = "follower", "pre-candidate", "candidate", "leader"

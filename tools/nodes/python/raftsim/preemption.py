@@ -18,11 +18,11 @@ from collections import Counter
 from types import FrameType
 from typing import Any, NamedTuple
 
-from . import busy, chance, clock, marks, problems
+from . import busy_loops, clock, marks, problems, randomness
+from .frames import Place, outwards, places_of, stack_of
 from .observer import Observer, role_named
 from .patching import LIBRARY_FOLDERS
 from .pipe import Json
-from .places import Place, outwards, places_of, stack_of
 from .scheduler import Task, scheduler
 
 # Each life draws the share of its lines that may pause. A small one suits a large Raft.
@@ -45,7 +45,7 @@ MAX_HELD = 3
 UNCHECKED = "len", "isinstance", "append"
 
 # The Raft's source does not call these files. The kit has put those calls in.
-INSERTED = busy.__file__, chance.__file__, marks.__file__
+INSERTED = busy_loops.__file__, randomness.__file__, marks.__file__
 
 # These files stand for types in C, whose operators do not let another thread in.
 STAND_INS = LIBRARY_FOLDERS[1], LIBRARY_FOLDERS[0] + "_threading_local.py"
