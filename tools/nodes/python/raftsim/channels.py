@@ -44,7 +44,7 @@ def first_chunk(data: Any) -> bytes:
 
 
 class Traffic:
-    """What the life needs to know of the Raft's use of the network."""
+    """What incarnation.py needs to know of the Raft's use of the network."""
 
     def __init__(self) -> None:
         self.sent_to: set[int] = set()  # the nodes that it has written to in this step

@@ -1,4 +1,4 @@
-"""One life of one node, from its start to its crash; and the process that forks them."""
+"""Runs one incarnation of a node, from a start to a crash, in a forked process."""
 
 import errno
 import gc
@@ -56,7 +56,7 @@ def begin_debugger(stop: Json) -> None:
     scheduler.on_resume = Debugger(stop).resume
 
 
-class Life:
+class Incarnation:
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # an input whose turn has yet to come
         self.answer: Json = {}
@@ -301,8 +301,8 @@ class Life:
 
 
 def run(kind: type[Node]) -> NoReturn:
-    """Serves raftsim until it ends. Each life is a fork of this process, and so begins
-    with the imports done, and with nothing of another life."""
+    """Serves raftsim until it ends. Each incarnation is a fork of this process, and so
+    begins with the imports done, and with nothing of another incarnation."""
     declaration = declare(kind)
     frames.glue_names += [f"{base.__qualname__}." for base in kind.__mro__]
     entropy.check_imports()
@@ -321,4 +321,4 @@ def run(kind: type[Node]) -> NoReturn:
         start = pipe.receive()
     sys.argv[1:], pipe.is_forked = [], True
     signals.signal(signals.SIGWINCH, problems.show_stack)
-    Life(kind, start).run()
+    Incarnation(kind, start).run()

@@ -107,7 +107,7 @@ class Machine:
         return None
 
     def postpone(self, call: Call) -> list[Any]:
-        """Imports run before there is a node. Each life makes their calls when it
+        """Imports run before there is a node. Each incarnation makes their calls when it
         begins, and gets the same descriptors, which are the lowest free ones."""
         if call[0] not in POSTPONABLE:
             problems.too_early(f"calls {call[0]}()")

@@ -1,7 +1,7 @@
 """Marks each statement of the Raft's own functions, to see which lines run.
 
 A mark tests its line's item in a list of the file, and calls the kit only if that is
-set. So a line costs a call when it first runs in a life, and afterwards only if
+set. So a line costs a call when it first runs in an incarnation, and afterwards only if
 preemption.py wants to see it again. Marks change no run by themselves.
 """
 

@@ -89,7 +89,7 @@ class Observer:
         self.uncompacted: tuple[list[Json], int] = [], 0
         self.has_seen_command = self.is_numbering_checked = False
         self.no_vote = "None"  # what state() returned as the vote in term 0
-        # What the user's file has shown correctly in this life. See is_untried().
+        # What the user's file has shown correctly in this incarnation. See is_untried().
         self.shown: set[str] = set()
 
     def names_of_addresses(self) -> dict[str, int | None]:

@@ -25,7 +25,8 @@ from .machine import error, machine
 from .patching import is_library, replace
 from .scheduler import scheduler
 
-# On the node's disk. A folder in it tells later lives that a real file was removed.
+# On the node's disk. A folder in it tells later incarnations that a real file was
+# removed.
 OWN_FOLDER = "/.raftsim"
 
 
@@ -35,7 +36,7 @@ class Paths:
     def __init__(self) -> None:
         self.home = self.folder = getcwd()
         self.read_outside: set[str] = set()
-        self.read_early: set[str] = set()  # by imports, before the life
+        self.read_early: set[str] = set()  # by imports, before the node starts
         self.provided_early: list[str] = []
         self.starting = True  # until the first answer
         self.set_up: list[str] = []

@@ -21,7 +21,7 @@ class Pipe:
     def __init__(self) -> None:
         self.input, self.output = 0, 1
         self.owes_answer = False
-        self.is_forked = False  # and so the process outlives this life
+        self.is_forked = False  # and so the process outlives this incarnation
         self.is_watched = False  # the last input is
         self.doubt: Json | None = None  # for the next answer
         self.guesses: list[str] = []  # for the next answer, or the declaration

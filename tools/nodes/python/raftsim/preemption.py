@@ -1,9 +1,9 @@
 """Holds up threads that have no lock, at a few lines, if the scenario has host.preempts.
 
 Most races need only one or two threads to be late. So, as in PCT (Burckhardt et al., "A
-Randomized Scheduler with Probabilistic Guarantees of Finding Bugs"), a life has few
-pauses. PCT spreads them over steps, where hot loops would get them all. Here each life
-draws some lines, and a line's chance falls with its visits.
+Randomized Scheduler with Probabilistic Guarantees of Finding Bugs"), an incarnation has
+few pauses. PCT spreads them over steps, where hot loops would get them all. Here each
+incarnation draws some lines, and a line's chance falls with its visits.
 
 CPython switches threads only when a function begins, when a call into C returns, and
 when a loop turns. So a line only asks for a pause, which begins at the next such point:
@@ -25,7 +25,8 @@ from .patching import LIBRARY_FOLDERS
 from .pipe import Json
 from .scheduler import Task, scheduler
 
-# Each life draws the share of its lines that may pause. A small one suits a large Raft.
+# Each incarnation draws the share of its lines that may pause. A small one suits a large
+# Raft.
 SHARES = (0.1, 0.5, 1.0, 1.0)
 
 # A line that shares nothing is drawn less often: a little if it begins a thread or

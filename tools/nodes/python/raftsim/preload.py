@@ -1,4 +1,4 @@
-"""Imports, once for all lives, the libraries that start() would import in each.
+"""Imports the libraries of start() once, before incarnations are forked.
 
 Importing Flask takes longer than most runs. The user's files are only searched, and not
 run: they may read their node's settings when they are imported.

@@ -18,9 +18,9 @@ PARENT_ID = 1
 class Process:
     id = FIRST_ID
 
-    def begin(self, node: int, life: int) -> None:
+    def begin(self, node: int, incarnation: int) -> None:
         """Some Rafts seed their timeouts with the id, or keep it in a PID file."""
-        self.id = FIRST_ID + 100 * life + node
+        self.id = FIRST_ID + 100 * incarnation + node
 
 
 process = Process()

@@ -25,7 +25,7 @@ class Entropy:
 
     def __init__(self) -> None:
         self.source = random.Random(0)
-        # Before the life: the generators that were made without a seed.
+        # Before the node starts: the generators that were made without a seed.
         self.unseeded: list[random.Random] | None = []
         self.state_at_import: object = None
         self.importing = [problems.GLUE]  # the files whose imports have not ended

@@ -18,7 +18,7 @@ from typing import Any
 
 from . import problems
 
-# Each life draws one chance of a switch at a lock, and one of a pause there.
+# Each incarnation draws one chance of a switch at a lock, and one of a pause there.
 SWITCH_CHANCES = (0.02, 0.1, 0.4)
 PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)
 
@@ -77,7 +77,7 @@ class Scheduler:
         self.spinning = Signal()
         self.spare: list[tuple[Any, list[Task]]] = []  # real threads without a task
         self.unfinished = 0  # locks that are held, pauses and syncs
-        self.idle: Callable[[], None] | None = None  # None before the life
+        self.idle: Callable[[], None] | None = None  # None before the node starts
         self.on_resume: Callable[[], None] | None = None  # a task begins or goes on
         self.on_unlock: Callable[[], None] | None = None  # a task has no lock any more
         self.chance = random.Random(0)
@@ -97,7 +97,7 @@ class Scheduler:
     # --- for tasks ------------------------------------------------------------------
 
     def spawn(self, function: Callable[[], object]) -> Task:
-        """A task of a library's import begins with each life."""
+        """A task of a library's import begins with each incarnation."""
         if self.idle is None and not problems.is_import_of_library():
             problems.too_early("starts a thread")
         self.n_tasks += 1

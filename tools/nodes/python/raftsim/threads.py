@@ -70,7 +70,7 @@ class QuietLock:
     __enter__, __exit__ = acquire, release
 
     def _at_fork_reinit(self) -> None:
-        """Modules hold their locks while a life is forked."""
+        """Modules hold their locks while an incarnation is forked."""
         while self.owner is not None:
             self.release()
 
