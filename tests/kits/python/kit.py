@@ -24,8 +24,8 @@ def give_up(answer: dict[str, str]) -> NoReturn:
     raise Ended(f"{key}: {text}")
 
 
-def doubt(_: str, text: str) -> NoReturn:
-    """Ends as raftsim does if the file does not work in its trial either."""
+def suspect(_: str, text: str) -> NoReturn:
+    """Ends as raftsim does if the file does not work in its smoke run either."""
     raise Ended(f"error: {text}")
 
 
@@ -42,7 +42,7 @@ sys.modules["raftsim"] = types.ModuleType("raftsim")
 sys.modules["raftsim"].__path__ = [str(FOLDER)]
 module("pipe").pipe.give_up = give_up
 module("pipe").pipe.ask = ask
-module("problems").doubt = doubt
+module("problems").suspect = suspect
 module("problems").show = lambda error: None
 
 

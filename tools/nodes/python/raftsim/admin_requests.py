@@ -29,7 +29,8 @@ class Orders:
         def ended(returned: Any, error: BaseException | None) -> None:
             self.under_way.remove(order)
             if isinstance(error, AttributeError) and problems.is_in_glue(error):
-                problems.doubt(methods.PARTS[name], problems.text_of(f"{name}()", error))
+                problems.suspect(methods.PARTS[name],
+                                 problems.text_of(f"{name}()", error))
             if returned is not None and not isinstance(returned, bool):
                 problems.mistake(f"{name}() returned {reprlib.repr(returned)}. Return "
                                  "False if the Raft refuses, and otherwise True or None.")

@@ -62,8 +62,8 @@ class Traffic:
         if self.n_datagrams >= FLOOD_DATAGRAMS:
             flood = (f"a loop{problems.here()} has sent {FLOOD_DATAGRAMS:,} datagrams "
                      "without waiting")
-            problems.doubt("commands", f"{flood}. Let it sleep. If it should already, "
-                           "look for an exception that it catches after the send.")
+            problems.suspect("commands", f"{flood}. Let it sleep. If it should already, "
+                             "look for an exception that it catches after the send.")
             problems.invalid(flood)
 
     def route(self, address: tuple[str, int]) -> int:

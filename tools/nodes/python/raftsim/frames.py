@@ -10,7 +10,7 @@ from types import CodeType, FrameType
 from .patching import is_library
 from .pipe import Json
 
-# The user's own file, as tracebacks name it.
+# The glue file, which has the user's subclass of Node, as tracebacks name it.
 GLUE = getattr(sys.modules["__main__"], "__file__", "")
 
 # The Raft may change its folder, and os.getcwd() is the simulated one.

@@ -113,8 +113,8 @@ class Incarnation:
         except BaseException as error:
             if not isinstance(error, SystemExit) or error.code:
                 if self.starting and self.is_started_wrongly(error):
-                    advice = problems.advice_for(error)
-                    problems.doubt("commands", problems.text_of("start()", error, advice))
+                    text = problems.text_of("start()", error, problems.advice_for(error))
+                    problems.suspect("commands", text)
                 problems.crashed(error)
         while True:
             scheduler.block((), None)
@@ -291,11 +291,11 @@ class Incarnation:
         given = f"address({self.node.me}) is {self.node.address(self.node.me)!r}"
         advice = "Define address(self, node) to return the host and port of each node."
         if addresses.unknown and not traffic.has_sent and age_us > self.longest_us:
-            problems.doubt(
+            problems.suspect(
                 "commands", f"node {self.node.me} reaches no other node: it has tried "
                 f"{', '.join(addresses.unknown)}, but {given}. {advice}")
         if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:
-            problems.doubt(
+            problems.suspect(
                 "commands", f"node {self.node.me} listens on {ports or 'no port'}, but "
                 f"{given}. start() must start the server. {advice}")
 

@@ -44,7 +44,7 @@ def call(node: Any, name: str, arguments: tuple[Any, ...], ended: Ended) -> None
     def end(result: Any, error: BaseException | None) -> None:
         if error is not None and may_be_mistake(error):
             problems.show(error)
-            problems.doubt(PARTS[name], problems.text_of(f"{name}()", error))
+            problems.suspect(PARTS[name], problems.text_of(f"{name}()", error))
         if inspect.iscoroutine(result):
             problems.mistake(f"{name}() returned a coroutine. Write 'async def {name}', "
                              "and await the call in it.")
@@ -73,7 +73,7 @@ def call(node: Any, name: str, arguments: tuple[Any, ...], ended: Ended) -> None
         task.add_done_callback(tasks.remove)
 
     if not can_call(method):
-        problems.doubt(PARTS[name], no_loop(name) + ".")
+        problems.suspect(PARTS[name], no_loop(name) + ".")
     elif inspect.iscoroutinefunction(method):
         loop = next(loop for loop in event_loops if loop.is_running())
         loop.call_soon_threadsafe(start_task, loop)

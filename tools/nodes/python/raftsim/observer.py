@@ -120,7 +120,7 @@ class Observer:
         """Ends the run for a value that cannot be read, which is a finding. If it is the
         first of its kind, it may be a mistake in the user's file instead."""
         if is_first:
-            problems.doubt("commands", f"{problem}{advice and '. '}{advice}")
+            problems.suspect("commands", f"{problem}{advice and '. '}{advice}")
         problems.invalid(later or problem)
 
     def refuse_error(self, is_first: bool, call: str, error: Exception,
@@ -184,7 +184,7 @@ class Observer:
         return node
 
     def refuse_members(self, what: str, advice: str) -> NoReturn:
-        problems.doubt("remove", f"entry() returned {what}. {advice}")
+        problems.suspect("remove", f"entry() returned {what}. {advice}")
         problems.invalid(f"entry() returned {what}")
 
     def members_of(self, change: Members | Add | Remove) -> Json:
@@ -274,7 +274,7 @@ class Observer:
             if max(count, index) <= commit and begins_after(count) and (
                     not begins_after(index) or count < index
                     and any("command" in entry for entry in log[count:index])):
-                problems.doubt(
+                problems.suspect(
                     "snapshots",
                     f"snapshot() says that {index} entries come before the "
                     f"log in state(), but that has lost {count}. If your indexes "
@@ -323,7 +323,7 @@ class Observer:
         for dropped in range(1, min(self.commit, len(self.log)) + 1):
             rest = self.log[dropped:]
             if new[:len(rest)] == rest and (rest or may_be_all and dropped >= 5):
-                problems.doubt(
+                problems.suspect(
                     "snapshots", f"the log in state() has lost its first {dropped} "
                     "entries, as by a snapshot. Define snapshot(self) to return the "
                     "index and term of the last entry that is gone. If your Raft takes "
@@ -374,9 +374,9 @@ class Observer:
     def check_first(self, term: int, commit: int) -> None:
         """A mistake in counting entries shows before the first election."""
         if term == 0 and commit > 0 and not self.log and self.is_untried("state"):
-            problems.doubt("commands",
-                           f"state() says that {commit} entries are committed "
-                           f"in an empty log. Subtract {commit} from its last value.")
+            problems.suspect("commands",
+                             f"state() says that {commit} entries are committed "
+                             f"in an empty log. Subtract {commit} from its last value.")
 
     def check_numbering(self, role: str, term: int, name: Any, vote: int,
                         sent_to: set[int]) -> None:
@@ -392,7 +392,7 @@ class Observer:
         self.is_numbering_checked = has_voted or not scheduler.unfinished
         if (role == "candidate" and not has_voted and not scheduler.unfinished
                 and str(name) != self.no_vote and (vote or str(name) == "0")):
-            problems.doubt(
+            problems.suspect(
                 "commands", f"node {self.node.me} campaigns, and its vote in state() is "
                 f"{name!r:.80}. raftsim numbers nodes from 1. Define node_id(self, node) "
                 "to return what your Raft calls them, such as node - 1.")

@@ -23,7 +23,7 @@ class Pipe:
         self.owes_answer = False
         self.is_forked = False  # and so the process outlives this incarnation
         self.is_watched = False  # the last input is
-        self.doubt: Json | None = None  # for the next answer
+        self.suspicion: Json | None = None  # of the glue file, for the next answer
         self.guesses: list[str] = []  # for the next answer, or the declaration
         self.unsent: list[str] = []  # calls without a reply, for the next line
         # json.dumps() makes this anew for each call.
@@ -71,8 +71,8 @@ class Pipe:
         return event
 
     def answer(self, answer: Json) -> None:
-        if self.doubt is not None:
-            answer["doubt"], self.doubt = self.doubt, None
+        if self.suspicion is not None:
+            answer["doubt"], self.suspicion = self.suspicion, None
         if self.guesses and "error" not in answer:
             answer.get("declare", answer)["guesses"], self.guesses = self.guesses, []
         self.owes_answer = False

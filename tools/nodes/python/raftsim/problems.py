@@ -29,10 +29,10 @@ def invalid(text: str) -> NoReturn:
     pipe.give_up({"invalid": text})
 
 
-def doubt(about: str, text: str) -> None:
+def suspect(about: str, text: str) -> None:
     """Adds to the step's answer that the user's file may be wrong. raftsim tries that
     part of it in a run without faults, and prints the text only if it fails there."""
-    pipe.doubt = pipe.doubt or {"about": about, "text": text}
+    pipe.suspicion = pipe.suspicion or {"about": about, "text": text}
 
 
 def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
@@ -102,7 +102,7 @@ def raised(method: str, error: BaseException, advice: str = "") -> NoReturn:
 def crashed(error: BaseException) -> NoReturn:
     """Reports a crash without values of the run, because its text identifies it."""
     if is_in_glue(error):
-        doubt("commands", text_of(os.path.basename(GLUE), error))
+        suspect("commands", text_of(os.path.basename(GLUE), error))
     show(error)
     answer: Json = {"crashed": identify(error)}
     if pipe.is_watched:

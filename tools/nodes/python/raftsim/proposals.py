@@ -10,7 +10,7 @@ from .node import defines
 from .observer import Observer, word_of
 from .scheduler import scheduler
 
-# So many calls in vain, over so many election timeouts, put the user's file in doubt.
+# So many calls in vain, over so many election timeouts, make the glue file suspect.
 PATIENCE_CALLS = 5
 PATIENCE_TIMEOUTS = 3
 
@@ -49,7 +49,7 @@ class Proposals:
                 or waited_us < PATIENCE_TIMEOUTS * scheduler.timeout_us
                 or not self.node.first_start or self.observer.term > 3):
             return
-        problems.doubt("commands", self.guess_mistake())
+        problems.suspect("commands", self.guess_mistake())
 
     def guess_mistake(self) -> str:
         elements = self.observer.elements

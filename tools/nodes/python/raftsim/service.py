@@ -33,9 +33,9 @@ def result_of_write(returned: Any, error: BaseException | None,
     if returned is True:
         return {"outcome": "ok"}
     if returned is not None and returned is not False:
-        problems.doubt(methods.PARTS[name],
-                       f"{name}() returned {reprlib.repr(returned)}. Return True if "
-                       "that is the server's OK, and False otherwise.")
+        problems.suspect(methods.PARTS[name],
+                         f"{name}() returned {reprlib.repr(returned)}. Return True if "
+                         "that is the server's OK, and False otherwise.")
     return {"outcome": "unknown",
             "reason": f"{name}() returned {reprlib.repr(returned)}, not True"}
 
@@ -56,7 +56,7 @@ def result_of_read(key: str, returned: Any, error: BaseException | None, *,
                     "mismatch": ADVICE}
     if returned is not None:
         return {"outcome": "ok", "values": found, **result}
-    problems.doubt("reads", f"read() returned None. {ADVICE}")
+    problems.suspect("reads", f"read() returned None. {ADVICE}")
     return {"outcome": "unknown", **result}
 
 
@@ -99,7 +99,7 @@ class Service:
         def ended(_: Any, error: BaseException | None) -> None:
             self.is_compacting = False
             if isinstance(error, AttributeError) and problems.is_in_glue(error):
-                problems.doubt("snapshots", problems.text_of("compact()", error))
+                problems.suspect("snapshots", problems.text_of("compact()", error))
             if error is not None:
                 print("compact() raised", repr(error), file=sys.stderr)
 
