@@ -1,7 +1,7 @@
 """Makes the kit's modules importable, and lets tests stand in tables.
 
 Importing the real package would put this process under the simulator. So an empty
-package with the same folder takes its place, and an answer that ends a run is raised.
+package with the same folder takes its place, and an output that ends a run is raised.
 """
 
 import importlib
@@ -19,8 +19,8 @@ class Ended(BaseException):
     """Its text is "error: ..." for a user's mistake, "invalid: ..." for a finding."""
 
 
-def give_up(answer: dict[str, str]) -> NoReturn:
-    [(key, text)] = answer.items()
+def give_up(output: dict[str, str]) -> NoReturn:
+    [(key, text)] = output.items()
     raise Ended(f"{key}: {text}")
 
 

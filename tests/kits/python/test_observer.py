@@ -39,14 +39,14 @@ def watch(**attributes):
     return observer.Observer(node)
 
 
-def answer_to(watcher, steps):
-    """Returns the answer of the last step."""
+def output_after(watcher, steps):
+    """Returns the output of the last step."""
     for each in steps:
-        answer = {}
+        output = {}
         scheduler.unfinished = int(each["busy"])
-        watcher.update(each["state"], each["sent_to"], answer)
-        watcher.report(answer)
-    return answer
+        watcher.update(each["state"], each["sent_to"], output)
+        watcher.report(output)
+    return output
 
 
 class Role(enum.IntEnum):
@@ -132,10 +132,10 @@ class Entries(Table):
         return watch(entry=lambda _, element: element).entry_of(pair)
 
 
-def short(answer):
+def short(output):
     """Returns the changes of the log: where it is cut, and each new command or term."""
-    return answer.get("truncate"), [
-        entry.get("command", entry["term"]) for entry in answer.get("append", [])]
+    return output.get("truncate"), [
+        entry.get("command", entry["term"]) for entry in output.get("append", [])]
 
 
 LOST = ("the log in state() has lost its first {} entries, as by a snapshot. Define "
@@ -170,7 +170,7 @@ class Logs(Table):
     }
 
     def run_row(self, *steps):
-        return short(answer_to(watch(), steps))
+        return short(output_after(watch(), steps))
 
 
 def after(index, term=1, **state):
@@ -224,8 +224,8 @@ class Snapshots(Table):
     def run_row(self, *steps):
         positions = (each["snapshot"] for each in steps)
         watcher = watch(snapshot=lambda _: next(positions))
-        answer = answer_to(watcher, steps)
-        return answer.get("snapshot", {}).get("index"), *short(answer)
+        output = output_after(watcher, steps)
+        return output.get("snapshot", {}).get("index"), *short(output)
 
 
 class ChangesInPlace(Table):
@@ -234,9 +234,9 @@ class ChangesInPlace(Table):
 
     def run_row(self, position):
         watcher, log = watch(), copy.deepcopy([A, B, NO_OP, C])
-        answer_to(watcher, [step(log=log, commit=1)])
+        output_after(watcher, [step(log=log, commit=1)])
         log[position][1] = "cmdffx"
-        return short(answer_to(watcher, [step(log=log, commit=1)]))
+        return short(output_after(watcher, [step(log=log, commit=1)]))
 
 
 class Mistakes(Table):
@@ -269,7 +269,7 @@ class Mistakes(Table):
     }
 
     def run_row(self, *steps):
-        return answer_to(watch(), steps)["vote"]
+        return output_after(watch(), steps)["vote"]
 
 
 class Findings(Table):
@@ -289,7 +289,7 @@ class Findings(Table):
     }
 
     def run_row(self, last):
-        return answer_to(watch(), [*ELECTED, last])
+        return output_after(watch(), [*ELECTED, last])
 
 
 class Restarts(Table):
@@ -300,4 +300,4 @@ class Restarts(Table):
             "a placeholder": (step(log=[[0, None]]), finding("the log in state() has"))}
 
     def run_row(self, first):
-        return answer_to(watch(first_start=False), [first])
+        return output_after(watch(first_start=False), [first])

@@ -20,7 +20,7 @@ class Orders:
         self.observer = observer
         self.under_way: list[tuple[str, Any]] = []
 
-    def take(self, event: Json, answer: Json) -> None:
+    def take(self, event: Json, output: Json) -> None:
         """Takes the input "change" or "transfer". A call that outlasts its step counts as
         accepted, and is not made again while it lasts."""
         name, node = event["input"], self.observer.node
@@ -37,15 +37,15 @@ class Orders:
             if error is not None:
                 print(f"{name}() raised", repr(error), file=sys.stderr)
             if error is not None or returned is False:
-                del answer["accepted"]  # no effect if that answer has been given
-                answer["rejected"] = "later"
+                del output["accepted"]  # no effect if that output has been sent
+                output["rejected"] = "later"
 
         if self.observer.role != "leader":
-            answer["rejected"] = 0
+            output["rejected"] = 0
         elif order in self.under_way:
-            answer["rejected"] = "later"
+            output["rejected"] = "later"
         else:
-            answer["accepted"] = True
+            output["accepted"] = True
             self.under_way.append(order)
             argument = members_in(event) if name == "change" else event["to"]
             methods.call(node, name, (argument,), ended)

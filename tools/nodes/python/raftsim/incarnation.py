@@ -59,9 +59,9 @@ def begin_debugger(stop: Json) -> None:
 class Incarnation:
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # an input whose turn has yet to come
-        self.answer: Json = {}
+        self.output: Json = {}
         self.changed: list[Signal] = []  # by that input
-        self.starting = True  # until the first answer
+        self.starting = True  # until the first output
         self.n_steps = self.n_quiet_steps = self.told_wait_us = self.told_threads = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
@@ -169,14 +169,14 @@ class Incarnation:
                 signal.notify()
             machine.take_results(event["done"])
         elif kind == "command" and self.observer.role == "leader":
-            self.answer["accepted"] = True
+            self.output["accepted"] = True
             self.proposals.propose(event["command"])
         elif kind == "command":
-            self.answer["rejected"] = 0
+            self.output["rejected"] = 0
         elif kind in ("write", "append", "delete", "read", "snapshot"):
             self.service.take(event)
         elif kind in ("change", "transfer"):
-            self.orders.take(event, self.answer)
+            self.orders.take(event, self.output)
         elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()
         if scheduler.spinning:
@@ -186,35 +186,35 @@ class Incarnation:
             gc.collect(2 if self.n_steps % (25 * COLLECT_STEPS) == 0 else 0)
 
     def finish_step(self) -> None:
-        answer = self.answer
+        output = self.output
         if scheduler.has_run:
             state = self.state_at_start() if self.starting else self.state()
             if state is None:
                 return
-            self.observer.update(state, traffic.sent_to, answer)
+            self.observer.update(state, traffic.sent_to, output)
         if traffic.sent_to:
-            answer["sent_to"] = sorted(traffic.sent_to)
+            output["sent_to"] = sorted(traffic.sent_to)
             traffic.sent_to.clear()
             self.n_quiet_steps = 0
-        self.observer.report(answer)
-        self.service.report(answer)
+        self.observer.report(output)
+        self.service.report(output)
         if self.pauses is not None:
-            self.pauses.report(answer)
-        marks.report(answer)
+            self.pauses.report(output)
+        marks.report(output)
         if threads.endings:
-            threads.report(answer)
+            threads.report(output)
         if machine.write_back is not None and scheduler.has_run:
             machine.write_back()
-        answer["deadline_us"] = self.deadline_us() - scheduler.ahead_us
+        output["deadline_us"] = self.deadline_us() - scheduler.ahead_us
         if scheduler.longest_wait_us > self.told_wait_us:
             self.told_wait_us = scheduler.longest_wait_us
-            answer["longest_wait_us"] = min(self.told_wait_us, NEVER_US)
+            output["longest_wait_us"] = min(self.told_wait_us, NEVER_US)
         if not -3 < len(threads.active) - self.told_threads < 3:
-            answer["threads"] = self.told_threads = len(threads.active)
+            output["threads"] = self.told_threads = len(threads.active)
         if pipe.is_watched and self.watch is not None:
-            answer["watched"] = self.watch.report()
-        self.answer, scheduler.has_run = {}, False
-        pipe.answer(answer)
+            output["watched"] = self.watch.report()
+        self.output, scheduler.has_run = {}, False
+        pipe.send(output)
         self.event = pipe.receive()
         if pipe.is_watched or self.watch is not None:
             self.follow_watch()
@@ -227,7 +227,7 @@ class Incarnation:
         if pipe.is_watched:
             self.watch = self.watch or Watch(self.observer, self.pauses)
             self.watch.begin()
-            self.service.after_ok = self.watch.note_answer
+            self.service.after_ok = self.watch.note_response
         elif self.watch is not None:
             self.watch.end()
 
@@ -308,7 +308,7 @@ def run(kind: type[Node]) -> NoReturn:
     entropy.check_imports()
     busy_loops.count_in_loaded(problems.GLUE)
     while "life" not in (start := pipe.receive(ends=False)):
-        pipe.answer({"declare": declaration} if start["input"] == "start" else {})
+        pipe.send({"declare": declaration} if start["input"] == "start" else {})
     preload(problems.GLUE)
     gc.disable()
     replace(gc, enable=lambda: None)

@@ -164,7 +164,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
 
 class Marks:
     def __init__(self) -> None:
-        self.news: dict[str, Json] = {}  # The next answer has these, by their paths.
+        self.news: dict[str, Json] = {}  # The next output has these, by their paths.
         # It gets a mark's path, line and flags, and says if it wants that line again.
         self.on_reach: Callable[[str, int, int], bool] | None = None
 
@@ -185,9 +185,9 @@ class Marks:
             self.news_of(path)["ran"].append(line)
         armed[line] = self.on_reach is not None and self.on_reach(path, line, flags)
 
-    def report(self, answer: Json) -> None:
+    def report(self, output: Json) -> None:
         if self.news:
-            answer["lines"], self.news = list(self.news.values()), {}
+            output["lines"], self.news = list(self.news.values()), {}
 
 
 marks = Marks()

@@ -1,4 +1,4 @@
-"""Turns what state(), entry() and snapshot() return into the keys of an answer.
+"""Turns what state(), entry() and snapshot() return into the keys of an output.
 
 It reports the variables as they are. raftsim decides what a half-made change means.
 """
@@ -291,10 +291,10 @@ class Observer:
         elif not index and (not scheduler.unfinished or self.log[:len(log)] == log):
             self.uncompacted = self.log[:], min(self.commit, len(self.log))
 
-    def read_log(self, elements: list[Any], may_compact: bool, answer: Json) -> None:
-        """Puts the change of the log in the answer: after a new snapshot, all of it."""
+    def read_log(self, elements: list[Any], may_compact: bool, output: Json) -> None:
+        """Puts the change of the log in the output: after a new snapshot, all of it."""
         if self.compacts and (snapshot := self.read_snapshot()) != self.snapshot:
-            answer["snapshot"] = {"index": snapshot[0], "term": snapshot[1]}
+            output["snapshot"] = {"index": snapshot[0], "term": snapshot[1]}
             self.snapshot, self.log, self.elements = snapshot, [], []
         committed = max(self.commit - self.snapshot[0], 0)
         is_same = self.elements == elements
@@ -311,11 +311,11 @@ class Observer:
         first = same + common_length(self.log[same:], tail)
         if first == 0 and self.commit > 1 and not self.compacts:
             self.check_compaction(tail, may_compact)
-        if first < len(self.log) or "snapshot" in answer:
-            answer["truncate"] = self.snapshot[0] + first + 1
+        if first < len(self.log) or "snapshot" in output:
+            output["truncate"] = self.snapshot[0] + first + 1
         self.log[same:], self.elements = tail, elements
         if first < len(self.log):
-            answer["append"] = self.log[first:]
+            output["append"] = self.log[first:]
 
     def check_compaction(self, new: list[Json], may_compact: bool) -> None:
         """Dropping a committed prefix must not be taken for the loss of it."""
@@ -336,8 +336,8 @@ class Observer:
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
             self.role, self.term, self.vote)
 
-    def update(self, state: Any, sent_to: set[int], answer: Json) -> None:
-        """Takes what state() has returned, and puts changes of the log in the answer."""
+    def update(self, state: Any, sent_to: set[int], output: Json) -> None:
+        """Takes what state() has returned, and puts changes of the log in the output."""
         if not isinstance(state, (tuple, list)) or len(state) != 5:
             self.refuse(self.is_untried("state"), f"state() returned {state!r:.80}",
                         f"Write: {STATE}")
@@ -354,7 +354,7 @@ class Observer:
                 "indexes begin at 0, add 1.", self.change_of("commit index", self.commit))
         # A follower that answers, and commits nothing, has no reason for a snapshot.
         may_compact = role == "leader" or commit > self.commit or not sent_to
-        self.read_log(self.elements_of(log), may_compact, answer)
+        self.read_log(self.elements_of(log), may_compact, output)
         if self.term <= 1 and self.node.first_start:
             self.check_first(term, commit)
             self.check_numbering(role, term, name, vote, sent_to)
@@ -363,13 +363,13 @@ class Observer:
         if self.compacts and self.is_untried("snapshot"):
             self.follow_first_snapshot()
 
-    def report(self, answer: Json) -> None:
-        answer["role"], answer["term"] = self.role, self.term
-        answer["commit"] = self.commit
+    def report(self, output: Json) -> None:
+        output["role"], output["term"] = self.role, self.term
+        output["commit"] = self.commit
         if self.node.shows_vote:
-            answer["vote"] = self.vote
+            output["vote"] = self.vote
         if scheduler.unfinished:
-            answer["unfinished"] = True
+            output["unfinished"] = True
 
     def check_first(self, term: int, commit: int) -> None:
         """A mistake in counting entries shows before the first election."""

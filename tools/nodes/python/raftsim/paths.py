@@ -38,7 +38,7 @@ class Paths:
         self.read_outside: set[str] = set()
         self.read_early: set[str] = set()  # by imports, before the node starts
         self.provided_early: list[str] = []
-        self.starting = True  # until the first answer
+        self.starting = True  # until the first output
         self.set_up: list[str] = []
 
     def is_setup(self) -> bool:

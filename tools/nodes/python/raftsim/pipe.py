@@ -10,21 +10,21 @@ Json = dict[str, Any]
 # Most lines are shorter, and Python allocates this much for each read.
 FIRST_READ_SIZE = 4096
 
-# As in calls, no text under these keys of an answer needs an escape.
+# As in calls, no text under these keys of an output needs an escape.
 PLAIN_KEYS = {"accepted", "append", "commit", "deadline_us", "role", "sent_to",
               "snapshot", "term", "truncate", "unfinished", "vote"}
 
 
 class Pipe:
-    """Inputs and answers take turns, so no input is ever left in a buffer."""
+    """Inputs and outputs take turns, so no input is ever left in a buffer."""
 
     def __init__(self) -> None:
-        self.input, self.output = 0, 1
-        self.owes_answer = False
+        self.input_fd, self.output_fd = 0, 1
+        self.owes_output = False
         self.is_forked = False  # and so the process outlives this incarnation
         self.is_watched = False  # the last input is
-        self.suspicion: Json | None = None  # of the glue file, for the next answer
-        self.guesses: list[str] = []  # for the next answer, or the declaration
+        self.suspicion: Json | None = None  # of the glue file, for the next output
+        self.guesses: list[str] = []  # for the next output, or the declaration
         self.unsent: list[str] = []  # calls without a reply, for the next line
         # json.dumps() makes this anew for each call.
         parts: Any = json.encoder
@@ -37,16 +37,16 @@ class Pipe:
 
     def open(self) -> None:
         """Takes standard input and output away from the Raft."""
-        self.input, self.output = os.dup(0), os.dup(1)
+        self.input_fd, self.output_fd = os.dup(0), os.dup(1)
         nothing = os.open(os.devnull, os.O_RDWR)
         os.dup2(nothing, 0)
         os.dup2(nothing, 1)
 
     def read_line(self) -> Any:
         """Ends the process if there is none."""
-        line = read(self.input, FIRST_READ_SIZE)
+        line = read(self.input_fd, FIRST_READ_SIZE)
         while line[-1:] != b"\n":
-            if not (more := read(self.input, FIRST_READ_SIZE + 16 * len(line))):
+            if not (more := read(self.input_fd, FIRST_READ_SIZE + 16 * len(line))):
                 _exit(0)
             line += more
         return self.decode(line.decode(), 0)[0]
@@ -56,7 +56,7 @@ class Pipe:
         line = "".join((*self.unsent, *encode(value, 0), "\n")).encode()
         self.unsent.clear()
         try:
-            while (size := write(self.output, line)) < len(line):
+            while (size := write(self.output_fd, line)) < len(line):
                 line = line[size:]
         except BrokenPipeError:
             _exit(0)
@@ -65,18 +65,18 @@ class Pipe:
         """Returns the next input. If it `ends`, "stop" ends the process."""
         event: Json = self.read_line()
         if event["input"] == "stop" and ends:
-            self.answer({})
+            self.send({})
             _exit(0)
-        self.owes_answer, self.is_watched = True, "watch" in event
+        self.owes_output, self.is_watched = True, "watch" in event
         return event
 
-    def answer(self, answer: Json) -> None:
+    def send(self, output: Json) -> None:
         if self.suspicion is not None:
-            answer["doubt"], self.suspicion = self.suspicion, None
-        if self.guesses and "error" not in answer:
-            answer.get("declare", answer)["guesses"], self.guesses = self.guesses, []
-        self.owes_answer = False
-        self.write_line(answer, "append" in answer and answer.keys() <= PLAIN_KEYS)
+            output["doubt"], self.suspicion = self.suspicion, None
+        if self.guesses and "error" not in output:
+            output.get("declare", output)["guesses"], self.guesses = self.guesses, []
+        self.owes_output = False
+        self.write_line(output, "append" in output and output.keys() <= PLAIN_KEYS)
 
     def ask(self, *question: str) -> list[Any]:
         """Asks raftsim within a step."""
@@ -84,15 +84,15 @@ class Pipe:
         reply: list[Any] = self.read_line()
         return reply
 
-    def give_up(self, answer: Json) -> NoReturn:
-        """Gives this answer from now on. No 'except' of the Raft can prevent that."""
-        if self.is_forked and "crashed" in answer:
-            answer["stays_alive"] = True
-        if self.owes_answer:
-            self.answer(answer)
+    def give_up(self, output: Json) -> NoReturn:
+        """Sends this output from now on. No 'except' of the Raft can prevent that."""
+        if self.is_forked and "crashed" in output:
+            output["stays_alive"] = True
+        if self.owes_output:
+            self.send(output)
         while True:
             self.receive()
-            self.answer(answer)
+            self.send(output)
 
 
 pipe = Pipe()

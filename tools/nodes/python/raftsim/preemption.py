@@ -208,17 +208,17 @@ class Pauses:
             return []
         return [hold.item()] if hold.before != (hold.after or self.state()) else []
 
-    def report_crash(self, answer: Json) -> None:
+    def report_crash(self, output: Json) -> None:
         """A crash can come of any variable, and of another thread that is still held."""
         recent = [hold for task, hold in self.holds.items() if hold.until_us
                   + scheduler.timeout_us * (task is scheduler.current) > scheduler.now_us]
-        if "watched" in answer:
-            answer["watched"][:0] = [hold.item() for hold in recent]
+        if "watched" in output:
+            output["watched"][:0] = [hold.item() for hold in recent]
 
-    def report(self, answer: Json) -> None:
+    def report(self, output: Json) -> None:
         """Ends a step."""
         if self.news is not None:
-            answer["held"], self.news = self.news, None
+            output["held"], self.news = self.news, None
         self.has_started = True
         if self.left_us() <= 0:
             scheduler.on_unlock = None

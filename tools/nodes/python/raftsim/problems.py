@@ -15,7 +15,7 @@ from .frames import exception_item, is_of_raft, outwards
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
 
-# Each of these adds to the answer that reports a crash.
+# Each of these adds to the output that reports a crash.
 before_crash: list[Callable[[Json], None]] = []
 
 
@@ -25,12 +25,12 @@ def mistake(text: str) -> NoReturn:
 
 
 def invalid(text: str) -> NoReturn:
-    """Reports a state of the Raft that no answer can show, which is a finding."""
+    """Reports a state of the Raft that no output can show, which is a finding."""
     pipe.give_up({"invalid": text})
 
 
 def suspect(about: str, text: str) -> None:
-    """Adds to the step's answer that the user's file may be wrong. raftsim tries that
+    """Adds to the step's output that the user's file may be wrong. raftsim tries that
     part of it in a run without faults, and prints the text only if it fails there."""
     pipe.suspicion = pipe.suspicion or {"about": about, "text": text}
 
@@ -104,14 +104,14 @@ def crashed(error: BaseException) -> NoReturn:
     if is_in_glue(error):
         suspect("commands", text_of(os.path.basename(GLUE), error))
     show(error)
-    answer: Json = {"crashed": identify(error)}
+    output: Json = {"crashed": identify(error)}
     if pipe.is_watched:
         places = [(frame.f_code, line) for frame, line
                   in traceback.walk_tb(error.__traceback__) if is_of_raft(frame)]
-        answer["watched"] = [exception_item("raise", error, reversed(places))]
+        output["watched"] = [exception_item("raise", error, reversed(places))]
     for add in before_crash:
-        add(answer)
-    pipe.give_up(answer)
+        add(output)
+    pipe.give_up(output)
 
 
 def line_of(frame: FrameType) -> int:
@@ -131,7 +131,7 @@ def show_stack(number: int, main: FrameType | None) -> None:
             lines = [f"\nat {each.f_code.co_filename}:{line_of(each)}, in "
                      f"{each.f_code.co_qualname}" for each in outwards(frame)
                      if not each.f_code.co_filename.startswith(kit)]
-            write(pipe.output, "".join(lines).encode(errors="replace"))
+            write(pipe.output_fd, "".join(lines).encode(errors="replace"))
             _exit(2)
 
 

@@ -66,7 +66,7 @@ class Scheduler:
         self.timeout_us = 0  # the Raft's shortest election timeout
         self.tick_us = 0  # shorter sleeps share a step of the simulator
         self.slack_us = 0  # raftsim may call so late without making a timer late
-        self.has_run = True  # a task has run since the last answer
+        self.has_run = True  # a task has run since the last output
         self.main = self.current = Task(1, None)
         self.observer = Task(0, None)  # is current while no task runs
         self.n_tasks = 1

@@ -113,6 +113,6 @@ class Service:
         if result["outcome"] == "ok":
             self.after_ok()
 
-    def report(self, answer: Json) -> None:
+    def report(self, output: Json) -> None:
         if self.results:
-            answer["results"], self.results = self.results, []
+            output["results"], self.results = self.results, []

@@ -213,10 +213,10 @@ class Threads:
         print("a thread has ended with", repr(error), file=sys.stderr)
         self.endings.setdefault(problems.identify(error), False)
 
-    def report(self, answer: Json) -> None:
+    def report(self, output: Json) -> None:
         """Tells raftsim of each kind of ending once, because it may explain a stall."""
         if news := [ending for ending, is_told in self.endings.items() if not is_told]:
-            answer["warning"] = "a thread or task ended with " + " and ".join(news)
+            output["warning"] = "a thread or task ended with " + " and ".join(news)
             self.endings = dict.fromkeys(self.endings, True)
 
 

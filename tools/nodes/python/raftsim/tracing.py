@@ -91,7 +91,7 @@ class Watch:
         self.lines: dict[int, int] = {}
         # By the id of a thread: its last return in this step, and whether to the glue.
         self.returns: dict[int, tuple[list[Place], bool]] = {}
-        self.n_answers = 0
+        self.n_responses = 0
 
     def begin(self) -> None:
         """Begins before the next thread runs, unless it has begun."""
@@ -108,7 +108,7 @@ class Watch:
     def report(self) -> list[Json]:
         self.look()
         items, self.items = self.items[:MAX_ITEMS], []
-        self.returns, self.n_answers = {}, 0
+        self.returns, self.n_responses = {}, 0
         return items + waits.report()
 
     def note_send(self, node: int) -> None:
@@ -118,12 +118,12 @@ class Watch:
             self.items.append({"what": "return", "stack": stack_of(last[0])})
         self.add("send", node)
 
-    def note_answer(self) -> None:
+    def note_response(self) -> None:
         if scheduler.on_resume is not None:
             places, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
-            self.items.append({"what": "answer", "value": self.n_answers,
+            self.items.append({"what": "answer", "value": self.n_responses,
                                "stack": stack_of(places if is_to_glue else [])})
-            self.n_answers += 1
+            self.n_responses += 1
 
     def note_call(self, call: Call, result: int) -> None:
         if scheduler.current is scheduler.observer:
@@ -230,7 +230,7 @@ class Watch:
             self.returns[id(scheduler.current)] = places, (
                 caller is not None and caller.f_code.co_filename == GLUE
                 and not is_of_raft(caller))
-        # A loop may ask often, so only the last answer at each place is kept.
+        # A loop may ask often, so only the last result at each place is kept.
         if type(value) is bool:
             item = {"what": "decide", "stack": stack_of(places)}
             if item in self.items:
