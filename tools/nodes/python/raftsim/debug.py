@@ -9,7 +9,7 @@ import sys
 from types import FrameType
 from typing import Any, NoReturn
 
-from .frames import is_of_raft, outwards, stack_of
+from .frames import is_of_raft, json_of, outwards
 from .patching import is_library
 from .pipe import Json, pipe
 from .scheduler import scheduler
@@ -53,7 +53,7 @@ class Debugger(pdb.Pdb):
     def is_at_stop(self, frame: FrameType, stop: Json) -> bool:
         if not stop:
             return is_of_raft(frame)
-        [here] = stack_of([(frame.f_code, frame.f_lineno)])
+        [here] = json_of([(frame.f_code, frame.f_lineno)])
         return all(here[key] == stop[key] for key in ("function", "line"))
 
     def trace_dispatch(self, frame: FrameType, event: str, arg: Any) -> Any:
@@ -75,8 +75,8 @@ class Debugger(pdb.Pdb):
 
     def get_stack(self, f: FrameType | None, t: Any) -> tuple[Any, int]:
         stack, current = super().get_stack(f, t)
-        above = [place for place in stack[:current + 1] if is_users(place[0])]
-        below = [place for place in stack[current + 1:] if is_users(place[0])]
+        above = [entry for entry in stack[:current + 1] if is_users(entry[0])]
+        below = [entry for entry in stack[current + 1:] if is_users(entry[0])]
         return above + below, len(above) - 1
 
     def set_quit(self) -> None:

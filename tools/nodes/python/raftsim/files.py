@@ -253,7 +253,7 @@ def install() -> None:
         "pread": pread, "pwrite": pwrite, "pwritev": pwritev, "fstat": status_of,
         "preadv": lambda number, views, offset, flags=0: scatter(
             lambda size: pread(number, size, offset), views),
-        "lseek": lambda number, *place: machine.call("seek", number, *place)[0],
+        "lseek": lambda number, *target: machine.call("seek", number, *target)[0],
         "ftruncate": lambda number, size: resize("truncate", number, size),
         "posix_fallocate": lambda number, at, size: resize("allocate", number, at + size),
         "posix_fadvise": lambda *_: None, "device_encoding": lambda number: None,

@@ -20,7 +20,7 @@ FOLDER = os.getcwd()
 # kit.
 glue_names = ["<module>"]
 
-Place = tuple[CodeType, int]
+Location = tuple[CodeType, int]
 
 
 @functools.cache
@@ -51,19 +51,19 @@ def outwards(frame: FrameType | None) -> Iterator[FrameType]:
         frame = frame.f_back
 
 
-def places_of(frame: FrameType | None) -> list[Place]:
+def raft_stack(frame: FrameType | None) -> list[Location]:
     return [(each.f_code, each.f_lineno) for each in outwards(frame) if is_of_raft(each)]
 
 
-def stack_of(places: Iterable[Place]) -> list[Json]:
+def json_of(stack: Iterable[Location]) -> list[Json]:
     return [{"file": os.path.join(FOLDER, code.co_filename), "line": line or 0,
              "function": code.co_qualname.replace(".<locals>", "")}
-            for code, line in places]
+            for code, line in stack]
 
 
-def exception_item(what: str, error: BaseException, places: Iterable[Place]) -> Json:
+def exception_item(what: str, error: BaseException, stack: Iterable[Location]) -> Json:
     try:
         text = f"{type(error).__name__}: {str(error)[:120]}".removesuffix(": ")
     except Exception:  # in the user's __str__()
         text = type(error).__name__
-    return {"what": what, "text": text, "stack": stack_of(places)}
+    return {"what": what, "text": text, "stack": json_of(stack)}

@@ -46,7 +46,7 @@ def adjust_asyncio(asyncio: Any) -> None:
     def set_and_note(future: Any, error: Any) -> None:
         """An exception that was never raised has no traceback."""
         set_exception(future, error)
-        future._raftsim_place = problems.here()
+        future._raftsim_location = problems.here()
 
     future: Any = type("Future", (asyncio.Future,),
                        {"__hash__": serial_hash, "set_exception": set_and_note})
@@ -88,9 +88,9 @@ def adjust_asyncio(asyncio: Any) -> None:
             threads.uncaught(error)
         else:
             problems.show(error)
-            place = "" if trace else getattr(source, "_raftsim_place", "")
+            location = "" if trace else getattr(source, "_raftsim_location", "")
             pipe.guesses.append(
-                f"{problems.identify(error)}{place} was taken to be harmless, because "
+                f"{problems.identify(error)}{location} was taken to be harmless, because "
                 f"asyncio only logs it: {str(error)[:200]}".removesuffix(": "))
 
     asyncio.BaseEventLoop.run_forever = run_and_note

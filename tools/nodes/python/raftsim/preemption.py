@@ -19,7 +19,7 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from . import busy_loops, clock, marks, problems, randomness
-from .frames import Place, outwards, places_of, stack_of
+from .frames import Location, json_of, outwards, raft_stack
 from .observer import Observer, role_named
 from .patching import LIBRARY_FOLDERS
 from .pipe import Json
@@ -76,14 +76,14 @@ def weight_of(task: Task, flags: int) -> float:
 
 
 class Hold(NamedTuple):
-    places: list[Place]
+    stack: list[Location]
     until_us: int
     rested_us: int  # by then, the thread's pauses have taken only their share
     before: Any = None  # the state when it began
     after: Any = None  # None until the thread has gone on
 
     def item(self) -> Json:
-        return {"what": "held", "stack": stack_of(self.places)}
+        return {"what": "held", "stack": json_of(self.stack)}
 
 
 class Pauses:
@@ -193,7 +193,7 @@ class Pauses:
         pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
         rested_us = max(now_us, self.holds.pop(task, Hold([], 0, 0)).rested_us)
-        self.holds[task] = Hold(places_of(frame), now_us + pause_us,
+        self.holds[task] = Hold(raft_stack(frame), now_us + pause_us,
                                 rested_us + int(pause_us / PAUSED_SHARE), self.state())
         self.n_held += 1
         scheduler.pause(pause_us)

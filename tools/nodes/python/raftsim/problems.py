@@ -44,7 +44,7 @@ def culprit(frames: traceback.StackSummary) -> traceback.FrameSummary | None:
     return found[-1] if found else None
 
 
-def place(frames: traceback.StackSummary) -> str:
+def location_text(frames: traceback.StackSummary) -> str:
     frame = culprit(frames)
     if frame is None:
         return ""
@@ -52,8 +52,8 @@ def place(frames: traceback.StackSummary) -> str:
 
 
 def here() -> str:
-    """Returns the place in the user's code that has led to this call."""
-    return place(traceback.extract_stack())
+    """Returns the location in the user's code that has led to this call."""
+    return location_text(traceback.extract_stack())
 
 
 def is_import_of_library() -> bool:
@@ -69,7 +69,7 @@ def too_early(what: str, is_now: bool = True) -> NoReturn:
 
 
 def identify(error: BaseException) -> str:
-    return type(error).__name__ + place(traceback.extract_tb(error.__traceback__))
+    return type(error).__name__ + location_text(traceback.extract_tb(error.__traceback__))
 
 
 def describe(error: BaseException) -> str:
@@ -106,9 +106,9 @@ def crashed(error: BaseException) -> NoReturn:
     show(error)
     output: Json = {"crashed": identify(error)}
     if pipe.is_watched:
-        places = [(frame.f_code, line) for frame, line
+        stack = [(frame.f_code, line) for frame, line
                   in traceback.walk_tb(error.__traceback__) if is_of_raft(frame)]
-        output["watched"] = [exception_item("raise", error, reversed(places))]
+        output["watched"] = [exception_item("raise", error, reversed(stack))]
     for add in before_crash:
         add(output)
     pipe.give_up(output)

@@ -17,7 +17,8 @@ from typing import Any, NamedTuple
 
 from . import waits
 from .descriptors import table
-from .frames import GLUE, Place, exception_item, is_of_raft, outwards, places_of, stack_of
+from .frames import (GLUE, Location, exception_item, is_of_raft, json_of, outwards,
+                     raft_stack)
 from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
@@ -83,20 +84,20 @@ class Watch:
         self.observer, self.pauses = observer, pauses
         self.items: list[Json] = []
         self.state: State | None = None
-        self.places: list[Place] = []  # of the statement that runs
+        self.stack: list[Location] = []  # of the statement that runs
         # By the id of a frame: the id and the item of the exception that is in it.
         self.raised: dict[int, tuple[int, Json]] = {}
         # By the id of a frame: its last line, without the steps back to a `with`. A
         # return from within that block ends at the line of the `with`.
         self.lines: dict[int, int] = {}
         # By the id of a thread: its last return in this step, and whether to the glue.
-        self.returns: dict[int, tuple[list[Place], bool]] = {}
+        self.returns: dict[int, tuple[list[Location], bool]] = {}
         self.n_responses = 0
 
     def begin(self) -> None:
         """Begins before the next thread runs, unless it has begun."""
         if scheduler.on_resume is None:
-            self.state, self.places = self.read(), []
+            self.state, self.stack = self.read(), []
             scheduler.on_resume, machine.on_call = self.resume, self.note_call
 
     def end(self) -> None:
@@ -115,14 +116,14 @@ class Watch:
         self.look()
         last = self.returns.get(id(scheduler.current))
         if node == self.observer.node.me and last is not None:
-            self.items.append({"what": "return", "stack": stack_of(last[0])})
+            self.items.append({"what": "return", "stack": json_of(last[0])})
         self.add("send", node)
 
     def note_response(self) -> None:
         if scheduler.on_resume is not None:
-            places, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
+            stack, is_to_glue = self.returns.pop(id(scheduler.current), ([], False))
             self.items.append({"what": "answer", "value": self.n_responses,
-                               "stack": stack_of(places if is_to_glue else [])})
+                               "stack": json_of(stack if is_to_glue else [])})
             self.n_responses += 1
 
     def note_call(self, call: Call, result: int) -> None:
@@ -138,7 +139,7 @@ class Watch:
         else:
             return
         self.look()
-        self.items.append(item | {"stack": stack_of(self.places)})
+        self.items.append(item | {"stack": json_of(self.stack)})
 
     # --- the state ------------------------------------------------------------------
 
@@ -159,7 +160,7 @@ class Watch:
             scheduler.current = task
 
     def add(self, what: str, value: int) -> None:
-        self.items.append({"what": what, "value": value, "stack": stack_of(self.places)})
+        self.items.append({"what": what, "value": value, "stack": json_of(self.stack)})
 
     def look(self) -> None:
         old, new = self.state, self.read()
@@ -193,7 +194,7 @@ class Watch:
         if self.pauses is not None:
             self.items += self.pauses.watched()
         frame = sys._getframe(1)
-        self.places = places_of(frame)
+        self.stack = raft_stack(frame)
         for each in outwards(frame):
             if is_of_raft(each):
                 each.f_trace = self.trace
@@ -211,7 +212,7 @@ class Watch:
             self.lines[id(frame)] = frame.f_lineno
         elif event == "return":
             self.note_return(frame, argument)
-        self.places = places_of(frame.f_back if event == "return" else frame)
+        self.stack = raft_stack(frame.f_back if event == "return" else frame)
         if event == "exception":
             self.note_exception(frame, argument[1], argument[2])
         elif id(frame) in self.raised:
@@ -223,16 +224,16 @@ class Watch:
         line = self.lines.pop(id(frame), frame.f_lineno)
         if code.co_name.startswith("<"):
             return
-        places = places_of(frame)
+        stack = raft_stack(frame)
         if frame.f_lineno in lines_of_with(code):
-            places[0] = code, line
+            stack[0] = code, line
         if operation_of(frame).startswith("RETURN_"):
-            self.returns[id(scheduler.current)] = places, (
+            self.returns[id(scheduler.current)] = stack, (
                 caller is not None and caller.f_code.co_filename == GLUE
                 and not is_of_raft(caller))
-        # A loop may ask often, so only the last result at each place is kept.
+        # A loop may ask often, so only the last result at each location is kept.
         if type(value) is bool:
-            item = {"what": "decide", "stack": stack_of(places)}
+            item = {"what": "decide", "stack": json_of(stack)}
             if item in self.items:
                 self.items.remove(item)
             self.items.append(item)
@@ -240,11 +241,11 @@ class Watch:
     def note_exception(self, frame: FrameType, error: BaseException, trace: Any) -> None:
         if isinstance(error, NO_ERRORS) or type(error).__name__ == "CancelledError":
             return
-        inner: list[Place] = []  # the Raft's frames that it has left
+        inner: list[Location] = []  # the Raft's frames that it has left
         while trace is not None and (trace := trace.tb_next) is not None:
             if is_of_raft(trace.tb_frame):
                 inner.insert(0, (trace.tb_frame.f_code, trace.tb_lineno))
-        item = exception_item("catch", error, inner + self.places)
+        item = exception_item("catch", error, inner + self.stack)
         item["value"] = int(is_of_network(error))
         self.raised[id(frame)] = id(error), item
 

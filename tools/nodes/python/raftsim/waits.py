@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable
 from types import CoroutineType, FrameType
 
-from .frames import is_of_raft, outwards, places_of, stack_of
+from .frames import is_of_raft, json_of, outwards, raft_stack
 from .pipe import Json
 from .scheduler import Scheduler, Task
 from .threads import Lock, QuietLock
@@ -16,7 +16,7 @@ HOLDS_UP = Scheduler.block.__code__, Scheduler.end_step.__code__
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
 PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
-# So many threads at one place are pointed out, because they may be a leak.
+# So many threads at one location are pointed out, because they may be a leak.
 CROWD = 500
 
 
@@ -59,7 +59,7 @@ def holder_of(lock: Lock, task: Task, blocked: dict[Task, FrameType]) -> list[Js
     if lock.owner is task:
         return [{"what": "holds", "text": "is that thread itself", "stack": []}]
     if lock.owner in blocked:
-        return [{"what": "holds", "stack": stack_of(places_of(blocked[lock.owner]))}]
+        return [{"what": "holds", "stack": json_of(raft_stack(blocked[lock.owner]))}]
     if lock.owner is not None and lock.owner.function is None:
         return [{"what": "holds", "text": "has ended", "stack": []}]
     return []
@@ -75,7 +75,7 @@ def of_threads() -> list[Json]:
         lock = lock_of(frames)
         items.append({"what": "wait", "value": int(lock is not None),
                       "text": name_of(frames[-1]) if lock is None else "waits for a lock",
-                      "stack": stack_of(places_of(blocked[task]))})
+                      "stack": json_of(raft_stack(blocked[task]))})
         if lock is not None:
             items += holder_of(lock, task, blocked)
     counts = collections.Counter(str(item["stack"]) for item in items)
@@ -92,15 +92,15 @@ def of_coroutines() -> list[Json]:
     awaited = {id(coroutine.cr_await) for coroutine in own}
     items = []
     for outer in own:
-        places, inner = [], outer
+        stack, inner = [], outer
         while id(outer) not in awaited and inner in own and inner.cr_frame:
-            places.append((inner.cr_code, inner.cr_frame.f_lineno))
+            stack.append((inner.cr_code, inner.cr_frame.f_lineno))
             inner = inner.cr_await  # type: ignore[assignment]
-        if places:
+        if stack:
             name = getattr(inner, "__qualname__", "")
             items.append({"what": "wait", "value": int(name == "Lock.acquire"),
                           "text": f"awaits {name}()" if name else "awaits a future",
-                          "stack": stack_of(reversed(places))})
+                          "stack": json_of(reversed(stack))})
     return sorted(items, key=str)
 
 
