@@ -15,19 +15,19 @@ def members_in(event: Json) -> Members:
     return Members(members["voters"], members["learners"], members.get("old_voters", []))
 
 
-class Orders:
+class AdminRequests:
     def __init__(self, observer: Observer) -> None:
         self.observer = observer
-        self.under_way: list[tuple[str, Any]] = []
+        self.pending: list[tuple[str, Any]] = []
 
     def take(self, event: Json, output: Json) -> None:
         """Takes the input "change" or "transfer". A call that outlasts its step counts as
         accepted, and is not made again while it lasts."""
         name, node = event["input"], self.observer.node
-        order = name, members_in(event) if name == "change" else event["to"]
+        request = name, members_in(event) if name == "change" else event["to"]
 
         def ended(returned: Any, error: BaseException | None) -> None:
-            self.under_way.remove(order)
+            self.pending.remove(request)
             if isinstance(error, AttributeError) and problems.is_in_glue(error):
                 problems.suspect(methods.PARTS[name],
                                  problems.text_of(f"{name}()", error))
@@ -42,10 +42,10 @@ class Orders:
 
         if self.observer.role != "leader":
             output["rejected"] = 0
-        elif order in self.under_way:
+        elif request in self.pending:
             output["rejected"] = "later"
         else:
             output["accepted"] = True
-            self.under_way.append(order)
+            self.pending.append(request)
             argument = members_in(event) if name == "change" else event["to"]
             methods.call(node, name, (argument,), ended)

@@ -113,9 +113,9 @@ def command_limit(kind: type[Node]) -> Json:
 
 def check_methods(kind: type[Node]) -> None:
     needed = ["start", "state", "entry"] + ["propose"] * (not defines(kind, "write"))
-    orders = [FEATURES[word] for word in features_of(kind) if FEATURES[word] in METHODS]
-    needed += orders
-    for name, (n_arguments, other) in (OPTIONAL | dict.fromkeys(orders, (1, ""))).items():
+    admin = [FEATURES[word] for word in features_of(kind) if FEATURES[word] in METHODS]
+    needed += admin
+    for name, (n_arguments, other) in (OPTIONAL | dict.fromkeys(admin, (1, ""))).items():
         if not defines(kind, name):
             continue
         needed += [other] if other else []

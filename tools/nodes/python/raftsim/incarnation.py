@@ -11,7 +11,7 @@ from typing import Any, NoReturn
 
 from . import busy_loops, frames, prints, problems
 from .addresses import addresses
-from .admin_requests import Orders, members_in
+from .admin_requests import AdminRequests, members_in
 from .channels import traffic
 from .clock import wall
 from .declaration import declare, features_of, timeouts_us
@@ -86,7 +86,7 @@ class Incarnation:
             machine.call("segment", node.segment_size)
         self.observer = Observer(node)
         self.observer.has_members = has_members
-        self.orders = Orders(self.observer)
+        self.admin_requests = AdminRequests(self.observer)
         self.proposals = Proposals(self.observer)
         self.service = Service(self.proposals)
         traffic.after_write = self.after_write
@@ -176,7 +176,7 @@ class Incarnation:
         elif kind in ("write", "append", "delete", "read", "snapshot"):
             self.service.take(event)
         elif kind in ("change", "transfer"):
-            self.orders.take(event, self.output)
+            self.admin_requests.take(event, self.output)
         elif not (traffic.has_sent and traffic.has_heard):
             self.check_peers()
         if scheduler.spinning:
