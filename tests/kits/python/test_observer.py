@@ -32,20 +32,20 @@ FRESH = step(term=0)
 ELECTED = [FRESH, step(vote=1), step(vote=1, log=[A, B], commit=2)]
 
 
-def watch(**attributes):
+def make_observer(**attributes):
     """Returns an observer of node 2, whose class has these attributes."""
     node = type("Mine", (Node,), attributes)()
     addresses.begin(2, {other: node.address(other) for other in node.nodes})
     return observer.Observer(node)
 
 
-def output_after(watcher, steps):
+def output_after(reader, steps):
     """Returns the output of the last step."""
     for each in steps:
         output = {}
         scheduler.unfinished = int(each["busy"])
-        watcher.update(each["state"], each["sent_to"], output)
-        watcher.report(output)
+        reader.update(each["state"], each["sent_to"], output)
+        reader.report(output)
     return output
 
 
@@ -70,7 +70,7 @@ class Roles(Table):
     }
 
     def run_row(self, value):
-        return watch().role_of(value)
+        return make_observer().role_of(value)
 
 
 def by_name(self, node):
@@ -103,7 +103,7 @@ class Votes(Table):
     }
 
     def run_row(self, attributes, value):
-        return watch(**attributes).vote_of(value)
+        return make_observer(**attributes).vote_of(value)
 
 
 class Entries(Table):
@@ -129,7 +129,7 @@ class Entries(Table):
     }
 
     def run_row(self, pair):
-        return watch(entry=lambda _, element: element).entry_of(pair)
+        return make_observer(entry=lambda _, element: element).entry_of(pair)
 
 
 def short(output):
@@ -170,7 +170,7 @@ class Logs(Table):
     }
 
     def run_row(self, *steps):
-        return short(output_after(watch(), steps))
+        return short(output_after(make_observer(), steps))
 
 
 def after(index, term=1, **state):
@@ -223,8 +223,8 @@ class Snapshots(Table):
 
     def run_row(self, *steps):
         positions = (each["snapshot"] for each in steps)
-        watcher = watch(snapshot=lambda _: next(positions))
-        output = output_after(watcher, steps)
+        reader = make_observer(snapshot=lambda _: next(positions))
+        output = output_after(reader, steps)
         return output.get("snapshot", {}).get("index"), *short(output)
 
 
@@ -233,10 +233,10 @@ class ChangesInPlace(Table):
             "the first entry that is not committed": (1, (2, ["ff", 2, "0c"]))}
 
     def run_row(self, position):
-        watcher, log = watch(), copy.deepcopy([A, B, NO_OP, C])
-        output_after(watcher, [step(log=log, commit=1)])
+        reader, log = make_observer(), copy.deepcopy([A, B, NO_OP, C])
+        output_after(reader, [step(log=log, commit=1)])
         log[position][1] = "cmdffx"
-        return short(output_after(watcher, [step(log=log, commit=1)]))
+        return short(output_after(reader, [step(log=log, commit=1)]))
 
 
 class Mistakes(Table):
@@ -269,7 +269,7 @@ class Mistakes(Table):
     }
 
     def run_row(self, *steps):
-        return output_after(watch(), steps)["vote"]
+        return output_after(make_observer(), steps)["vote"]
 
 
 class Findings(Table):
@@ -289,7 +289,7 @@ class Findings(Table):
     }
 
     def run_row(self, last):
-        return output_after(watch(), [*ELECTED, last])
+        return output_after(make_observer(), [*ELECTED, last])
 
 
 class Restarts(Table):
@@ -300,4 +300,4 @@ class Restarts(Table):
             "a placeholder": (step(log=[[0, None]]), finding("the log in state() has"))}
 
     def run_row(self, first):
-        return output_after(watch(first_start=False), [first])
+        return output_after(make_observer(first_start=False), [first])

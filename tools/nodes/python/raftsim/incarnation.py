@@ -30,7 +30,7 @@ from .randomness import entropy
 from .scheduler import Signal, scheduler
 from .service import Service
 from .threads import threads
-from .tracing import Watch
+from .tracing import Tracer
 
 # Start-up may sleep so long, and so many election timeouts more.
 START_US = 60_000_000
@@ -93,8 +93,8 @@ class Incarnation:
         until_us = start.get("preempts_until_us")
         self.pauses = Pauses(self.observer, seed + 2, until_us) if until_us else None
         problems.before_crash.append(marks.report)
-        self.watch: Watch | None = None
-        self.follow_watch()
+        self.tracer: Tracer | None = None
+        self.update_tracer()
         if "debug" in start:
             begin_debugger(start["debug"])
 
@@ -146,8 +146,8 @@ class Incarnation:
         """A Raft that works off a backlog may vote in one term and go on to the next.
         raftsim has to see each term, vote and role in which it has sent something."""
         task = scheduler.current
-        if pipe.is_watched and self.watch is not None:
-            self.watch.note_send(node)
+        if pipe.is_traced and self.tracer is not None:
+            self.tracer.note_send(node)
         if self.starting or task is scheduler.observer:
             return
         scheduler.current = scheduler.observer
@@ -211,25 +211,25 @@ class Incarnation:
             output["longest_wait_us"] = min(self.told_wait_us, NEVER_US)
         if not -3 < len(threads.active) - self.told_threads < 3:
             output["threads"] = self.told_threads = len(threads.active)
-        if pipe.is_watched and self.watch is not None:
-            output["watched"] = self.watch.report()
+        if pipe.is_traced and self.tracer is not None:
+            output["watched"] = self.tracer.report()
         self.output, scheduler.has_run = {}, False
         pipe.send(output)
         self.event = pipe.receive()
-        if pipe.is_watched or self.watch is not None:
-            self.follow_watch()
+        if pipe.is_traced or self.tracer is not None:
+            self.update_tracer()
         if "debug" in self.event:
             begin_debugger(self.event["debug"])
         # Timers come first, and the replies to their calls are newer than these events.
         self.changed = machine.take_input(self.event)
 
-    def follow_watch(self) -> None:
-        if pipe.is_watched:
-            self.watch = self.watch or Watch(self.observer, self.pauses)
-            self.watch.begin()
-            self.service.after_ok = self.watch.note_response
-        elif self.watch is not None:
-            self.watch.end()
+    def update_tracer(self) -> None:
+        if pipe.is_traced:
+            self.tracer = self.tracer or Tracer(self.observer, self.pauses)
+            self.tracer.begin()
+            self.service.after_ok = self.tracer.note_response
+        elif self.tracer is not None:
+            self.tracer.end()
 
     def deadline_us(self) -> int:
         now_us, timer = scheduler.now_us, scheduler.next_timer()

@@ -45,7 +45,7 @@ class Machine:
         self.file: list[int] | None = None  # as foreseen by the input's "file"
         self.postponed: list[Call] = []
         self.write_back: Callable[[], None] | None = None  # while a file is mapped
-        # While a step is watched, this gets each call and its result.
+        # While a step is traced, this gets each call and its result.
         self.on_call: Callable[[Call, int], None] | None = None
 
     def begin(self) -> None:

@@ -22,7 +22,7 @@ class Pipe:
         self.input_fd, self.output_fd = 0, 1
         self.owes_output = False
         self.is_forked = False  # and so the process outlives this incarnation
-        self.is_watched = False  # the last input is
+        self.is_traced = False  # whether the last input asks for tracing.py
         self.suspicion: Json | None = None  # of the glue file, for the next output
         self.guesses: list[str] = []  # for the next output, or the declaration
         self.unsent: list[str] = []  # calls without a reply, for the next line
@@ -67,7 +67,7 @@ class Pipe:
         if event["input"] == "stop" and ends:
             self.send({})
             _exit(0)
-        self.owes_output, self.is_watched = True, "watch" in event
+        self.owes_output, self.is_traced = True, "watch" in event
         return event
 
     def send(self, output: Json) -> None:

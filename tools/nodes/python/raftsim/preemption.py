@@ -139,7 +139,7 @@ class Pauses:
             last is None or last.rested_us < scheduler.now_us + scheduler.timeout_us)
 
     def reach(self, path: str, line: int, flags: int) -> bool:
-        """state() runs more often in a watched step, so its lines must draw nothing."""
+        """state() runs more often in a traced step, so its lines must draw nothing."""
         task = scheduler.current
         if task is scheduler.observer or not self.has_started:
             return True
@@ -200,7 +200,7 @@ class Pauses:
         self.holds[task] = self.holds[task]._replace(after=self.state())
         self.n_held -= 1
 
-    def watched(self) -> list[Json]:
+    def trace_items(self) -> list[Json]:
         """Returns where the current thread was held within the last election timeout, if
         other threads changed the state meanwhile."""
         hold = self.holds.get(scheduler.current)

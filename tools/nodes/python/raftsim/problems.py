@@ -105,7 +105,7 @@ def crashed(error: BaseException) -> NoReturn:
         suspect("commands", text_of(os.path.basename(GLUE), error))
     show(error)
     output: Json = {"crashed": identify(error)}
-    if pipe.is_watched:
+    if pipe.is_traced:
         stack = [(frame.f_code, line) for frame, line
                   in traceback.walk_tb(error.__traceback__) if is_of_raft(frame)]
         output["watched"] = [exception_item("raise", error, reversed(stack))]

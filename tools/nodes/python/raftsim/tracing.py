@@ -1,9 +1,9 @@
-"""Tells which statement of the Raft did what, in the steps that raftsim watches.
+"""Tells which statement of the Raft did what, in the steps that raftsim asks to trace.
 
 Only one thread runs at a time. So whatever has changed in state() since the last line,
 call, return or switch of threads was done by the statement that ran then.
 
-Watching must not change the run. So no frame or exception may be kept, not even by a
+Tracing must not change the run. So no frame or exception may be kept, not even by a
 cycle of references: its sockets would be closed later.
 """
 
@@ -79,7 +79,7 @@ def operation_of(frame: FrameType) -> str:
     return dis.opname[frame.f_code.co_code[frame.f_lasti]]
 
 
-class Watch:
+class Tracer:
     def __init__(self, observer: Observer, pauses: Pauses | None) -> None:
         self.observer, self.pauses = observer, pauses
         self.items: list[Json] = []
@@ -192,7 +192,7 @@ class Watch:
         sys.settrace(None)
         self.look()
         if self.pauses is not None:
-            self.items += self.pauses.watched()
+            self.items += self.pauses.trace_items()
         frame = sys._getframe(1)
         self.stack = raft_stack(frame)
         for each in outwards(frame):

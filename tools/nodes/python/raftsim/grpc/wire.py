@@ -205,9 +205,9 @@ class Link:
         """Ends the connection if the peer's process does not answer a ping in time."""
         interval_ms = options.get("grpc.keepalive_time_ms", NO_KEEPALIVE_MS)
         if interval_ms < NO_KEEPALIVE_MS:
-            background(self.watch, options, calls, max(interval_ms, 1) / 1000)
+            background(self.ping_while_idle, options, calls, max(interval_ms, 1) / 1000)
 
-    def watch(self, options: Options, calls: Sized, interval: float) -> None:
+    def ping_while_idle(self, options: Options, calls: Sized, interval: float) -> None:
         due = now() + interval
         while not scheduler.wait(lambda: self.is_ending, (self.changed,), due - now()):
             due = self.heard_at + interval
