@@ -1,4 +1,4 @@
-"""Which lines get marks, and where and when a thread is held up."""
+"""Which lines get marks, and where and when a thread is preempted."""
 
 import sys
 from types import SimpleNamespace
@@ -7,7 +7,8 @@ from unittest import mock
 
 from kit import Table, module
 
-busy, marks, pauses = module("busy_loops"), module("marks"), module("preemption")
+busy, marks = module("busy_loops"), module("marks")
+preemption = module("preemption")
 scheduler = module("scheduler").scheduler
 marks.install()
 setattr(marks, "is_own", lambda path, _: path.startswith("/raft/"))
@@ -29,7 +30,7 @@ class Lines(Table):
         marks.marks.__init__()
         marks.install()
         load(source, self.id())["f"]()
-        [file] = marks.marks.news.values()
+        [file] = marks.marks.unreported.values()
         return list(file["code"]), file["ran"]
 
     ROWS = {
@@ -47,9 +48,9 @@ class Lines(Table):
     }
 
 
-class Holds(Table):
+class Preemptions(Table):
     """A row has the body of f(), from line 3 on. The line with '# asks' is drawn. The
-    result has the line at which the thread is held, and r.n at that time."""
+    result has the line at which the thread is preempted, and r.n at that time."""
 
     def run_row(self, body: str, n_threads: int = 2) -> Any:
         raft = SimpleNamespace(term=1, vote=None, log=[], n=0)
@@ -58,16 +59,16 @@ class Holds(Table):
         observer = SimpleNamespace(node=node, compacts=False, votes={"None": 0})
         source = f"def g(): return True\ndef f(r):\n{body}\n"
         asks = source[:source.index("# asks")].count("\n") + 1
-        own, held = pauses.Pauses(observer, 0, 10**6), []
+        own, pauses = preemption.Preemptor(observer, 0, 10**6), []
         own.chance = SimpleNamespace(random=lambda: 0)
         own.threads = {scheduler.current, *range(n_threads - 1)}
         own.report({})
         marks.marks.on_reach = lambda *mark: mark[1] == asks and own.reach(*mark)
-        with mock.patch.object(scheduler, "pause", lambda _: held.append(
-                (int(own.news.partition(":")[2]), raft.n))):
+        with mock.patch.object(scheduler, "pause", lambda _: pauses.append(
+                (int(own.unreported.partition(":")[2]), raft.n))):
             load(source, "holds")["f"](raft)
         self.assertIsNone(sys.getprofile())
-        return held
+        return pauses
 
     ROWS = {
         "a function begins": (" r.n = 1 # asks", [(3, 0)]),

@@ -89,7 +89,7 @@ def retry(number: int, call: Call, event: int, seconds: float | None) -> list[An
         return reply[0] != AGAIN
 
     if not attempt():
-        table.held.append(number)
+        table.in_use.append(number)
         scheduler.wait_longer(attempt, (state,), seconds)
         table.release((number,))
     if reply[0] <= 0 and reply[0] != AGAIN:
@@ -101,7 +101,7 @@ def await_event(number: int, event: int, seconds: float | None) -> bool:
     state, mask = machine.readiness[number], event | ENDED
     if state.events & mask:
         return True
-    table.held.append(number)
+    table.in_use.append(number)
     has_come = scheduler.wait_longer(lambda: state.events & mask, (state,), seconds)
     table.release((number,))
     return has_come
@@ -140,7 +140,7 @@ class Channel(Description):
         seconds, n_sent = self.patience(POLLOUT, waits), 0
         data = first_chunk(data) if seconds == 0 else bytes(memoryview(data))
         data = repeatable(data) if node else data
-        table.held.append(number)
+        table.in_use.append(number)
         while True:
             chunk = data[n_sent:n_sent + CHUNK_SIZE]
             size = retry(number, (name, number, chunk.hex(), *to), POLLOUT, seconds)[0]

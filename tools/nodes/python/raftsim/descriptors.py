@@ -41,7 +41,7 @@ class Table:
     def __init__(self) -> None:
         self.open: dict[int, Description] = {}
         # As on Linux, a call that blocks keeps its descriptor open until it returns.
-        self.held: list[int] = []
+        self.in_use: list[int] = []
 
     def add(self, number: int, description: Description) -> int:
         """Returns the Raft's number."""
@@ -56,13 +56,13 @@ class Table:
     def close(self, number: int) -> None:
         self.get(number)
         del self.open[number]
-        if number not in self.held:
+        if number not in self.in_use:
             machine.close(number)
 
     def release(self, numbers: Iterable[int]) -> None:
         for number in numbers:
-            self.held.remove(number)
-            if number not in self.open and number not in self.held:
+            self.in_use.remove(number)
+            if number not in self.open and number not in self.in_use:
                 machine.close(number)
 
 
@@ -137,7 +137,7 @@ def dup2(number: int, fd2: int, inheritable: bool = True) -> int:
     wanted = fd2 - FIRST
     if fd2 in (0, 1, 2) or wanted == number:
         return fd2
-    if wanted < 0 or wanted in table.held:
+    if wanted < 0 or wanted in table.in_use:
         problems.mistake(f"os.dup2() to descriptor {fd2} is not simulated"
                          f"{problems.here()}. Use os.dup().")
     if wanted in table.open:

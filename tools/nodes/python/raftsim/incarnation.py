@@ -22,7 +22,7 @@ from .observer import Observer
 from .patching import replace
 from .paths import paths
 from .pipe import Json, pipe
-from .preemption import Pauses
+from .preemption import Preemptor
 from .preload import preload
 from .process import process
 from .proposals import Proposals
@@ -90,8 +90,8 @@ class Incarnation:
         self.proposals = Proposals(self.observer)
         self.service = Service(self.proposals)
         traffic.after_write = self.after_write
-        until_us = start.get("preempts_until_us")
-        self.pauses = Pauses(self.observer, seed + 2, until_us) if until_us else None
+        end_us = start.get("preempts_until_us")
+        self.preemptor = Preemptor(self.observer, seed + 2, end_us) if end_us else None
         problems.before_crash.append(marks.report)
         self.tracer: Tracer | None = None
         self.update_tracer()
@@ -198,8 +198,8 @@ class Incarnation:
             self.n_quiet_steps = 0
         self.observer.report(output)
         self.service.report(output)
-        if self.pauses is not None:
-            self.pauses.report(output)
+        if self.preemptor is not None:
+            self.preemptor.report(output)
         marks.report(output)
         if threads.endings:
             threads.report(output)
@@ -225,7 +225,7 @@ class Incarnation:
 
     def update_tracer(self) -> None:
         if pipe.is_traced:
-            self.tracer = self.tracer or Tracer(self.observer, self.pauses)
+            self.tracer = self.tracer or Tracer(self.observer, self.preemptor)
             self.tracer.begin()
             self.service.after_ok = self.tracer.note_response
         elif self.tracer is not None:

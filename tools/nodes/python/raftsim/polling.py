@@ -44,7 +44,7 @@ def wait(wanted: dict[int, int], seconds: float | None) -> list[tuple[int, int]]
 
     if not look() and seconds != 0:
         numbers = [n - FIRST for n in wanted if n - FIRST in machine.readiness]
-        table.held += numbers
+        table.in_use += numbers
         scheduler.wait(look, [machine.readiness[number] for number in numbers], seconds)
         table.release(numbers)
     scheduler.poll()

@@ -1,4 +1,4 @@
-"""Holds up threads that have no lock, at a few lines, if the scenario has host.preempts.
+"""Preempts threads that have no lock, at a few lines, if the scenario has host.preempts.
 
 Most races need only one or two threads to be late. So, as in PCT (Burckhardt et al., "A
 Randomized Scheduler with Probabilistic Guarantees of Finding Bugs"), an incarnation has
@@ -40,7 +40,7 @@ VISITS = 2
 # overtake it. Those of one thread take at most that share of its time.
 LONGEST_PAUSE = 0.5
 PAUSED_SHARE = 0.25
-MAX_HELD = 3
+MAX_PREEMPTED = 3
 
 # Once these calls are specialised, CPython does not look for another thread after them.
 UNCHECKED = "len", "isinstance", "append"
@@ -75,33 +75,33 @@ def weight_of(task: Task, flags: int) -> float:
     return 1 if flags & marks.SHARES else LATE_WEIGHT if is_late else OTHER_WEIGHT
 
 
-class Hold(NamedTuple):
+class Preemption(NamedTuple):
     stack: list[Location]
     until_us: int
-    rested_us: int  # by then, the thread's pauses have taken only their share
+    budget_us: int  # the time from which the thread's pauses are within their share
     before: Any = None  # the state when it began
-    after: Any = None  # None until the thread has gone on
+    after: Any = None  # the state when the thread went on, or None until then
 
     def item(self) -> Json:
         return {"what": "held", "stack": json_of(self.stack)}
 
 
-class Pauses:
+class Preemptor:
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
         self.observer, self.until_us = observer, until_us
         self.chance = random.Random(seed)
         self.share = self.chance.choice(SHARES)
         self.visits: Counter[tuple[str, int]] = Counter()
-        self.whole: Any = None  # the last state that no thread was changing unlocked
+        self.stable_state: Any = None  # the last one without a half-made change
         self.threads: set[Task] = set()  # up to two of the Raft's own
-        self.holds: dict[Task, Hold] = {}  # the last one of each thread, in their order
-        self.n_held = 0
-        self.news: str | None = None
+        self.latest: dict[Task, Preemption] = {}  # by thread, oldest first
+        self.n_preempted = 0
+        self.unreported: str | None = None  # the location of this step's preemption
         self.has_started = False
         marks.marks.on_reach, scheduler.on_unlock = self.reach, self.note_state
         problems.before_crash.append(self.report_crash)
 
-    # --- whether a thread may be held -----------------------------------------------
+    # --- whether a thread may be preempted ------------------------------------------
 
     def left_us(self) -> int:
         return self.until_us + scheduler.ahead_us - scheduler.now_us
@@ -121,22 +121,22 @@ class Pauses:
 
     def note_state(self) -> None:
         if scheduler.current is not scheduler.observer:
-            self.whole = self.state()
+            self.stable_state = self.state()
 
-    def is_whole(self) -> bool:
+    def is_state_stable(self) -> bool:
         """A correct Raft may change its state without a lock, if only one thread does.
         raftsim must not see half of that while the others send. So the state has to be
         as after the last step or unlock, or that of a follower in a newer term."""
-        old, new = self.whole, self.state()
+        old, new = self.stable_state, self.state()
         if old is None or new is None or old[3:] != new[3:]:
             return False
         return old == new or (new[1] > old[1] and role_named(new[0]) == "follower"
                               and self.observer.votes.get(new[2]) == 0)
 
-    def has_rested(self, task: Task) -> bool:
-        last = self.holds.get(task)
-        return self.n_held < MAX_HELD and (
-            last is None or last.rested_us < scheduler.now_us + scheduler.timeout_us)
+    def has_budget(self, task: Task) -> bool:
+        last = self.latest.get(task)
+        return self.n_preempted < MAX_PREEMPTED and (
+            last is None or last.budget_us < scheduler.now_us + scheduler.timeout_us)
 
     def reach(self, path: str, line: int, flags: int) -> bool:
         """state() runs more often in a traced step, so its lines must draw nothing."""
@@ -153,11 +153,11 @@ class Pauses:
                 return False
             visits = self.visits[path, line] = 0
         # A Raft with one thread has no races but those with the user's propose().
-        if not task.locks_held and len(self.threads) == 2 and self.has_rested(task):
+        if not task.locks_held and len(self.threads) == 2 and self.has_budget(task):
             self.visits[path, line] = visits = visits + 1
             if self.chance.random() * (VISITS + visits) < VISITS:
                 if flags & marks.CAN_SWITCH:
-                    self.hold()
+                    self.preempt()
                 elif sys.getprofile() is None:
                     sys.setprofile(self.await_switch)
         return True
@@ -180,47 +180,48 @@ class Pauses:
                         and argument.__name__ not in UNCHECKED)
         if is_there:
             sys.setprofile(None)
-            self.hold()
+            self.preempt()
 
-    # --- holding --------------------------------------------------------------------
+    # --- preempting -----------------------------------------------------------------
 
-    def hold(self) -> None:
+    def preempt(self) -> None:
         task = scheduler.current
-        if task.locks_held or self.left_us() <= 0 or not self.is_whole():
+        if task.locks_held or self.left_us() <= 0 or not self.is_state_stable():
             return
         frame = next(filter(is_own, outwards(sys._getframe())))
-        self.news = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+        self.unreported = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
         pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
-        rested_us = max(now_us, self.holds.pop(task, Hold([], 0, 0)).rested_us)
-        self.holds[task] = Hold(raft_stack(frame), now_us + pause_us,
-                                rested_us + int(pause_us / PAUSED_SHARE), self.state())
-        self.n_held += 1
+        budget_us = max(now_us, self.latest.pop(task, Preemption([], 0, 0)).budget_us)
+        self.latest[task] = Preemption(raft_stack(frame), now_us + pause_us,
+                                budget_us + int(pause_us / PAUSED_SHARE), self.state())
+        self.n_preempted += 1
         scheduler.pause(pause_us)
-        self.holds[task] = self.holds[task]._replace(after=self.state())
-        self.n_held -= 1
+        self.latest[task] = self.latest[task]._replace(after=self.state())
+        self.n_preempted -= 1
 
     def trace_items(self) -> list[Json]:
-        """Returns where the current thread was held within the last election timeout, if
-        other threads changed the state meanwhile."""
-        hold = self.holds.get(scheduler.current)
-        if hold is None or hold.until_us + scheduler.timeout_us < scheduler.now_us:
+        """Returns where the current thread was preempted within the last election
+        timeout, if other threads changed the state meanwhile."""
+        last = self.latest.get(scheduler.current)
+        if last is None or last.until_us + scheduler.timeout_us < scheduler.now_us:
             return []
-        return [hold.item()] if hold.before != (hold.after or self.state()) else []
+        return [last.item()] if last.before != (last.after or self.state()) else []
 
     def report_crash(self, output: Json) -> None:
-        """A crash can come of any variable, and of another thread that is still held."""
-        recent = [hold for task, hold in self.holds.items() if hold.until_us
+        """A crash can come of any variable, and of another thread that is still
+        paused."""
+        recent = [last for task, last in self.latest.items() if last.until_us
                   + scheduler.timeout_us * (task is scheduler.current) > scheduler.now_us]
         if "watched" in output:
-            output["watched"][:0] = [hold.item() for hold in recent]
+            output["watched"][:0] = [last.item() for last in recent]
 
     def report(self, output: Json) -> None:
         """Ends a step."""
-        if self.news is not None:
-            output["held"], self.news = self.news, None
+        if self.unreported is not None:
+            output["held"], self.unreported = self.unreported, None
         self.has_started = True
         if self.left_us() <= 0:
             scheduler.on_unlock = None
         elif scheduler.has_run:
-            self.whole = self.state()
+            self.stable_state = self.state()

@@ -156,10 +156,10 @@ class Scheduler:
     def end_step(self) -> None:
         """Holds all tasks up for a microsecond, so that raftsim sees this state."""
         task, until_us = self.current, self.now_us + 1
-        for held in [task, *self.runnable]:
+        for each in [task, *self.runnable]:
             self.n_timers += 1
             heapq.heappush(self.timers,
-                           (until_us, self.n_timers, held, held.wakes, until_us))
+                           (until_us, self.n_timers, each, each.wakes, until_us))
         self.runnable.clear()
         self.unfinished += 1
         self.hand_over(task, self.pick())

@@ -24,7 +24,7 @@ from .observer import Observer, common_length, role_named
 from .patching import is_library
 from .paths import Named, paths
 from .pipe import Json
-from .preemption import Pauses
+from .preemption import Preemptor
 from .scheduler import scheduler
 
 ROLES = "follower", "pre-candidate", "candidate", "leader"
@@ -80,8 +80,8 @@ def operation_of(frame: FrameType) -> str:
 
 
 class Tracer:
-    def __init__(self, observer: Observer, pauses: Pauses | None) -> None:
-        self.observer, self.pauses = observer, pauses
+    def __init__(self, observer: Observer, preemptor: Preemptor | None) -> None:
+        self.observer, self.preemptor = observer, preemptor
         self.items: list[Json] = []
         self.state: State | None = None
         self.stack: list[Location] = []  # of the statement that runs
@@ -191,8 +191,8 @@ class Tracer:
         """A thread goes on, perhaps in the middle of a statement."""
         sys.settrace(None)
         self.look()
-        if self.pauses is not None:
-            self.items += self.pauses.trace_items()
+        if self.preemptor is not None:
+            self.items += self.preemptor.trace_items()
         frame = sys._getframe(1)
         self.stack = raft_stack(frame)
         for each in outwards(frame):

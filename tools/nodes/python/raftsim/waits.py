@@ -11,7 +11,7 @@ from .pipe import Json
 from .scheduler import Scheduler, Task
 from .threads import Lock, QuietLock
 
-HOLDS_UP = Scheduler.block.__code__, Scheduler.end_step.__code__
+BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__
 
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
 PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
@@ -24,7 +24,7 @@ def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
     found = {}
     for top in tops:
         for frame in outwards(top):
-            if frame.f_code in HOLDS_UP:
+            if frame.f_code in BLOCKING_CODE:
                 found[frame.f_locals["task"]] = frame
                 break
     return found
