@@ -27,13 +27,13 @@ class Maelstrom(raftsim.Node):
         self.udp.bind(self.address(self.me))
         sys.stdin, self.input = map(open, os.pipe(), "rw")
         self.output, sys.stdout = map(open, os.pipe(), "rw")
-        self.tell(type="init", msg_id=1, node_id=self.node_id(self.me),
+        self.send_body(type="init", msg_id=1, node_id=self.node_id(self.me),
                   node_ids=[self.node_id(node) for node in self.nodes])
         threading.Thread(target=self.send).start()
         threading.Thread(target=self.receive).start()
         self.run_script("maelstrom_raft.py")
 
-    def tell(self, **body):
+    def send_body(self, **body):
         """Each node has its own client, so that another node can answer it too."""
         message = {"src": f"c{self.me}", "dest": self.node_id(self.me), "body": body}
         os.write(self.input.fileno(), json.dumps(message).encode() + b"\n")
@@ -56,7 +56,7 @@ class Maelstrom(raftsim.Node):
         """Waits without a timeout, because a late answer counts too."""
         number = random.getrandbits(48)  # an answer may be for an earlier process
         answer = self.answers[number] = queue.Queue()
-        self.tell(msg_id=number, **body)
+        self.send_body(msg_id=number, **body)
         return answer.get()
 
     def write(self, key, value):

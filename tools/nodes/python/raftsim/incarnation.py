@@ -62,7 +62,8 @@ class Incarnation:
         self.output: Json = {}
         self.changed: list[Signal] = []  # by that input
         self.starting = True  # until the first output
-        self.n_steps = self.n_quiet_steps = self.told_wait_us = self.told_threads = 0
+        self.n_steps = self.n_quiet_steps = 0
+        self.reported_wait_us = self.reported_threads = 0
         self.born_us = start["now_us"]
         me, seed = start["node"], start["seed"]
         node = self.node = kind()
@@ -206,11 +207,11 @@ class Incarnation:
         if machine.write_back is not None and scheduler.has_run:
             machine.write_back()
         output["deadline_us"] = self.deadline_us() - scheduler.ahead_us
-        if scheduler.longest_wait_us > self.told_wait_us:
-            self.told_wait_us = scheduler.longest_wait_us
-            output["longest_wait_us"] = min(self.told_wait_us, NEVER_US)
-        if not -3 < len(threads.active) - self.told_threads < 3:
-            output["threads"] = self.told_threads = len(threads.active)
+        if scheduler.longest_wait_us > self.reported_wait_us:
+            self.reported_wait_us = scheduler.longest_wait_us
+            output["longest_wait_us"] = min(self.reported_wait_us, NEVER_US)
+        if not -3 < len(threads.active) - self.reported_threads < 3:
+            output["threads"] = self.reported_threads = len(threads.active)
         if pipe.is_traced and self.tracer is not None:
             output["watched"] = self.tracer.report()
         self.output, scheduler.has_run = {}, False

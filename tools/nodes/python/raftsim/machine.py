@@ -78,7 +78,7 @@ class Machine:
 
     def foresee(self, name: Any, number: Any = None, value: Any = None,
                 *more: Any) -> list[Any] | None:
-        """Makes a call without waiting, if an input has told its reply."""
+        """Makes a call without waiting, if an input has predicted its reply."""
         unsent, file = pipe.unsent, self.file
         if len(unsent) >= MAX_UNSENT:
             return None

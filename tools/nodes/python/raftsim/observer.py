@@ -80,7 +80,7 @@ class Observer:
         self.routes = dict(addresses.routes)  # as address() has given them
         self.votes: dict[str, int | None] = dict.fromkeys(NO_VOTES, 0)
         self.votes.update((str(node.node_id(other)), other) for other in node.nodes)
-        # These are what raftsim was told last.
+        # The state that was last reported to raftsim.
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
         self.snapshot = (0, 0)  # the index and term of the entry before `log`
         self.log: list[Json] = []

@@ -179,7 +179,7 @@ class Threads:
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")
         self.tolerated: tuple[type[BaseException], ...] = ()
-        self.endings: dict[str, bool] = {}  # each with whether raftsim has been told
+        self.endings: dict[str, bool] = {}  # each with whether raftsim knows of it
 
     def start(self, thread: Any) -> None:
         if thread._started.is_set():
@@ -215,7 +215,7 @@ class Threads:
 
     def report(self, output: Json) -> None:
         """Tells raftsim of each kind of ending once, because it may explain a stall."""
-        if news := [ending for ending, is_told in self.endings.items() if not is_told]:
+        if news := [ending for ending, is_known in self.endings.items() if not is_known]:
             output["warning"] = "a thread or task ended with " + " and ".join(news)
             self.endings = dict.fromkeys(self.endings, True)
 
