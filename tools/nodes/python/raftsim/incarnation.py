@@ -153,11 +153,11 @@ class Incarnation:
             return
         scheduler.current = scheduler.observer
         try:
-            is_news = self.observer.is_news(self.node.state())
+            has_changed = self.observer.has_changed(self.node.state())
         except Exception:  # in the middle of a change; the step's end will tell
-            is_news = False
+            has_changed = False
         scheduler.current = task
-        if is_news:
+        if has_changed:
             scheduler.end_step()
 
     def take(self, event: Json) -> None:

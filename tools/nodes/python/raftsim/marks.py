@@ -164,30 +164,30 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
 
 class Marks:
     def __init__(self) -> None:
-        self.news: dict[str, Json] = {}  # The next output has these, by their paths.
+        self.unreported: dict[str, Json] = {}  # coverage for the next output, by path
         # It gets a mark's path, line and flags, and says if it wants that line again.
         self.on_reach: Callable[[str, int, int], bool] | None = None
 
-    def news_of(self, path: str) -> Json:
-        return self.news.setdefault(path, {"file": path, "ran": []})
+    def unreported_of(self, path: str) -> Json:
+        return self.unreported.setdefault(path, {"file": path, "ran": []})
 
     def add(self, name: str, lines: tuple[int, ...], path: str = "") -> None:
         """No line has the number 0, so that item has the path and the lines that ran."""
         if not hasattr(builtins, name):
             path = os.path.join(FOLDER, path or sys._getframe(1).f_code.co_filename)
             setattr(builtins, name, [(path, set()), *[True] * lines[-1]])
-            self.news_of(path)["code"] = lines
+            self.unreported_of(path)["code"] = lines
 
     def reach(self, armed: list[Any], line: int, flags: int) -> None:
         path, ran = armed[0]
         if line not in ran:
             ran.add(line)
-            self.news_of(path)["ran"].append(line)
+            self.unreported_of(path)["ran"].append(line)
         armed[line] = self.on_reach is not None and self.on_reach(path, line, flags)
 
     def report(self, output: Json) -> None:
-        if self.news:
-            output["lines"], self.news = list(self.news.values()), {}
+        if self.unreported:
+            output["lines"], self.unreported = list(self.unreported.values()), {}
 
 
 marks = Marks()

@@ -332,7 +332,7 @@ class Observer:
                                  "committed. That is a defect, unless it is a snapshot: "
                                  "then define snapshot(self)")
 
-    def is_news(self, state: Any) -> bool:
+    def has_changed(self, state: Any) -> bool:
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
             self.role, self.term, self.vote)
 

@@ -215,8 +215,8 @@ class Threads:
 
     def report(self, output: Json) -> None:
         """Tells raftsim of each kind of ending once, because it may explain a stall."""
-        if news := [ending for ending, is_known in self.endings.items() if not is_known]:
-            output["warning"] = "a thread or task ended with " + " and ".join(news)
+        if new := [ending for ending, is_known in self.endings.items() if not is_known]:
+            output["warning"] = "a thread or task ended with " + " and ".join(new)
             self.endings = dict.fromkeys(self.endings, True)
 
 
