@@ -156,8 +156,8 @@ def check_sqlite_locks():
     hasty = database("plain.db", timeout=0.01)
     assert failure(hasty.execute, "insert into t values (2)") == "OperationalError"
     threading.Timer(0.02, first.commit).start()
-    with database("plain.db") as patient:
-        patient.executemany("insert into t values (?)", ([n] for n in range(2)))
+    with database("plain.db") as writer:
+        writer.executemany("insert into t values (?)", ([n] for n in range(2)))
     assert count(hasty) == [(3,)]
 
 

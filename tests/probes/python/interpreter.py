@@ -24,7 +24,7 @@ import time
 
 import language
 
-PATIENCE_MS = 60_000
+TIMEOUT_MS = 60_000
 MOST_SHOWN = 32  # bytes
 MOST_BUFFERED = 1 << 26
 KINDS = {stat.S_IFDIR: "folder", stat.S_IFSOCK: "socket", stat.S_IFIFO: "pipe",
@@ -119,7 +119,7 @@ class Operations:
         return self._poll(fd, select.POLLIN | select.POLLOUT | select.POLLRDHUP, 0)
 
     def wait(self, fd, events):
-        return None if self._poll(fd, events, PATIENCE_MS) else "timeout"
+        return None if self._poll(fd, events, TIMEOUT_MS) else "timeout"
 
     def recv(self, fd, size):
         return self.wait(fd, select.POLLIN) or self.read(fd, size)

@@ -25,7 +25,7 @@ import tempfile
 import threading
 import time
 
-PATIENCE_S = 60
+TIMEOUT_S = 60
 SHORT_S = 0.02
 PROBES = {}
 
@@ -48,7 +48,7 @@ def in_thread(function, *arguments):
     results = queue.Queue()
     threading.Thread(target=lambda: results.put(attempt(function, *arguments)),
                      daemon=True).start()
-    return lambda: attempt(results.get, True, PATIENCE_S)
+    return lambda: attempt(results.get, True, TIMEOUT_S)
 
 
 def blocked(function, *arguments):
@@ -280,7 +280,7 @@ def conditions_and_timers():
             seen.append("woken")
             condition.notify()
 
-    cancelled = threading.Timer(PATIENCE_S, seen.append, ["cancelled"])
+    cancelled = threading.Timer(TIMEOUT_S, seen.append, ["cancelled"])
     cancelled.start()
     cancelled.cancel()
     cancelled.join()
@@ -358,7 +358,7 @@ def asyncio_waits_for_a_full_buffer():
 @probe
 def tasks_of_asyncio():
     async def main():
-        task = asyncio.create_task(asyncio.sleep(PATIENCE_S))
+        task = asyncio.create_task(asyncio.sleep(TIMEOUT_S))
         await asyncio.sleep(0)
         task.cancel()
         both = asyncio.gather(task, asyncio.to_thread(int, "4"), return_exceptions=True)
@@ -400,7 +400,7 @@ def long_loop_ends():
     began, turns = time.monotonic(), 0
     while turns < 300_000:
         turns += 1
-    return time.monotonic() - began < PATIENCE_S / 10
+    return time.monotonic() - began < TIMEOUT_S / 10
 
 
 @probe

@@ -16,7 +16,7 @@ import time
 import uuid
 from collections.abc import Callable
 
-from language import PATIENCE_S, SHORT_S, attempt, blocked, connected, narrow
+from language import TIMEOUT_S, SHORT_S, attempt, blocked, connected, narrow
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 EDGES = select.EPOLLIN | select.EPOLLOUT | select.EPOLLRDHUP | select.EPOLLET
@@ -81,7 +81,7 @@ def edges_of_a_connection() -> object:
     seen = [events(epoll), events(epoll)]
     for act in lambda: far.send(b"ab"), lambda: far.shutdown(socket.SHUT_WR):
         act()
-        seen += events(epoll, PATIENCE_S), events(epoll)
+        seen += events(epoll, TIMEOUT_S), events(epoll)
     epoll.modify(near, EDGES)
     return seen, events(epoll), events(epoll)
 
@@ -92,7 +92,7 @@ def edge_follows_a_full_buffer() -> object:
     epoll = watching(near, EDGES)
     events(epoll)
     far.recv(fill(near.fileno()), socket.MSG_WAITALL)
-    return events(epoll, PATIENCE_S)
+    return events(epoll, TIMEOUT_S)
 
 
 @probe
@@ -101,7 +101,7 @@ def edges_of_a_listener() -> object:
     epoll, seen, clients = watching(listener, EDGES), [], []
     for _ in range(2):
         clients.append(socket.create_connection(listener.getsockname()))
-        seen += [events(epoll, PATIENCE_S), events(epoll)]
+        seen += [events(epoll, TIMEOUT_S), events(epoll)]
     return seen
 
 
@@ -120,7 +120,7 @@ def edges_of_a_pipe() -> object:
 def one_shot_wakes_one_thread() -> object:
     counter = os.eventfd(0)
     epoll = watching(counter, select.EPOLLIN | select.EPOLLONESHOT)
-    waiters = [blocked(events, epoll, PATIENCE_S) for _ in range(2)]
+    waiters = [blocked(events, epoll, TIMEOUT_S) for _ in range(2)]
     os.eventfd_write(counter, 1)
     time.sleep(SHORT_S)
     spent = events(epoll)
@@ -244,7 +244,7 @@ def timerfd_is_set_again() -> object:
     alarm = timer(flags=os.O_NONBLOCK)
     epoll = watching(alarm, EDGES)
     arm(alarm, 1e-6, flags=ABSOLUTE)
-    fired = events(epoll, PATIENCE_S)
+    fired = events(epoll, TIMEOUT_S)
     arm(alarm, HOUR_S, 2 * HOUR_S)
     later = attempt(os.eventfd_read, alarm), minutes_left(alarm)
     arm(alarm, 0)
@@ -512,7 +512,7 @@ def wrong_arguments_for_buffers() -> object:
     message = ctypes.create_string_buffer(
         struct.pack("PiPlPli0l", 0, 0, ctypes.addressof(part), 1, 0, 0, 0))
     far.send(b"abc")
-    select.select([near], [], [], PATIENCE_S)
+    select.select([near], [], [], TIMEOUT_S)
     return (call("write", file, room, none), call("write", file, None, 3),
             call("pread", file, room, none, 0), call("writev", file, part, 1),
             call("writev", file, None, 1), call("write", file, None, 0),
@@ -618,7 +618,7 @@ def servers_peek_without_a_buffer() -> object:
     near, far = connected()
     idle = peek()
     far.send(b"a")
-    select.select([near], [], [], PATIENCE_S)
+    select.select([near], [], [], TIMEOUT_S)
     waiting = peek()
     far.close()
     return idle, waiting, near.recv(1), near.recv(1), peek()

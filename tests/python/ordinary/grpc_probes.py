@@ -17,7 +17,7 @@ import grpc
 from grpc import StatusCode
 
 # Only a probe that has gone wrong waits so long.
-PATIENCE_S = 60
+TIMEOUT_S = 60
 DIRECT = [("grpc.enable_http_proxy", 0)]
 QUICK = [*DIRECT, ("grpc.initial_reconnect_backoff_ms", 100)]
 
@@ -107,14 +107,14 @@ class Held:
 
     def __call__(self, request, context):
         self.entered.put((request, context))
-        self.go.wait(PATIENCE_S)
+        self.go.wait(TIMEOUT_S)
         return request
 
 
 @probe
 def replies():
     with serving() as (call, channel, _):
-        response, details = call.with_call("b", timeout=PATIENCE_S)
+        response, details = call.with_call("b", timeout=TIMEOUT_S)
         yield call("a"), call(""), response, details.code().name
         yield call.future("c").result()
         yield len(call("x" * 300_000)), outcome(method(channel, "/S/Other"), "")
@@ -204,11 +204,11 @@ def sizes():
 def refused():
     with connect(port := closed_port(), QUICK) as channel:
         call, ready = method(channel), grpc.channel_ready_future(channel)
-        yield outcome(call, "", timeout=PATIENCE_S), outcome(call, "")
+        yield outcome(call, "", timeout=TIMEOUT_S), outcome(call, "")
         yield outcome(call, "", timeout=0.1, wait_for_ready=True)
         waiting = call.future("waited", wait_for_ready=True)
         server = start(port=port)
-        yield waiting.result(), ready.result(PATIENCE_S)
+        yield waiting.result(), ready.result(TIMEOUT_S)
         server.stop(None)
     with connect(closed_port()) as channel:
         yield outcome(grpc.channel_ready_future(channel).result, 0.1)
@@ -217,7 +217,7 @@ def refused():
 @probe
 def backoff():
     """A channel that has failed does not try again for each call."""
-    slow = [*DIRECT, ("grpc.initial_reconnect_backoff_ms", PATIENCE_S * 1000)]
+    slow = [*DIRECT, ("grpc.initial_reconnect_backoff_ms", TIMEOUT_S * 1000)]
     with connect(port := closed_port(), slow) as channel:
         yield outcome(method(channel), "")
         server = start(port=port)
@@ -232,7 +232,7 @@ def stopping():
     with serving(held := Held()) as (call, _, server):
         future = call.future("finishes")
         yield held.entered.get()[0], server.wait_for_termination(0.01)
-        stopped = server.stop(PATIENCE_S)
+        stopped = server.stop(TIMEOUT_S)
         yield stopped.wait(0.1)
         held.go.set()
         yield future.result(), stopped.wait(), server.wait_for_termination()
@@ -303,14 +303,14 @@ def silent_peers():
         with connect((silent := relay(server.port)).port, watchful) as channel:
             yield method(channel)("heard")
             silent.set()
-            yield outcome(method(channel), "", timeout=PATIENCE_S)
+            yield outcome(method(channel), "", timeout=TIMEOUT_S)
     for options, timeout in (DIRECT, 5), (watchful, None):
         with serving(held := Held(), options=options) as (_, _, server):
             with connect((silent := relay(server.port)).port) as channel:
                 future, ended = method(channel).future("", timeout), threading.Event()
                 held.entered.get()[1].add_callback(ended.set)
                 silent.set()
-                yield "the server ends the call", ended.wait(PATIENCE_S / 2)
+                yield "the server ends the call", ended.wait(TIMEOUT_S / 2)
                 future.cancel()
                 held.go.set()
 
@@ -319,7 +319,7 @@ def silent_peers():
 def pings():
     eager = setting(keepalive_time_ms=100, http2_max_pings_without_data=0)
     for client, server_options, seconds in (
-            (eager, DIRECT, PATIENCE_S), (setting(keepalive_time_ms=100), DIRECT, 1),
+            (eager, DIRECT, TIMEOUT_S), (setting(keepalive_time_ms=100), DIRECT, 1),
             (eager, setting(http2_max_ping_strikes=0), 1),
             (eager, setting(http2_min_ping_interval_without_data_ms=10), 1)):
         with serving(held := Held(), options=server_options) as (_, _, server):
@@ -335,10 +335,10 @@ def servers_that_do_not_serve():
         ready = grpc.channel_ready_future(channel)
         yield outcome(ready.result, 0.2)
         server.start()
-        yield ready.result(PATIENCE_S), method(channel)("started")
+        yield ready.result(TIMEOUT_S), method(channel)("started")
         del server
         gc.collect()
-        for _ in range(PATIENCE_S * 10):
+        for _ in range(TIMEOUT_S * 10):
             if (result := outcome(method(channel), "serves")) != "serves":
                 break
             time.sleep(0.1)
@@ -381,7 +381,7 @@ def interface():
         yield channel._channel.check_connectivity_state(False)
         first = call.future("")
         yield held.entered.get()[1].peer_identities(), outcome(first.traceback, 0.01)
-        unknown = method(channel, "/S/Other").future("", PATIENCE_S / 2)
+        unknown = method(channel, "/S/Other").future("", TIMEOUT_S / 2)
         yield outcome(unknown.result), type(unknown.traceback()).__name__
         held.go.set()
         yield first.traceback(), channel._channel.check_connectivity_state(False)
@@ -430,7 +430,7 @@ async def aio_cancelling():
     async def servicer(request, context):
         events.put_nowait("entered")
         try:
-            await asyncio.sleep(PATIENCE_S)
+            await asyncio.sleep(TIMEOUT_S)
         except asyncio.CancelledError:
             events.put_nowait("cancelled")
             raise
@@ -476,7 +476,7 @@ async def aio_interface():
     async def servicer(request, context):
         if "abort" in request:
             await context.abort(StatusCode.ABORTED, "no")
-        await asyncio.sleep(PATIENCE_S if request == "slow" else 0)
+        await asyncio.sleep(TIMEOUT_S if request == "slow" else 0)
         return request
 
     async with serving_aio(servicer) as (plain, _, server):

@@ -117,7 +117,7 @@ class Channel(Description):
         super().__init__(flags)
         self.limits: dict[int, float] = {}  # seconds that POLLIN and POLLOUT may take
 
-    def patience(self, event: int, waits: bool) -> float | None:
+    def timeout_for(self, event: int, waits: bool) -> float | None:
         if not waits or self.flags & os.O_NONBLOCK:
             return 0
         return self.limits.get(event) or None
@@ -125,7 +125,7 @@ class Channel(Description):
     def take(self, number: int, call: Call, waits: bool = True) -> list[Any]:
         if self.listens != (call[0] == "accept"):
             return machine.call(*call)  # it fails, and no event would say so
-        reply = retry(number, call, POLLIN, self.patience(POLLIN, waits))
+        reply = retry(number, call, POLLIN, self.timeout_for(POLLIN, waits))
         if reply[0] < 0:
             raise error(-reply[0])
         return reply
@@ -137,7 +137,7 @@ class Channel(Description):
         if self.listens:
             raise error(errno.EPIPE)
         name, node = ("send", to[0]) if to else ("write", self.node)
-        seconds, n_sent = self.patience(POLLOUT, waits), 0
+        seconds, n_sent = self.timeout_for(POLLOUT, waits), 0
         data = first_chunk(data) if seconds == 0 else bytes(memoryview(data))
         data = repeatable(data) if node else data
         table.in_use.append(number)

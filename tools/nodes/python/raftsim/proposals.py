@@ -11,8 +11,8 @@ from .observer import Observer, word_of
 from .scheduler import scheduler
 
 # So many calls in vain, over so many election timeouts, make the glue file suspect.
-PATIENCE_CALLS = 5
-PATIENCE_TIMEOUTS = 3
+MAX_FUTILE_CALLS = 5
+MAX_FUTILE_TIMEOUTS = 3
 
 KEY_OF_READS = "reads"
 
@@ -45,15 +45,15 @@ class Proposals:
 
     def check(self) -> None:
         waited_us = scheduler.now_us - self.first_end_us
-        if (self.observer.has_seen_command or self.n_ended < PATIENCE_CALLS
-                or waited_us < PATIENCE_TIMEOUTS * scheduler.timeout_us
+        if (self.observer.has_seen_command or self.n_ended < MAX_FUTILE_CALLS
+                or waited_us < MAX_FUTILE_TIMEOUTS * scheduler.timeout_us
                 or not self.node.first_start or self.observer.term > 3):
             return
         problems.suspect("commands", self.guess_mistake())
 
     def guess_mistake(self) -> str:
         elements = self.observer.elements
-        if len(elements) >= PATIENCE_CALLS:
+        if len(elements) >= MAX_FUTILE_CALLS:
             return (f"the log grows, but entry() returns no command: for "
                     f"{elements[-1]!r:.120} it returned "
                     f"{self.node.entry(elements[-1])!r:.120}. Its second value must "

@@ -230,7 +230,7 @@ class Socket:
             end.node, end.peer = node, peer
             end.ip = addresses.ip_of(addresses.me) if end.ip == ANY_IP else end.ip
         if result in (-errno.EINPROGRESS, -errno.EALREADY) and self.timeout != 0:
-            if await_event(self.ready(POLLOUT), POLLOUT, end.patience(POLLOUT, True)):
+            if await_event(self.ready(POLLOUT), POLLOUT, end.timeout_for(POLLOUT, True)):
                 result = machine.attempt("connect", self.opened(), node, peer[1])[0]
         if result < 0:
             scheduler.poll(FAILURE_POLLS)
