@@ -74,7 +74,7 @@ class FileIO(io.RawIOBase):
 
     def __init__(self, file: Any, mode: str = "r", closefd: bool = True,
                  opener: Callable[[Any, int], int] | None = None) -> None:
-        kinds = [letter for letter in mode if letter not in "b+"]
+        kinds = [char for char in mode if char not in "b+"]
         if len(kinds) != 1 or kinds[0] not in MODE_FLAGS:
             raise ValueError(f"invalid mode: {mode!r}")
         self.name, self.mode = file, kinds[0] + "b" + "+" * ("+" in mode)

@@ -78,7 +78,7 @@ class AioRpcError(RpcError):
         self.trailing_metadata = lambda: trailing_metadata
 
 
-def settle(future: Any) -> None:
+def resolve(future: Any) -> None:
     """Ends a future of asyncio from any thread, unless its loop has ended."""
     with suppress(RuntimeError):
         future.get_loop().call_soon_threadsafe(
@@ -89,7 +89,7 @@ async def in_background(wait: Callable[[], object]) -> None:
     """Runs a function that blocks. The loop's executor belongs to the Raft."""
     def run() -> None:
         wait()
-        settle(future)
+        resolve(future)
 
     future = asyncio.get_running_loop().create_future()
     wire.background(run)
@@ -109,7 +109,7 @@ class UnaryUnaryCall:
         if (seconds := exchange.time_remaining()) is not None:
             timer = loop.call_later(seconds, exchange.expire)
             self._ended.add_done_callback(lambda _: timer.cancel())
-        exchange.on_end = functools.partial(settle, self._ended)
+        exchange.on_end = functools.partial(resolve, self._ended)
         exchange.connector.start(exchange)
 
     def __await__(self) -> Generator[Any, None, Any]:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from .. import serving
-from .channels import BaseError, settle
+from .channels import BaseError, resolve
 
 
 class AbortError(BaseError):
@@ -69,7 +69,7 @@ class Server(serving.BaseServer):
 
     async def stop(self, grace: float | None) -> None:
         finished = asyncio.get_running_loop().create_future()
-        self._stop(grace, functools.partial(settle, finished))
+        self._stop(grace, functools.partial(resolve, finished))
         await finished
         self._stopped.set()
 
