@@ -16,7 +16,7 @@ from .pipe import Json, pipe
 USUAL_COMMANDS = 200
 USUAL_VALUE_BYTES = 64
 
-# raftsim's shortest commands have five bytes, and a word has two digits for each.
+# raftsim's shortest commands have five bytes, and a token has two digits for each.
 MIN_COMMAND_LENGTH = 14
 
 METHODS = {
@@ -65,7 +65,7 @@ def calls_of(kind: type[Node]) -> list[str]:
         if not is_helper(getattr(kind, name), kind.__mro__)]
 
 
-# Each word of Node.features needs this method, or this other word.
+# Each item of Node.features needs this method, or this other feature.
 FEATURES = {"members": "change", "transfer": "transfer", "learners": "members",
             "joint": "members", "members_at_commit": "members"}
 
@@ -74,18 +74,18 @@ def features_of(kind: type[Node]) -> list[str]:
     """A class may use the name for something else. Only with change() or transfer()
     is a list of other words taken for a mistake."""
     given: Any = kind.features
-    words = [given] if isinstance(given, str) else given
-    is_list = isinstance(words, (tuple, list, set, frozenset))
-    known = [word for word in FEATURES if is_list and word in words]
+    names = [given] if isinstance(given, str) else given
+    is_list = isinstance(names, (tuple, list, set, frozenset))
+    known = [name for name in FEATURES if is_list and name in names]
     if not (known or is_list and (defines(kind, "change") or defines(kind, "transfer"))):
         return []
-    if not is_list or any(word not in known for word in words):
+    if not is_list or any(name not in known for name in names):
         problems.mistake(f"{kind.__name__}.features is {given!r:.80}. Give some of "
                          f"{', '.join(map(repr, FEATURES))}.")
-    for word in known:
-        if FEATURES[word] not in METHODS and FEATURES[word] not in known:
-            problems.mistake(f"{kind.__name__}.features has {word!r}, which needs "
-                             f"{FEATURES[word]!r} too.")
+    for name in known:
+        if FEATURES[name] not in METHODS and FEATURES[name] not in known:
+            problems.mistake(f"{kind.__name__}.features has {name!r}, which needs "
+                             f"{FEATURES[name]!r} too.")
     return known
 
 
@@ -113,7 +113,7 @@ def command_limit(kind: type[Node]) -> Json:
 
 def check_methods(kind: type[Node]) -> None:
     needed = ["start", "state", "entry"] + ["propose"] * (not defines(kind, "write"))
-    admin = [FEATURES[word] for word in features_of(kind) if FEATURES[word] in METHODS]
+    admin = [FEATURES[name] for name in features_of(kind) if FEATURES[name] in METHODS]
     needed += admin
     for name, (n_arguments, other) in (OPTIONAL | dict.fromkeys(admin, (1, ""))).items():
         if not defines(kind, name):
@@ -136,17 +136,17 @@ def declare(kind: Any) -> Json:
         problems.mistake("run() takes a class that is derived from raftsim.Node, and not "
                          "an object: write 'raftsim.run(MyNode)'.")
     check_methods(kind)
-    words = features_of(kind)
+    names = features_of(kind)
     pipe.guesses += [f"{name}() was taken for a helper of {kind.__name__}, which uses "
                      f"self.{name}, and so was not tested"
                      for name in further_calls(kind) if name not in calls_of(kind)]
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases
-            + ["members_at_commit"] * ("members_at_commit" in words),
+            + ["members_at_commit"] * ("members_at_commit" in names),
             "features": ["snapshots"] * defines(kind, "snapshot")
-            + [word for word in words if word in ("members", "joint", "transfer")],
-            "learners": "learners" in words,
+            + [name for name in names if name in ("members", "joint", "transfer")],
+            "learners": "learners" in names,
             "service": calls_of(kind),
             "offers": ["snapshots", "reads", "members", "joint", "transfer"],
             "opaque_messages": True,

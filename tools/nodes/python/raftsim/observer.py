@@ -16,15 +16,16 @@ from .node import Add, Members, Node, Remove, defines
 from .pipe import Json, pipe
 from .scheduler import scheduler
 
-# A command is one word, which is found again in whatever the Raft wraps around it.
-# Each repetition of a group is slow, so the first group takes many digits at once.
+# A command is one token, "cmd" + hex + "x", which is found again in whatever the Raft
+# wraps around it. Each repetition of a group is slow, so the first group takes many
+# digits at once.
 COMMAND = re.compile("cmd((?:[0-9a-f]{64})*(?:[0-9a-f]{2}){0,31})x")
 
 NO_VOTES = "None", "-1", "0", "", "False", "null"
 STATE = "return role, term, vote, log, number_of_committed_entries"
 
 
-def word_of(command: str) -> str:
+def token_of(command: str) -> str:
     return f"cmd{command}x"
 
 

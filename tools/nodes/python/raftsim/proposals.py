@@ -7,7 +7,7 @@ from typing import Any
 from . import methods, problems
 from .libraries import event_loops
 from .node import defines
-from .observer import Observer, word_of
+from .observer import Observer, token_of
 from .scheduler import scheduler
 
 # So many calls in vain, over so many election timeouts, make the glue file suspect.
@@ -29,7 +29,7 @@ class Proposals:
         """Beside write(), the only commands are raftsim's own reads through the log."""
         self.check()
         key = (KEY_OF_READS,) if self.name == "write" else ()
-        methods.call(self.node, self.name, (*key, word_of(command)), self.ended)
+        methods.call(self.node, self.name, (*key, token_of(command)), self.ended)
 
     def ended(self, _: Any, error: BaseException | None) -> None:
         """An exception is a refusal, such as 'not the leader'."""

@@ -12,7 +12,7 @@ from typing import Any
 from . import methods, problems
 from .declaration import calls_of
 from .node import Refused, defines
-from .observer import COMMAND, word_of
+from .observer import COMMAND, token_of
 from .pipe import Json
 from .proposals import Proposals
 
@@ -83,7 +83,7 @@ class Service:
 
     def write(self, event: Json) -> None:
         name = event["input"]
-        value = [word_of(event["value"])] if "value" in event else []
+        value = [token_of(event["value"])] if "value" in event else []
         leads = name == "write" and self.proposals.observer.role == "leader"
 
         def ended(returned: Any, error: BaseException | None) -> None:
