@@ -14,9 +14,9 @@ from typing import Any
 from ..standins import refused_names
 from .channels import (Call, Channel, Future, FutureCancelledError, FutureTimeoutError,
                        InterceptedChannel, ReadyFuture, UnaryUnaryMultiCallable)
-from .calling import RpcError
-from .serving import (HandlerCallDetails, RpcMethodHandler, ServicerContext,
-                      ServiceRpcHandler, handler_maker)
+from .connector import RpcError
+from .server_base import (HandlerCallDetails, RpcMethodHandler, ServicerContext,
+                          ServiceRpcHandler, handler_maker)
 from .servers import Server
 from .wire import ChannelConnectivity, StatusCode, refuse_tls
 

@@ -9,7 +9,7 @@ from ..randomness import serial_hash
 from ..scheduler import Signal, scheduler
 from ..threads import QuietLock
 from . import wire
-from .calling import BaseChannel, Connector, Exchange, Method, RpcError
+from .connector import BaseChannel, Connector, Exchange, Method, RpcError
 from .wire import ChannelConnectivity as State
 from .wire import StatusCode
 

@@ -5,7 +5,7 @@ import threading
 import traceback
 from typing import Any
 
-from .serving import BaseServer, ServicerContext
+from .server_base import BaseServer, ServicerContext
 from .wire import StatusCode
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from ...randomness import serial_hash
 from .. import wire
-from ..calling import LOCALLY_CANCELLED, BaseChannel, Exchange, Method, RpcError
+from ..connector import LOCALLY_CANCELLED, BaseChannel, Exchange, Method, RpcError
 from ..wire import ChannelConnectivity as State
 from ..wire import StatusCode
 

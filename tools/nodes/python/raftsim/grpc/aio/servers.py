@@ -7,7 +7,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from .. import serving
+from .. import server_base
 from .channels import BaseError, resolve
 
 
@@ -15,7 +15,7 @@ class AbortError(BaseError):
     pass
 
 
-class ServicerContext(serving.ServicerContext):
+class ServicerContext(server_base.ServicerContext):
     __class_getitem__: Any = classmethod(lambda cls, parameters: cls)
 
     _is_async = True  # a servicer that is a plain function awaits nothing
@@ -54,7 +54,7 @@ class ServicerContext(serving.ServicerContext):
         self.add_callback(lambda: loop.call_soon_threadsafe(callback, self))
 
 
-class Server(serving.BaseServer):
+class Server(server_base.BaseServer):
     _context_type = ServicerContext
 
     def __init__(self, migration_thread_pool: Any = None, *more: Any,
