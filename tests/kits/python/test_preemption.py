@@ -60,7 +60,7 @@ class Preemptions(Table):
         source = f"def g(): return True\ndef f(r):\n{body}\n"
         asks = source[:source.index("# asks")].count("\n") + 1
         own, pauses = preemption.Preemptor(observer, 0, 10**6), []
-        own.chance = SimpleNamespace(random=lambda: 0)
+        own.rng = SimpleNamespace(random=lambda: 0)
         own.threads = {scheduler.current, *range(n_threads - 1)}
         own.report({})
         marks.marks.on_reach = lambda *mark: mark[1] == asks and own.reach(*mark)

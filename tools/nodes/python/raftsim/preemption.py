@@ -89,8 +89,8 @@ class Preemption(NamedTuple):
 class Preemptor:
     def __init__(self, observer: Observer, seed: int, until_us: int) -> None:
         self.observer, self.until_us = observer, until_us
-        self.chance = random.Random(seed)
-        self.share = self.chance.choice(SHARES)
+        self.rng = random.Random(seed)
+        self.share = self.rng.choice(SHARES)
         self.visits: Counter[tuple[str, int]] = Counter()
         self.stable_state: Any = None  # the last one without a half-made change
         self.threads: set[Task] = set()  # up to two of the Raft's own
@@ -149,13 +149,13 @@ class Preemptor:
             self.threads.add(task)
         visits = self.visits.get((path, line))
         if visits is None:
-            if self.chance.random() >= self.share * weight_of(task, flags):
+            if self.rng.random() >= self.share * weight_of(task, flags):
                 return False
             visits = self.visits[path, line] = 0
         # A Raft with one thread has no races but those with the user's propose().
         if not task.locks_held and len(self.threads) == 2 and self.has_budget(task):
             self.visits[path, line] = visits = visits + 1
-            if self.chance.random() * (VISITS + visits) < VISITS:
+            if self.rng.random() * (VISITS + visits) < VISITS:
                 if flags & marks.CAN_SWITCH:
                     self.preempt()
                 elif sys.getprofile() is None:
@@ -190,7 +190,7 @@ class Preemptor:
             return
         frame = next(filter(is_own, outwards(sys._getframe())))
         self.unreported = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
-        pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
+        pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.rng.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
         budget_us = max(now_us, self.latest.pop(task, Preemption([], 0, 0)).budget_us)
         self.latest[task] = Preemption(raft_stack(frame), now_us + pause_us,

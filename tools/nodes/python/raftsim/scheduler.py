@@ -80,7 +80,7 @@ class Scheduler:
         self.idle: Callable[[], None] | None = None  # None before the node starts
         self.on_resume: Callable[[], None] | None = None  # a task begins or goes on
         self.on_unlock: Callable[[], None] | None = None  # a task has no lock any more
-        self.chance = random.Random(0)
+        self.rng = random.Random(0)
         self.switch_chance = self.pause_chance = 0.0
 
     def begin(self, seed: int, now_us: int, timeout_us: int,
@@ -88,9 +88,9 @@ class Scheduler:
         self.now_us, self.timeout_us, self.idle = now_us, timeout_us, idle
         self.called_us = now_us
         self.tick_us = self.slack_us = max(1, timeout_us // 30)
-        self.chance.seed(seed)
-        self.switch_chance = self.chance.choice(SWITCH_CHANCES)
-        self.pause_chance = self.chance.choice(PAUSE_CHANCES)
+        self.rng.seed(seed)
+        self.switch_chance = self.rng.choice(SWITCH_CHANCES)
+        self.pause_chance = self.rng.choice(PAUSE_CHANCES)
         self.main.baton = allocate_lock()
         self.main.baton.acquire()
 
@@ -170,7 +170,7 @@ class Scheduler:
         """Lets another task run first, if the seed says so."""
         task = self.current
         if self.runnable and task is not self.observer:
-            if self.chance.random() < self.switch_chance:
+            if self.rng.random() < self.switch_chance:
                 other = self.pick()
                 self.runnable.append(task)
                 self.hand_over(task, other)
@@ -180,8 +180,8 @@ class Scheduler:
         Only then can a message arrive between two of its critical sections."""
         task = self.current
         if (self.now_us >= task.no_pause_until_us and task is not self.observer
-                and self.chance.random() < self.pause_chance * weight):
-            pause_us = 1 + int(self.timeout_us * LONGEST_PAUSE * self.chance.random()**2)
+                and self.rng.random() < self.pause_chance * weight):
+            pause_us = 1 + int(self.timeout_us * LONGEST_PAUSE * self.rng.random()**2)
             task.no_pause_until_us = self.now_us + int(pause_us / PAUSED_SHARE)
             self.pause(pause_us)
 
@@ -248,7 +248,7 @@ class Scheduler:
         self.has_run = True
         if len(runnable) == 1:
             return runnable.pop()
-        return runnable.pop(int(self.chance.random() * len(runnable)))
+        return runnable.pop(int(self.rng.random() * len(runnable)))
 
     def pass_waiters(self, task: Task) -> Task:
         """Returns the first picked task that has something to do. A release wakes all

@@ -210,7 +210,7 @@ class Connector:
             self.wait_for_change(State.TRANSIENT_FAILURE, next_attempt - wire.now())
             backoff_ms = min(backoff_ms * BACKOFF_FACTOR,
                              self.options["grpc.max_reconnect_backoff_ms"])
-            pause_ms = backoff_ms * (1 + BACKOFF_JITTER * scheduler.chance.uniform(-1, 1))
+            pause_ms = backoff_ms * (1 + BACKOFF_JITTER * scheduler.rng.uniform(-1, 1))
         return None
 
     def attempt(self, address: tuple[str, int], seconds: float) -> Link | None:
