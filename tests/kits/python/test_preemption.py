@@ -17,7 +17,7 @@ setattr(sys.modules["builtins"], busy.ENTER, busy.enter)
 
 def load(source: str, name: str) -> dict[str, Any]:
     names = {"clock": module("clock"), "Lock": module("threads").Lock,
-             "key": type("Peer", (module("randomness").Ordered,), {})(),
+             "key": type("Peer", (module("randomness").StableHash,), {})(),
              "local": __import__("_threading_local").local()}
     exec(busy.compile_counted(source.encode(), f"/raft/{name}.py"), names)
     return names

@@ -145,12 +145,12 @@ def install() -> None:
 
     def get_code(loader: Any, name: str) -> Any:
         """Each process would compile an installed Raft anew if it had no cache."""
-        is_unwanted = sys.dont_write_bytecode
-        sys.dont_write_bytecode = is_unwanted and not marks.is_installed_raft(loader.path)
+        dont_write = sys.dont_write_bytecode
+        sys.dont_write_bytecode = dont_write and not marks.is_installed_raft(loader.path)
         try:
             return real_get(loader, name)
         finally:
-            sys.dont_write_bytecode = is_unwanted
+            sys.dont_write_bytecode = dont_write
 
     marks.install()
     setattr(builtins, ENTER, enter)

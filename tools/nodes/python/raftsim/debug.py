@@ -9,7 +9,7 @@ import sys
 from types import FrameType
 from typing import Any, NoReturn
 
-from .frames import is_of_raft, json_of, outwards
+from .frames import is_raft_frame, json_of, walk_up
 from .patching import is_library
 from .pipe import Json, pipe
 from .scheduler import scheduler
@@ -46,13 +46,13 @@ class Debugger(pdb.Pdb):
     def resume(self) -> None:
         """A thread begins or goes on. Without a reason to stop, it is not traced."""
         if self.stoplineno != -1 or self.breaks:
-            for frame in filter(is_users, outwards(sys._getframe())):
+            for frame in filter(is_users, walk_up(sys._getframe())):
                 frame.f_trace = self.trace_dispatch
             sys.settrace(self.trace_dispatch)
 
     def is_at_stop(self, frame: FrameType, stop: Json) -> bool:
         if not stop:
-            return is_of_raft(frame)
+            return is_raft_frame(frame)
         [here] = json_of([(frame.f_code, frame.f_lineno)])
         return all(here[key] == stop[key] for key in ("function", "line"))
 

@@ -37,7 +37,7 @@ OPTIONAL = {"write": (2, ""), "read": (1, "write"), "snapshot": (0, ""),
             "compact": (0, "snapshot")}
 
 # A file may have a helper with one of these names, so the parameters have to match too.
-FURTHER_CALLS = {"append": ["key", "value"], "delete": ["key"]}
+OPTIONAL_CALLS = {"append": ["key", "value"], "delete": ["key"]}
 
 
 @functools.cache
@@ -52,8 +52,8 @@ def is_helper(method: Any, classes: tuple[type, ...]) -> bool:
                for node in ast.walk(each))
 
 
-def further_calls(kind: type[Node]) -> list[str]:
-    return [name for name, parameters in FURTHER_CALLS.items()
+def optional_calls(kind: type[Node]) -> list[str]:
+    return [name for name, parameters in OPTIONAL_CALLS.items()
             if defines(kind, "read")
             and inspect.isfunction(method := getattr(kind, name, None))
             and list(inspect.signature(method).parameters)[1:] == parameters]
@@ -61,7 +61,7 @@ def further_calls(kind: type[Node]) -> list[str]:
 
 def calls_of(kind: type[Node]) -> list[str]:
     return [name for name in ("write", "read") if defines(kind, name)] + [
-        name for name in further_calls(kind)
+        name for name in optional_calls(kind)
         if not is_helper(getattr(kind, name), kind.__mro__)]
 
 
@@ -139,7 +139,7 @@ def declare(kind: Any) -> Json:
     names = features_of(kind)
     pipe.guesses += [f"{name}() was taken for a helper of {kind.__name__}, which uses "
                      f"self.{name}, and so was not tested"
-                     for name in further_calls(kind) if name not in calls_of(kind)]
+                     for name in optional_calls(kind) if name not in calls_of(kind)]
     stem = kind.name or os.path.basename(problems.GLUE).removesuffix(".py")
     return {"name": re.sub("[^A-Za-z0-9.]", "-", stem).strip("-")[:32] or "python",
             "assumes": ["ticks", "late_messages"] + ["steady_clocks"] * kind.leases

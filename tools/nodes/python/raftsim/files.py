@@ -14,7 +14,7 @@ from . import mapping
 from .descriptors import FIRST, fstat, number_of, redirect, scatter, table
 from .machine import error, machine
 from .patching import replace
-from .paths import OWN_FOLDER, Named, absolute, is_folder, paths, with_number
+from .paths import OWN_FOLDER, NamedFile, absolute, is_folder, paths, with_inode
 from .scheduler import scheduler
 
 DEVICES = ("/dev/null", "/dev/stdout", "/dev/stderr")
@@ -27,7 +27,7 @@ SAME_FLAGS = os.O_ACCMODE | os.O_CREAT | os.O_EXCL | os.O_TRUNC | os.O_APPEND | 
 READ_SIZE = 1 << 20
 
 
-class OpenFile(Named):
+class OpenFile(NamedFile):
     def write(self, number: int, data: Any) -> int:
         size = super().write(number, data)
         mapping.show_change(number, -1, size)
@@ -50,7 +50,7 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
     elif flags & os.O_CREAT:
         paths.check_new_file(full)
     elif real:
-        paths.read_outside.add(full)
+        paths.real_reads.add(full)
         if flags & (os.O_ACCMODE | os.O_TRUNC):
             paths.check_new_file(full)
         return real_open(full, flags & (os.O_DIRECTORY | os.O_NOFOLLOW))
@@ -59,7 +59,7 @@ def os_open(path: Any, flags: int, mode: int = 0o777, *, dir_fd: Any = None) -> 
     sent = flags & SAME_FLAGS | (0o200000 if flags & os.O_DIRECTORY else 0)
     number = machine.call("open", -1, paths.name(full), sent, path=path)[0]
     if flags & os.O_CREAT and paths.is_setup():
-        paths.set_up.append(full)
+        paths.setup_files.append(full)
     table.add(number, OpenFile(flags, full))
     if flags & os.O_TRUNC:
         mapping.show_change(number, 0, 0)
@@ -105,7 +105,7 @@ class FileIO(io.RawIOBase):
 
     def seekable(self) -> bool:
         if self.number >= FIRST:
-            return isinstance(table.open.get(self.number - FIRST), Named)
+            return isinstance(table.open.get(self.number - FIRST), NamedFile)
         with suppress(OSError):
             return self.tell() >= 0
         return False
@@ -208,7 +208,7 @@ def sync() -> None:
 
 def status_of(number: int) -> os.stat_result:
     opened, found = table.open[number], fstat(number)
-    return with_number(found, opened.path) if isinstance(opened, Named) else found
+    return with_inode(found, opened.path) if isinstance(opened, NamedFile) else found
 
 
 def copy_range(src: int, dst: int, count: int, offset_src: int | None = None,

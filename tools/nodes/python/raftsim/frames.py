@@ -29,7 +29,7 @@ def is_raft(path: str, name: str) -> bool:
                                          and name.startswith(tuple(glue_names)))
 
 
-def is_of_raft(frame: FrameType) -> bool:
+def is_raft_frame(frame: FrameType) -> bool:
     return is_raft(frame.f_code.co_filename, frame.f_code.co_qualname)
 
 
@@ -45,14 +45,14 @@ def sources_at(stem: str) -> list[str]:
             for path in sources_at(os.path.join(stem, name))]
 
 
-def outwards(frame: FrameType | None) -> Iterator[FrameType]:
+def walk_up(frame: FrameType | None) -> Iterator[FrameType]:
     while frame is not None:
         yield frame
         frame = frame.f_back
 
 
 def raft_stack(frame: FrameType | None) -> list[Location]:
-    return [(each.f_code, each.f_lineno) for each in outwards(frame) if is_of_raft(each)]
+    return [(f.f_code, f.f_lineno) for f in walk_up(frame) if is_raft_frame(f)]
 
 
 def json_of(stack: Iterable[Location]) -> list[Json]:

@@ -37,7 +37,7 @@ START_US = 60_000_000
 START_TIMEOUTS = 10
 
 # A node that has reached no other after so many election timeouts has wrong addresses.
-LONELY_TIMEOUTS = 3
+UNREACHED_TIMEOUTS = 3
 
 # Finalizers close sockets, so garbage is collected at times that each run repeats.
 COLLECT_STEPS = 200
@@ -295,7 +295,7 @@ class Incarnation:
             problems.suspect(
                 "commands", f"node {self.node.me} reaches no other node: it has tried "
                 f"{', '.join(addresses.unknown)}, but {given}. {advice}")
-        if not set(own) & set(ports) and age_us > LONELY_TIMEOUTS * self.longest_us:
+        if not set(own) & set(ports) and age_us > UNREACHED_TIMEOUTS * self.longest_us:
             problems.suspect(
                 "commands", f"node {self.node.me} listens on {ports or 'no port'}, but "
                 f"{given}. start() must start the server. {advice}")

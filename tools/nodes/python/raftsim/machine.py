@@ -32,7 +32,7 @@ class Readiness(Signal):
     def __init__(self) -> None:
         self.events = 0  # of poll()
         self.edges = 0  # how often something new has happened
-        self.room, self.data = 0, ""  # as foreseen by the input's "streams"
+        self.room, self.data = 0, ""  # as predicted by the input's "streams"
 
 
 class Machine:
@@ -42,7 +42,7 @@ class Machine:
         self.readiness: dict[int, Readiness] = {}
         self.results: dict[int, int] = {}  # for each ticket that is done
         self.done = Signal()
-        self.file: list[int] | None = None  # as foreseen by the input's "file"
+        self.file: list[int] | None = None  # as predicted by the input's "file"
         self.postponed: list[Call] = []
         self.write_back: Callable[[], None] | None = None  # while a file is mapped
         # While a step is traced, this gets each call and its result.
@@ -60,7 +60,7 @@ class Machine:
             return self.postpone(call)
         if self.write_back is not None:
             self.write_back()
-        reply = self.foresee(*call) or self.ask(call)
+        reply = self.predict(*call) or self.ask(call)
         if self.on_call is not None:
             self.on_call(call, reply[0])
         return reply
@@ -76,7 +76,7 @@ class Machine:
                 signal.notify()
         return reply
 
-    def foresee(self, name: Any, number: Any = None, value: Any = None,
+    def predict(self, name: Any, number: Any = None, value: Any = None,
                 *more: Any) -> list[Any] | None:
         """Makes a call without waiting, if an input has predicted its reply."""
         unsent, file = pipe.unsent, self.file
@@ -110,7 +110,7 @@ class Machine:
         """Imports run before there is a node. Each incarnation makes their calls when it
         begins, and gets the same descriptors, which are the lowest free ones."""
         if call[0] not in POSTPONABLE:
-            problems.too_early(f"calls {call[0]}()")
+            problems.refuse_import(f"calls {call[0]}()")
         self.postponed.append(call)
         free = [n for n in range(len(self.readiness) + 2) if n not in self.readiness]
         opened = free[:POSTPONABLE[str(call[0])]]
@@ -136,7 +136,7 @@ class Machine:
             return 0
         scheduler.unfinished += 1
         scheduler.wait_longer(lambda: ticket in self.results, (self.done,), None,
-                              only_looks=True)
+                              is_pure=True)
         scheduler.unfinished -= 1
         return self.results.pop(ticket)
 

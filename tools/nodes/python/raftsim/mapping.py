@@ -18,7 +18,7 @@ from . import problems
 from .descriptors import FIRST, fstat, table
 from .machine import error, machine
 from .patching import replace
-from .paths import Named, paths
+from .paths import NamedFile, paths
 
 real_memfd_create = getattr(os, "memfd_create", None)
 
@@ -31,41 +31,41 @@ class Copy:
                        real_open("/dev/shm", os.O_TMPFILE | os.O_RDWR))
         self.number = -1  # raftsim's, for the file
         self.maps: WeakSet[Map] = WeakSet()
-        self.now: Any = bytearray()
+        self.mapped: Any = bytearray()
         self.written = bytearray()
 
     def load(self, size: int, start: int, end: int) -> None:
         """Takes the file's size, and a part of its data."""
         if size != len(self.written):
             ftruncate(self.memory, size)
-            self.now = real_mmap(self.memory, size) if size else bytearray()
+            self.mapped = real_mmap(self.memory, size) if size else bytearray()
             self.written[size:] = bytes(max(0, size - len(self.written)))
         while start < min(end, size):
             count, text = machine.call("pread", self.number, end - start, start)
             part = slice(start, start + count)
-            self.now[part] = self.written[part] = bytes.fromhex(text)
+            self.mapped[part] = self.written[part] = bytes.fromhex(text)
             start += count
 
-    def write_back(self, joins: bool) -> bool:
+    def write_back(self, continues: bool) -> bool:
         """Returns whether anything has changed. The order of the changes is not known,
         so a kill keeps all or none."""
-        if self.written == self.now:
+        if self.written == self.mapped:
             return False
-        with memoryview(self.now) as now:
-            start = self.first_change(now, 0, len(now))
-            end = self.first_change(now, len(now), 0)
+        with memoryview(self.mapped) as mapped:
+            start = self.first_change(mapped, 0, len(mapped))
+            end = self.first_change(mapped, len(mapped), 0)
             while start < end:
-                size = machine.call("store", self.number, now[start:end].hex(), start,
-                                    int(joins))[0]
-                self.written[start:start + size] = now[start:start + size]
+                size = machine.call("store", self.number, mapped[start:end].hex(), start,
+                                    int(continues))[0]
+                self.written[start:start + size] = mapped[start:start + size]
                 start += size
         return True
 
-    def first_change(self, now: memoryview, near: int, far: int) -> int:
+    def first_change(self, mapped: memoryview, near: int, far: int) -> int:
         while abs(far - near) > 1:
             middle = (near + far) // 2
             low, high = sorted((near, middle))
-            is_same = self.written.startswith(now[low:high], low)
+            is_same = self.written.startswith(mapped[low:high], low)
             near, far = (middle, far) if is_same else (near, middle)
         return near
 
@@ -98,7 +98,7 @@ def show_change(number: int, offset: int, size: int) -> None:
         copies[found.st_ino].load(found.st_size, offset, offset + size)
 
 
-def in_order(name: str) -> Callable[..., Any]:
+def with_write_back(name: str) -> Callable[..., Any]:
     """Returns a method that lets a crash fall between two changes."""
     method = getattr(real_mmap, name)
 
@@ -123,7 +123,7 @@ class Map(real_mmap):
         opened, found = table.get(fileno - FIRST), fstat(fileno - FIRST)
         writes = (access == mmap.ACCESS_WRITE if access else
                   flags & mmap.MAP_SHARED and prot & mmap.PROT_WRITE)
-        if not isinstance(opened, Named):
+        if not isinstance(opened, NamedFile):
             raise error(errno.ENODEV)
         if opened.flags & os.O_WRONLY or writes and not opened.flags & os.O_RDWR:
             raise error(errno.EACCES)
@@ -138,8 +138,8 @@ class Map(real_mmap):
         copy.maps.add(self)
         return self
 
-    __setitem__, write = in_order("__setitem__"), in_order("write")
-    write_byte, move = in_order("write_byte"), in_order("move")
+    __setitem__, write = with_write_back("__setitem__"), with_write_back("write")
+    write_byte, move = with_write_back("write_byte"), with_write_back("move")
 
     def resize(self, length: int) -> None:
         write_back()
@@ -154,7 +154,7 @@ class Map(real_mmap):
             machine.call("fsync", self.copy.number)
 
 
-def open_again(number: int, opened: Named) -> int:
+def open_again(number: int, opened: NamedFile) -> int:
     """Returns a descriptor whose writes neither append nor block."""
     if opened.flags == os.O_RDWR or fstat(number).st_nlink == 0:
         return int(machine.call("dup", number, -1)[0])

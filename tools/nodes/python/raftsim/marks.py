@@ -22,7 +22,7 @@ from .pipe import Json
 ADD, REACH, TURN = "_raftsim_file", "_raftsim_reach", "_raftsim_turn"
 
 # An installed package is a Raft if one of its first files has one of these, and a vote.
-SIGNS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
+KEYWORDS = b"append_entries", b"ppendEntries", b"APPEND_ENTRIES"
 MAX_FILES = 200
 
 GENERATED = "_pb2.py", "_pb2_grpc.py"
@@ -36,11 +36,11 @@ FUNCTIONS = ast.FunctionDef, ast.AsyncFunctionDef
 
 
 @functools.cache
-def has_signs(package: str) -> bool:
+def looks_like_raft(package: str) -> bool:
     for path in sources_at(package)[:MAX_FILES]:
         with suppress(OSError), FileIO(path) as file:
             source = file.readall()
-            if any(sign in source for sign in SIGNS) and b"vote" in source.lower():
+            if any(word in source for word in KEYWORDS) and b"vote" in source.lower():
                 return True
     return False
 
@@ -49,7 +49,7 @@ def is_installed_raft(path: str) -> bool:
     folder, packages, rest = path.rpartition("-packages" + os.sep)
     top = rest.partition(os.sep)[0].removesuffix(".py")
     return (bool(packages) and not path.startswith(LIBRARY_FOLDERS[1])
-            and has_signs(folder + packages + top))
+            and looks_like_raft(folder + packages + top))
 
 
 @functools.cache
@@ -61,7 +61,7 @@ def is_own(path: str, function: str) -> bool:
 # --- compiling ----------------------------------------------------------------------
 
 
-def is_idle(statement: ast.stmt) -> bool:
+def has_no_code(statement: ast.stmt) -> bool:
     """Tells whether it has no code, as a docstring or '...'."""
     return (isinstance(statement, (ast.Global, ast.Nonlocal))
             or isinstance(statement, ast.Expr)
@@ -128,7 +128,7 @@ class Marker:
             for inner in getattr(node, field, ()):
                 if isinstance(inner, ast.Global):
                     self.variables.update(inner.names)
-                elif isinstance(inner, ast.stmt) and not is_idle(inner):
+                elif isinstance(inner, ast.stmt) and not has_no_code(inner):
                     if is_marked and inner.lineno not in self.lines:
                         self.lines.add(inner.lineno)
                         marked.append(self.mark(inner, can_switch))
@@ -152,7 +152,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
     if path == GLUE:  # It has already begun to run.
         marks.add(marker.name, lines, path)
     at = next(at for at, first in enumerate(tree.body)
-              if not is_idle(first) and getattr(first, "module", "") != "__future__")
+              if not has_no_code(first) and getattr(first, "module", "") != "__future__")
     added = ast.parse(f"{ADD}({marker.name!r}, {lines})").body[0]
     for node in ast.walk(added):
         ast.copy_location(node, tree.body[at])

@@ -11,7 +11,7 @@ from .scheduler import scheduler
 from .threads import threads
 
 # Gets what the method has returned, and what it has raised.
-Ended = Callable[[Any, BaseException | None], None]
+OnEnd = Callable[[Any, BaseException | None], None]
 
 # What has to work in a run without faults, if a method is not to be blamed.
 PARTS = {"propose": "commands", "write": "writes", "read": "reads",
@@ -38,7 +38,7 @@ def may_be_mistake(error: BaseException) -> bool:
     return (is_misuse or isinstance(error, NameError)) and problems.is_in_glue(error)
 
 
-def call(node: Any, name: str, arguments: tuple[Any, ...], ended: Ended) -> None:
+def call(node: Any, name: str, arguments: tuple[Any, ...], on_end: OnEnd) -> None:
     method = getattr(node, name)
 
     def end(result: Any, error: BaseException | None) -> None:
@@ -48,10 +48,10 @@ def call(node: Any, name: str, arguments: tuple[Any, ...], ended: Ended) -> None
         if inspect.iscoroutine(result):
             problems.mistake(f"{name}() returned a coroutine. Write 'async def {name}', "
                              "and await the call in it.")
-        ended(result, error)
+        on_end(result, error)
 
     def in_thread() -> None:
-        scheduler.current.is_of_kit = True
+        scheduler.current.runs_glue = True
         try:
             result = method(*arguments)
         except Exception as error:

@@ -163,8 +163,8 @@ class Node:
 
     def run_script(self, path: str, *arguments: object) -> None:
         """Does what 'python3 PATH ARGUMENTS' does. Its globals are in self.script."""
-        beside = os.path.join(os.path.dirname(GLUE), path)
-        path = os.path.abspath(beside if os.path.exists(beside) else path)
+        near_glue = os.path.join(os.path.dirname(GLUE), path)
+        path = os.path.abspath(near_glue if os.path.exists(near_glue) else path)
         self.script = sys.modules["__main__"] = types.ModuleType("__main__")
         self.script.__file__ = path
         sys.argv = [path, *map(str, arguments)]

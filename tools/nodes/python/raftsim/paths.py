@@ -35,11 +35,11 @@ class Paths:
 
     def __init__(self) -> None:
         self.home = self.folder = getcwd()
-        self.read_outside: set[str] = set()
-        self.read_early: set[str] = set()  # by imports, before the node starts
-        self.provided_early: list[str] = []
+        self.real_reads: set[str] = set()
+        self.import_reads: set[str] = set()  # by imports, before the node starts
+        self.import_folders: list[str] = []
         self.starting = True  # until the first output
-        self.set_up: list[str] = []
+        self.setup_files: list[str] = []
 
     def is_setup(self) -> bool:
         """Tells whether start() itself makes a file, such as a configuration. That
@@ -52,7 +52,7 @@ class Paths:
 
     def end_start(self) -> None:
         self.starting = False
-        for path in self.set_up:
+        for path in self.setup_files:
             with suppress(OSError):
                 sync(path)
                 sync(os.path.dirname(path))
@@ -67,13 +67,13 @@ class Paths:
 
     def provide(self, folder: str) -> None:
         if scheduler.idle is None:
-            self.provided_early.append(folder)
+            self.import_folders.append(folder)
         machine.call("provide", self.name(folder))
 
     def simulated(self, path: str) -> os.stat_result:
         if scheduler.idle is not None:
             return status(*machine.call("stat", -1, self.name(path))[1:])
-        if any(f"{folder}/".startswith(f"{path}/") for folder in self.provided_early):
+        if any(f"{folder}/".startswith(f"{path}/") for folder in self.import_folders):
             return status(stat.S_IFDIR | 0o755, 0, 4096, 0, 2)
         raise error(errno.ENOENT)
 
@@ -82,43 +82,43 @@ class Paths:
             return bool(self.simulated(path))
         return False
 
-    def marks(self, path: str) -> str:
+    def whiteout_of(self, path: str) -> str:
         return f"{OWN_FOLDER}/_{'' if path == self.home else self.short(path)}"
 
     def is_hidden(self, path: str) -> bool:
-        return self.is_simulated(self.marks(path) + "/.removed")
+        return self.is_simulated(self.whiteout_of(path) + "/.removed")
 
     def hide(self, path: str) -> None:
-        if really(path, follow=False):
-            self.provide(self.marks(path) + "/.removed")
+        if on_host(path, follow=False):
+            self.provide(self.whiteout_of(path) + "/.removed")
 
     def real(self, path: str, follow: bool = True) -> os.stat_result | None:
         """Returns the status of a real file or folder, if the node sees that."""
         if scheduler.idle is None:
-            self.read_early.add(path)
+            self.import_reads.add(path)
         elif path == self.home:
             return None
-        found = really(path, follow)
+        found = on_host(path, follow)
         is_covered = found and (self.is_simulated(path) or self.is_hidden(path))
         return None if is_covered else found
 
     def check_new_file(self, path: str) -> None:
         """A Raft must find in a file what it wrote there, and nothing else."""
         if scheduler.idle is None:
-            problems.too_early(f"writes {self.short(path)}")
-        if path in self.read_outside and self.real(path):
+            problems.refuse_import(f"writes {self.short(path)}")
+        if path in self.real_reads and self.real(path):
             problems.mistake(
                 f"your Raft reads and writes {self.short(path)}{problems.here()}, which "
                 "exists on the real disk. Each node must begin without state. Delete "
                 "the file, or hide it in start(): 'if self.first_start: os.remove(...)'.")
-        if path in self.read_early:
-            problems.too_early(f"looks for {self.short(path)}", is_now=False)
+        if path in self.import_reads:
+            problems.refuse_import(f"looks for {self.short(path)}", is_now=False)
 
 
 paths = Paths()
 
 
-class Named(Description):
+class NamedFile(Description):
     """An open file or folder, with the path at which it was opened."""
 
     def __init__(self, flags: int, path: str) -> None:
@@ -126,7 +126,7 @@ class Named(Description):
         self.path = path
 
 
-def really(path: str, follow: bool = True) -> os.stat_result | None:
+def on_host(path: str, follow: bool = True) -> os.stat_result | None:
     try:
         return real_stat(path, follow_symlinks=follow)
     except OSError:
@@ -139,7 +139,7 @@ def is_folder(found: os.stat_result | None) -> bool:
 
 def folder_of(number: int) -> str:
     opened = table.get(number - FIRST) if number >= FIRST else None
-    if not isinstance(opened, Named):
+    if not isinstance(opened, NamedFile):
         raise error(errno.ENOTDIR)
     return opened.path
 
@@ -155,7 +155,7 @@ def absolute(path: Any, dir_fd: int | None = None) -> str:
     return os.path.normpath("/" + name.lstrip("/"))
 
 
-def with_number(found: os.stat_result, path: str) -> os.stat_result:
+def with_inode(found: os.stat_result, path: str) -> os.stat_result:
     """Numbers a folder by its path, because it may be both real and simulated."""
     if not is_folder(found):
         return found
@@ -172,7 +172,7 @@ def stat_path(path: Any, *, dir_fd: int | None = None,
         found = paths.real(full, follow_symlinks) or paths.simulated(full)
     except OSError as failure:
         raise error(failure.errno or 0, os.fspath(path)) from None
-    return with_number(found, full)
+    return with_inode(found, full)
 
 
 def access(path: Any, mode: int, *, effective_ids: bool = False, **options: Any) -> bool:
@@ -184,10 +184,10 @@ def access(path: Any, mode: int, *, effective_ids: bool = False, **options: Any)
 def readlink(path: Any, *, dir_fd: int | None = None) -> Any:
     if not stat.S_ISLNK(stat_path(path, dir_fd=dir_fd, follow_symlinks=False).st_mode):
         raise error(errno.EINVAL, path)
-    return like(path, real_readlink(absolute(path, dir_fd)))
+    return typed_like(path, real_readlink(absolute(path, dir_fd)))
 
 
-def like(path: Any, name: str) -> Any:
+def typed_like(path: Any, name: str) -> Any:
     """Returns bytes to a caller that has given bytes."""
     in_bytes = not isinstance(path, int) and isinstance(os.fspath(path), bytes)
     return os.fsencode(name) if in_bytes else name
@@ -207,7 +207,7 @@ def mkdir(path: Any, mode: int = 0o777, *, dir_fd: int | None = None) -> None:
 def remove(path: Any, *, dir_fd: int | None = None) -> None:
     full = absolute(path, dir_fd)
     real = paths.real(full, follow=False)
-    if is_folder(real or really(full, follow=False) and stat_path(full)):
+    if is_folder(real or on_host(full, follow=False) and stat_path(full)):
         raise error(errno.EISDIR, path)
     if not real and scheduler.idle is None:
         raise error(errno.ENOENT, path)
@@ -219,14 +219,14 @@ def remove(path: Any, *, dir_fd: int | None = None) -> None:
 def rmdir(path: Any, *, dir_fd: int | None = None) -> None:
     full = absolute(path, dir_fd)
     real = paths.real(full)
-    if really(full) and listdir(full):
+    if on_host(full) and listdir(full):
         raise error(errno.ENOTEMPTY, path)
     paths.hide(full)
     if not real:
         machine.call("rmdir", -1, paths.name(full), path=path)
 
 
-def adopt(path: str) -> None:
+def copy_up(path: str) -> None:
     """Replaces what is real at a path by a durable copy on the node's disk."""
     real = paths.real(path)
     if is_folder(real):
@@ -236,8 +236,8 @@ def adopt(path: str) -> None:
             copy.write(file.read())
         sync(path)
         sync(os.path.dirname(path))
-    for name in listdir(path) if is_folder(really(path)) and os.path.isdir(path) else ():
-        adopt(f"{path}/{name}")
+    for name in listdir(path) if is_folder(on_host(path)) and os.path.isdir(path) else ():
+        copy_up(f"{path}/{name}")
     paths.hide(path)
 
 
@@ -249,13 +249,13 @@ def sync(path: str) -> None:
         os.close(number)
 
 
-def give_name(call: str, src: Any, dst: Any, source: str, target: str) -> None:
+def rename_or_link(call: str, src: Any, dst: Any, source: str, target: str) -> None:
     paths.check_new_file(target)
-    if really(source):
-        paths.read_outside.discard(source)
-        adopt(source)
-    if is_folder(really(target)) or call == "link" and really(target):
-        adopt(target)
+    if on_host(source):
+        paths.real_reads.discard(source)
+        copy_up(source)
+    if is_folder(on_host(target)) or call == "link" and on_host(target):
+        copy_up(target)
     arguments = call, -1, paths.name(source), -1, paths.name(target)
     result = machine.attempt(*arguments)[0]
     if result == -errno.ENOENT and paths.is_simulated(source):
@@ -268,15 +268,15 @@ def give_name(call: str, src: Any, dst: Any, source: str, target: str) -> None:
 def rename(src: Any, dst: Any, *, src_dir_fd: int | None = None,
            dst_dir_fd: int | None = None) -> None:
     source, target = absolute(src, src_dir_fd), absolute(dst, dst_dir_fd)
-    give_name("rename", src, dst, source, target)
+    rename_or_link("rename", src, dst, source, target)
     for opened in table.open.values():
-        if isinstance(opened, Named) and f"{opened.path}/".startswith(f"{source}/"):
+        if isinstance(opened, NamedFile) and f"{opened.path}/".startswith(f"{source}/"):
             opened.path = target + opened.path.removeprefix(source)
 
 
 def link(src: Any, dst: Any, *, src_dir_fd: int | None = None,
          dst_dir_fd: int | None = None, follow_symlinks: bool = True) -> None:
-    give_name("link", src, dst, absolute(src, src_dir_fd), absolute(dst, dst_dir_fd))
+    rename_or_link("link", src, dst, absolute(src, src_dir_fd), absolute(dst, dst_dir_fd))
 
 
 def chdir(path: Any) -> None:
@@ -299,10 +299,10 @@ def listdir(path: Any = None) -> list[Any]:
         machine.close(number)
     with suppress(OSError):
         real = sorted(set(real_listdir(full)) - {"__pycache__", *names})
-        if real and (full == paths.home or paths.is_simulated(paths.marks(full))):
+        if real and (full == paths.home or paths.is_simulated(paths.whiteout_of(full))):
             real = [one for one in real if not paths.is_hidden(os.path.join(full, one))]
         names += real
-    return [like(path, name) for name in names if full + name != OWN_FOLDER]
+    return [typed_like(path, name) for name in names if full + name != OWN_FOLDER]
 
 
 class DirEntry:

@@ -19,7 +19,7 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from . import busy_loops, clock, marks, problems, randomness
-from .frames import Location, json_of, outwards, raft_stack
+from .frames import Location, json_of, raft_stack, walk_up
 from .observer import Observer, role_named
 from .patching import LIBRARY_FOLDERS
 from .pipe import Json
@@ -145,7 +145,7 @@ class Preemptor:
             return True
         if self.left_us() <= 0 or is_in_event_loop():
             return False
-        if len(self.threads) < 2 and not task.is_of_kit:
+        if len(self.threads) < 2 and not task.runs_glue:
             self.threads.add(task)
         visits = self.visits.get((path, line))
         if visits is None:
@@ -188,7 +188,7 @@ class Preemptor:
         task = scheduler.current
         if task.locks_held or self.left_us() <= 0 or not self.is_state_stable():
             return
-        frame = next(filter(is_own, outwards(sys._getframe())))
+        frame = next(filter(is_own, walk_up(sys._getframe())))
         self.unreported = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
         pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.rng.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())

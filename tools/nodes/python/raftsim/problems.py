@@ -11,7 +11,7 @@ from types import FrameType
 from typing import NoReturn
 
 from .frames import GLUE as GLUE
-from .frames import exception_item, is_of_raft, outwards
+from .frames import exception_item, is_raft_frame, walk_up
 from .patching import LIBRARY_FOLDERS, is_library
 from .pipe import Json, pipe
 
@@ -56,13 +56,13 @@ def here() -> str:
     return location_text(traceback.extract_stack())
 
 
-def is_import_of_library() -> bool:
+def in_library_import() -> bool:
     """Returns whether the innermost module that runs is a library's."""
     modules = [frame for frame in traceback.extract_stack() if frame.name == "<module>"]
     return not modules or is_library(modules[-1].filename)
 
 
-def too_early(what: str, is_now: bool = True) -> NoReturn:
+def refuse_import(what: str, is_now: bool = True) -> NoReturn:
     mistake(f"your Raft {what} while it is imported{here() if is_now else ''}, but the "
             "imports at the top of your file run once for all nodes. Move that import "
             "into start().")
@@ -107,7 +107,7 @@ def crashed(error: BaseException) -> NoReturn:
     output: Json = {"crashed": identify(error)}
     if pipe.is_traced:
         stack = [(frame.f_code, line) for frame, line
-                  in traceback.walk_tb(error.__traceback__) if is_of_raft(frame)]
+                  in traceback.walk_tb(error.__traceback__) if is_raft_frame(frame)]
         output["watched"] = [exception_item("raise", error, reversed(stack))]
     for add in before_crash:
         add(output)
@@ -129,7 +129,7 @@ def show_stack(number: int, main: FrameType | None) -> None:
         if frame and frame.f_code.co_filename not in (__file__, kit + "scheduler.py"):
             signal.signal(number, signal.SIG_IGN)
             lines = [f"\nat {each.f_code.co_filename}:{line_of(each)}, in "
-                     f"{each.f_code.co_qualname}" for each in outwards(frame)
+                     f"{each.f_code.co_qualname}" for each in walk_up(frame)
                      if not each.f_code.co_filename.startswith(kit)]
             write(pipe.output_fd, "".join(lines).encode(errors="replace"))
             _exit(2)

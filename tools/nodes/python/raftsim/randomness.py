@@ -31,8 +31,8 @@ class Entropy:
         self.importing = [problems.GLUE]  # the files whose imports have not ended
 
     def urandom(self, size: int) -> bytes:
-        if self.unseeded is not None and not problems.is_import_of_library():
-            problems.too_early("draws random numbers")
+        if self.unseeded is not None and not problems.in_library_import():
+            problems.refuse_import("draws random numbers")
         return self.source.randbytes(size)
 
     def check_draws(self) -> None:
@@ -44,7 +44,7 @@ class Entropy:
         name = path.rpartition("-packages" + os.sep if is_library(path) else os.sep)[2]
         if not is_library(path) or marks.is_installed_raft(path):
             where = "" if path == problems.GLUE else f" in {name}"
-            problems.too_early("draws random numbers" + where, is_now=False)
+            problems.refuse_import("draws random numbers" + where, is_now=False)
         pipe.guesses.append(f"{name} draws random numbers while it is imported, which "
                             "was taken to be harmless although all nodes get the same")
 
@@ -98,16 +98,16 @@ def serial_hash(thing: object) -> int:
     return _serials[key][0]
 
 
-_kept: dict[int, tuple[int, object]] = {}
+_pinned: dict[int, tuple[int, object]] = {}
 
 
 def serial_id(thing: object) -> int:
     """Replaces id(). An object without weak references is kept alive for its number."""
-    return serial_hash(thing) or _kept.setdefault(id(thing),
+    return serial_hash(thing) or _pinned.setdefault(id(thing),
                                                   (next(_next_serial), thing))[0]
 
 
-class Ordered:
+class StableHash:
     """A base of the user's classes, so that sets of their objects have one order."""
 
     __slots__ = ()
@@ -118,14 +118,14 @@ class Ordered:
 
 
 def build_class(body: Any, name: str, *bases: Any, **keywords: Any) -> Any:
-    """Ordered always comes last, as object does, so it never upsets an order of bases.
+    """StableHash always comes last, as object does, so it never upsets an order of bases.
     An enum is the exception, because its last base has to be an enum."""
     own = tuple(base for base in bases if base is not object)
     if not is_library(body.__code__.co_filename) and (
             own in ((), (abc.ABC,))
             or len(own) > 1 and not isinstance(own[-1], enum.EnumMeta)
-            and any(Ordered in getattr(base, "__mro__", ()) for base in own)):
-        bases = (*own, Ordered)
+            and any(StableHash in getattr(base, "__mro__", ()) for base in own)):
+        bases = (*own, StableHash)
     return _real_build_class(body, name, *bases, **keywords)
 
 

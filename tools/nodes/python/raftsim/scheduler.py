@@ -46,7 +46,7 @@ class Task:
         self.polls_left = BUSY_POLLS
         # It waits for this condition, which any thread may test, and so blocks like this.
         self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
-        self.is_of_kit = False  # it runs a method of the user's class, such as propose()
+        self.runs_glue = False  # it runs a method of the user's class, such as propose()
 
 
 class Signal(dict[Task, int]):
@@ -75,7 +75,7 @@ class Scheduler:
         self.timers: list[tuple[int, int, Task, int, int]] = []
         self.n_timers = self.longest_wait_us = 0
         self.spinning = Signal()
-        self.spare: list[tuple[Any, list[Task]]] = []  # real threads without a task
+        self.pool: list[tuple[Any, list[Task]]] = []  # real threads without a task
         self.unfinished = 0  # locks that are held, pauses and syncs
         self.idle: Callable[[], None] | None = None  # None before the node starts
         self.on_resume: Callable[[], None] | None = None  # a task begins or goes on
@@ -98,8 +98,8 @@ class Scheduler:
 
     def spawn(self, function: Callable[[], object]) -> Task:
         """A task of a library's import begins with each incarnation."""
-        if self.idle is None and not problems.is_import_of_library():
-            problems.too_early("starts a thread")
+        if self.idle is None and not problems.in_library_import():
+            problems.refuse_import("starts a thread")
         self.n_tasks += 1
         task = Task(self.n_tasks, function)
         self.runnable.append(task)
@@ -115,15 +115,15 @@ class Scheduler:
         return bool(ready()) or self.wait_longer(ready, signals, seconds)
 
     def wait_longer(self, ready: Callable[[], object], signals: Iterable[Signal],
-                    seconds: float | None, only_looks: bool = False) -> bool:
+                    seconds: float | None, is_pure: bool = False) -> bool:
         """Does the same, for a caller that has just seen that it does not hold. If
-        `ready` `only_looks`, other threads may call it too."""
+        `ready` `is_pure`, other threads may call it too."""
         if seconds is not None and seconds <= 0:
             self.poll()
             return bool(ready())
         task, until_us = self.current, self.after(seconds)
         while until_us is None or self.now_us < until_us:
-            task.awaits = (ready, signals, until_us) if only_looks else None
+            task.awaits = (ready, signals, until_us) if is_pure else None
             self.block(signals, until_us)
             task.awaits = None
             if ready():
@@ -133,7 +133,7 @@ class Scheduler:
     def block(self, signals: Iterable[Signal], until_us: int | None) -> None:
         task = self.current
         if self.idle is None:
-            problems.too_early("waits")
+            problems.refuse_import("waits")
         if task is self.observer:
             problems.mistake(f"state() or entry() blocks{problems.here()}. They must "
                              "only read variables.")
@@ -272,8 +272,8 @@ class Scheduler:
     def resume(self, task: Task) -> None:
         if task.baton is not None:
             task.baton.release()
-        elif self.spare:
-            baton, slot = self.spare.pop()
+        elif self.pool:
+            baton, slot = self.pool.pop()
             slot.append(task)
             baton.release()
         else:
@@ -312,7 +312,7 @@ class Scheduler:
             if task.baton is None:
                 slot.append(task)
             else:
-                self.spare.append((baton, slot))
+                self.pool.append((baton, slot))
                 task.baton.release()
                 baton.acquire()
 

@@ -223,7 +223,7 @@ class Socket:
     def connect(self, address: Any) -> None:
         peer, end = self.resolve(address), self.end
         if scheduler.idle is None and self.type == SOCK_STREAM:
-            problems.too_early("connects")
+            problems.refuse_import("connects")
         node = traffic.route(peer)
         result = machine.attempt("connect", self.opened(), node, peer[1])[0]
         if result in (0, -errno.EINPROGRESS):

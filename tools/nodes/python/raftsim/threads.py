@@ -19,7 +19,7 @@ from .scheduler import Signal, Task, scheduler
 INNER_LOCK_WEIGHT = 0.02
 
 # A pause between two critical sections of one lock finds most: "check, then act".
-AGAIN_WEIGHT = 8
+RELOCK_WEIGHT = 8
 
 
 _free_lock = _thread.allocate_lock()
@@ -49,7 +49,7 @@ class QuietLock:
                 self.released = Signal()
             seconds = 0 if not blocking else None if timeout < 0 else timeout
             if not scheduler.wait_longer(lambda: self.owner is None, (self.released,),
-                                         seconds, only_looks=True):
+                                         seconds, is_pure=True):
                 return False
         self.owner = scheduler.current
         return True
@@ -96,8 +96,8 @@ class Lock(QuietLock):
         task, weight = scheduler.current, self.weight
         if blocking and weight:
             if scheduler.pause_chance and not task.locks_held:
-                again = task.just_released is self
-                scheduler.offer_pause(weight * AGAIN_WEIGHT if again else weight)
+                is_relock = task.just_released is self
+                scheduler.offer_pause(weight * RELOCK_WEIGHT if is_relock else weight)
             if scheduler.runnable:
                 scheduler.offer_switch()
         if self.owner is None:

@@ -17,12 +17,12 @@ from typing import Any, NamedTuple
 
 from . import waits
 from .descriptors import table
-from .frames import (GLUE, Location, exception_item, is_of_raft, json_of, outwards,
-                     raft_stack)
+from .frames import (GLUE, Location, exception_item, is_raft_frame, json_of, raft_stack,
+                     walk_up)
 from .machine import Call, machine
 from .observer import Observer, common_length, role_named
 from .patching import is_library
-from .paths import Named, paths
+from .paths import NamedFile, paths
 from .pipe import Json
 from .preemption import Preemptor
 from .scheduler import scheduler
@@ -51,7 +51,7 @@ class State(NamedTuple):
     log: list[Any]
 
 
-def is_of_network(error: BaseException) -> bool:
+def is_network_error(error: BaseException) -> bool:
     """Libraries wrap such errors in their own."""
     cause: BaseException | None = error
     while cause is not None:
@@ -107,13 +107,13 @@ class Tracer:
         self.lines.clear()
 
     def report(self) -> list[Json]:
-        self.look()
+        self.note_changes()
         items, self.items = self.items[:MAX_ITEMS], []
         self.returns, self.n_responses = {}, 0
         return items + waits.report()
 
     def note_send(self, node: int) -> None:
-        self.look()
+        self.note_changes()
         last = self.returns.get(id(scheduler.current))
         if node == self.observer.node.me and last is not None:
             self.items.append({"what": "return", "stack": json_of(last[0])})
@@ -134,11 +134,11 @@ class Tracer:
             old, new = (os.fsdecode(bytes.fromhex(str(name))) for name in call[2::2])
             item = {"what": call[0], "text": old, "to": new}
         elif (call[0] in ACCESSES
-              and isinstance(file := table.open.get(int(call[1])), Named)):
+              and isinstance(file := table.open.get(int(call[1])), NamedFile)):
             item = {"what": ACCESSES[str(call[0])], "text": paths.short(file.path)}
         else:
             return
-        self.look()
+        self.note_changes()
         self.items.append(item | {"stack": json_of(self.stack)})
 
     # --- the state ------------------------------------------------------------------
@@ -162,7 +162,7 @@ class Tracer:
     def add(self, what: str, value: int) -> None:
         self.items.append({"what": what, "value": value, "stack": json_of(self.stack)})
 
-    def look(self) -> None:
+    def note_changes(self) -> None:
         old, new = self.state, self.read()
         if new is None:
             return
@@ -190,13 +190,13 @@ class Tracer:
     def resume(self) -> None:
         """A thread goes on, perhaps in the middle of a statement."""
         sys.settrace(None)
-        self.look()
+        self.note_changes()
         if self.preemptor is not None:
             self.items += self.preemptor.trace_items()
         frame = sys._getframe(1)
         self.stack = raft_stack(frame)
-        for each in outwards(frame):
-            if is_of_raft(each):
+        for each in walk_up(frame):
+            if is_raft_frame(each):
                 each.f_trace = self.trace
         sys.settrace(self.trace)
 
@@ -204,9 +204,9 @@ class Tracer:
         if scheduler.on_resume is None:
             sys.settrace(None)
             return None
-        if scheduler.current is scheduler.observer or not is_of_raft(frame):
+        if scheduler.current is scheduler.observer or not is_raft_frame(frame):
             return None
-        self.look()
+        self.note_changes()
         if event == "line" and (frame.f_lineno not in lines_of_with(frame.f_code)
                                 or frame.f_lineno > self.lines.get(id(frame), 0)):
             self.lines[id(frame)] = frame.f_lineno
@@ -230,7 +230,7 @@ class Tracer:
         if operation_of(frame).startswith("RETURN_"):
             self.returns[id(scheduler.current)] = stack, (
                 caller is not None and caller.f_code.co_filename == GLUE
-                and not is_of_raft(caller))
+                and not is_raft_frame(caller))
         # A loop may ask often, so only the last result at each location is kept.
         if type(value) is bool:
             item = {"what": "decide", "stack": json_of(stack)}
@@ -243,10 +243,10 @@ class Tracer:
             return
         inner: list[Location] = []  # the Raft's frames that it has left
         while trace is not None and (trace := trace.tb_next) is not None:
-            if is_of_raft(trace.tb_frame):
+            if is_raft_frame(trace.tb_frame):
                 inner.insert(0, (trace.tb_frame.f_code, trace.tb_lineno))
         item = exception_item("catch", error, inner + self.stack)
-        item["value"] = int(is_of_network(error))
+        item["value"] = int(is_network_error(error))
         self.raised[id(frame)] = id(error), item
 
     def follow_exception(self, frame: FrameType, event: str) -> None:

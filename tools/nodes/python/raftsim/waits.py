@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable
 from types import CoroutineType, FrameType
 
-from .frames import is_of_raft, json_of, outwards, raft_stack
+from .frames import is_raft_frame, json_of, raft_stack, walk_up
 from .pipe import Json
 from .scheduler import Scheduler, Task
 from .threads import Lock, QuietLock
@@ -17,13 +17,13 @@ BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__
 PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
 # So many threads at one location are pointed out, because they may be a leak.
-CROWD = 500
+MANY_THREADS = 500
 
 
 def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
     found = {}
     for top in tops:
-        for frame in outwards(top):
+        for frame in walk_up(top):
             if frame.f_code in BLOCKING_CODE:
                 found[frame.f_locals["task"]] = frame
                 break
@@ -33,8 +33,8 @@ def blocked_frames(tops: Iterable[FrameType]) -> dict[Task, FrameType]:
 def inside_call(frame: FrameType) -> list[FrameType]:
     """Returns the frames below the Raft's innermost one, innermost first."""
     frames: list[FrameType] = []
-    for each in outwards(frame):
-        if is_of_raft(each):
+    for each in walk_up(frame):
+        if is_raft_frame(each):
             return frames
         frames.append(each)
     return []
@@ -80,7 +80,7 @@ def of_threads() -> list[Json]:
             items += holder_of(lock, task, blocked)
     counts = collections.Counter(str(item["stack"]) for item in items)
     for item in items:
-        if item["what"] == "wait" and counts[str(item["stack"])] >= CROWD:
+        if item["what"] == "wait" and counts[str(item["stack"])] >= MANY_THREADS:
             item["text"] += ", like hundreds of others"
     return items
 
@@ -88,7 +88,7 @@ def of_threads() -> list[Json]:
 def of_coroutines() -> list[Json]:
     """Each of the Raft's coroutines that no other of them awaits begins a stack."""
     own = [thing for thing in gc.get_objects() if type(thing) is CoroutineType
-           and thing.cr_suspended and thing.cr_frame and is_of_raft(thing.cr_frame)]
+           and thing.cr_suspended and thing.cr_frame and is_raft_frame(thing.cr_frame)]
     awaited = {id(coroutine.cr_await) for coroutine in own}
     items = []
     for outer in own:

@@ -32,13 +32,13 @@ class Future:
 
     _is_done = _is_cancelled = False
 
-    def _begin(self, wait: Callable[[], bool], turn: QuietLock) -> None:
+    def _begin(self, wait: Callable[[], bool], lock: QuietLock) -> None:
         """`wait` returns whether the future is done, or else it never will be. The
-        callbacks of one future hold up all others that share its `turn`."""
+        callbacks of one future hold up all others that share its `lock`."""
         def run() -> None:
             if not wait():
                 return
-            with turn:
+            with lock:
                 self._is_done = True
                 self._done.notify()
                 wire.call_back(self._callbacks, self)
@@ -90,7 +90,7 @@ class Call(RpcError, Future):
             exchange.wait_or_expire()
             self._is_done = True
         else:
-            self._begin(exchange.wait_or_expire, exchange.connector.calling_back)
+            self._begin(exchange.wait_or_expire, exchange.connector.callback_lock)
 
     def __str__(self) -> str:
         return self._describe(self._exchange.code, self._exchange.details)
@@ -121,7 +121,7 @@ class Call(RpcError, Future):
 
     def done(self) -> bool:
         exchange = self._exchange
-        if exchange.code is not None and not exchange.connector.calling_back.locked():
+        if exchange.code is not None and not exchange.connector.callback_lock.locked():
             self._is_done = True
         return super().done()
 

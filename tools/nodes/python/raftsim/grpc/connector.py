@@ -66,10 +66,10 @@ class Exchange:
     def take_reply(self, header: list[Any], body: bytes) -> None:
         name, _, details, initial, trailing = header
         code, options = StatusCode[name], self.connector.options
-        if excess := (wire.excess(options, body, is_sent=False)
-                      or wire.excess_metadata(options, initial)
-                      or wire.excess_metadata(options, [*trailing, ("", details)])):
-            return self.end(StatusCode.RESOURCE_EXHAUSTED, excess)
+        if too_large := (wire.too_large(options, body, is_sent=False)
+                      or wire.metadata_too_large(options, initial)
+                      or wire.metadata_too_large(options, [*trailing, ("", details)])):
+            return self.end(StatusCode.RESOURCE_EXHAUSTED, too_large)
         self.initial_metadata = wire.unpack(initial)
         self.trailing_metadata = wire.unpack(trailing)
         if code is StatusCode.OK:
@@ -133,13 +133,13 @@ class Connector:
         self.subscribers: list[Callable[[Any], object]] = []
         self.exchanges: dict[int, Exchange] = {}
         self.n_exchanges = 0
-        self.calling_back = QuietLock()  # one thread of gRPC ends all futures
+        self.callback_lock = QuietLock()  # one thread of gRPC ends all futures
 
     def start(self, exchange: Exchange) -> None:
         if exchange.body is None:
             exchange.end(StatusCode.INTERNAL, "Exception serializing request!")
-        elif excess := wire.excess(self.options, exchange.body, is_sent=True):
-            exchange.end(StatusCode.RESOURCE_EXHAUSTED, excess)
+        elif too_large := wire.too_large(self.options, exchange.body, is_sent=True):
+            exchange.end(StatusCode.RESOURCE_EXHAUSTED, too_large)
         elif exchange.time_remaining() == 0:
             exchange.expire()
         elif self.state is State.TRANSIENT_FAILURE and not exchange.waits_for_ready:

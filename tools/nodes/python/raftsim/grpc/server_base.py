@@ -159,8 +159,8 @@ class ServicerContext:
         body = wire.convert(handler.response_serializer, response)
         if not isinstance(body, bytes):
             self._conclude(StatusCode.INTERNAL, "Failed to serialize response!")
-        elif excess := wire.excess(self._server._options, body, is_sent=True):
-            self._reply(StatusCode.RESOURCE_EXHAUSTED, excess)
+        elif too_large := wire.too_large(self._server._options, body, is_sent=True):
+            self._reply(StatusCode.RESOURCE_EXHAUSTED, too_large)
         else:
             self._conclude(StatusCode.OK, "", body)
 
@@ -241,13 +241,13 @@ class BaseServer:
         if (vars(self).get("_is_started") and not self._is_stopping
                 and file != problems.GLUE and not is_library(file)):
             print("a server of gRPC stops, because nothing refers to it", file=sys.stderr)
-            self._twin()._stop(None, lambda: None)
+            self._alias()._stop(None, lambda: None)
 
-    def _twin(self) -> "BaseServer":
+    def _alias(self) -> "BaseServer":
         """Returns the same server for its threads, which must not keep it alive."""
-        twin = object.__new__(type(self))
-        twin.__dict__ = self.__dict__
-        return twin
+        alias = object.__new__(type(self))
+        alias.__dict__ = self.__dict__
+        return alias
 
     def add_generic_rpc_handlers(self, generic_rpc_handlers: Any) -> None:
         self._handlers += generic_rpc_handlers
@@ -282,7 +282,7 @@ class BaseServer:
     def _start(self) -> None:
         self._is_started = True
         for listener in self._listeners:
-            wire.background(self._twin()._accept, listener)
+            wire.background(self._alias()._accept, listener)
 
     def _accept(self, listener: socket.socket) -> None:
         with suppress(OSError):
@@ -310,9 +310,9 @@ class BaseServer:
             context = self._context_type(self, link, peer, header, body)
             if self._is_stopping:
                 context._reply(StatusCode.UNAVAILABLE, "Server is shutting down")
-            elif excess := (wire.excess(self._options, body, is_sent=False)
-                            or wire.excess_metadata(self._options, header[3])):
-                context._reply(StatusCode.RESOURCE_EXHAUSTED, excess)
+            elif too_large := (wire.too_large(self._options, body, is_sent=False)
+                            or wire.metadata_too_large(self._options, header[3])):
+                context._reply(StatusCode.RESOURCE_EXHAUSTED, too_large)
             elif self._most_calls is not None and self._n_calls >= self._most_calls:
                 context._reply(StatusCode.RESOURCE_EXHAUSTED,
                                "Concurrent RPC limit exceeded!")

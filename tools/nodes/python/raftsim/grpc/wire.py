@@ -129,7 +129,7 @@ def convert(function: Any, message: Any) -> Any:
         return None
 
 
-def excess(options: Options, body: bytes, is_sent: bool) -> str:
+def too_large(options: Options, body: bytes, is_sent: bool) -> str:
     """Returns the details of the error for a message that is too large, or ''."""
     verb, limit = (("Sent", options.get("grpc.max_send_message_length", -1)) if is_sent
                    else ("Received", options.get("grpc.max_receive_message_length",
@@ -139,7 +139,7 @@ def excess(options: Options, body: bytes, is_sent: bool) -> str:
     return ""
 
 
-def excess_metadata(options: Options, pairs: Iterable[tuple[str, str]]) -> str:
+def metadata_too_large(options: Options, pairs: Iterable[tuple[str, str]]) -> str:
     """Does the same for metadata that is received."""
     usual = max(MAX_METADATA_SIZE, options.get("grpc.max_metadata_size", 0) * 5 // 4)
     limit = options.get("grpc.absolute_max_metadata_size", usual)
