@@ -22,8 +22,8 @@ from . import bytecode, marks
 from .patching import is_library
 from .scheduler import scheduler
 
-# After so many turns a loop is busy: one that works towards its own end, and any other.
-# From then on it gets few turns.
+# The turns after which a loop counts as busy, if it works towards its own end and if it
+# does not; and the turns that it gets from then on.
 WORKING_TURNS = 3_000_000
 BUSY_TURNS = 30_000
 TURNS_PER_TICK = 20

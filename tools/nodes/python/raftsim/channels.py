@@ -21,7 +21,7 @@ AGAIN, ENDED = -errno.EAGAIN, POLLERR | POLLHUP
 # No buffer takes more, and so a call need not carry more.
 CHUNK_SIZE = 640_000
 
-# A loop whose calls fail, or read nothing, is a busy one. Each counts as so many polls.
+# A loop whose calls fail, or read nothing, is a busy one. Each counts as these polls.
 FAILURE_POLLS = 20
 
 # No buffer holds up a thread that sends datagrams, so this many in a row are a flood.

@@ -36,7 +36,7 @@ class Description:
 
 
 class Table:
-    """Its keys are raftsim's numbers."""
+    """The open descriptors, by raftsim's numbers."""
 
     def __init__(self) -> None:
         self.open: dict[int, Description] = {}

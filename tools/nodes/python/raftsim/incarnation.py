@@ -32,18 +32,18 @@ from .service import Service
 from .threads import threads
 from .tracing import Tracer
 
-# Start-up may sleep so long, and so many election timeouts more.
+# The longest that start-up may sleep: this time plus these election timeouts.
 START_US = 60_000_000
 START_TIMEOUTS = 10
 
-# A node that has reached no other after so many election timeouts has wrong addresses.
+# The election timeouts after which a node that reaches no other has wrong addresses.
 UNREACHED_TIMEOUTS = 3
 
 # Finalizers close sockets, so garbage is collected at times that each run repeats.
 COLLECT_STEPS = 200
 
-# A follower that has only looked at its clock in so many steps gets fewer of them: this
-# many in an election timeout, and as many in the range from which it draws that.
+# After QUIET_STEPS in which a follower only read its clock, it gets just QUIET_TICKS
+# steps in an election timeout, or in the range from which it draws that.
 QUIET_STEPS = 2
 QUIET_TICKS = 10
 
@@ -60,7 +60,7 @@ class Incarnation:
     def __init__(self, kind: type[Node], start: Json) -> None:
         self.event: Json | None = None  # an input whose turn has yet to come
         self.output: Json = {}
-        self.changed: list[Signal] = []  # by that input
+        self.changed: list[Signal] = []  # the signals that this input notifies
         self.starting = True  # until the first output
         self.n_steps = self.n_quiet_steps = 0
         self.reported_wait_us = self.reported_threads = 0

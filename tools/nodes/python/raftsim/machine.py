@@ -16,7 +16,7 @@ Call = tuple[str | int, ...]
 POSTPONABLE = {"socket": 1, "pair": 2, "pipe": 2, "close": 0, "setsockopt": 0, "bind": 0,
                "listen": 0, "connect": 0, "provide": 0}
 
-# At most so many calls wait for the next line, which therefore stays short enough.
+# The most calls that wait for the next line, which therefore stays short enough.
 MAX_UNSENT = 32
 
 
@@ -25,7 +25,7 @@ def error(number: int, *path: Any) -> OSError:
 
 
 class Readiness(Signal):
-    """What raftsim has said last of a socket or a pipe."""
+    """The last poll() events of a socket or a pipe, and the tasks that wait for it."""
 
     __slots__ = "events", "edges", "room", "data"
 
@@ -36,7 +36,7 @@ class Readiness(Signal):
 
 
 class Machine:
-    """Descriptors are raftsim's here, and so count from 0."""
+    """Makes the calls. Descriptors are raftsim's here, and so count from 0."""
 
     def __init__(self) -> None:
         self.readiness: dict[int, Readiness] = {}
@@ -45,7 +45,7 @@ class Machine:
         self.file: list[int] | None = None  # as predicted by the input's "file"
         self.postponed: list[Call] = []
         self.write_back: Callable[[], None] | None = None  # while a file is mapped
-        # While a step is traced, this gets each call and its result.
+        # The tracer's callback for each call and its result.
         self.on_call: Callable[[Call, int], None] | None = None
 
     def begin(self) -> None:

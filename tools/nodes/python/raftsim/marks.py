@@ -27,7 +27,7 @@ MAX_FILES = 200
 
 GENERATED = "_pb2.py", "_pb2_grpc.py"
 
-# A mark tells these of its statement. CPython can switch threads right before one that
+# The flags of a statement. CPython can switch threads right before one that
 # begins a function or follows a 'with'. One that uses an attribute or a global variable
 # may share that with other threads.
 CAN_SWITCH, SHARES = 1, 2
@@ -100,7 +100,7 @@ def turn_after(statement: ast.stmt) -> ast.stmt:
 class Marker:
     def __init__(self, path: str, source: bytes) -> None:
         self.path, self.name = path, f"_raftsim_{hash((path, source)) % 2**64:x}"
-        self.variables: set[str] = set()  # 'global' has named them so far
+        self.variables: set[str] = set()  # the names declared 'global' so far
         self.lines: set[int] = set()
 
     def mark(self, statement: ast.stmt, can_switch: bool) -> ast.stmt:
@@ -165,7 +165,7 @@ def insert(tree: ast.Module, source: bytes, path: str) -> None:
 class Marks:
     def __init__(self) -> None:
         self.unreported: dict[str, Json] = {}  # coverage for the next output, by path
-        # It gets a mark's path, line and flags, and says if it wants that line again.
+        # The callback for a mark's path, line and flags. True asks for that line again.
         self.on_reach: Callable[[str, int, int], bool] | None = None
 
     def unreported_of(self, path: str) -> Json:

@@ -85,7 +85,7 @@ class Observer:
         self.role, self.term, self.vote, self.commit = "follower", 0, 0, 0
         self.snapshot = (0, 0)  # the index and term of the entry before `log`
         self.log: list[Json] = []
-        self.elements: list[Any] = []  # the Raft's own, of which `log` was made
+        self.elements: list[Any] = []  # the Raft's own entries, from which `log` was made
         # The last whole log before the first snapshot, and its commit index.
         self.uncompacted: tuple[list[Json], int] = [], 0
         self.has_seen_command = self.is_numbering_checked = False

@@ -25,21 +25,20 @@ from .machine import error, machine
 from .patching import is_library, replace
 from .scheduler import scheduler
 
-# On the node's disk. A folder in it tells later incarnations that a real file was
-# removed.
+# The folder of whiteouts on the node's disk, each of which hides a removed real file.
 OWN_FOLDER = "/.raftsim"
 
 
 class Paths:
-    """All paths here are absolute."""
+    """The state of the overlay. All paths here are absolute."""
 
     def __init__(self) -> None:
         self.home = self.folder = getcwd()
-        self.real_reads: set[str] = set()
-        self.import_reads: set[str] = set()  # by imports, before the node starts
-        self.import_folders: list[str] = []
+        self.real_reads: set[str] = set()  # the real files that the Raft has opened
+        self.import_reads: set[str] = set()  # the paths that imports have looked for
+        self.import_folders: list[str] = []  # the folders that imports have made
         self.starting = True  # until the first output
-        self.setup_files: list[str] = []
+        self.setup_files: list[str] = []  # the files that start() itself has made
 
     def is_setup(self) -> bool:
         """Tells whether start() itself makes a file, such as a configuration. That
@@ -127,6 +126,7 @@ class NamedFile(Description):
 
 
 def on_host(path: str, follow: bool = True) -> os.stat_result | None:
+    """Returns the status of a real file, even if the node does not see it."""
     try:
         return real_stat(path, follow_symlinks=follow)
     except OSError:

@@ -21,7 +21,7 @@ class Pipe:
     def __init__(self) -> None:
         self.input_fd, self.output_fd = 0, 1
         self.owes_output = False
-        self.is_forked = False  # and so the process outlives this incarnation
+        self.is_forked = False  # whether a parent process outlives this incarnation
         self.is_traced = False  # whether the last input asks for tracing.py
         self.suspicion: Json | None = None  # of the glue file, for the next output
         self.guesses: list[str] = []  # for the next output, or the declaration

@@ -10,7 +10,7 @@ from .node import defines
 from .observer import Observer, token_of
 from .scheduler import scheduler
 
-# So many calls in vain, over so many election timeouts, make the glue file suspect.
+# The calls in vain, and the election timeouts, after which the glue file is suspect.
 MAX_FUTILE_CALLS = 5
 MAX_FUTILE_TIMEOUTS = 3
 
@@ -21,7 +21,7 @@ class Proposals:
     def __init__(self, observer: Observer) -> None:
         self.observer, self.node = observer, observer.node
         self.name = "write" if defines(type(self.node), "write") else "propose"
-        self.n_ended = 0
+        self.n_ended = 0  # the calls that ended before any command was in the log
         self.first_end_us = 0
         self.error: BaseException | None = None
 

@@ -27,7 +27,7 @@ PAUSE_CHANCES = (0.0, 0.02, 0.1, 0.1)
 LONGEST_PAUSE = 0.25
 PAUSED_SHARE = 0.15
 
-# A task that polls so often without blocking is waiting for time to pass.
+# The polls without blocking after which a task is taken to wait for time to pass.
 BUSY_POLLS = 200_000
 POLLS_PER_TICK = 200
 
@@ -38,15 +38,15 @@ class Task:
     def __init__(self, number: int, function: Callable[[], object] | None) -> None:
         self.number = number
         self.function = function
-        self.baton: Any = None  # a real lock, from when it first runs
-        self.wakes = 0  # a timer or signal of an earlier wait has a lower count
+        self.baton: Any = None  # the real lock on which its thread waits for its turn
+        self.wakes = 0  # the count of ended waits, which outdates their timers
         self.locks_held = 0
         self.just_released: object = None  # the last lock, since it last blocked
         self.no_pause_until_us = 0
         self.polls_left = BUSY_POLLS
-        # It waits for this condition, which any thread may test, and so blocks like this.
+        # The arguments of its wait, if any thread may test the condition.
         self.awaits: tuple[Callable[[], object], Any, int | None] | None = None
-        self.runs_glue = False  # it runs a method of the user's class, such as propose()
+        self.runs_glue = False  # whether it runs a method such as propose()
 
 
 class Signal(dict[Task, int]):
@@ -62,24 +62,24 @@ class Scheduler:
     def __init__(self) -> None:
         self.now_us = 0
         self.called_us = 0  # the time to which raftsim has advanced the clock
-        self.ahead_us = 0  # ahead of raftsim's clock, by the sleeps that start-up skipped
+        self.ahead_us = 0  # the lead over raftsim's clock, from skipped start-up sleeps
         self.timeout_us = 0  # the Raft's shortest election timeout
-        self.tick_us = 0  # shorter sleeps share a step of the simulator
-        self.slack_us = 0  # raftsim may call so late without making a timer late
-        self.has_run = True  # a task has run since the last output
+        self.tick_us = 0  # the resolution of timers, within which sleeps share a step
+        self.slack_us = 0  # the delay of a step that does not yet make a timer late
+        self.has_run = True  # whether a task has run since the last output
         self.main = self.current = Task(1, None)
-        self.observer = Task(0, None)  # is current while no task runs
+        self.observer = Task(0, None)  # the current task while state() or the kit runs
         self.n_tasks = 1
         self.runnable: list[Task] = []
         # When, a serial number, the task, its wakes, and when raftsim has to call.
         self.timers: list[tuple[int, int, Task, int, int]] = []
         self.n_timers = self.longest_wait_us = 0
-        self.spinning = Signal()
+        self.spinning = Signal()  # the tasks in a busy wait
         self.pool: list[tuple[Any, list[Task]]] = []  # real threads without a task
-        self.unfinished = 0  # locks that are held, pauses and syncs
+        self.unfinished = 0  # the count of held locks, pauses and running syncs
         self.idle: Callable[[], None] | None = None  # None before the node starts
-        self.on_resume: Callable[[], None] | None = None  # a task begins or goes on
-        self.on_unlock: Callable[[], None] | None = None  # a task has no lock any more
+        self.on_resume: Callable[[], None] | None = None  # after each task switch
+        self.on_unlock: Callable[[], None] | None = None  # after a task's last unlock
         self.rng = random.Random(0)
         self.switch_chance = self.pause_chance = 0.0
 

@@ -49,7 +49,7 @@ def check_flags(flags: int) -> int:
 
 
 class Endpoint(Channel):
-    """raftsim knows nodes, and so hosts are kept here."""
+    """An open socket. raftsim knows only nodes, so the IP addresses are kept here."""
 
     ip, port = ANY_IP, 0  # the port is 0 if only raftsim knows it
     peer: Any = None

@@ -179,7 +179,7 @@ class Threads:
     def __init__(self) -> None:
         self.active: dict[int, threading.Thread] = getattr(threading, "_active")
         self.tolerated: tuple[type[BaseException], ...] = ()
-        self.endings: dict[str, bool] = {}  # each with whether raftsim knows of it
+        self.endings: dict[str, bool] = {}  # tolerated errors; True once reported
 
     def start(self, thread: Any) -> None:
         if thread._started.is_set():

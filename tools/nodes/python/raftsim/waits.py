@@ -1,4 +1,4 @@
-"""Says where the Raft's threads and coroutines wait."""
+"""Reports where the Raft's threads and coroutines wait, to explain a stall."""
 
 import collections
 import gc
@@ -16,7 +16,7 @@ BLOCKING_CODE = Scheduler.block.__code__, Scheduler.end_step.__code__
 # The kit's own reasons to hold a thread up, which say nothing about the Raft.
 PAUSES = Scheduler.pause.__code__, Scheduler.end_step.__code__
 
-# So many threads at one location are pointed out, because they may be a leak.
+# The number of threads at one location that is pointed out as a possible leak.
 MANY_THREADS = 500
 
 

@@ -26,7 +26,7 @@ class FutureCancelledError(Exception):
 
 
 class Future:
-    """Its thread runs the callbacks."""
+    """grpc.Future, with a thread of its own that runs the callbacks."""
 
     __hash__ = serial_hash
 

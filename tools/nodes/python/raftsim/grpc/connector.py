@@ -121,7 +121,7 @@ def await_greeting(connection: socket.socket) -> None:
 
 
 class Connector:
-    """Its thread does not refer to the channel, which closes when it is dropped."""
+    """A channel's connection. Its thread must not keep a dropped channel alive."""
 
     def __init__(self, target: str, options: Any) -> None:
         self.target, self.options = target, DEFAULTS | dict(options or ())

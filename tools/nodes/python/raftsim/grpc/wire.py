@@ -163,7 +163,7 @@ class Link:
         self.socket = connection
         self.unsent = bytearray()
         self.is_sending = self.is_ending = False
-        self.changed = Signal()  # it is ending, or has answered a ping
+        self.changed = Signal()  # notified at its end, and at a pong
         self.heard_at = now()
         self.awaits_pong = False
         self.pings_sent = self.pings_taken = 0  # since this side last sent data

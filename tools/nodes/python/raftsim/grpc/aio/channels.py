@@ -97,7 +97,7 @@ async def in_background(wait: Callable[[], object]) -> None:
 
 
 class UnaryUnaryCall:
-    """It is under way before it is awaited. Cancelling its waiter cancels it."""
+    """A call, which starts before it is awaited. Cancelling its waiter cancels it."""
 
     __hash__ = serial_hash
     __class_getitem__: Any = classmethod(lambda cls, parameters: cls)
@@ -161,7 +161,7 @@ class UnaryUnaryCall:
 
 
 class InterceptedCall:
-    """Its task runs the interceptors, and then waits for the call that they return."""
+    """A call whose task runs the interceptors, and awaits what they return."""
 
     __hash__ = serial_hash
 
