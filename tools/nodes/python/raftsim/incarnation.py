@@ -146,18 +146,10 @@ class Incarnation:
     def after_write(self, node: int) -> None:
         """A Raft that works off a backlog may vote in one term and go on to the next.
         raftsim has to see each term, vote and role in which it has sent something."""
-        task = scheduler.current
         if pipe.is_traced and self.tracer is not None:
             self.tracer.note_send(node)
-        if self.starting or task is scheduler.observer:
-            return
-        scheduler.current = scheduler.observer
-        try:
-            has_changed = self.observer.has_changed(self.node.state())
-        except Exception:  # in the middle of a change; the step's end will tell
-            has_changed = False
-        scheduler.current = task
-        if has_changed:
+        if not (self.starting or scheduler.current is scheduler.observer) and (
+                scheduler.observe(self.observer.has_changed)):
             scheduler.end_step()
 
     def take(self, event: Json) -> None:

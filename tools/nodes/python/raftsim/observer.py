@@ -333,7 +333,8 @@ class Observer:
                                  "committed. That is a defect, unless it is a snapshot: "
                                  "then define snapshot(self)")
 
-    def has_changed(self, state: Any) -> bool:
+    def has_changed(self) -> bool:
+        state: Any = self.node.state()
         return (self.role_of(state[0]), state[1], self.vote_of(state[2])) != (
             self.role, self.term, self.vote)
 

@@ -107,17 +107,14 @@ class Preemptor:
         return self.until_us + scheduler.ahead_us - scheduler.now_us
 
     def state(self) -> Any:
-        task, scheduler.current = scheduler.current, scheduler.observer
-        try:
+        def read() -> Any:
             node: Any = self.observer.node
             role, term, vote, log, commit = node.state()
             size = len(log if isinstance(log, list) else list(log))
             return (role, operator.index(term), str(vote), size, commit,
                     self.observer.compacts and node.snapshot())
-        except Exception:  # in the middle of a change
-            return None
-        finally:
-            scheduler.current = task
+
+        return scheduler.observe(read)
 
     def note_state(self) -> None:
         if scheduler.current is not scheduler.observer:

@@ -217,6 +217,17 @@ class Scheduler:
             task.wakes += 1
             self.runnable.append(task)
 
+    def observe(self, read: Callable[[], Any]) -> Any:
+        """Calls `read` as the observer, which neither blocks nor lets time pass. Returns
+        None if it raises an exception, as state() may in the middle of a change."""
+        task, self.current = self.current, self.observer
+        try:
+            return read()
+        except Exception:
+            return None
+        finally:
+            self.current = task
+
     # --- for `idle` -----------------------------------------------------------------
 
     def next_timer(self) -> tuple[int, int, Task, int, int] | None:

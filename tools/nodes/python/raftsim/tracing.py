@@ -97,7 +97,7 @@ class Tracer:
     def begin(self) -> None:
         """Begins before the next thread runs, unless it has begun."""
         if scheduler.on_resume is None:
-            self.state, self.stack = self.read(), []
+            self.state, self.stack = scheduler.observe(self.read), []
             scheduler.on_resume, machine.on_call = self.resume, self.note_call
 
     def end(self) -> None:
@@ -143,27 +143,21 @@ class Tracer:
 
     # --- the state ------------------------------------------------------------------
 
-    def read(self) -> State | None:
-        observer, task = self.observer, scheduler.current
-        scheduler.current = scheduler.observer
-        try:
-            state: Any = observer.node.state()
-            role, term, vote, log, commit = state
-            name = role_named(role)
-            return State(ROLES.index(name) if name else None, int(term),
-                         observer.votes.get(str(vote)), int(commit),
-                         int(observer.node.snapshot()[0]) if observer.compacts else 0,
-                         list(log))
-        except Exception:  # in the middle of a change, or of the start
-            return None
-        finally:
-            scheduler.current = task
+    def read(self) -> State:
+        observer = self.observer
+        state: Any = observer.node.state()
+        role, term, vote, log, commit = state
+        name = role_named(role)
+        return State(ROLES.index(name) if name else None, int(term),
+                     observer.votes.get(str(vote)), int(commit),
+                     int(observer.node.snapshot()[0]) if observer.compacts else 0,
+                     list(log))
 
     def add(self, what: str, value: int) -> None:
         self.items.append({"what": what, "value": value, "stack": json_of(self.stack)})
 
     def note_changes(self) -> None:
-        old, new = self.state, self.read()
+        old, new = self.state, scheduler.observe(self.read)
         if new is None:
             return
         self.state = new
@@ -173,13 +167,9 @@ class Tracer:
             value = getattr(new, what)
             if value != getattr(old, what) and value is not None:
                 self.add(what, value)
-        task, scheduler.current = scheduler.current, scheduler.observer
-        try:
-            same = common_length(old.log, new.log)
-        except Exception:  # in the user's __eq__()
+        same = scheduler.observe(lambda: common_length(old.log, new.log))
+        if same is None:  # The user's __eq__() has raised an exception.
             return
-        finally:
-            scheduler.current = task
         if same < len(old.log):
             self.add("truncate", new.snapshot + same + 1)
         if same < len(new.log):
