@@ -121,13 +121,6 @@ def scatter(take: Callable[[int], bytes], buffers: Iterable[Any]) -> int:
     return len(data)
 
 
-def sendfile(number: int, in_fd: int, offset: int | None, count: int) -> int:
-    if offset is None:
-        problems.mistake(f"os.sendfile() without an offset is not simulated"
-                         f"{problems.here()}. Give it one.")
-    return write(number, os.pread(in_fd, count, offset))
-
-
 def dup(number: int) -> int:
     return table.add(machine.call("dup", number, -1)[0], table.open[number])
 
@@ -186,12 +179,11 @@ def ioctl(number: int, request: int, argument: Any = 0, mutate_flag: bool = True
 def install() -> None:
     calls: dict[str, Callable[..., Any]] = {
         "read": read, "write": write, "close": table.close, "dup": dup, "dup2": dup2,
-        "fstat": fstat, "set_blocking": set_blocking,
+        "set_blocking": set_blocking,
         "get_blocking": lambda number: not table.open[number].flags & os.O_NONBLOCK,
         "readv": lambda number, views: scatter(lambda size: read(number, size), views),
         "readinto": lambda number, view: scatter(lambda size: read(number, size), [view]),
         "writev": lambda number, buffers: write(number, b"".join(buffers)),
-        "sendfile": sendfile,
         "isatty": lambda number: False, "get_inheritable": lambda number: False,
         "set_inheritable": lambda number, inheritable: None}
     for name, simulated in calls.items():

@@ -109,10 +109,7 @@ def adjust_uuid(uuid: Any) -> None:
 
 
 def adjust_ssl(ssl: Any) -> None:
-    def refuse(*arguments: Any, **options: Any) -> None:
-        refusals.refuse("TLS", "Configure your Raft without it.")
-
-    ssl.SSLContext.wrap_socket = ssl.SSLContext.wrap_bio = refuse
+    ssl.SSLContext.wrap_socket = ssl.SSLContext.wrap_bio = refusals.refuse_tls
     # httpx reads all certificates for each client, which takes longer than 100 steps.
     for name in "load_verify_locations", "set_default_verify_paths":
         setattr(ssl.SSLContext, name, lambda *arguments, **options: None)

@@ -22,12 +22,14 @@ STORAGE = "In start(), give your Raft a storage class that uses open() or sqlite
 # The functions of os that have no translation, and the advice for each.
 FUNCTIONS = {
     "symlink": "In start(), replace it by os.link() or shutil.copy().",
-    **dict.fromkeys(("mkfifo", "eventfd", "eventfd_read", "eventfd_write", "splice"),
+    **dict.fromkeys(("mkfifo", "eventfd_read", "eventfd_write"),
                     "In start(), replace it by code that uses os.pipe()."),
+    **dict.fromkeys(("eventfd", "timerfd_create", "splice"),
+                    "In start(), replace it by a pipe."),
     **dict.fromkeys(("chroot", "mknod", "getxattr", "setxattr", "removexattr", "statx",
                      "openpty", "posix_openpt", "login_tty", "setns", "pidfd_open",
-                     "timerfd_create", "timerfd_gettime", "timerfd_gettime_ns",
-                     "timerfd_settime", "timerfd_settime_ns"),
+                     "timerfd_gettime", "timerfd_gettime_ns", "timerfd_settime",
+                     "timerfd_settime_ns"),
                     "In start(), replace that call."),
 }
 
@@ -45,6 +47,9 @@ def refuse(what: str, advice: str) -> NoReturn:
 
 def refusal(what: str, advice: str) -> Callable[..., NoReturn]:
     return lambda *arguments, **options: refuse(what, advice)
+
+
+refuse_tls = refusal("TLS", "Configure your Raft without it.")
 
 
 def audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -77,15 +82,6 @@ def system(command: Any) -> int:
     return 0 if command in ("clear", "cls") else child_process()
 
 
-def alarm(*arguments: Any) -> NoReturn:
-    refuse("A timer that sends a signal", "In start(), replace it by a threading.Timer.")
-
-
-def real_descriptor(name: str) -> Any:
-    """Nothing would ever come from one."""
-    return lambda *_, **__: refuse(f"os.{name}()", "In start(), replace it by a pipe.")
-
-
 def install() -> None:
     sys.addaudithook(audit)
     for name, advice in FUNCTIONS.items():
@@ -94,6 +90,6 @@ def install() -> None:
     replace(os, fork=child_process, forkpty=child_process, system=system)
     replace(sys.modules.get("_posixsubprocess") or __import__("_posixsubprocess"),
             fork_exec=child_process)
-    for name in "eventfd", "timerfd_create", "splice":
-        replace(os, **{name: real_descriptor(name)})
+    alarm = refusal("A timer that sends a signal",
+                    "In start(), replace it by a threading.Timer.")
     replace(signal, alarm=alarm, setitimer=alarm, set_wakeup_fd=lambda *_, **__: -1)

@@ -11,6 +11,7 @@ import importlib
 import sys
 from typing import Any
 
+from ..refusals import refuse_tls
 from ..standins import refused_names
 from .channels import (Call, Channel, Future, FutureCancelledError, FutureTimeoutError,
                        InterceptedChannel, ReadyFuture, UnaryUnaryMultiCallable)
@@ -18,7 +19,7 @@ from .connector import RpcError
 from .server_base import (HandlerCallDetails, RpcMethodHandler, ServicerContext,
                           ServiceRpcHandler, handler_maker)
 from .servers import Server
-from .wire import ChannelConnectivity, StatusCode, refuse_tls
+from .wire import ChannelConnectivity, StatusCode
 
 __version__ = "1.76.0"
 

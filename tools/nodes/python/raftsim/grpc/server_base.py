@@ -6,10 +6,11 @@ import sys
 import traceback
 from collections.abc import Callable, Sized
 from contextlib import suppress
-from typing import Any, NoReturn
+from typing import Any
 
 from .. import problems
 from ..patching import is_library
+from ..refusals import refuse_tls
 from ..scheduler import Signal, scheduler
 from . import wire
 from .wire import Link, StatusCode
@@ -268,8 +269,7 @@ class BaseServer:
         port: int = listener.getsockname()[1]
         return port
 
-    def add_secure_port(self, *arguments: Any, **options: Any) -> NoReturn:
-        wire.refuse_tls()
+    add_secure_port = refuse_tls
 
     def _dispatch(self, context: Any) -> None:
         """Has the servicer called. Takes 1 from _n_calls when that has returned."""

@@ -20,9 +20,9 @@ import threading
 import traceback
 from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import suppress
-from typing import Any, NoReturn
+from typing import Any
 
-from ..refusals import refuse
+from ..refusals import refusal, refuse
 from ..scheduler import Signal, scheduler
 from ..threads import threads
 
@@ -57,14 +57,9 @@ ChannelConnectivity = numbered("ChannelConnectivity", STATE_NAMES)
 Metadatum = collections.namedtuple("Metadatum", "key value")
 Options = dict[str, Any]
 
-
-def refuse_streaming(*arguments: Any, **options: Any) -> NoReturn:
-    refuse("A streaming call of gRPC",
-           "In your file, replace the function that makes it by one with unary calls.")
-
-
-def refuse_tls(*arguments: Any, **options: Any) -> NoReturn:
-    refuse("TLS", "Configure your Raft without it.")
+refuse_streaming = refusal(
+    "A streaming call of gRPC",
+    "In your file, replace the function that makes it by one with unary calls.")
 
 
 def now() -> float:

@@ -4,11 +4,11 @@
 
 import sys
 
+from ...refusals import refuse_tls
 from .. import __getattr__
 from .channels import (AioRpcError, BaseError, Channel, ClientCallDetails, Metadata,
                        UnaryUnaryCall, UnaryUnaryMultiCallable, UsageError)
 from .servers import AbortError, Server, ServicerContext
-from ..wire import refuse_tls
 
 insecure_channel = Channel
 secure_channel = refuse_tls
