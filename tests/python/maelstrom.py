@@ -28,7 +28,7 @@ class Maelstrom(raftsim.Node):
         sys.stdin, self.input = map(open, os.pipe(), "rw")
         self.output, sys.stdout = map(open, os.pipe(), "rw")
         self.send_body(type="init", msg_id=1, node_id=self.node_id(self.me),
-                  node_ids=[self.node_id(node) for node in self.nodes])
+                       node_ids=[self.node_id(node) for node in self.nodes])
         threading.Thread(target=self.send).start()
         threading.Thread(target=self.receive).start()
         self.run_script("maelstrom_raft.py")

@@ -190,8 +190,9 @@ class Preemptor:
         pause_us = 1 + int(scheduler.timeout_us * LONGEST_PAUSE * self.rng.random()**2)
         now_us, pause_us = scheduler.now_us, min(pause_us, self.left_us())
         budget_us = max(now_us, self.latest.pop(task, Preemption([], 0, 0)).budget_us)
-        self.latest[task] = Preemption(raft_stack(frame), now_us + pause_us,
-                                budget_us + int(pause_us / PAUSED_SHARE), self.state())
+        budget_us += int(pause_us / PAUSED_SHARE)
+        self.latest[task] = Preemption(raft_stack(frame), now_us + pause_us, budget_us,
+                                       self.state())
         self.n_preempted += 1
         scheduler.pause(pause_us)
         self.latest[task] = self.latest[task]._replace(after=self.state())

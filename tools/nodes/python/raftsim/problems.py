@@ -107,7 +107,7 @@ def crashed(error: BaseException) -> NoReturn:
     output: Json = {"crashed": identify(error)}
     if pipe.is_traced:
         stack = [(frame.f_code, line) for frame, line
-                  in traceback.walk_tb(error.__traceback__) if is_raft_frame(frame)]
+                 in traceback.walk_tb(error.__traceback__) if is_raft_frame(frame)]
         output["watched"] = [exception_item("raise", error, reversed(stack))]
     for add in before_crash:
         add(output)

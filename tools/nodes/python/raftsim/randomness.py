@@ -104,7 +104,7 @@ _pinned: dict[int, tuple[int, object]] = {}
 def serial_id(thing: object) -> int:
     """Replaces id(). An object without weak references is kept alive for its number."""
     return serial_hash(thing) or _pinned.setdefault(id(thing),
-                                                  (next(_next_serial), thing))[0]
+                                                    (next(_next_serial), thing))[0]
 
 
 class StableHash:

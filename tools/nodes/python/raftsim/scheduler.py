@@ -217,12 +217,12 @@ class Scheduler:
             task.wakes += 1
             self.runnable.append(task)
 
-    def observe(self, read: Callable[[], Any]) -> Any:
+    def observe(self, read: Callable[..., Any], *arguments: Any) -> Any:
         """Calls `read` as the observer, which neither blocks nor lets time pass. Returns
         None if it raises an exception, as state() may in the middle of a change."""
         task, self.current = self.current, self.observer
         try:
-            return read()
+            return read(*arguments)
         except Exception:
             return None
         finally:

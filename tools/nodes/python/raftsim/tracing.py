@@ -167,7 +167,7 @@ class Tracer:
             value = getattr(new, what)
             if value != getattr(old, what) and value is not None:
                 self.add(what, value)
-        same = scheduler.observe(lambda: common_length(old.log, new.log))
+        same = scheduler.observe(common_length, old.log, new.log)
         if same is None:  # The user's __eq__() has raised an exception.
             return
         if same < len(old.log):

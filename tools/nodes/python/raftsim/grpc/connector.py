@@ -67,8 +67,8 @@ class Exchange:
         name, _, details, initial, trailing = header
         code, options = StatusCode[name], self.connector.options
         if too_large := (wire.too_large(options, body, is_sent=False)
-                      or wire.metadata_too_large(options, initial)
-                      or wire.metadata_too_large(options, [*trailing, ("", details)])):
+                         or wire.metadata_too_large(options, initial)
+                         or wire.metadata_too_large(options, [*trailing, ("", details)])):
             return self.end(StatusCode.RESOURCE_EXHAUSTED, too_large)
         self.initial_metadata = wire.unpack(initial)
         self.trailing_metadata = wire.unpack(trailing)

@@ -311,7 +311,7 @@ class BaseServer:
             if self._is_stopping:
                 context._reply(StatusCode.UNAVAILABLE, "Server is shutting down")
             elif too_large := (wire.too_large(self._options, body, is_sent=False)
-                            or wire.metadata_too_large(self._options, header[3])):
+                               or wire.metadata_too_large(self._options, header[3])):
                 context._reply(StatusCode.RESOURCE_EXHAUSTED, too_large)
             elif self._most_calls is not None and self._n_calls >= self._most_calls:
                 context._reply(StatusCode.RESOURCE_EXHAUSTED,
