@@ -48,6 +48,10 @@ KNOW_BLACK_BOXES = (
     "tools/command/view/records.js",
 )
 
+# Only these may know the path of raftsim itself: to find its files, and to name it to
+# a kit's build script. A step of a run must not start another raftsim.
+KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/program/launch.c")
+
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
@@ -134,6 +138,17 @@ def mentions_of_black_boxes(top: Path) -> list[str]:
     ]
 
 
+def uses_of_own_path(top: Path) -> list[str]:
+    """Returns a fault for each file that could start raftsim past the order of layers."""
+    return [
+        f"{name}: do not use /proc/self/exe; return data, and let a higher module run it"
+        for folder in ("sim", "tools/command")
+        for path in sorted((top / folder).rglob("*.[ch]"))
+        if (name := path.relative_to(top).as_posix()) not in KNOW_OWN_PATH
+        if "/proc/self/exe" in path.read_text(encoding="utf-8")
+    ]
+
+
 def writes_to_cluster(top: Path) -> list[str]:
     """Returns a fault for each change of the cluster's fields outside sim/world."""
     field = r"\bcluster->(?:\w|\.|\[(?:[^][]|\[[^]]*\])*\])+"
@@ -186,7 +201,7 @@ def main() -> int:
     ]
     faults += calls_of_observers(top) + unlisted_tests(top)
     faults += questions_for_programs(top) + writes_to_cluster(top)
-    faults += mentions_of_black_boxes(top)
+    faults += mentions_of_black_boxes(top) + uses_of_own_path(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

@@ -66,11 +66,9 @@ uint64_t compose_support(const struct sim_node_type *type)
     bool is_steady = (type->assumes & SIM_ASSUMES_STEADY_CLOCKS) != 0;
     bool has_reads =
         traits.serves_reads || (type->features & SIM_FEATURE_READS) != 0;
-    bool takes_large = !traits.hides_commits &&
-                       !program_cuts_commands(type, COMPOSE_LARGE_BYTES);
+
     return type->features | (traits.makes_calls ? COMPOSE_TIME_OF_DAY : 0) |
-           (takes_large ? COMPOSE_LARGE : 0) |
-           (traits.hides_commits ? 0 : COMPOSE_STATE) |
+           (traits.hides_commits ? 0 : COMPOSE_STATE | COMPOSE_LARGE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
            (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE : 0) |
            (has_reads ? COMPOSE_READS : 0);

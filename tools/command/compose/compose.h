@@ -31,7 +31,7 @@
     (UINT64_C(1) << 36) /* It shows its state, and takes large values. */
 #define COMPOSE_TIME_OF_DAY (UINT64_C(1) << 37) /* It has such a clock. */
 
-/* Returns what the type supports. A program may be run once to find out. */
+/* Returns what the type declares; runner/smoke.h also tries large values. */
 uint64_t compose_support(const struct sim_node_type *type);
 
 /* Returns how many kinds of fault such a node gets. */

@@ -1,5 +1,5 @@
-/* Reads what a node that hides its state says of itself, and doubts the user's
- * file if that cannot be right. */
+/* Reads what a node that hides its state says of itself, and suspects the
+ * user's file if that cannot be right. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -10,18 +10,18 @@
  */
 #define UNLED_TIMEOUTS 4u
 
-/* In a trial, an order has to work within so many election timeouts. */
+/* In a smoke run, an order has to work within so many election timeouts. */
 #define FAILING_TIMEOUTS 20u
 
 /* --- the leader ----------------------------------------------------------- */
 
-static void doubt_leader(struct program_node *node, char *problem)
+static void suspect_leader(struct program_node *node, char *problem)
 {
-    program__doubt(node, PROGRAM_LEADER, problem);
+    program__suspect(node, PROGRAM_LEADER, problem);
     free(problem);
 }
 
-static void doubt_silence(struct program_node *node, uint64_t now_us)
+static void check_silence(struct program_node *node, uint64_t now_us)
 {
     if (node->served->writes == 0 || node->claim.leads ||
         !sim_set_is_empty(&node->served->leaders)) {
@@ -30,7 +30,7 @@ static void doubt_silence(struct program_node *node, uint64_t now_us)
     node->unled_us = node->unled_us > 0 ? node->unled_us : now_us;
     if (now_us - node->unled_us >=
         UNLED_TIMEOUTS * node->options.election_timeout_max_us) {
-        doubt_leader(
+        suspect_leader(
             node,
             sim_format("writes work, but no node has said that it leads. %s%s",
                        node->status[0] != '\0'
@@ -43,9 +43,10 @@ static void doubt_silence(struct program_node *node, uint64_t now_us)
     }
 }
 
-/* Two leaders are a reason for a trial. A defect rarely elects a majority of
- * the nodes there, but a pattern that fits what followers say always does. */
-static void doubt_rivals(struct program_node *node)
+/* Two leaders are a reason for a smoke run. A defect rarely elects a majority
+ * of the nodes there, but a pattern that fits what followers say always does.
+ */
+static void check_rivals(struct program_node *node)
 {
     struct sim_set leaders = node->served->leaders;
     if (node->claim.term > 0 && node->claim.term == node->served->term) {
@@ -53,14 +54,14 @@ static void doubt_rivals(struct program_node *node)
     }
     uint32_t count = sim_set_count(&leaders);
     if (count > 1 &&
-        (!node->program->is_on_trial || count > node->options.n_nodes / 2)) {
-        doubt_leader(node,
-                     sim_format("without any fault, %u of %u nodes say that "
-                                "they lead at once. Let the pattern match only "
-                                "what the leader of one Raft group says of "
-                                "itself. If it does, the server elects several "
-                                "leaders.",
-                                count, node->options.n_nodes));
+        (!node->program->smoke.is_on || count > node->options.n_nodes / 2)) {
+        suspect_leader(
+            node, sim_format("without any fault, %u of %u nodes say that "
+                             "they lead at once. Let the pattern match only "
+                             "what the leader of one Raft group says of "
+                             "itself. If it does, the server elects several "
+                             "leaders.",
+                             count, node->options.n_nodes));
     }
 }
 
@@ -89,16 +90,16 @@ static void take_lead(const struct program_output *output,
 /* --- orders --------------------------------------------------------------- */
 
 /* An order may fail for good reasons, also without faults. */
-static void doubt_order(const struct program_output *output,
-                        enum program_part part, const char *reason)
+static void suspect_admin_request(const struct program_output *output,
+                                  enum program_part part, const char *reason)
 {
     struct program_node *node = output->node;
-    uint64_t *first_us = &node->program->first_failure_us;
-    if (program__is_trial_of(part) && *first_us == 0) {
+    uint64_t *first_us = &node->program->smoke.first_failure_us;
+    if (program__is_smoke_run_of(node->program, part) && *first_us == 0) {
         *first_us = output->input->now_us;
     }
-    if (node->program->is_on_trial &&
-        (*first_us == 0 || !program__is_trial_of(part) ||
+    if (node->program->smoke.is_on &&
+        (*first_us == 0 || !program__is_smoke_run_of(node->program, part) ||
          output->input->now_us <
              *first_us +
                  FAILING_TIMEOUTS * node->options.election_timeout_max_us)) {
@@ -107,7 +108,7 @@ static void doubt_order(const struct program_output *output,
     char *problem = sim_format("without any fault, this request never works, "
                                "so check it and its \"ok\": %s",
                                reason);
-    program__doubt(node, part, problem);
+    program__suspect(node, part, problem);
     free(problem);
 }
 
@@ -122,7 +123,7 @@ static void take_admin_result(const struct program_output *output,
     const char *const outcomes[] = {sim_outcome_name(SIM_OUTCOME_OK),
                                     sim_outcome_name(SIM_OUTCOME_UNKNOWN),
                                     sim_outcome_name(SIM_OUTCOME_REFUSED)};
-    const char *names[SIM_ADMIN_COUNT];
+    const char *const *names = program__part_names + PROGRAM_SNAPSHOTS;
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
     const struct sim_json_value *about = program__member(json, item, "about");
@@ -131,9 +132,6 @@ static void take_admin_result(const struct program_output *output,
         sim_json_unfit(json, item, "the result of an order",
                        "give the strings \"about\" and \"outcome\"");
         return;
-    }
-    for (unsigned i = 0; i < SIM_ADMIN_COUNT; i++) {
-        names[i] = program__part_name(PROGRAM_SNAPSHOTS + i);
     }
     program__refuse_unknown(json, item, keys);
     size_t admin_request = program__choice(json, about, names, SIM_ADMIN_COUNT);
@@ -146,17 +144,17 @@ static void take_admin_result(const struct program_output *output,
     }
     if (outcome == SIM_OUTCOME_OK) {
         node->claim.done |= 1u << admin_request;
-        node->program->done |= 1u << admin_request;
+        node->program->history.admin_done |= 1u << admin_request;
         return;
     }
     const char *reason =
         program__remark(output, program__member(json, item, "reason"));
     sim_answers_add(&node->answers, SIM_OUTPUT_WARNING)->warning = reason;
-    if ((node->program->done >> admin_request & 1u) == 0 &&
+    if ((node->program->history.admin_done >> admin_request & 1u) == 0 &&
         json->n_problems == 0) {
-        doubt_order(output,
-                    (enum program_part)(PROGRAM_SNAPSHOTS + admin_request),
-                    reason);
+        suspect_admin_request(
+            output, (enum program_part)(PROGRAM_SNAPSHOTS + admin_request),
+            reason);
     }
 }
 
@@ -173,7 +171,7 @@ void program__take_claims(const struct program_output *output)
         take_admin_result(output, item);
     }
     if (node->program->traits.claims_lead && node->served != NULL) {
-        doubt_silence(node, output->input->now_us);
-        doubt_rivals(node);
+        check_silence(node, output->input->now_us);
+        check_rivals(node);
     }
 }

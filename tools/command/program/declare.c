@@ -620,7 +620,7 @@ bool program__take_declaration(struct program *program, const char *line)
     }
     sim_json_close(&json, &problems);
     for (size_t i = 0; is_json && i < problems.count; i++) {
-        fprintf(stderr, "raftsim: --node '%s': %s: %s\n", program->word,
+        fprintf(stderr, "raftsim: --node '%s': %s: %s\n", program->node_option,
                 problems.items[i].pointer, problems.items[i].message);
         good = false;
     }

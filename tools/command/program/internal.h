@@ -8,7 +8,7 @@
  *   answer.c   reads the lines that it prints.
  *   calls.c    serves its system calls.
  *   debug.c    serves its debugger.
- *   doubt.c    decides if an oddity is a mistake in the user's file.
+ *   suspicion.c records suspected mistakes in the user's file.
  *   log.c      follows its log and its snapshots.
  *   apply.c    follows what it commits and applies.
  *   repeats.c  spares it some repetitions of a command.
@@ -30,6 +30,7 @@
 #include "tools/command/program/child.h"
 #include "tools/command/program/lines.h"
 #include "tools/command/program/program.h"
+#include "tools/command/program/suspicion.h"
 
 /* A program's clock runs `speed` / PROGRAM_SPEED times as fast as its node. */
 #define PROGRAM_SPEED UINT64_C(1024)
@@ -42,22 +43,6 @@
 
 #define PROGRAM_ROLE_NAME_SIZE 48u
 
-/* A user's file for a kit has these parts, and each may or may not work. */
-enum program_part {
-    PROGRAM_PROPOSALS,
-    PROGRAM_WRITES, /* These three follow enum sim_write_way. */
-    PROGRAM_APPENDS,
-    PROGRAM_DELETES,
-    PROGRAM_READS,
-    PROGRAM_MISSING, /* Reads of a key without a value. */
-    PROGRAM_LEADER,
-    PROGRAM_SNAPSHOTS, /* From here on, they follow enum sim_admin_request. */
-    PROGRAM_TRANSFER,
-    PROGRAM_ADD,
-    PROGRAM_REMOVE,
-    PROGRAM_PARTS,
-};
-
 /* The last reads, or writes, that failed. */
 #define PROGRAM_QUOTES 9u
 struct program_failures {
@@ -65,11 +50,32 @@ struct program_failures {
     char patterns[480];                /* The last one's "mismatch", or "". */
 };
 
+/* What the runs of this process have shown of the program. */
+struct program_history {
+    /* First name of a role that a node had after its own campaign. */
+    char leader_name[PROGRAM_ROLE_NAME_SIZE];
+    bool has_candidates; /* Whether a name was taken to mean a candidate. */
+    uint32_t admin_done; /* A bit for each admin request that has worked. */
+    struct program_failures failures[2]; /* By `is_read`. */
+    struct program_suspicion *suspicions;
+    size_t n_suspicions, n_taken; /* The runner has the first `n_taken`. */
+};
+
+/* State of a smoke run. It is zero in any other process. */
+struct program_smoke_run {
+    bool is_on;
+    enum program_part part;
+    bool tries_length;         /* Whether all commands have one size. */
+    bool has_passed;           /* Whether `part` has worked. */
+    uint64_t first_failure_us; /* First failure of its admin request, or 0. */
+    uint64_t n_ambiguous;      /* Reads that returned several values. */
+};
+
 struct program {
     struct sim_node_type type;
     struct sim_program traits;
     char name[SIM_NODE_NAME_MAX + 1];
-    char *word; /* The user gave this to --node. */
+    char *node_option; /* The user gave this to --node. */
     struct strvec argv;
     /* If false, it gets only the first protocol's inputs. */
     bool declares;
@@ -87,24 +93,10 @@ struct program {
     struct strvec substituted;
     struct strvec guesses; /* Those of its declaration, then of its runs. */
     size_t n_declared_guesses;
-    /* The first name of a role that a node had after its own campaign. */
-    char leader_name[PROGRAM_ROLE_NAME_SIZE];
-    bool has_candidates; /* Whether a name was taken to mean a candidate. */
-    struct lines lines;  /* It has told these since they were last taken. */
-    char *binary;        /* It names the program's build, or is NULL. */
-    bool is_on_trial; /* This process only finds out whether the file works. */
-    uint64_t first_failure_us; /* Its order has first failed then, or is 0. */
-    uint32_t
-        done; /* Each sim_admin_request that has worked in any run has a bit. */
-    /* A trial has shown that each part works at these sizes of cluster. */
-    struct sim_set proved_sizes[PROGRAM_PARTS];
-    /* The sizes at which program__review() has found no mistake. */
-    struct sim_set reviewed_sizes[PROGRAM_PARTS];
-    struct program_failures failures[2]; /* By `is_read`. */
-    uint64_t n_ambiguous; /* Reads of a trial that returned several values. */
-    /* The last size that program_cuts_commands() has tried, and its output. */
-    uint32_t cut_trial_bytes;
-    bool cuts;
+    struct lines lines; /* It has told these since they were last taken. */
+    char *binary;       /* It names the program's build, or is NULL. */
+    struct program_history history;
+    struct program_smoke_run smoke;
     struct program *before;
 };
 
@@ -128,7 +120,7 @@ struct program_request {
 
 /* It counts the calls of a service that went wrong in the same way, while no
  * call has worked in the run. */
-struct program_doubt {
+struct program_streak {
     uint64_t count;
     uint64_t term, since_us, applied; /* They are noted at the first call. */
 };
@@ -244,12 +236,12 @@ struct program_node {
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
     struct sim_service_counts *served; /* They count for the whole run. */
-    struct program_doubt empty_reads;
+    struct program_streak empty_reads;
     /* The calls that may have failed because of the file, by `is_read`. */
     uint64_t n_suspect_calls[2];
     bool has_odd_reply[2]; /* One of those was not a closed port. */
     /* These count its calls of each enum sim_write_way. */
-    struct program_doubt failed_ways[SIM_WRITE_DELETE + 1];
+    struct program_streak failed_ways[SIM_WRITE_DELETE + 1];
     uint64_t n_done[SIM_WRITE_DELETE + 1];
     uint32_t n_changes_asked; /* It was asked for so many changes of members. */
     uint64_t n_written;       /* It has answered so many writes with OK. */
@@ -352,6 +344,9 @@ bool program__read_members(const uint8_t *bytes, size_t size,
 
 /* --- program.c and start.c ------------------------------------------------ */
 
+/* Returns the type's program, or a zeroed one if it is not a program. */
+struct program *program__of(const struct sim_node_type *type);
+
 /* Answers the input, by asking the program if that is needed. */
 void program__take_input(struct program_node *node,
                          const struct sim_input *input);
@@ -368,9 +363,6 @@ bool program__check_start(struct program *program);
 void program__take_claims(const struct program_output *output);
 
 /* --- commands.c ----------------------------------------------------------- */
-
-/* The shortest stand-in for a command has this size. */
-#define PROGRAM_MIN_COMMAND_BYTES 5u
 
 /* Adds a command to `node->line`, or its stand-in if it is too long. */
 void program__put_command(struct program_node *node, const char *name,
@@ -445,46 +437,38 @@ void program__end_debug(struct program_node *node);
 bool program__take_output(struct program_node *node,
                           const struct sim_input *input, const char *line);
 
-/* Prints on stderr what the program printed while it was loaded, and then why
- * it cannot be run. */
-void program__print_problem(const struct program *program, const char *problem);
-
 /* Prints the output's "error" on stderr. Returns false if it has none. */
 bool program__print_error(const struct program *program,
                           const struct sim_json *json);
 
-/* --- doubt.c -------------------------------------------------------------- */
-
-/* Returns only if that part of the user's file is known to work. Otherwise it
- * prints the problem, and ends the process with EXIT_BAD_INPUT. */
-void program__doubt(struct program_node *node, enum program_part part,
-                    const char *problem);
-
-/* Gives the part a trial, and ends the process only if that finds a mistake. */
-void program__review(struct program_node *node, enum program_part part);
+/* --- suspicion.c ---------------------------------------------------------- */
 
 /* A read that uses the wrong key, or returns a refusal as a value, still works
  * now and then. */
 #define PROGRAM_PROVING_READS 16u
 
-/* These call program__doubt() before a change, and for an output's "doubt". */
-void program__doubt_changes(struct program_node *node);
-void program__take_doubt(struct program_node *node, struct sim_json *json);
+/* The protocol's name of each part. */
+extern const char *const program__part_names[PROGRAM_PARTS];
 
-/* Returns the word for a part in the protocol. */
-const char *program__part_name(enum program_part part);
+/* Records a suspicion, unless the part has worked in this run. */
+void program__suspect(struct program_node *node, enum program_part part,
+                      const char *problem);
 
-/* Returns whether this process gives that part its trial. */
-bool program__is_trial_of(enum program_part part);
+/* Asks for a smoke run of the part, which has to find a mistake itself. */
+void program__review(const struct program_node *node, enum program_part part);
 
-/* Returns whether this process was started to give the file a trial. */
-bool program__is_trial(void);
+/* Prints a mistake that is certain, and ends the process. */
+void program__refuse_file(struct program_node *node, const char *problem);
 
-/* Returns the size of each command in a trial of lengths, and otherwise 0. */
-uint64_t program__trial_bytes(void);
+/* These call program__suspect() before a change, and for the key "doubt". */
+void program__suspect_change(struct program_node *node);
+void program__take_suspicion(struct program_node *node, struct sim_json *json);
 
-/* Ends such a process once the part that is in doubt has worked. */
-void program__end_trial_if_proved(struct program_node *node);
+bool program__is_smoke_run_of(const struct program *program,
+                              enum program_part part);
+
+/* Sets `has_passed` once the part of a smoke run has worked. */
+void program__note_smoke_pass(const struct program_node *node);
 
 /* --- view.c --------------------------------------------------------------- */
 
@@ -578,9 +562,9 @@ void program__judge_read(const struct program_output *output,
 void program__take_failure(const struct program_output *output,
                            const struct sim_json_value *result, bool is_read);
 
-/* Calls program__doubt() with the last failures beside their patterns. */
-void program__doubt_replies(struct program_node *node, enum program_part part,
-                            const char *problem);
+/* Calls program__suspect() with the last failures beside their patterns. */
+void program__suspect_replies(struct program_node *node, enum program_part part,
+                              const char *problem);
 
 /* Implements `review_replies` of struct sim_program. */
 const char *program__review_replies(struct sim_node *base, bool of_reads);

@@ -221,17 +221,16 @@ static void refuse_snapshot(struct program_node *node, struct sim_position last)
     if (node->program->shows_variables &&
         has_position(&node->log,
                      (struct sim_position){last.index, last.term})) {
-        program__doubt(node, PROGRAM_SNAPSHOTS,
-                       "the snapshot's index and term seem to be swapped.");
+        program__suspect(node, PROGRAM_SNAPSHOTS,
+                         "the snapshot's index and term seem to be swapped.");
     }
-    /* A trial cannot decide this, because the term stays without faults. */
+    /* A smoke run cannot decide this, because the term stays without faults. */
     if (node->program->shows_variables && last.term == node->hard_state.term &&
         last.index == node->log.snapshot.index) {
-        program__print_problem(
-            node->program, "the snapshot's term became the current one, while "
-                           "its index stayed. Let your file show the term of "
-                           "its last entry, or else mend the Raft.");
-        program_child_abandon(&node->child);
+        program__refuse_file(
+            node, "the snapshot's term became the current one, while "
+                  "its index stayed. Let your file show the term of "
+                  "its last entry, or else mend the Raft.");
     }
     program_child_fail(&node->child,
                        "reached an invalid state: its snapshot ends with %s, "
@@ -461,7 +460,7 @@ void program__append(struct program_node *node, const struct sim_entry *entry)
     sim_answers_append(&node->answers, entry);
     add(&node->log, entry);
     if (entry->kind == SIM_ENTRY_CONFIGURATION) {
-        node->program->done |= 1u << SIM_ADMIN_REMOVE;
+        node->program->history.admin_done |= 1u << SIM_ADMIN_REMOVE;
     }
 }
 

@@ -6,7 +6,6 @@ command_sources += files(
   'commands.c',
   'debug.c',
   'declare.c',
-  'doubt.c',
   'error_line.c',
   'input.c',
   'launch.c',
@@ -18,6 +17,7 @@ command_sources += files(
   'reply.c',
   'service.c',
   'start.c',
+  'suspicion.c',
   'values.c',
   'view.c',
 )

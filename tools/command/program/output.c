@@ -445,16 +445,6 @@ static void take_object(const struct program_output *output)
     }
 }
 
-void program__print_problem(const struct program *program, const char *problem)
-{
-    const struct sim_text *errors = &program->errors;
-    if (errors->size > 0) {
-        fprintf(stderr, "%s%s", errors->bytes,
-                errors->bytes[errors->size - 1] == '\n' ? "" : "\n");
-    }
-    fprintf(stderr, "raftsim: --node '%s': %s\n", program->word, problem);
-}
-
 bool program__print_error(const struct program *program,
                           const struct sim_json *json)
 {
@@ -463,7 +453,7 @@ bool program__print_error(const struct program *program,
     if (error == NULL || sim_json_top(json)->n_values > 1) {
         return false;
     }
-    program__print_problem(program, error);
+    program_print_problem(&program->type, error);
     return true;
 }
 
@@ -517,7 +507,7 @@ bool program__take_output(struct program_node *node,
     if (is_json) {
         lines_take(&node->program->lines, &json, top);
         program__take_guesses(node->program, &json, top);
-        program__take_doubt(node, &json);
+        program__take_suspicion(node, &json);
     }
     if (crash != NULL) {
         program_child_crashed(&node->child, crash);

@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/options.h"
 #include "tools/command/program/internal.h"
+#include "tools/command/program/launch.h"
 
 #define MAX_SPEED (UINT64_C(1) << 30)
 
@@ -36,8 +37,8 @@ static bool start_child(struct program_node *node)
 static void ask(struct program_node *node, const struct sim_input *input)
 {
     char *output;
-    node->child.quiet = !shows_errors || node->program->is_on_trial;
-    program__end_trial_if_proved(node);
+    node->child.quiet = !shows_errors;
+    program__note_smoke_pass(node);
     bool answers = (input->kind != SIM_INPUT_START || start_child(node)) &&
                    program__converse(node, &output);
     if (answers && node->is_traced) {
@@ -182,7 +183,7 @@ void program__take_input(struct program_node *node,
                            (struct sim_position){node->hard_state.term, 0});
     } else {
         if (input->kind == SIM_INPUT_CHANGE) {
-            program__doubt_changes(node);
+            program__suspect_change(node);
         }
         program__put_input(node, input);
         ask(node, input);
@@ -297,6 +298,22 @@ void program_set_breakpoint(struct program_breakpoint *breakpoint)
     latest->breakpoint = breakpoint;
 }
 
+void program_begin_smoke_run(const struct sim_node_type *type,
+                             enum program_part part, uint32_t command_bytes)
+{
+    latest = program__of(type);
+    latest->tracer = NULL;
+    latest->breakpoint = NULL;
+    latest->history = (struct program_history){0};
+    latest->smoke = (struct program_smoke_run){
+        .is_on = true, .part = part, .tries_length = command_bytes > 0};
+    if (command_bytes > 0) {
+        latest->limits.max_command_bytes = command_bytes;
+    }
+    shows_errors = reports_hangs = false;
+    program_limit_step_timeout(UINT32_MAX);
+}
+
 /* --- the type ------------------------------------------------------------- */
 
 static const struct sim_node_type functions = {
@@ -317,6 +334,19 @@ static const struct sim_node_type functions = {
 bool program_is_type(const struct sim_node_type *type)
 {
     return type->create == create;
+}
+
+struct program *program__of(const struct sim_node_type *type)
+{
+    static struct program none;
+    return type != NULL && program_is_type(type) ? (struct program *)type
+                                                 : &none;
+}
+
+bool program_uses_native_kit(const struct sim_node_type *type)
+{
+    return program_is_type(type) &&
+           launch_kind_of(program__of(type)->node_option) == LAUNCH_NATIVE;
 }
 
 bool program_stays_alive(const struct sim_node_type *type)
@@ -404,9 +434,9 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
                                            .unshown_votes = unshown_votes,
                                            .claim = claim,
                                            .end = end},
-                                .word = sim_strdup(word),
+                                .node_option = sim_strdup(word),
                                 .argv = argv,
-                                .is_on_trial = program__is_trial(),
+
                                 .before = latest};
     latest = program;
     program->type.name = program->name;
@@ -415,9 +445,7 @@ const struct sim_node_type *program_type(const char *word, struct strvec argv)
     name_it(program);
     program_end_idle_processes();
     bool good = read_step_limit() && program__ask_declaration(program);
-    if (program__trial_bytes() > 0) {
-        program->limits.max_command_bytes = program__trial_bytes();
-    }
+
     if (!program->is_silent) {
         program->errors.size = 0;
     }
@@ -432,9 +460,13 @@ void program_forget(void)
     strvec_free(&program->substituted);
     strvec_free(&program->guesses);
     lines_clear(&program->lines);
+    for (size_t i = 0; i < program->history.n_suspicions; i++) {
+        free(program->history.suspicions[i].problem);
+    }
+    free(program->history.suspicions);
     free(program->binary);
     free(program->errors.bytes);
-    free(program->word);
+    free(program->node_option);
     free(program);
 }
 

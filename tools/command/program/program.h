@@ -14,7 +14,7 @@
 /* Returns the type of nodes that run `argv`, which it takes over. The program
  * is started once, to ask what it declares. The type lasts until the process
  * ends; only nodes of the last one can be created. If the declaration is
- * refused, prints why and returns NULL. `word` is that of --node. */
+ * refused, prints why and returns NULL. `node_option` is that of --node. */
 const struct sim_node_type *program_type(const char *word, struct strvec argv);
 
 /* Starts a node of the last type once. Returns false if the program never gives
@@ -47,14 +47,10 @@ struct program_limits {
 
 struct program_limits program_limits(const struct sim_node_type *type);
 
-/* Tries whether a server behind the native kit cuts or refuses long commands,
- * although its file states no limit. If so, prints the limit on stderr and
- * returns true: a failure then says nothing about its Raft. */
-bool program_print_unstated_limit(const struct sim_node_type *type);
+/* The shortest stand-in for a command has this size. */
+#define PROGRAM_MIN_COMMAND_BYTES 5u
 
-/* Tries whether the native kit stops at a command of this size, because the
- * glue cuts it. A server that refuses it, or fails, does not count. */
-bool program_cuts_commands(const struct sim_node_type *type, uint32_t bytes);
+bool program_uses_native_kit(const struct sim_node_type *type);
 
 /* Returns the libraries that its build took in place of others, as it declares.
  * The list is empty for a type that is not a program. */

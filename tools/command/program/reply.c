@@ -13,12 +13,12 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-/* A kind of call gets a trial if it has never worked, and has failed so often
- * by so many election timeouts. The trial lasts 80 of those, and a server may
- * need most of them to form its cluster. */
+/* A kind of call gets a smoke run if it has never worked, and has failed so
+ * often by so many election timeouts. The smoke run lasts 80 of those, and a
+ * server may need most of them to form its cluster. */
 #define REVIEW_CALLS 3u
 #define REVIEW_TIMEOUTS 30u
-#define TRIAL_TIMEOUTS 70u
+#define SMOKE_TIMEOUTS 70u
 
 /* A leader that has applied so many entries has committed some writes. */
 #define WORKING_ENTRIES 3u
@@ -55,11 +55,11 @@ const char *program__remark(const struct program_output *output,
 
 /* --- calls that fail ------------------------------------------------------ */
 
-void program__doubt_replies(struct program_node *node, enum program_part part,
-                            const char *problem)
+void program__suspect_replies(struct program_node *node, enum program_part part,
+                              const char *problem)
 {
     const struct program_failures *last =
-        &node->program->failures[part >= PROGRAM_READS];
+        &node->program->history.failures[part >= PROGRAM_READS];
     struct sim_text text = {0};
     sim_text_add(&text, "%s The last replies were:", problem);
     for (unsigned i = 0; i < PROGRAM_QUOTES; i++) {
@@ -69,7 +69,7 @@ void program__doubt_replies(struct program_node *node, enum program_part part,
     }
     sim_text_add(&text, "%s%s", last->patterns[0] != '\0' ? "\n  " : "",
                  last->patterns);
-    program__doubt(node, part, text.bytes);
+    program__suspect(node, part, text.bytes);
     free(text.bytes);
 }
 
@@ -80,7 +80,8 @@ static enum program_part unproved_part(const struct program_node *node,
     if (!of_reads) {
         return node->served->writes == 0 ? PROGRAM_WRITES : PROGRAM_PARTS;
     }
-    if (node->served->values == 0 && !program__is_trial_of(PROGRAM_MISSING)) {
+    if (node->served->values == 0 &&
+        !program__is_smoke_run_of(node->program, PROGRAM_MISSING)) {
         return PROGRAM_READS;
     }
     return node->served->empty_reads == 0 ? PROGRAM_MISSING : PROGRAM_PARTS;
@@ -105,15 +106,15 @@ void program__take_failure(const struct program_output *output,
             "reply, or raftsim cannot tell a lost write from a failed read."};
     struct program_node *node = output->node;
     struct sim_json *json = output->json;
-    struct program_failures *last = &node->program->failures[is_read];
+    struct program_failures *last = &node->program->history.failures[is_read];
     quote(last->reasons[(node->options.id - 1) % PROGRAM_QUOTES],
           sizeof *last->reasons, program__member(json, result, "reason"));
     quote(last->patterns, sizeof last->patterns,
           program__member(json, result, "mismatch"));
     /* The file is not suspected while the server is seen not to work. */
     bool may_work =
-        is_read
-            ? node->served->writes > 0 || program__is_trial_of(PROGRAM_MISSING)
+        is_read ? node->served->writes > 0 ||
+                      program__is_smoke_run_of(node->program, PROGRAM_MISSING)
         : node->program->traits.hides_commits
             ? last->patterns[0] != '\0'
             : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
@@ -125,9 +126,9 @@ void program__take_failure(const struct program_output *output,
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
         output->input->now_us / node->options.election_timeout_min_us;
-    if (part < PROGRAM_PARTS && n_timeouts >= TRIAL_TIMEOUTS &&
-        program__is_trial_of(part)) {
-        program__doubt_replies(node, part, problems[part]);
+    if (part < PROGRAM_PARTS && n_timeouts >= SMOKE_TIMEOUTS &&
+        program__is_smoke_run_of(node->program, part)) {
+        program__suspect_replies(node, part, problems[part]);
     } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS &&
                node->n_suspect_calls[is_read] >= REVIEW_CALLS) {
         program__review(node, part);
@@ -145,25 +146,25 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
             program__review(node, PROGRAM_MISSING);
         }
     }
-    return node->program->failures[of_reads].patterns;
+    return node->program->history.failures[of_reads].patterns;
 }
 
 /* --- the value of a read -------------------------------------------------- */
 
 /* A server that has several values in most replies may be meant to, as with the
  * previous value beside the current one. If it is rarer, it is a defect. */
-static void doubt_ambiguous(struct program_node *node, const char *reason)
+static void suspect_ambiguous(struct program_node *node, const char *reason)
 {
     program__review(node, PROGRAM_READS);
-    if (node->program->is_on_trial &&
-        ++node->program->n_ambiguous >= PROGRAM_PROVING_READS) {
+    if (node->program->smoke.is_on &&
+        ++node->program->smoke.n_ambiguous >= PROGRAM_PROVING_READS) {
         char *problem =
             sim_format("most reads return several values, or a list twice, "
                        "also in a run without faults. If the server is meant "
                        "to, read in a way that returns only the current value, "
                        "once. Otherwise it has a defect. For example, %s",
                        reason);
-        program__doubt(node, PROGRAM_READS, problem);
+        program__suspect(node, PROGRAM_READS, problem);
         free(problem);
     }
 }
@@ -216,7 +217,7 @@ static void take_value(struct program_node *node, uint64_t key,
                        "another key, %.*s. Let the write and the read "
                        "use the key that they are given.",
                        (int)command.key_size, (const char *)command.key);
-        program__doubt(node, PROGRAM_READS, problem);
+        program__suspect(node, PROGRAM_READS, problem);
         free(problem);
     }
     if (!is_of_key) {
@@ -301,16 +302,16 @@ void program__judge_read(const struct program_output *output,
                    program__is_true(json, result, "pipelined"), response);
     }
     if (is_valueless) {
-        char advice[sizeof node->program->failures->patterns];
+        char advice[sizeof node->program->history.failures->patterns];
         quote(advice, sizeof advice, program__member(json, result, "mismatch"));
-        program__doubt(node, PROGRAM_READS,
-                       sim_answers_own(&node->answers,
-                                       sim_format("%s. %s", reason, advice)));
+        program__suspect(node, PROGRAM_READS,
+                         sim_answers_own(&node->answers,
+                                         sim_format("%s. %s", reason, advice)));
         if (node->served->empty_reads == 0) {
             program__review(node, PROGRAM_MISSING);
         }
     } else if (is_ambiguous) {
-        doubt_ambiguous(node, reason);
+        suspect_ambiguous(node, reason);
     } else if (values != NULL) {
         response->result.reason = ""; /* The trace has the value itself. */
     }

@@ -19,7 +19,7 @@
 /* A kind of call is written wrongly if it has never worked in the run, and has
  * gone wrong so often at one node. Empty reads end a run with a violation, so
  * they have to be noticed within the shortest scenario. */
-#define DOUBT_CALLS 3u
+#define SUSPECT_CALLS 3u
 #define EMPTY_TIMEOUTS 2u
 
 static uint64_t hash_of_key(const struct sim_command *command)
@@ -167,18 +167,18 @@ static bool has_applied_write(const struct program_log *log, uint64_t key)
 }
 
 /* An append or a delete that never works would leave a pass that claims it. */
-static void doubt_way(struct program_node *node,
-                      const struct program_request *request)
+static void check_write_kind(struct program_node *node,
+                             const struct program_request *request)
 {
-    struct program_doubt *doubt = &node->failed_ways[request->way];
+    struct program_streak *streak = &node->failed_ways[request->way];
     if (request->way == SIM_WRITE_SET || !request->was_serving ||
         node->n_done[request->way] > 0) {
         return;
     }
-    doubt->applied = doubt->count == 0 ? node->n_written : doubt->applied;
-    if (++doubt->count >= DOUBT_CALLS &&
-        node->n_written >= doubt->applied + DOUBT_CALLS) {
-        program__doubt_replies(
+    streak->applied = streak->count == 0 ? node->n_written : streak->applied;
+    if (++streak->count >= SUSPECT_CALLS &&
+        node->n_written >= streak->applied + SUSPECT_CALLS) {
+        program__suspect_replies(
             node, (enum program_part)(PROGRAM_WRITES + request->way),
             sim_phrase("writes work, but no %s has been answered with OK. Let "
                        "it answer as a write does.",
@@ -205,11 +205,11 @@ static bool has_acknowledged(const struct program_node *node, uint64_t key,
  * with OK. A single node is not doubted if there can be more: a mistake shows
  * in every cluster, but a server that fails only when it is alone has a defect.
  */
-static void doubt_empty_read(const struct program_output *output,
+static void check_empty_read(const struct program_output *output,
                              const struct program_request *request)
 {
     struct program_node *node = output->node;
-    struct program_doubt *doubt = &node->empty_reads;
+    struct program_streak *streak = &node->empty_reads;
     bool hides = node->program->traits.hides_commits;
     uint64_t now_us = output->input->now_us;
     if ((node->options.n_nodes == 1 && node->program->limits.max_nodes != 1) ||
@@ -217,21 +217,21 @@ static void doubt_empty_read(const struct program_output *output,
                 : has_applied_write(&node->log, request->key))) {
         return;
     }
-    if (doubt->count == 0 || doubt->term != node->hard_state.term) {
-        *doubt = (struct program_doubt){.term = node->hard_state.term,
-                                        .since_us = now_us,
-                                        .applied = node->n_written};
+    if (streak->count == 0 || streak->term != node->hard_state.term) {
+        *streak = (struct program_streak){.term = node->hard_state.term,
+                                          .since_us = now_us,
+                                          .applied = node->n_written};
     }
-    if (++doubt->count >= DOUBT_CALLS &&
-        now_us - doubt->since_us >=
+    if (++streak->count >= SUSPECT_CALLS &&
+        now_us - streak->since_us >=
             EMPTY_TIMEOUTS * node->options.election_timeout_min_us &&
-        (!hides || node->n_written >= doubt->applied + DOUBT_CALLS)) {
-        program__doubt(node, PROGRAM_READS,
-                       "no read has returned a value, although writes of its "
-                       "key are committed. Let the "
-                       "write and the read use the key that they are given, "
-                       "and the same store. If they do, "
-                       "the server does not apply its writes.");
+        (!hides || node->n_written >= streak->applied + SUSPECT_CALLS)) {
+        program__suspect(node, PROGRAM_READS,
+                         "no read has returned a value, although writes of its "
+                         "key are committed. Let the "
+                         "write and the read use the key that they are given, "
+                         "and the same store. If they do, "
+                         "the server does not apply its writes.");
     }
 }
 
@@ -280,14 +280,14 @@ static void take_result(const struct program_output *output,
     if (request->outcome != SIM_OUTCOME_OK) {
         node->served->uninterpreted_reads += is_read && has_mismatch;
         program__take_failure(output, item, is_read);
-        doubt_way(node, request);
+        check_write_kind(node, request);
     } else if (!is_read) {
         node->n_written++;
         node->n_done[request->way]++;
     } else {
         program__judge_read(output, item, request->key, response);
         if (response->result.value == NULL && node->served->values == 0) {
-            doubt_empty_read(output, request);
+            check_empty_read(output, request);
         }
     }
 }

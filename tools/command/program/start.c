@@ -8,7 +8,6 @@
 
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
-#include "tools/command/program/launch.h"
 
 static struct sim_node_options usual_options(uint32_t id, uint32_t n_nodes)
 {
@@ -125,7 +124,7 @@ static bool try_start(struct program *program, uint32_t id, uint32_t n_nodes,
 bool program__check_start(struct program *program)
 {
     const char *started = getenv(HAS_STARTED);
-    if (started != NULL && strcmp(started, program->word) == 0) {
+    if (started != NULL && strcmp(started, program->node_option) == 0) {
         return true;
     }
     char problem[PROGRAM_PROBLEM_SIZE];
@@ -135,11 +134,11 @@ bool program__check_start(struct program *program)
     bool starts = try_start(program, 1, 3, &program->errors, problem) ||
                   try_start(program, 2, 5, NULL, other);
     if (starts) {
-        setenv(HAS_STARTED, program->word, 1);
+        setenv(HAS_STARTED, program->node_option, 1);
     } else {
         terminal_make_plain(problem, TERMINAL_ONE_LINE);
-        program__print_problem(program, problem);
-        fputs(launch_kind_of(program->word) == LAUNCH_NATIVE
+        program_print_problem(&program->type, problem);
+        fputs(program_uses_native_kit(&program->type)
                   ? "The server did not start, so nothing was tested. See "
                     "'raftsim help native'.\n"
                   : "It gave no valid answer to its first input, so nothing "

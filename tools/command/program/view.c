@@ -108,7 +108,7 @@ static void note_role_name(struct program_node *node, const char *text,
                                       name, sim_role_name(role))
                                .text);
     }
-    node->program->has_candidates |= role == SIM_CANDIDATE;
+    node->program->history.has_candidates |= role == SIM_CANDIDATE;
     if (role == SIM_LEADER) {
         memcpy(node->view.new_leader_name, name, sizeof name);
     }
@@ -271,12 +271,15 @@ static void check_leader_name(struct program_node *node,
     bool has_campaigned = now.vote == node->options.id ||
                           (last.role != SIM_FOLLOWER && last.term == now.term);
     bool is_guess = strcasecmp(name, sim_role_name(SIM_LEADER)) != 0;
-    if (now.term > 0 && has_campaigned && program->leader_name[0] == '\0') {
-        memcpy(program->leader_name, name, sizeof program->leader_name);
+    if (now.term > 0 && has_campaigned &&
+        program->history.leader_name[0] == '\0') {
+        memcpy(program->history.leader_name, name,
+               sizeof program->history.leader_name);
     }
-    if (node->options.n_nodes > 1 && strcmp(name, program->leader_name) != 0 &&
+    if (node->options.n_nodes > 1 &&
+        strcmp(name, program->history.leader_name) != 0 &&
         (now.term == 0 ||
-         (is_guess && !has_campaigned && program->has_candidates))) {
+         (is_guess && !has_campaigned && program->history.has_candidates))) {
         char *problem = sim_format(
             "the role \"%s\" was taken to mean leader, but a node has it "
             "without an election, in term %" PRIu64 ". Let your file call each "
@@ -285,10 +288,9 @@ static void check_leader_name(struct program_node *node,
             now.term == 0 ? " If a leader can have term 0, add 1 to all terms."
                           : "");
         if (is_guess) {
-            program__print_problem(program, problem);
-            program_child_abandon(&node->child);
+            program__refuse_file(node, problem);
         }
-        program__doubt(node, PROGRAM_PROPOSALS, problem);
+        program__suspect(node, PROGRAM_PROPOSALS, problem);
         free(problem);
     }
     name[0] = '\0';

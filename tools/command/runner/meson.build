@@ -7,6 +7,7 @@ command_sources += files(
   'request.c',
   'runner.c',
   'settings.c',
+  'smoke.c',
   'values.c',
   'without.c',
 )

@@ -20,6 +20,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/runner/adapt.h"
 #include "tools/command/runner/settings.h"
+#include "tools/command/runner/smoke.h"
 #include "tools/command/runner/without.h"
 
 /* --- the types of its options --------------------------------------------- */
@@ -442,7 +443,7 @@ static char *compose(const struct run_request *request, size_t *size)
 {
     const struct sim_node_type *type = request->type;
     /* A command that runs no node gets every row. */
-    uint64_t support = type != NULL ? compose_support(type) : UINT64_MAX;
+    uint64_t support = type != NULL ? smoke_compose_support(type) : UINT64_MAX;
     uint64_t seed = request->seed.given    ? request->seed.value
                     : request->seeds.given ? request->seeds.range.first
                                            : 1;

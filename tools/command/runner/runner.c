@@ -15,6 +15,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/death.h"
+#include "tools/command/runner/smoke.h"
 
 /* The runner looks at the clock and for interrupts after so many steps. They
  * take about 0.1 ms, or 0.1 s if the nodes are programs. */
@@ -206,9 +207,11 @@ static void live_run_begin(struct live_run *live,
                         getenv("RAFTSIM_PRINTS") != NULL);
 }
 
+/* Call it after each slice, so that no result rests on a suspected file. */
 static bool live_run_goes_on(const struct live_run *live,
                              enum sim_verdict verdict)
 {
+    smoke_check_suspicions(live->options.node_type);
     return verdict == SIM_VERDICT_RUNNING && !runner_is_interrupted() &&
            live->sink.error == 0;
 }

@@ -9,6 +9,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/settings.h"
+#include "tools/command/runner/smoke.h"
 #include "tools/command/verdict/stage.h"
 
 /* So many seeds show what a scenario draws. */
@@ -108,7 +109,7 @@ static bool sets_times(const struct strvec *set)
 static bool fit_composed(const struct test *test,
                          const struct test_scenario *scenario)
 {
-    uint64_t support = compose_support(test->type);
+    uint64_t support = smoke_compose_support(test->type);
     bool fits = !sets_times(&test->request.set);
     for (uint64_t seed = 1;
          fits && seed <= compose_cycle(compose_n_kinds(support)); seed++) {

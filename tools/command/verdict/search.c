@@ -11,6 +11,7 @@
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/smoke.h"
 #include "tools/command/verdict/stage.h"
 
 /* In each round of the floor, a scenario runs one seed, a dense one three, and
@@ -199,10 +200,11 @@ static struct part part_at(const struct test *test, uint64_t place)
                         .turns.period = SCRIPT_PERIOD};
     if (scenario.rank == TEST_COMPOSED) {
         /* Only a whole cycle has each pair of faults once. */
-        part.first = test->start.value > 1
-                         ? compose_cycle_start(compose_support(test->type),
-                                               test->start.value)
-                         : made + 1;
+        part.first =
+            test->start.value > 1
+                ? compose_cycle_start(smoke_compose_support(test->type),
+                                      test->start.value)
+                : made + 1;
         part.turns.period = program_is_type(test->type)
                                 ? COMPOSED_PERIOD_OF_PROGRAM
                                 : COMPOSED_PERIOD;
@@ -330,7 +332,7 @@ static void divide_runs(struct parts *parts, uint64_t runs)
 static void note_pairs(struct test *test, const struct parts *parts)
 {
     struct test_verdict *verdict = &test->verdict;
-    uint64_t support = compose_support(test->type);
+    uint64_t support = smoke_compose_support(test->type);
     uint64_t cycle = compose_cycle(compose_n_kinds(support));
     for (size_t i = 0; i < parts->count; i++) {
         const struct part *part = &parts->items[i];
@@ -410,7 +412,7 @@ bool test_search(struct test *test)
     struct test_verdict *verdict = &test->verdict;
     verdict->election_timeout_us = test_find_timeout_us(test);
     verdict->cuts_commands =
-        program_cuts_commands(test->type, TEST_LARGE_VALUE_BYTES);
+        smoke_cuts_commands(test->type, TEST_LARGE_VALUE_BYTES);
     struct program_limits limits = program_limits(test->type);
     verdict->limits_values = rules_out_large_values(limits.max_value_bytes) ||
                              rules_out_large_values(limits.max_command_bytes);

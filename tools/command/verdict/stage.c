@@ -10,6 +10,7 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
+#include "tools/command/runner/smoke.h"
 
 /* A run of a topic takes milliseconds, unless the nodes are programs. */
 #define TOPIC_SILENCE_US UINT64_C(5000000)
@@ -98,7 +99,7 @@ static uint64_t hash_of(const char *name, const struct outcome *outcome)
 static char *take_composed(struct test *test, const struct outcome *outcome)
 {
     struct composition composition =
-        composition_new(compose_support(test->type), outcome->seed);
+        composition_new(smoke_compose_support(test->type), outcome->seed);
     test_pairs_add_run(&test->verdict.pairs, &composition, outcome->struck);
     char *faults = outcome->failure != NULL
                        ? compose_name_faults(&composition, outcome->struck)

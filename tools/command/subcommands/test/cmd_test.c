@@ -19,6 +19,7 @@
 #include "tools/command/process/jobs_option.h"
 #include "tools/command/program/launch.h"
 #include "tools/command/program/program.h"
+#include "tools/command/runner/smoke.h"
 #include "tools/command/subcommands/test/evidence.h"
 #include "tools/command/subcommands/test/help.h"
 #include "tools/command/subcommands/test/screen.h"
@@ -279,7 +280,7 @@ static bool may_come_of_limit(const struct test *test)
         }
     }
     return verdict->n_findings > 0 && !runner_is_interrupted() &&
-           program_print_unstated_limit(test->type);
+           smoke_print_unstated_limit(test->type);
 }
 
 static enum exit_code go(struct test *test)

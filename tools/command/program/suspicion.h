@@ -1,0 +1,57 @@
+/* Suspected mistakes in the user's file for a kit, as data for the runner.
+ *
+ * A leader that logs no command may have been given them in the wrong form, or
+ * may have good reasons to refuse. So a node only records a suspicion, and its
+ * run goes on. The runner decides by a run without faults (runner/smoke.h). */
+#ifndef TOOLS_PROGRAM_SUSPICION_H
+#define TOOLS_PROGRAM_SUSPICION_H
+
+#include "sim/node.h"
+
+/* The parts of the user's file, each of which may or may not work. */
+enum program_part {
+    PROGRAM_PROPOSALS,
+    PROGRAM_WRITES, /* Three parts in the order of enum sim_write_way. */
+    PROGRAM_APPENDS,
+    PROGRAM_DELETES,
+    PROGRAM_READS,
+    PROGRAM_MISSING,   /* Reads of a key without a value. */
+    PROGRAM_LEADER,    /* The pattern by which a node claims to lead. */
+    PROGRAM_SNAPSHOTS, /* Four parts in the order of the admin requests. */
+    PROGRAM_TRANSFER,
+    PROGRAM_ADD,
+    PROGRAM_REMOVE,
+    PROGRAM_PARTS,
+};
+
+struct program_suspicion {
+    enum program_part part;
+    uint32_t n_nodes;         /* Size of the cluster for the smoke run. */
+    bool needs_admin_request; /* Whether that run has to request the part. */
+    /* Message for the user if the part does not work there either. With NULL,
+     * only a suspicion that arises in the smoke run counts. */
+    char *problem;
+};
+
+/* Takes the oldest suspicion that was not taken yet, and returns false if there
+ * is none. A repeated suspicion is given only once. The type owns `problem`. */
+bool program_take_suspicion(const struct sim_node_type *type,
+                            struct program_suspicion *suspicion);
+
+/* Prints on stderr what the program printed while it was loaded, and then why
+ * it cannot be run. */
+void program_print_problem(const struct sim_node_type *type,
+                           const char *problem);
+
+/* Returns the cluster size for a smoke run that is nearest to `wanted`. */
+uint32_t program_smoke_nodes(const struct sim_node_type *type, uint32_t wanted);
+
+/* Dedicates this process to a smoke run of `part`, and forgets earlier runs.
+ * Each command has `command_bytes`, unless that is 0. */
+void program_begin_smoke_run(const struct sim_node_type *type,
+                             enum program_part part, uint32_t command_bytes);
+
+/* Returns whether the part has worked there, before any suspicion. */
+bool program_has_passed_smoke_run(const struct sim_node_type *type);
+
+#endif
