@@ -124,6 +124,12 @@ Glue is not asked after the exit.
   The thread that holds the lock waits for a lock:
   at pthread_mutex_lock(&first); /* the other thread's wait */
 
+It has not begun to listen, so no wait is long enough to blame the port.
+
+  $ run --set expect.progress_within=20s | unnamed | pick '^FAILED'
+  FAILED: progress was violated
+  [1]
+
 ## A function of a header is named with that header
 
   $ needs_places

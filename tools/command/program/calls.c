@@ -222,6 +222,8 @@ static bool serve(struct program_node *node, char **line)
     const struct sim_call_result reply =
         sim_kernel_call(node->kernel, type, arguments, node->now_us);
     node->n_tickets += reply.result < 0 && reply.n_values > 0;
+    node->has_listened =
+        node->has_listened || strcmp(type->name, "listen") == 0;
     *line += rest - call;
     if (*rest == '\0') {
         put_reply(node, &reply);

@@ -237,9 +237,8 @@ struct program_node {
     struct program_repeats repeats;
     struct sim_service_counts *served; /* They count for the whole run. */
     struct program_streak empty_reads;
-    /* The calls that may have failed because of the file, by `is_read`. */
-    uint64_t n_suspect_calls[2];
-    bool has_odd_reply[2]; /* One of those was not a closed port. */
+    /* Whether a call may have failed because of the file, by `is_read`. */
+    bool has_suspect_call[2];
     /* These count its calls of each enum sim_write_way. */
     struct program_streak failed_ways[SIM_WRITE_DELETE + 1];
     uint64_t n_done[SIM_WRITE_DELETE + 1];
@@ -257,6 +256,7 @@ struct program_node {
     uint8_t *call_bytes; /* They hold the strings of the current call. */
     size_t call_bytes_capacity;
     uint64_t n_tickets, n_tickets_done;
+    bool has_listened; /* Whether it has called `listen`. */
 
     /* This step made these changes, and the answers own their bytes. */
     struct sim_data *changes;

@@ -13,10 +13,9 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/program/internal.h"
 
-/* A kind of call gets a smoke run if it has never worked, and has failed so
- * often by so many election timeouts. The smoke run lasts 80 of those, and a
- * server may need most of them to form its cluster. */
-#define REVIEW_CALLS 3u
+/* A kind of call gets a smoke run if it has never worked, and still fails after
+ * this many election timeouts. The smoke run lasts 80 of those, and a server
+ * may need most of them to form its cluster. */
 #define REVIEW_TIMEOUTS 30u
 #define SMOKE_TIMEOUTS 70u
 
@@ -118,19 +117,21 @@ void program__take_failure(const struct program_output *output,
         : node->program->traits.hides_commits
             ? last->patterns[0] != '\0'
             : node->role == SIM_LEADER && node->log.applied >= WORKING_ENTRIES;
-    if (!may_work && !program__is_true(json, result, "misfit")) {
+    /* No port is wrong for a server that listens on none: it may have a
+     * deadlock. */
+    bool may_be_wrong_request = program__is_true(json, result, "misfit") &&
+                                (node->kernel == NULL || node->has_listened);
+    if (!may_work && !may_be_wrong_request) {
         return;
     }
-    node->n_suspect_calls[is_read]++;
-    node->has_odd_reply[is_read] |= may_work;
+    node->has_suspect_call[is_read] = true;
     enum program_part part = unproved_part(node, is_read);
     uint64_t n_timeouts =
         output->input->now_us / node->options.election_timeout_min_us;
     if (part < PROGRAM_PARTS && n_timeouts >= SMOKE_TIMEOUTS &&
         program__is_smoke_run_of(node->program, part)) {
         program__suspect_replies(node, part, problems[part]);
-    } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS &&
-               node->n_suspect_calls[is_read] >= REVIEW_CALLS) {
+    } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS) {
         program__review(node, part);
     }
 }
@@ -139,8 +140,7 @@ const char *program__review_replies(struct sim_node *base, bool of_reads)
 {
     struct program_node *node = (struct program_node *)base;
     enum program_part part = unproved_part(node, of_reads);
-    /* A closed port may also be due to a deadlock, or to a thread's panic. */
-    if (node->has_odd_reply[of_reads] && part < PROGRAM_PARTS) {
+    if (node->has_suspect_call[of_reads] && part < PROGRAM_PARTS) {
         program__review(node, part);
         if (of_reads && node->served->empty_reads == 0) {
             program__review(node, PROGRAM_MISSING);
