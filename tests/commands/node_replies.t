@@ -120,6 +120,14 @@ So is one whose end is not recognised.
     node 1: port 7001: Connection timed out after 5 bytes: \x05done
     /client/frame: the reply is not complete by {"length":"u8"}
 
+## A pattern that stops fitting is not taken for a stall (all)
+
+  $ native "$lines" 'done @i\n'; sed -i 's/"ok": "done"/"ok": "done ?"/' mine.json
+  $ sed 's/"1s"/"3s"/' calm.json >long.json; mistake long.json | sed 's/[0-9][0-9]*$/N/'
+  replies fit their pattern at first, and later none does, also in a run without faults. If a reply means success, let your file take it for that. Otherwise the server stops working. The last replies were:
+    node 1: the server answered: done N
+    /client/write: "ok" is 'done ?'
+
 ## A lost write is not taken for a stall, and a stall still fails (all)
 
   $ script() { scenario '"nodes": 1, "workload": {"clients": 0}, "expect": {"progress_within": "2s"},

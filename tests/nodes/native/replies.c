@@ -5,6 +5,7 @@
  *   @v  the value           @n  its size
  *   @h  its first 10 bytes  @t  the rest    @x  the rest's size in hexadecimal
  *   @o  the latest value of any key        @q  the one before it
+ *   @i  the number of writes
  *   @0  a zero byte         @b  one byte that has the value's size
  *   @p  a short pause       @w  a wait of WAIT_S seconds    @c  a close
  *
@@ -69,6 +70,9 @@ static bool reply(int client, const char *form, const char *value)
         case 'q':
             dprintf(client, "%s",
                     n_writes > 1 ? writes[n_writes - 2].value : "");
+            break;
+        case 'i':
+            dprintf(client, "%u", (unsigned)n_writes);
             break;
         case 'n':
             dprintf(client, "%zu", strlen(value));

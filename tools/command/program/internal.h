@@ -48,6 +48,7 @@
 struct program_failures {
     char reasons[PROGRAM_QUOTES][320]; /* One for each node, or "". */
     char patterns[480];                /* The last one's "mismatch", or "". */
+    struct sim_set without_reply; /* Nodes whose last one had no "mismatch". */
 };
 
 /* What the runs of this process have shown of the program. */
@@ -564,7 +565,7 @@ void program__take_failure(const struct program_output *output,
 
 /* Calls program__suspect() with the last failures beside their patterns. */
 void program__suspect_replies(struct program_node *node, enum program_part part,
-                              const char *problem);
+                              bool of_reads, const char *problem);
 
 /* Implements `review_replies` of struct sim_program. */
 const char *program__review_replies(struct sim_node *base, bool of_reads);

@@ -55,10 +55,10 @@ const char *program__remark(const struct program_output *output,
 /* --- calls that fail ------------------------------------------------------ */
 
 void program__suspect_replies(struct program_node *node, enum program_part part,
-                              const char *problem)
+                              bool of_reads, const char *problem)
 {
     const struct program_failures *last =
-        &node->program->history.failures[part >= PROGRAM_READS];
+        &node->program->history.failures[of_reads];
     struct sim_text text = {0};
     sim_text_add(&text, "%s The last replies were:", problem);
     for (unsigned i = 0; i < PROGRAM_QUOTES; i++) {
@@ -110,6 +110,10 @@ void program__take_failure(const struct program_output *output,
           sizeof *last->reasons, program__member(json, result, "reason"));
     quote(last->patterns, sizeof last->patterns,
           program__member(json, result, "mismatch"));
+    sim_set_remove(&last->without_reply, node->options.id);
+    if (last->patterns[0] == '\0') {
+        sim_set_add(&last->without_reply, node->options.id);
+    }
     /* The file is not suspected while the server is seen not to work. */
     bool may_work =
         is_read ? node->served->writes > 0 ||
@@ -130,7 +134,7 @@ void program__take_failure(const struct program_output *output,
         output->input->now_us / node->options.election_timeout_min_us;
     if (part < PROGRAM_PARTS && n_timeouts >= SMOKE_TIMEOUTS &&
         program__is_smoke_run_of(node->program, part)) {
-        program__suspect_replies(node, part, problems[part]);
+        program__suspect_replies(node, part, is_read, problems[part]);
     } else if (part < PROGRAM_MISSING && n_timeouts >= REVIEW_TIMEOUTS) {
         program__review(node, part);
     }
@@ -139,14 +143,32 @@ void program__take_failure(const struct program_output *output,
 const char *program__review_replies(struct sim_node *base, bool of_reads)
 {
     struct program_node *node = (struct program_node *)base;
+    const struct program_failures *last =
+        &node->program->history.failures[of_reads];
     enum program_part part = unproved_part(node, of_reads);
-    if (node->has_suspect_call[of_reads] && part < PROGRAM_PARTS) {
+    if (!node->has_suspect_call[of_reads]) {
+        return last->patterns;
+    }
+    if (part < PROGRAM_PARTS) {
         program__review(node, part);
-        if (of_reads && node->served->empty_reads == 0) {
-            program__review(node, PROGRAM_MISSING);
+    }
+    if (of_reads && node->served->empty_reads == 0) {
+        program__review(node, PROGRAM_MISSING);
+    }
+    /* A pattern may fit only the first replies, as 'index ?' does. */
+    if ((part == PROGRAM_PARTS || part == PROGRAM_MISSING) &&
+        last->patterns[0] != '\0') {
+        program__review(node, PROGRAM_LATE_REPLIES);
+        if (program__is_smoke_run_of(node->program, PROGRAM_LATE_REPLIES) &&
+            sim_set_is_empty(&last->without_reply)) {
+            program__suspect_replies(
+                node, PROGRAM_LATE_REPLIES, of_reads,
+                "replies fit their pattern at first, and later none does, also "
+                "in a run without faults. If a reply means success, let your "
+                "file take it for that. Otherwise the server stops working.");
         }
     }
-    return node->program->history.failures[of_reads].patterns;
+    return last->patterns;
 }
 
 /* --- the value of a read -------------------------------------------------- */

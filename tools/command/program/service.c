@@ -179,7 +179,7 @@ static void check_write_kind(struct program_node *node,
     if (++streak->count >= SUSPECT_CALLS &&
         node->n_written >= streak->applied + SUSPECT_CALLS) {
         program__suspect_replies(
-            node, (enum program_part)(PROGRAM_WRITES + request->way),
+            node, (enum program_part)(PROGRAM_WRITES + request->way), false,
             sim_phrase("writes work, but no %s has been answered with OK. Let "
                        "it answer as a write does.",
                        way_names[request->way])

@@ -57,6 +57,7 @@ static bool has_worked_in_run(const struct program_node *node,
     case PROGRAM_ADD:
     case PROGRAM_REMOVE:
         return (done >> (part - PROGRAM_SNAPSHOTS) & 1u) != 0;
+    case PROGRAM_LATE_REPLIES:
     case PROGRAM_PARTS:
         break;
     }
@@ -119,7 +120,7 @@ static void record(const struct program_node *node, enum program_part part,
 {
     struct program *program = node->program;
     struct program_history *history = &program->history;
-    bool is_admin = part > PROGRAM_SNAPSHOTS ||
+    bool is_admin = (part >= PROGRAM_TRANSFER && part <= PROGRAM_REMOVE) ||
                     (part == PROGRAM_SNAPSHOTS && program->traits.hides_role);
     uint32_t n_nodes = program_smoke_nodes(
         &program->type, is_admin ? 0 : node->options.n_nodes);
@@ -195,7 +196,7 @@ void program__take_suspicion(struct program_node *node, struct sim_json *json)
         return;
     }
     size_t part =
-        program__choice(json, about, program__part_names, PROGRAM_PARTS);
+        program__choice(json, about, program__part_names, PROGRAM_LATE_REPLIES);
     if (json->n_problems == 0) {
         program__suspect(node, (enum program_part)part, sim_json_string(text));
     }

@@ -21,6 +21,8 @@ enum program_part {
     PROGRAM_TRANSFER,
     PROGRAM_ADD,
     PROGRAM_REMOVE,
+    /* Replies that go on fitting their patterns. No kit can name this part. */
+    PROGRAM_LATE_REPLIES,
     PROGRAM_PARTS,
 };
 

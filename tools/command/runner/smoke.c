@@ -109,10 +109,13 @@ static int run_in_child(struct child_work *self)
     if (scenario == NULL) {
         return SMOKE_REFUSED;
     }
-    struct sim_simulation *simulation = sim_simulation_new(
-        scenario, &(struct sim_options){.seed = scenario->seed,
+    /* A violation would end the run early, but only the checks see a stall. */
+    const struct sim_options options = {.seed = scenario->seed,
                                         .node_type = run->type,
-                                        .max_steps = SIM_UNLIMITED});
+                                        .checks = run->about.part ==
+                                                  PROGRAM_LATE_REPLIES,
+                                        .max_steps = SIM_UNLIMITED};
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &options);
     enum smoke_result result = simulate(run, simulation);
     sim_simulation_free(simulation);
     program_end_idle_processes();
