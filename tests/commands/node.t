@@ -204,3 +204,9 @@ An exit without a signal is saved, but not shrunk.
   never.json
   crash.json
   [3]
+
+## An adapter is not blamed for the limit on a worker's memory
+
+  $ unless_sanitized
+  $ STRANGE=memory refused raftsim sweep crash.json --seeds 1..1 -j 1 --max-memory 256MiB --node $dies | pick -o 'reached the limit.*'
+  reached the limit on its own memory, which holds the nodes too; raise --max-memory:

@@ -10,6 +10,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
+#include "tools/command/load/node.h"
 #include "tools/command/program/child.h"
 #include "tools/command/program/program.h"
 #include "tools/command/runner/guide.h"
@@ -394,9 +395,11 @@ static void take_refusal(struct driver *driver, const struct job *job,
     if (end->kind == CHILD_NOT_STARTED) {
         sim_text_add(&problem, "could not be started: %s", strerror(end->code));
     } else if (said_last(end, OUT_OF_MEMORY)) {
-        sim_text_put(&problem,
-                     "reached the limit on its own memory, which holds the "
-                     "nodes' files and messages; raise --max-memory");
+        sim_text_add(&problem,
+                     "reached the limit on its own memory, which holds the %s; "
+                     "raise --max-memory",
+                     runs_program(job) ? "nodes' files and messages"
+                                       : "nodes too");
     } else {
         sim_text_add(&problem, "refused its work (exit code %d)", end->code);
     }
@@ -439,13 +442,15 @@ static void take_loss(struct driver *driver, uint32_t number,
     /* Each life of a program begins afresh, and a retry would wait as long. */
     bool is_final =
         end->kind == CHILD_NOT_STARTED || (is_refusal && runs_program(job));
+    /* Only the built-in node, or its mutant, is blamed for that limit. */
+    bool is_memory_limit = said_last(end, OUT_OF_MEMORY) &&
+                           job->refusal != REFUSAL_NEVER &&
+                           !node_is_builtin(run_request_node(&job->request));
     if (!is_final && driver->workers[number].argv.count > 0) {
         /* It may have died of what earlier jobs left in it. No outcome may
          * depend on which they were. */
         resume(driver, job);
-    } else if (is_refusal ||
-               (said_last(end, OUT_OF_MEMORY) && runs_program(job) &&
-                job->refusal != REFUSAL_NEVER)) {
+    } else if (is_refusal || is_memory_limit) {
         take_refusal(driver, job, end);
     } else if (was_terminated(end) && !job->was_terminated &&
                !job->request.until_failure) {

@@ -17,7 +17,7 @@ enum program_part {
     PROGRAM_READS,
     PROGRAM_MISSING,   /* Reads of a key without a value. */
     PROGRAM_LEADER,    /* The pattern by which a node claims to lead. */
-    PROGRAM_SNAPSHOTS, /* Four parts in the order of the admin requests. */
+    PROGRAM_SNAPSHOTS, /* Four parts as in enum sim_admin_request. */
     PROGRAM_TRANSFER,
     PROGRAM_ADD,
     PROGRAM_REMOVE,
