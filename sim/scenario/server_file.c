@@ -1,11 +1,12 @@
-/* The keys of a server's file, and what has to hold between them. Nothing is
- * stored, because the kit takes the values from the file itself. */
+/* The keys of a server's file, which also make `raftsim help native`, and what
+ * has to hold between them. */
 #include "sim/scenario/server_file.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/utf8.h"
 #include "sim/scenario/reader.h"
 
@@ -15,6 +16,12 @@
 
 /* raftsim's shortest commands have five bytes. */
 #define MIN_COMMAND_LENGTH 14
+
+/* The reader parses a cleaned copy of the text; see clean(). */
+struct server_reader {
+    struct scenario_reader base;
+    const char *text; /* The text as it is in the file. */
+};
 
 /* Returns the member, or NULL. `object` may be NULL. */
 static const struct sim_json_value *get(const struct scenario_reader *reader,
@@ -43,7 +50,41 @@ static bool is_word(const struct sim_json_value *value, const char *word)
 
 /* --- values --------------------------------------------------------------- */
 
-/* Parses a number without regard to its fraction, as releases did. */
+/* Returns a copy of a decoded string, whose JSON begins at the quote `at`, with
+ * the bytes back in it that clean() has replaced by spaces. */
+static const char *copy_string(struct scenario_reader *reader,
+                               const char *decoded, size_t at)
+{
+    const char *cleaned = reader->json.text;
+    char *copy = scenario__copy(reader, decoded);
+    char *space = copy;
+    for (at++; cleaned[at] != '"'; at += cleaned[at] == '\\' ? 2u : 1u) {
+        if (cleaned[at] == ' ' || strncmp(cleaned + at, "\\u0020", 6) == 0) {
+            space = strchr(space, ' ');
+            *space++ = (char)(cleaned[at] == ' '
+                                  ? ((struct server_reader *)reader)->text[at]
+                                  : ' ');
+        }
+    }
+    return copy;
+}
+
+static void read_string(struct scenario_reader *reader,
+                        const struct sim_json_value *value,
+                        const struct sim_key *key, void *out)
+{
+    if (key->type->keywords != NULL) {
+        scenario__parse_keyword(reader, value, key, &(uint64_t){0});
+    } else {
+        scenario__ignored.read(reader, value, key, NULL);
+    }
+    if (value->string != NULL) {
+        *(const char **)out = copy_string(reader, value->string, value->begin);
+    }
+}
+
+/* Parses a number without regard to its fraction, and cuts it to what an int
+ * holds, as releases did. */
 static bool parse_number(struct scenario_reader *reader,
                          const struct sim_json_value *value,
                          const struct sim_key *key, uint64_t *number)
@@ -53,60 +94,79 @@ static bool parse_number(struct scenario_reader *reader,
         whole.integer = strtoll(reader->json.text + value->begin, NULL, 10);
         whole.is_integer = whole.integer > 0;
     }
-    return scenario__parse_count(reader, &whole, key, number);
+    bool is_valid = scenario__parse_count(reader, &whole, key, number);
+    *number = sim_min(*number, INT32_MAX);
+    return is_valid;
 }
 
-/* Parses a number that may be negative, and gives its magnitude. */
+/* Parses a number that may be negative, in two's complement. */
 static bool parse_offset(struct scenario_reader *reader,
                          const struct sim_json_value *value,
                          const struct sim_key *key, uint64_t *number)
 {
     struct sim_json_value magnitude = *value;
     magnitude.integer = llabs(value->integer);
-    return parse_number(reader, &magnitude, key, number);
+    bool is_valid = parse_number(reader, &magnitude, key, number);
+    *number = value->integer < 0 ? 0 - *number : *number;
+    return is_valid;
 }
 
 static void read_range(struct scenario_reader *reader,
                        const struct sim_json_value *value,
                        const struct sim_key *key, void *out)
 {
-    uint64_t ends[2];
-    (void)out;
     if (scenario__is_list(reader, value, key->type)) {
-        scenario__read_range(reader, value, key, ends);
+        scenario__read_range(reader, value, key, out);
     }
 }
 
-/* Reads the items of a list, or the members of an object with any keys. */
-static void read_each(struct scenario_reader *reader,
-                      const struct sim_json_value *value,
-                      const struct sim_key *key, void *out)
+/* Reads an object with any keys, whose values are strings. */
+static void read_pairs(struct scenario_reader *reader,
+                       const struct sim_json_value *value,
+                       const struct sim_key *key, void *out)
 {
     const struct sim_key item = sim_key_item(key);
-    if (key->type->form == SIM_FORM_LIST
-            ? !scenario__is_list(reader, value, key->type)
-            : !scenario__is_object(reader, value, key->type->hint)) {
+    if (!scenario__is_object(reader, value, key->type->hint)) {
+        return;
+    }
+    struct sim_server_pair *pair =
+        scenario__allocate(reader, value->n_values + 1, sizeof *pair);
+    *(struct sim_server_pair **)out = pair;
+    const struct sim_json_value *each = sim_json_first(&reader->json, value);
+    for (; each != NULL; each = sim_json_next(&reader->json, each), pair++) {
+        pair->name = copy_string(reader, each->name, each->key);
+        read_string(reader, each, &item, (void *)&pair->text);
+    }
+}
+
+/* Sets the flag of each word of a list, whose value is the flag's offset. */
+static void read_flags(struct scenario_reader *reader,
+                       const struct sim_json_value *value,
+                       const struct sim_key *key, void *out)
+{
+    const struct sim_key item = sim_key_item(key);
+    if (!scenario__is_list(reader, value, key->type)) {
         return;
     }
     const struct sim_json_value *each = sim_json_first(&reader->json, value);
-    for (; each != NULL; each = sim_json_next(&reader->json, each)) {
-        scenario__read(reader, each, &item, out);
+    for (uint64_t at; each != NULL; each = sim_json_next(&reader->json, each)) {
+        if (scenario__parse_keyword(reader, each, &item, &at)) {
+            *(bool *)((char *)out + at) = true;
+        }
     }
 }
 
-#define WORDS(...)                                                             \
-    {                                                                          \
-        SIM_FORM_KEYWORD,                                                      \
-            .keywords = (const struct sim_keyword[]){__VA_ARGS__, {0}},        \
-            .parse = scenario__parse_keyword                                   \
-    }
-#define LIST_OF(type, how)                                                     \
-    {                                                                          \
-        SIM_FORM_LIST, .item = &(type), .hint = "write " how,                  \
-                       .if_empty = "this list is empty; write " how,           \
-                       .read = read_each                                       \
-    }
+/* clang-format off */
+#define KEYWORDS(...) \
+    SIM_FORM_KEYWORD, .keywords = (const struct sim_keyword[]){__VA_ARGS__, {0}}
+#define LIST_OF(type, how) \
+    SIM_FORM_LIST, .item = &(type), .hint = "write " how, \
+    .if_empty = "this list is empty; write " how
+#define FEATURE(name) \
+    {#name, .value = offsetof(struct sim_server_file, features.name)}
+/* clang-format on */
 
+static const struct sim_key_type string = {SIM_FORM_TEXT, .read = read_string};
 static const struct sim_key_type number = {SIM_FORM_COUNT,
                                            .parse = parse_number};
 static const struct sim_key_type offset = {SIM_FORM_COUNT,
@@ -117,31 +177,47 @@ static const struct sim_key_type range = {
     .if_falling =
         "the minimum must come first, but it is larger than the maximum",
     .read = read_range};
-static const struct sim_key_type texts =
-    LIST_OF(scenario__ignored, "one or more strings, in brackets");
-static const struct sim_key_type text_map = {
-    SIM_FORM_OBJECT, .item = &scenario__ignored,
-    .hint = "write {...} with names and their strings", .read = read_each};
+static const struct sim_key_type strings = {
+    LIST_OF(string, "one or more strings, in brackets"),
+    .array = SIM_ARRAY(struct sim_server_strings, items)};
+static const struct sim_key_type pairs = {
+    SIM_FORM_OBJECT, .item = &string,
+    .hint = "write {...} with names and their strings", .read = read_pairs};
 static const struct sim_key_type exit_codes = {
     SIM_FORM_LIST, .item = &scenario__count,
-    .hint = "write exit codes, such as [1]", .read = read_each};
+    .array = SIM_ARRAY(struct sim_server_file, restart_on_exit),
+    .hint = "write exit codes, such as [1]"};
 
-static const struct sim_key_type protocol =
-    WORDS({.name = "redis"}, {.name = "http"}, {.name = "lines"},
-          {.name = "raw"}, {.name = "glue"});
-static const struct sim_key_type encoding =
-    WORDS({.name = "base64"}, {.name = "hex"});
-static const struct sim_key_type length =
-    WORDS({.name = "u8"}, {.name = "be16"}, {.name = "be32"}, {.name = "be64"},
-          {.name = "le16"}, {.name = "le32"}, {.name = "le64"});
-static const struct sim_key_type feature =
-    WORDS({.name = "members"}, {.name = "transfer"}, {.name = "learners"},
-          {.name = "joint"}, {.name = "members_at_commit"});
-static const struct sim_key_type features =
-    LIST_OF(feature, "features, such as [\"members\"]");
+static const struct sim_key_type protocol = {
+    KEYWORDS({"redis", .value = SIM_SERVER_REDIS},
+             {"http", .value = SIM_SERVER_HTTP},
+             {"lines", .value = SIM_SERVER_LINES},
+             {"raw", .value = SIM_SERVER_RAW},
+             {"glue", .value = SIM_SERVER_GLUE}),
+    .parse = scenario__parse_keyword};
+static const struct sim_key_type encoding = {
+    KEYWORDS({.name = "base64"}, {.name = "hex"})};
+static const struct sim_key_type length = {
+    KEYWORDS({.name = "u8"}, {.name = "be16"}, {.name = "be32"},
+             {.name = "be64"}, {.name = "le16"}, {.name = "le32"},
+             {.name = "le64"}),
+    .read = read_string};
+static const struct sim_key_type feature = {
+    KEYWORDS(FEATURE(members), FEATURE(transfer), FEATURE(learners),
+             FEATURE(joint), FEATURE(members_at_commit))};
+static const struct sim_key_type features = {
+    LIST_OF(feature, "features, such as [\"members\"]"), .read = read_flags};
 
 /* --- the keys ------------------------------------------------------------- */
 
+/* Each of these names a field of the struct that a table is read into. */
+#define OF_REQUEST(field) SIM_FIELD(struct sim_server_request, field)
+#define OF_ADMIN(field) SIM_FIELD(struct sim_server_admin_request, field)
+#define OF_TURN(field) SIM_FIELD(struct sim_server_turn, field)
+#define OF_CLIENT(field) SIM_FIELD(struct sim_server_client, field)
+#define OF_FILE(field) SIM_FIELD(struct sim_server_file, field)
+
+/* Without a field, its keys are read into the struct of the table above. */
 #define OBJECT(table)                                                          \
     .type = &(const struct sim_key_type)                                       \
     {                                                                          \
@@ -149,102 +225,270 @@ static const struct sim_key_type features =
     }
 
 static const struct sim_key request_keys[] = {
-    {"request", .type = &scenario__ignored},
-    {"headers", .type = &texts},
-    {"body", .type = &scenario__ignored},
-    {"ok", .type = &scenario__ignored},
-    {"missing", .type = &scenario__ignored},
-    {"refused", .type = &texts},
-    {"encoding", .type = &scenario__ignored},
+    {"request", &string, OF_REQUEST(request),
+     .text = "The command for Redis, the method and path for HTTP, or the text "
+             "for `lines` and `raw`."},
+    {"headers", &strings, OF_REQUEST(headers),
+     .text = "For HTTP: a list of headers, such as `Host: kv.example`. They "
+             "replace raftsim's, except for `Content-Length`."},
+    {"body", &string, OF_REQUEST(body),
+     .text = "For HTTP: the body. Unless a header gives its type, it is sent "
+             "as JSON if it begins with `{`, `[` or `\"`, and otherwise as "
+             "plain text."},
+    {"ok", &string, OF_REQUEST(ok),
+     .text =
+         "A shell pattern that matches the reply to a successful request "
+         "(default for Redis: `+OK`, and any string for a read; for HTTP: `2?? "
+         "*`). An HTTP reply is matched as its status and body, such as `200 "
+         "done`, and redirects are not followed. A Redis string is matched as "
+         "its size and text, such as `$2 no`. After any other reply, or none, "
+         "a write may still take effect. Clients wait for ten of the longest "
+         "election timeouts. Up to 32 clients of each node wait ten times as "
+         "long, so that late replies are checked too."},
+    {"missing", &string, OF_REQUEST(missing),
+     .text = "A pattern that matches the reply to a read of a key without a "
+             "value (default for Redis: `$-1`, `*-1` and `_`; for HTTP: `404 "
+             "*`). A test counts the reads that fit neither pattern. If a "
+             "pattern does not fit in a run without faults either, raftsim "
+             "shows the replies in place of a stall, and exits with 2."},
+    {"refused", &strings, OF_REQUEST(refused),
+     .text = "A list of patterns for replies which mean that a write, or a "
+             "change of the members, certainly has no effect."},
+    {"encoding", .type = &scenario__ignored,
+     .text = "For a read: `base64` or `hex`, if the reply has the value in "
+             "that form."},
     {0},
 };
 
+static const struct sim_key_type request = {SIM_FORM_OBJECT,
+                                            .keys = request_keys};
+
 static const struct sim_key frame_keys[] = {
-    {"length", &length, .required = true},
-    {"before", &number, .min = 1},
-    {"extra", &offset, .min = 1},
-    {"counts_itself", .type = &scenario__flag},
+    {"length", &length, OF_CLIENT(frame.length), .required = true,
+     .text = "For `raw`, if a reply comes in frames that begin with their "
+             "length: the form of that number, such as `be32`. Patterns then "
+             "see the frames without their lengths, and with `%00` to `%FF` "
+             "for `%` and each byte that is not printable ASCII."},
+    {"before", &number, OF_CLIENT(frame.before), .min = 1,
+     .text = "The number of bytes before the length (default: none)."},
+    {"extra", &offset, OF_CLIENT(frame.extra), .min = 1,
+     .text = "The number of bytes that the length does not count, or negative "
+             "if it counts more (default: none)."},
+    {"counts_itself", &scenario__flag, OF_CLIENT(frame.counts_itself),
+     .text = "`true` if the length also counts its own bytes."},
     {0},
 };
 
 static const struct sim_key client_keys[] = {
-    {"protocol", &protocol, .required = true},
-    {"port", .type = &scenario__ignored},
-    {"pipelines", .type = &scenario__flag},
-    {"stale_reads", .type = &scenario__flag},
-    {"write", OBJECT(request_keys)},
-    {"read", OBJECT(request_keys)},
-    {"append", OBJECT(request_keys)},
-    {"delete", OBJECT(request_keys)},
-    {"until", .type = &texts},
+    {"protocol", &protocol, OF_CLIENT(protocol), .required = true,
+     .text =
+         "`redis`, `http`, `lines` for one line in each direction, `raw` for "
+         "any other bytes, which are sent as they stand, or `glue` if glue in "
+         "the server takes the writes and reads. `glue` needs no other key."},
+    {"port", &string, OF_CLIENT(port),
+     .text = "A string with the port for clients (default: that of the first "
+             "address)."},
+    {"pipelines", &scenario__flag, OF_CLIENT(pipelines),
+     .text = "For Redis: `true` if the server accepts a request before it has "
+             "answered the previous one. A reply that is out of order then "
+             "fails the run."},
+    {"stale_reads", &scenario__flag, OF_CLIENT(stale_reads),
+     .text = "`true` if a read may return an old value. Linearizability is "
+             "then not checked. A read still fails with a value that was never "
+             "written, and so does an acknowledged write that no node returns "
+             "at the end of a run."},
+    {"write", &request, OF_CLIENT(calls[SIM_SERVER_WRITE]),
+     OF_CLIENT(calls[SIM_SERVER_WRITE].is_given),
+     .text = "The request that writes, with `{key}` and `{value}`. Clients "
+             "send it to any node (default for Redis: `SET {key} {value}`)."},
+    {"read", &request, OF_CLIENT(calls[SIM_SERVER_READ]),
+     OF_CLIENT(calls[SIM_SERVER_READ].is_given),
+     .text = "The request that reads, with `{key}` (default for Redis: `GET "
+             "{key}`). The value may stand anywhere in the reply, also twice. "
+             "Two different values fail the run."},
+    {"append", &request, OF_CLIENT(calls[SIM_SERVER_APPEND]),
+     OF_CLIENT(calls[SIM_SERVER_APPEND].is_given),
+     .text = "A request that adds `{value}` to the end of what `{key}` has, if "
+             "anything. It shows a write that is applied twice. The reply to a "
+             "read then has to have each value once, in their order. For "
+             "Redis, `{}` means `APPEND {key} {value}`."},
+    {"delete", &request, OF_CLIENT(calls[SIM_SERVER_DELETE]),
+     OF_CLIENT(calls[SIM_SERVER_DELETE].is_given),
+     .text = "A request that removes `{key}`. It shows a snapshot that is "
+             "merged into the state. For Redis, `{}` means `DEL {key}`."},
+    {"until", &strings, OF_CLIENT(until),
+     .text = "For `raw`: a list of shell patterns. A reply is whole as soon as "
+             "one of them matches all that has come (default: when the server "
+             "hangs up, or after one frame)."},
     {"frame", OBJECT(frame_keys)},
     {0},
 };
 
 static const struct sim_key turn_keys[] = {
-    {"command", .type = &scenario__ignored},
-    {"ask_itself", OBJECT(request_keys)},
-    {"ask_first", OBJECT(request_keys)},
+    {"command", &string, OF_TURN(command),
+     .text =
+         "The command that starts the node when its turn comes. Without this "
+         "key, the node starts at the beginning, with the usual command."},
+    {"ask_itself", &request, OF_TURN(ask_itself), OF_TURN(ask_itself.is_given),
+     .text = "A request that raftsim sends to the node in its turn, in the "
+             "protocol of `client`. It is tried up to eight times, until the "
+             "reply matches `ok`."},
+    {"ask_first", &request, OF_TURN(ask_first), OF_TURN(ask_first.is_given),
+     .text = "A request that raftsim then sends to node 1, in the same way. "
+             "`{node}` is still the node whose turn it is."},
     {0},
 };
 
 static const struct sim_key form_keys[] = {
-    {"first", OBJECT(turn_keys)},
-    {"others", OBJECT(turn_keys)},
-    {"turn_ms", &number, .min = 1},
+    {"first", OBJECT(turn_keys), OF_FILE(form.first),
+     .text =
+         "For a cluster whose nodes have to join it: what node 1 does in its "
+         "turn. raftsim forms the cluster once, without faults, by giving each "
+         "node a turn in order. Every run then begins with the resulting "
+         "disks, which are cached in `$XDG_CACHE_HOME/raftsim/formed`."},
+    {"others", OBJECT(turn_keys), OF_FILE(form.others),
+     .text = "What each other node does in its turn."},
+    {"turn_ms", &number, OF_FILE(form.turn_ms), .min = 1,
+     .text = "The length of a turn (default: four of the longest election "
+             "timeouts)."},
     {0},
 };
 
 static const struct sim_key setup_keys[] = {
-    {"first", .type = &scenario__ignored},
-    {"others", .type = &scenario__ignored, .required = true},
+    {"first", &string, OF_FILE(setup.first),
+     .text =
+         "For node 1: the command that replaces `others`, if that differs."},
+    {"others", &string, OF_FILE(setup.others), .required = true,
+     .text =
+         "A command that prepares the disk of a node, and then exits with 0. "
+         "It runs in the simulator, once before the node's first start."},
     {0},
 };
 
 static const struct sim_key leader_keys[] = {
-    {"line", .type = &scenario__ignored},
-    {"status", OBJECT(request_keys)},
+    {"line", &string, OF_FILE(leader.line),
+     .text = "Without `state`: a shell pattern for the whole line that a node "
+             "prints when it has become the leader, such as `*became leader at "
+             "term {term}`. Faults then hit that node. With `{term}`, which "
+             "matches a number, Election Safety is checked too. If the server "
+             "has several Raft groups, match the lines of only one."},
+    {"status", &request, OF_FILE(leader.status),
+     OF_FILE(leader.status.is_given),
+     .text = "In place of that: a request that each node gets twice in an "
+             "election timeout. Its `ok` matches only the reply of a leader, "
+             "and may have `{term}`."},
     {0},
 };
 
+/* The keys without a text mean what they do in any request. */
 static const struct sim_key order_keys[] = {
-    {"request", .type = &scenario__ignored, .required = true},
-    {"headers", .type = &texts},
-    {"body", .type = &scenario__ignored},
-    {"ok", .type = &scenario__ignored},
-    {"refused", .type = &texts},
-    {"find", OBJECT(request_keys)},
+    {"request", &string, OF_ADMIN(main.request), OF_ADMIN(main.is_given),
+     .required = true},
+    {"headers", &strings, .at = OF_ADMIN(main.headers)},
+    {"body", &string, .at = OF_ADMIN(main.body)},
+    {"ok", &string, .at = OF_ADMIN(main.ok)},
+    {"refused", &strings, .at = OF_ADMIN(main.refused)},
+    {"find", &request, OF_ADMIN(find), OF_ADMIN(find.is_given),
+     .text =
+         "In `admin`: a request that is sent first. In its `ok`, placeholders "
+         "work, and `{found}` matches the last word that fits, such as a "
+         "member's id. The main request can then use `{found}`."},
     {0},
 };
 
 static const struct sim_key admin_keys[] = {
-    {"snapshot", OBJECT(order_keys)},     {"transfer", OBJECT(order_keys)},
-    {"add", OBJECT(order_keys)},          {"remove", OBJECT(order_keys)},
-    {"join", .type = &scenario__ignored}, {0},
+    {"snapshot", OBJECT(order_keys), OF_FILE(admin.snapshot),
+     .text = "With `leader`: the request that makes a node take a snapshot. It "
+             "turns the topic `snapshots` on."},
+    {"transfer", OBJECT(order_keys), OF_FILE(admin.transfer),
+     .text = "The request that makes the leader transfer its leadership to "
+             "`{node}`, for the topic `transfers`."},
+    {"add", OBJECT(order_keys), OF_FILE(admin.add),
+     .text = "The request that adds the removed `{node}` again, which `remove` "
+             "needs. raftsim then restarts that node."},
+    {"remove", OBJECT(order_keys), OF_FILE(admin.remove),
+     .text = "The request that makes the leader remove the member `{node}`, "
+             "for the topic `members`. Its `ok` has to mean that the change is "
+             "committed. That node may exit until it is back."},
+    {"join", &string, OF_FILE(admin.join),
+     .text = "The command that starts a node once it has been added again "
+             "(default: `command`). The node keeps its disk."},
+    {0},
 };
 
 static const struct sim_key top_keys[] = {
-    {"command", .type = &scenario__ignored},
-    {"upgrade", .type = &scenario__ignored},
-    {"election_timeout_ms", &range, .min = 1, .max = MAX_TIMEOUT_MS},
-    {"addresses", .type = &texts},
-    {"environment", .type = &text_map},
-    {"files", .type = &text_map},
-    {"nodes", &range, .min = 1, .max = MAX_NODES},
-    {"state", .type = &scenario__flag},
-    {"shows_vote", .type = &scenario__flag},
-    {"leases", .type = &scenario__flag},
-    {"detects_damage", .type = &scenario__flag},
-    {"snapshots", .type = &scenario__flag},
-    {"features", .type = &features},
-    {"max_command_length", &number, .min = MIN_COMMAND_LENGTH},
-    {"client", OBJECT(client_keys)},
+    {"command", &string, OF_FILE(command),
+     .text = "Required: the command that starts a node, also after a crash. No "
+             "shell runs it; it is split at spaces outside of quotes. Paths "
+             "are relative to the folder of the JSON file, and a program "
+             "without a `/` is looked for on the `PATH`."},
+    {"upgrade", &string, OF_FILE(upgrade),
+     .text = "The command of a new version. A node runs it once a scenario's "
+             "action `upgrade` has stopped that node, also after later "
+             "crashes. A test then has the topic `upgrade`, and runs `command` "
+             "in all other topics."},
+    {"election_timeout_ms", &range, OF_FILE(election_timeout_ms), .min = 1,
+     .max = MAX_TIMEOUT_MS,
+     .text = "Required: the server's election timeouts, as `[shortest, "
+             "longest]`. raftsim scales the timing of its faults to them."},
+    {"addresses", &strings, OF_FILE(addresses),
+     .text = "Required: a list of each `HOST:PORT` at which other nodes reach "
+             "a node. A host is an IPv4 address or a name, and names that are "
+             "not in this list do not resolve. If a node has a host to itself, "
+             "all ports of that host reach the node."},
+    {"nodes", &range, OF_FILE(nodes), .min = 1, .max = MAX_NODES,
+     .default_value = 3,
+     .text = "The sizes of cluster that the server supports, as `[least, "
+             "most]`, up to 9 (default: 3 or more)."},
+    {"environment", &pairs, OF_FILE(environment),
+     .text = "An object with environment variables. From your own environment, "
+             "the program gets only `LD_LIBRARY_PATH`. `RAFTSIM_NODE` is the "
+             "node's number, and `GOGC` is 400 unless you set it."},
+    {"files", &pairs, OF_FILE(files),
+     .text = "An object with the path and the text of each file, such as a "
+             "configuration. These files are on each node's disk before its "
+             "first start."},
+    {"state", &scenario__flag, OF_FILE(state),
+     .text = "`true` if the program has glue that shows its state."},
+    {"features", .type = &features,
+     .text =
+         "With `state`: a list of `members` and `transfer`, if the glue takes "
+         "those lines. Beside `members`, add `learners` and `joint` if the "
+         "Raft has them, and `members_at_commit` if a change takes effect only "
+         "when it is committed. Give the first members to the command as "
+         "`{members(,){node}}`. Any other node has to wait until it is added."},
+    {"shows_vote", &scenario__flag, OF_FILE(shows_vote), .default_value = true,
+     .text = "`false` if the glue cannot show the vote."},
+    {"snapshots", &scenario__flag, OF_FILE(snapshots),
+     .text = "`true` if the glue shows snapshots."},
+    {"max_command_length", &number, OF_FILE(max_command_length),
+     .min = MIN_COMMAND_LENGTH,
+     .text = "The length of the longest command or `{value}` that the server "
+             "accepts, at least 14. Without this key, a test sends up to 340 "
+             "characters, and 82,000 in `test/large-values`, which the server "
+             "may refuse. If a test fails only because the server has a lower "
+             "limit, raftsim prints the limit in place of the failure."},
+    {"leases", &scenario__flag, OF_FILE(leases),
+     .text = "`true` if the server reads by lease. Tests then do not let the "
+             "nodes' monotonic clocks drift apart."},
+    {"detects_damage", &scenario__flag, OF_FILE(detects_damage),
+     .text =
+         "`true` if the server notices a flipped bit in its files, and then "
+         "ends or repairs itself. A test then has the topic `corruption`."},
+    {"client", OBJECT(client_keys), OF_FILE(client),
+     .given = OF_FILE(client.is_given)},
     {"leader", OBJECT(leader_keys)},
     {"admin", OBJECT(admin_keys)},
-    {"form", OBJECT(form_keys)},
+    {"form", OBJECT(form_keys), .given = OF_FILE(form.is_given)},
     {"setup", OBJECT(setup_keys)},
-    {"restart_on_exit", &exit_codes, .max = MAX_EXIT_CODE},
-    {"package", .type = &scenario__ignored},
+    {"restart_on_exit", &exit_codes, .max = MAX_EXIT_CODE,
+     .text = "A list of exit codes with which the server ends on purpose. "
+             "raftsim then restarts it after an election timeout. A panic or "
+             "an uncaught exception still fails the run, and so does a member "
+             "that keeps exiting once the faults are over."},
+    {"package", &string, OF_FILE(package),
+     .text = "What to install if the program is not on the `PATH`. raftsim "
+             "prints it in the error."},
     {0},
 };
 
@@ -339,17 +583,34 @@ static void check_protocol(struct scenario_reader *reader,
     }
 }
 
+static void keep_framing(struct scenario_reader *reader,
+                         const struct sim_json_value *client,
+                         struct sim_server_client *out)
+{
+    out->framing_key = scenario__has(reader, client, "until")   ? "until"
+                       : scenario__has(reader, client, "frame") ? "frame"
+                                                                : "protocol";
+    const struct sim_json_value *value = get(reader, client, out->framing_key);
+    if (value != NULL) {
+        size_t size = value->end - value->begin;
+        out->framing_json =
+            memcpy(scenario__allocate(reader, size + 1, 1),
+                   ((struct server_reader *)reader)->text + value->begin, size);
+    }
+}
+
 static void check_client(struct scenario_reader *reader,
-                         const struct sim_json_value *client)
+                         const struct sim_json_value *client,
+                         struct sim_server_client *out)
 {
     const struct sim_json_value *pipelines = get(reader, client, "pipelines");
     const struct sim_json_value *encoded =
         get(reader, get(reader, client, "read"), "encoding");
     if (encoded != NULL && encoded->string != NULL) {
-        scenario__parse_keyword(reader, encoded,
-                                &(struct sim_key){.type = &encoding},
-                                &(uint64_t){0});
+        read_string(reader, encoded, &(struct sim_key){.type = &encoding},
+                    (void *)&out->encoding);
     }
+    keep_framing(reader, client, out);
     check_protocol(reader, get(reader, client, "frame"), "raw");
     check_protocol(reader, is_true(pipelines) ? pipelines : NULL, "redis");
     check_call(reader, client, "write", true);
@@ -499,7 +760,6 @@ static void check_top(struct scenario_reader *reader,
         {"addresses",
          "where a node listens, such as [\"127.0.0.1:{7000+node}\"]"},
     };
-    (void)out;
     for (size_t i = 0; i < SCENARIO_COUNT(needed); i++) {
         if (top_lacks(reader, needed[i][0])) {
             sim_json_refuse(&reader->json, value,
@@ -510,7 +770,8 @@ static void check_top(struct scenario_reader *reader,
     if (top_lacks(reader, "client")) {
         check_without_client(reader);
     } else if (scenario__has(reader, value, "client")) {
-        check_client(reader, get_top(reader, "client"));
+        check_client(reader, get_top(reader, "client"),
+                     &((struct sim_server_file *)out)->client);
         check_leader(reader, get_top(reader, "leader"));
     }
     check_admin(reader, get_top(reader, "admin"));
@@ -521,7 +782,7 @@ static const struct sim_key_type top_type = {
     SIM_FORM_OBJECT, .keys = top_keys,
     .hint = "write {...} with the keys in 'raftsim help native'",
     .check = check_top};
-static const struct sim_key top = {.type = &top_type};
+const struct sim_key sim_key_server_file = {.type = &top_type};
 
 /* --- the file ------------------------------------------------------------- */
 
@@ -582,7 +843,7 @@ static int64_t lead_of(const struct sim_json *json)
         sim_json_first(json, sim_json_top(json));
     int64_t lead = 0;
     for (; each != NULL; each = sim_json_next(json, each)) {
-        lead += sim_key_below(&top, sim_json_key(each)) != NULL;
+        lead += sim_key_below(&sim_key_server_file, sim_json_key(each)) != NULL;
         lead -= sim_key_below(&sim_key_top, sim_json_key(each)) != NULL;
     }
     return lead;
@@ -599,26 +860,40 @@ bool sim_is_server_file(const char *text, size_t size)
     return is_one;
 }
 
-bool sim_server_file_check(const char *text, size_t size,
-                           struct sim_scenario_problems *problems)
+bool sim_server_file_read(const char *text, size_t size,
+                          struct sim_server_file *file,
+                          struct sim_scenario_problems *problems)
 {
-    static const struct scenario_format format = {&top, "native"};
-    struct scenario_reader reader = {.format = &format};
+    static const struct scenario_format format = {&sim_key_server_file,
+                                                  "native"};
+    struct sim_scenario_memory memory = {0};
+    struct sim_scenario owner = {.memory = &memory};
+    struct server_reader whole = {{.format = &format, .scenario = &owner},
+                                  text};
+    struct scenario_reader *reader = &whole.base;
+    struct sim_server_file values = {0};
     char *copy = NULL;
-    char unused = 0;
-    if (open_leniently(&reader.json, text, size, &copy)) {
-        const struct sim_json_value *value = sim_json_top(&reader.json);
-        if (lead_of(&reader.json) < 0 &&
-            !scenario__has(&reader, value, "command")) {
-            sim_json_refuse(&reader.json, value,
+    scenario__set_defaults(top_keys, &values);
+    if (open_leniently(&reader->json, text, size, &copy)) {
+        const struct sim_json_value *value = sim_json_top(&reader->json);
+        if (lead_of(&reader->json) < 0 &&
+            !scenario__has(reader, value, "command")) {
+            sim_json_refuse(&reader->json, value,
                             "this is a scenario, not a server's file; give it "
                             "without --node");
         } else {
-            scenario__read(&reader, value, &top, &unused);
+            scenario__read(reader, value, format.top, &values);
         }
     }
-    reader.json.text = text; /* It has the line breaks to count. */
-    sim_json_close(&reader.json, problems);
+    reader->json.text = text; /* It has the line breaks to count. */
+    sim_json_close(&reader->json, problems);
+    if (file != NULL) {
+        *file = values;
+    }
+    for (size_t i = 0; file == NULL && i < memory.count; i++) {
+        free(memory.blocks[i]);
+    }
+    free(memory.blocks);
     free(copy);
     return problems->count == 0;
 }

@@ -1,21 +1,117 @@
-/* A server's file tells the native kit how to run a server; see
- * tools/manual/native.md. The reader of scenarios checks it, so that both get
- * the same messages. This header is not installed. */
+/* A server's file says how the native kit runs a server; see
+ * tools/manual/native.md. The reader of scenarios reads it, so that both get
+ * the same messages. This header is not installed.
+ *
+ * Each field has the name of its key, whose row in server_file.c describes it.
+ * A key that the file lacks leaves its field zero, unless the row has a
+ * default.
+ */
 #ifndef SIM_SCENARIO_SERVER_FILE_H
 #define SIM_SCENARIO_SERVER_FILE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
 #include "sim/base/problems.h"
+#include "sim/scenario/keys.h"
+
+struct sim_server_strings {
+    const char **items;
+    uint32_t n_items;
+};
+
+/* A variable or a file. A NULL name ends a list of these. */
+struct sim_server_pair {
+    const char *name, *text;
+};
+
+/* A request to the server, and the patterns for its reply. */
+struct sim_server_request {
+    bool is_given;
+    const char *request, *body, *ok, *missing;
+    struct sim_server_strings headers, refused;
+};
+
+/* clang-format off */
+enum sim_server_call {
+    SIM_SERVER_WRITE, SIM_SERVER_READ, SIM_SERVER_APPEND, SIM_SERVER_DELETE,
+    SIM_SERVER_CALLS
+};
+enum sim_server_protocol {
+    SIM_SERVER_REDIS, SIM_SERVER_HTTP, SIM_SERVER_LINES, SIM_SERVER_RAW,
+    SIM_SERVER_GLUE
+};
+/* clang-format on */
+
+struct sim_server_frame {
+    const char *length; /* Name of a placeholder for numbers, such as "be32". */
+    uint32_t before;
+    int32_t extra;
+    bool counts_itself;
+};
+
+struct sim_server_client {
+    bool is_given, pipelines, stale_reads;
+    enum sim_server_protocol protocol;
+    const char *port;
+    struct sim_server_request calls[SIM_SERVER_CALLS];
+    const char *encoding; /* Name of a placeholder, from the request "read". */
+    struct sim_server_strings until;
+    struct sim_server_frame frame;
+    /* The key that says where a reply ends, and its JSON, for error messages.
+     */
+    const char *framing_key, *framing_json;
+};
+
+struct sim_server_admin_request {
+    struct sim_server_request main, find;
+};
+
+/* What a node does in its turn, while the cluster forms. */
+struct sim_server_turn {
+    const char *command;
+    struct sim_server_request ask_itself, ask_first;
+};
+
+struct sim_server_file {
+    const char *command, *upgrade, *package;
+    uint64_t election_timeout_ms[2], nodes[2]; /* Minimum and maximum. */
+    struct sim_server_strings addresses;
+    const struct sim_server_pair *environment, *files;
+    bool state, shows_vote, snapshots, leases, detects_damage;
+    struct {
+        bool members, transfer, learners, joint, members_at_commit;
+    } features;
+    uint32_t max_command_length;
+    uint32_t *restart_on_exit, n_restart_on_exit;
+    struct sim_server_client client;
+    struct {
+        const char *line;
+        struct sim_server_request status;
+    } leader;
+    struct {
+        struct sim_server_admin_request snapshot, transfer, add, remove;
+        const char *join;
+    } admin;
+    struct {
+        bool is_given;
+        struct sim_server_turn first, others;
+        uint32_t turn_ms;
+    } form;
+    struct {
+        const char *first, *others;
+    } setup;
+};
+
+/* The row that stands for the whole file. */
+extern const struct sim_key sim_key_server_file;
 
 /* Returns whether the text's keys are rather those of a server's file than
  * those of a scenario. It need not be valid. */
 bool sim_is_server_file(const char *text, size_t size);
 
 /* Returns whether the file is valid. `problems` gets all of them, to be freed.
- * The kit checks placeholders, addresses and programs when it needs them. */
-bool sim_server_file_check(const char *text, size_t size,
-                           struct sim_scenario_problems *problems);
+ * Unless `file` is NULL, it gets the values, whose memory is never freed. The
+ * kit checks placeholders, addresses and programs when it needs them. */
+bool sim_server_file_read(const char *text, size_t size,
+                          struct sim_server_file *file,
+                          struct sim_scenario_problems *problems);
 
 #endif

@@ -12,10 +12,6 @@ test('summary', find_program('check_summary.py'), args: [raftsim, tick],
   suite: 'docs',
   workdir: source,
 )
-test('native-keys', find_program('check_native_keys.py'), args: raftsim,
-  suite: 'docs',
-  workdir: source,
-)
 
 # Sources use only the modules below their own.
 test('layers', find_program('check_layers.py'), suite: 'docs')

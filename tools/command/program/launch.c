@@ -233,7 +233,7 @@ static bool check_server_file(const char *path)
                 file_kind_advice(kind));
     }
     bool good = text != NULL && !is_other &&
-                sim_server_file_check(text, size, &problems);
+                sim_server_file_read(text, size, NULL, &problems);
     input_print_problems(path, &problems, stderr);
     sim_scenario_problems_free(&problems);
     free(text);

@@ -7,6 +7,7 @@
 #include "sim/base/memory.h"
 #include "tools/nodes/native/kit.h"
 #include "tools/nodes/native/settings.h"
+#include "tools/nodes/native/templates.h"
 
 /* A name gets this address, plus the first node that has it. */
 #define NAMED_HOSTS UINT32_C(0x0a630000)
@@ -77,10 +78,8 @@ static void add_route(uint32_t node, char *text)
 void addresses_begin(void)
 {
     for (uint32_t node = 1; node <= life.nodes; node++) {
-        const cJSON *item;
-        cJSON_ArrayForEach(item, settings.addresses)
-        {
-            char *text = settings_expand(item->valuestring, node, NULL);
+        for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
+            char *text = template_expand(settings.addresses.items[i], node);
             add_route(node, text);
             free(text);
         }

@@ -9,6 +9,7 @@
 #include "tools/nodes/native/captures.h"
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/leader.h"
+#include "tools/nodes/native/templates.h"
 #include "tools/nodes/native/threads.h"
 
 #define FOUND "{found}"
@@ -18,6 +19,7 @@
 /* A node carries out one order of each sort at a time. */
 struct order {
     const char *key; /* It is NULL while there is none. */
+    const struct sim_server_admin_request *form;
     uint32_t node;
 };
 
@@ -25,11 +27,6 @@ static struct {
     struct order snapshot, transfer, change;
     struct sim_json_writer results; /* It holds the items of a list. */
 } admin;
-
-static const cJSON *member(const char *key)
-{
-    return settings_member(settings_member(settings.top, "admin"), key);
-}
 
 const char *admin_features(void)
 {
@@ -39,40 +36,22 @@ const char *admin_features(void)
     static struct sim_text words;
     words.size = 0;
     sim_text_add(&words, "%s%s%s",
-                 member("snapshot") != NULL ? "snapshots " : "",
-                 member("transfer") != NULL ? "transfer " : "",
-                 member("add") != NULL ? "members" : "");
+                 settings.admin.snapshot.main.is_given ? "snapshots " : "",
+                 settings.admin.transfer.main.is_given ? "transfer " : "",
+                 settings.admin.add.main.is_given ? "members" : "");
     return words.bytes;
-}
-
-static uint32_t voters_of(const cJSON *input)
-{
-    const cJSON *item;
-    uint32_t voters = 0;
-    cJSON_ArrayForEach(
-        item, settings_member(settings_member(input, "members"), "voters"))
-    {
-        voters |= 1u << (item->valueint & 31);
-    }
-    return voters;
-}
-
-static uint32_t number_of(const cJSON *input, const char *key)
-{
-    const cJSON *item = settings_member(input, key);
-    return item != NULL ? (uint32_t)item->valueint : 0;
 }
 
 void admin_begin(const cJSON *start)
 {
-    life.generation = number_of(start, "generation");
-    life.members = voters_of(start);
-    life.is_removed = settings_member(start, "removed") != NULL;
+    life.generation = (uint32_t)input_number(start, "generation");
+    life.members = input_nodes(start, "voters");
+    life.is_removed = input_member(start, "removed") != NULL;
 }
 
 const char *admin_join_command(void)
 {
-    if (life.generation == 0 || member("join") == NULL) {
+    if (life.generation == 0 || settings.admin.join == NULL) {
         return NULL;
     }
     if (life.is_upgraded) {
@@ -80,17 +59,20 @@ const char *admin_join_command(void)
                  "again and upgraded. Do these to different nodes.",
                  life.node);
     }
-    return member("join")->valuestring;
+    return settings.admin.join;
 }
 
 /* --- an order ------------------------------------------------------------- */
 
 /* Returns the word that the reply has in the place of {found}, or NULL. */
-static char *find_word(const cJSON *find, uint32_t node, struct sim_text *reply)
+static char *find_word(const struct sim_server_request *find, uint32_t node,
+                       struct sim_text *reply)
 {
     clients_order(find, node, NULL, reply);
-    char *pattern = settings_expand(settings_text(find, "ok", ""), node,
-                                    &(struct request_words){.found = FOUND});
+    char *pattern =
+        template_expand_with(
+            find->ok, &(struct placeholders){.node = node, .found = FOUND})
+            .bytes;
     char *word = captures_match(pattern, FOUND, LETTERS_OF_WORD, reply->bytes);
     free(pattern);
     return word;
@@ -99,14 +81,14 @@ static char *find_word(const cJSON *find, uint32_t node, struct sim_text *reply)
 static void carry_out(void *argument)
 {
     struct order *order = argument;
-    const cJSON *find = settings_member(member(order->key), "find");
+    const struct sim_server_request *find = &order->form->find;
     struct sim_text reply = {0};
     enum sim_outcome outcome = SIM_OUTCOME_REFUSED;
-    char *word = find != NULL ? find_word(find, order->node, &reply) : NULL;
-    bool is_lost = find != NULL && word == NULL;
+    char *word = find->is_given ? find_word(find, order->node, &reply) : NULL;
+    bool is_lost = find->is_given && word == NULL;
     if (!is_lost) {
         reply.size = 0;
-        outcome = clients_order(member(order->key), order->node, word, &reply);
+        outcome = clients_order(&order->form->main, order->node, word, &reply);
     }
     char *reason = sim_format("/admin/%s%s got: %.200s", order->key,
                               is_lost ? "/find" : "", reply.bytes);
@@ -128,21 +110,21 @@ static void carry_out(void *argument)
 }
 
 /* Returns false if the last order of that sort is still under way. */
-static bool begin(struct order *order, const char *key, uint32_t node)
+static bool begin(struct order *order, struct order wanted)
 {
     if (order->key != NULL) {
         return false;
     }
-    *order = (struct order){key, node};
+    *order = wanted;
     threads_start(carry_out, order);
     return true;
 }
 
-static void take(struct order *order, const char *key, uint32_t node)
+static void take(struct order *order, struct order wanted)
 {
-    if (node == 0) {
+    if (wanted.node == 0) {
         sim_json_put_text(answer_object(), "rejected", "never");
-    } else if (begin(order, key, node)) {
+    } else if (begin(order, wanted)) {
         sim_json_put_bool(answer_object(), "accepted", true);
     } else {
         sim_json_put_text(answer_object(), "rejected", "later");
@@ -162,13 +144,18 @@ static uint32_t successor(uint32_t wanted)
 void admin_take_order(const cJSON *input, const char *kind)
 {
     if (strcmp(kind, "snapshot") == 0) {
-        begin(&admin.snapshot, "snapshot", life.node);
+        begin(&admin.snapshot,
+              (struct order){"snapshot", &settings.admin.snapshot, life.node});
     } else if (strcmp(kind, "transfer") == 0) {
-        take(&admin.transfer, "transfer", successor(number_of(input, "to")));
+        take(&admin.transfer,
+             (struct order){"transfer", &settings.admin.transfer,
+                            successor((uint32_t)input_number(input, "to"))});
     } else if (strcmp(kind, "change") == 0) {
-        uint32_t node = number_of(input, "node");
-        bool stays = (voters_of(input) >> node & 1u) != 0;
-        take(&admin.change, stays ? "add" : "remove", node);
+        uint32_t node = (uint32_t)input_number(input, "node");
+        bool stays = (input_nodes(input, "voters") >> node & 1u) != 0;
+        take(&admin.change,
+             stays ? (struct order){"add", &settings.admin.add, node}
+                   : (struct order){"remove", &settings.admin.remove, node});
     }
 }
 

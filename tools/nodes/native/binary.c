@@ -78,23 +78,12 @@ void binary_add(const char *name, size_t size, const char *text,
 
 /* --- replies -------------------------------------------------------------- */
 
-static const struct number_form *form_of(const cJSON *frame)
+size_t binary_take_frame(const struct sim_server_frame *frame,
+                         const char *bytes, size_t size, struct sim_text *text)
 {
-    const char *name = settings_text(frame, "length", "");
-    return form_named(name, strlen(name));
-}
-
-static int count_of(const cJSON *frame, const char *key)
-{
-    const cJSON *item = settings_member(frame, key);
-    return item != NULL ? item->valueint : 0;
-}
-
-size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
-                         struct sim_text *text)
-{
-    const struct number_form *form = form_of(frame);
-    size_t from = (size_t)count_of(frame, "before");
+    const struct number_form *form =
+        form_named(frame->length, strlen(frame->length));
+    size_t from = frame->before;
     size_t end = from + form->size;
     uint64_t length = 0;
     if (size < end) {
@@ -103,11 +92,9 @@ size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
     for (size_t i = 0; i < form->size; i++) {
         length |= (uint64_t)(unsigned char)bytes[from + i] << shift_of(form, i);
     }
-    bool counts_itself =
-        cJSON_IsTrue(settings_member(frame, "counts_itself")) != 0;
-    int64_t stated =
-        (int64_t)(lesser(length, UINT32_MAX) + (counts_itself ? from : end)) +
-        count_of(frame, "extra");
+    int64_t stated = (int64_t)(lesser(length, UINT32_MAX) +
+                               (frame->counts_itself ? from : end)) +
+                     frame->extra;
     uint64_t whole = stated > (int64_t)end ? (uint64_t)stated : end;
     for (size_t i = 0; whole <= size && i < whole; i++) {
         unsigned char byte = (unsigned char)bytes[i];

@@ -15,7 +15,7 @@ void binary_add(const char *name, size_t size, const char *text,
 /* If the bytes begin with a whole frame, adds it to `text` and returns its
  * size. Otherwise returns 0. The text has no length, and has "%XX" for '%' and
  * for each byte that is not printable. */
-size_t binary_take_frame(const cJSON *frame, const char *bytes, size_t size,
-                         struct sim_text *text);
+size_t binary_take_frame(const struct sim_server_frame *frame,
+                         const char *bytes, size_t size, struct sim_text *text);
 
 #endif

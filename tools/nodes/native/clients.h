@@ -11,26 +11,32 @@
 
 #include "sim/base/json_write.h"
 #include "sim/node.h"
+#include "tools/nodes/native/input.h"
 #include "tools/nodes/native/settings.h"
 
 /* Returns the calls that the settings have, with spaces between them. */
 const char *clients_calls(void);
 
-/* Begins the `call`, such as "write". Only that and "append" have `digits`.
- * With an `id` of 0, no client waits for the result. */
-void clients_call(int64_t id, const char *call, const char *key,
+/* Begins a call. Only a write and an append have `digits`. With an `id` of 0,
+ * no client waits for the result. */
+void clients_call(int64_t id, enum sim_server_call call, const char *key,
                   const char *digits);
+
+/* Begins the call that an input asks for. Returns false for any other kind. */
+bool clients_take_input(const cJSON *input, const char *kind);
 
 /* Adds the results so far to an answer. */
 void clients_report(struct sim_json_writer *answer);
 
 /* Sends a node a request in the form of the settings, from a thread of the kit.
  * Adds the answer to `reply`, and returns whether it is an OK. */
-bool clients_ask(uint32_t node, const cJSON *request, struct sim_text *reply);
+bool clients_ask(uint32_t node, const struct sim_server_request *request,
+                 struct sim_text *reply);
 
 /* Sends this node a request that is about `node`, in the same way. `found` may
  * be NULL. */
-enum sim_outcome clients_order(const cJSON *request, uint32_t node,
-                               const char *found, struct sim_text *reply);
+enum sim_outcome clients_order(const struct sim_server_request *request,
+                               uint32_t node, const char *found,
+                               struct sim_text *reply);
 
 #endif

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "tools/nodes/native/input.h"
 #include "tools/nodes/native/machine.h"
-#include "tools/nodes/native/settings.h"
 #include "tools/nodes/native/stacks.h"
 
 #define LOOK_MS 10
@@ -21,10 +21,10 @@ static struct {
 
 void debugger_take_input(const cJSON *input)
 {
-    const cJSON *stop = settings_member(input, "debug");
+    const cJSON *stop = input_member(input, "debug");
     if (stop != NULL) {
         debugger.is_wanted = true;
-        debugger.awaits_end = settings_member(stop, "function") != NULL;
+        debugger.awaits_end = input_member(stop, "function") != NULL;
     }
 }
 

@@ -35,9 +35,9 @@
 
 static uint64_t turn_ms(void)
 {
-    const cJSON *given = settings_member(settings.form, "turn_ms");
-    return given != NULL ? (uint64_t)given->valueint
-                         : TURN_TIMEOUTS * settings.timeouts_ms[1];
+    return settings.form.turn_ms > 0
+               ? settings.form.turn_ms
+               : TURN_TIMEOUTS * settings.election_timeout_ms[1];
 }
 
 static void write_real(const char *path, const struct sim_text *text)
@@ -103,7 +103,7 @@ static void keep_disk(void)
         }
         free(path);
     }
-    char *real = sim_format("%s/%" PRIu32, settings.formed_into, life.node);
+    char *real = sim_format("%s/%" PRIu32, source.formed_into, life.node);
     write_real(real, &disk);
     free(real);
     bytes_free(&paths);
@@ -142,9 +142,9 @@ void forming_restore(const char *folder)
 
 /* --- the run that forms the cluster --------------------------------------- */
 
-static const cJSON *own_turn(void)
+static const struct sim_server_turn *own_turn(void)
 {
-    return settings_member(settings.form, life.node == 1 ? "first" : "others");
+    return life.node == 1 ? &settings.form.first : &settings.form.others;
 }
 
 static void wait_for_turn(uint32_t number)
@@ -152,11 +152,11 @@ static void wait_for_turn(uint32_t number)
     threads_wait(SLEEPS, life.born_ns + number * turn_ms() * NS_PER_MS);
 }
 
-static void ask_until_ok(uint32_t node, const char *key)
+static void ask_until_ok(uint32_t node, const char *key,
+                         const struct sim_server_request *request)
 {
-    const cJSON *request = settings_member(own_turn(), key);
     struct sim_text reply = {0};
-    for (uint32_t i = 1; request != NULL; i++) {
+    for (uint32_t i = 1; request->is_given; i++) {
         threads_wait(SLEEPS,
                      life.now_ns + turn_ms() * NS_PER_MS / ATTEMPTS_PER_TURN);
         reply.size = 0;
@@ -176,20 +176,20 @@ static void guide(void *argument)
 {
     (void)argument;
     wait_for_turn(life.node);
-    ask_until_ok(life.node, "ask_itself");
-    ask_until_ok(1, "ask_first");
+    ask_until_ok(life.node, "ask_itself", &own_turn()->ask_itself);
+    ask_until_ok(1, "ask_first", &own_turn()->ask_first);
     wait_for_turn(life.nodes + 2);
     keep_disk();
 }
 
 const char *forming_take_turn(void)
 {
-    const char *command = settings_text(own_turn(), "command", NULL);
+    const char *command = own_turn()->command;
     threads_start(guide, NULL);
     if (command != NULL) {
         wait_for_turn(life.node);
     }
-    return command != NULL ? command : settings.command;
+    return or_default(command, settings.command);
 }
 
 /* --- making that run ------------------------------------------------------ */
@@ -199,7 +199,8 @@ static void write_scenario(const char *path)
 {
     struct sim_text text = {0};
     uint64_t timeout_us =
-        (settings.timeouts_ms[0] + settings.timeouts_ms[1]) * 1000 / 3;
+        (settings.election_timeout_ms[0] + settings.election_timeout_ms[1]) *
+        1000 / 3;
     sim_text_add(&text,
                  "{\"description\": \"The nodes join one by one.\", "
                  "\"nodes\": %" PRIu32 ", \"duration\": \"%" PRIu64 "ms\", "
@@ -233,8 +234,8 @@ static _Noreturn void become_raftsim(const char *folder, const char *output)
     setenv("RAFTSIM_FORMED_INTO", folder, 1);
     setenv("RAFTSIM_PRINTS", "1", 1);
     setenv("XDG_STATE_HOME", folder, 1);
-    execl(getenv("RAFTSIM"), "raftsim", "run", scenario, "--node",
-          settings.path, "--quiet", (char *)NULL);
+    execl(getenv("RAFTSIM"), "raftsim", "run", scenario, "--node", source.path,
+          "--quiet", (char *)NULL);
     perror("raftsim");
     _exit(2);
 }

@@ -149,7 +149,7 @@ static void check_entries(const char *answer)
         uint64_t index = line != NULL ? strtoull(line, NULL, 10) : 0;
         size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
         bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
-        if (is_cut && settings.max_command_bytes > 0) {
+        if (is_cut && settings.max_command_length > 0) {
             answer_invalid("it was given a command of %zu characters, but its "
                            "entry has only the first %zu",
                            length_of_word(strlen(whole)), kept);
@@ -275,7 +275,7 @@ void glue_tell(const char *format, ...)
 
 void glue_note_send(void)
 {
-    if (glue.reader != NULL && !life.is_starting && settings.shows_state) {
+    if (glue.reader != NULL && !life.is_starting && settings.state) {
         threads_interrupt();
     }
 }

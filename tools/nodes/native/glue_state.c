@@ -134,7 +134,7 @@ static void read_members(const char *line, const char *at, uint32_t *sets)
         if (strncmp(at, forms[i].word, strlen(forms[i].word)) != 0) {
             continue;
         }
-        if (!settings_has_feature("members")) {
+        if (!settings.features.members) {
             kit_fail("the glue shows a change of the members. Add "
                      "\"features\": [\"members\"].");
         }
@@ -187,7 +187,7 @@ static void read_snapshot(const char *line, struct log *log)
         refuse("snapshots", line,
                "A snapshot should be the index and term of its end.");
     }
-    if (log->snapshot > 0 && !settings.has_snapshots) {
+    if (log->snapshot > 0 && !settings.snapshots) {
         kit_fail("the glue shows a snapshot. Add \"snapshots\": true.");
     }
     if (log->snapshot > 0 && life.is_first && life.is_starting) {

@@ -32,19 +32,13 @@ static struct {
     struct sim_text reply; /* The last status request got it. */
 } leader;
 
-static const cJSON *member(const char *key)
-{
-    return settings_member(settings_member(settings.top, "leader"), key);
-}
-
 /* Returns NULL unless the settings have a pattern, and it is to be used. */
 static const char *pattern(void)
 {
-    if (settings.shows_state || settings.formed_into != NULL || life.is_setup) {
+    if (settings.state || source.formed_into != NULL || life.is_setup) {
         return NULL;
     }
-    return member("line") != NULL ? member("line")->valuestring
-                                  : settings_text(member("status"), "ok", NULL);
+    return or_default(settings.leader.line, settings.leader.status.ok);
 }
 
 const char *leader_claims(void)
@@ -89,7 +83,7 @@ static void end_line(struct line *line)
 /* Pieces of two threads could make up a term that neither has printed. */
 void leader_take_output(const void *stream, const char *data, size_t size)
 {
-    if (member("line") == NULL || pattern() == NULL) {
+    if (settings.leader.line == NULL || pattern() == NULL) {
         return;
     }
     struct line *line = leader.lines;
@@ -121,7 +115,7 @@ static bool is_same(struct claim a, struct claim b)
 static struct claim ask(void)
 {
     struct sim_text reply = {0};
-    clients_ask(life.node, member("status"), &reply);
+    clients_ask(life.node, &settings.leader.status, &reply);
     bytes_free(&leader.reply);
     leader.reply = reply;
     return claim_in(reply.bytes);
@@ -145,7 +139,7 @@ static void poll_status(void *argument)
 
 void leader_begin(void)
 {
-    if (member("status") != NULL && pattern() != NULL) {
+    if (settings.leader.status.is_given && pattern() != NULL) {
         threads_start(poll_status, NULL);
     }
 }

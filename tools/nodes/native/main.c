@@ -23,6 +23,7 @@
 #include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/clients.h"
 #include "tools/nodes/native/forming.h"
+#include "tools/nodes/native/glue.h"
 #include "tools/nodes/native/kit.h"
 #include "tools/nodes/native/leader.h"
 #include "tools/nodes/native/loader.h"
@@ -30,6 +31,7 @@
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/sanitizers.h"
 #include "tools/nodes/native/step.h"
+#include "tools/nodes/native/templates.h"
 
 /* Many short runs find more than a few long ones. */
 #define USUAL_COMMANDS 200
@@ -60,8 +62,8 @@ static void find_inside(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
     char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
-    settings.inside = realpath(path, NULL); /* A stack has it by this name. */
-    if (settings.inside == NULL || access(settings.inside, R_OK) != 0) {
+    life.inside_path = realpath(path, NULL); /* A stack has it by this name. */
+    if (life.inside_path == NULL || access(life.inside_path, R_OK) != 0) {
         kit_fail("%s: %s", path, strerror(errno));
     }
     free(path);
@@ -92,7 +94,7 @@ static void hash_file(struct sim_hash *hash, const char *path)
 /* Adds a command's program and files, and returns the program's name. */
 static const char *hash_command(struct sim_hash *hash, const char *command)
 {
-    char **words = settings_words(command);
+    char **words = template_arguments(command);
     char *program = loader_find(words[0]);
     sanitizers_refuse(program);
     hash_file(hash, program);
@@ -123,7 +125,7 @@ static const char *fingerprint(void)
 
 static void put_name(struct sim_json_writer *line)
 {
-    const char *file = strrchr(settings.path, '/') + 1;
+    const char *file = strrchr(source.path, '/') + 1;
     char name[NAME_SIZE + 1] = "";
     for (size_t i = 0; i < lesser(strcspn(file, "."), NAME_SIZE); i++) {
         name[i] = (char)(isalnum((unsigned char)file[i]) != 0 ? file[i] : '-');
@@ -143,16 +145,10 @@ static void put_words(struct sim_json_writer *line, const char *name,
     sim_json_close_list(line);
 }
 
-/* Returns the word and a space if the file has that feature, or else "". */
-static const char *feature(const char *word)
-{
-    return settings_has_feature(word) ? sim_format("%s ", word) : "";
-}
-
 static void declare(struct sim_json_writer *line)
 {
-    bool forms = settings.formed_into != NULL;
-    bool shows = settings.shows_state || forms;
+    bool forms = source.formed_into != NULL;
+    bool shows = settings.state || forms;
     const char *shown =
         settings.shows_vote ? "role log commit vote" : "role log commit";
     sim_json_open_object(line, "declare");
@@ -164,42 +160,45 @@ static void declare(struct sim_json_writer *line)
     sim_json_put_bool(line, "prints_stack", true);
     sim_json_put_bool(line, "debugs", true);
     sim_json_put_bool(line, "upgrades", settings.upgrade != NULL);
-    sim_json_put_bool(
-        line, "detects_damage",
-        cJSON_IsTrue(settings_member(settings.top, "detects_damage")) != 0);
+    sim_json_put_bool(line, "detects_damage", settings.detects_damage);
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
     put_words(line, "assumes",
               sim_phrase("%sticks late_messages%s",
-                         feature("members_at_commit"),
-                         settings.has_leases ? " steady_clocks" : "")
+                         settings.features.members_at_commit
+                             ? "members_at_commit "
+                             : "",
+                         settings.leases ? " steady_clocks" : "")
                   .text);
     put_words(line, "offers", "snapshots reads members joint transfer");
     put_words(line, "features",
-              settings.shows_state
-                  ? sim_phrase("%s%s%s%s", feature("members"), feature("joint"),
-                               feature("transfer"),
-                               settings.has_snapshots ? "snapshots" : "")
+              settings.state
+                  ? sim_phrase("%s%s%s%s",
+                               settings.features.members ? "members " : "",
+                               settings.features.joint ? "joint " : "",
+                               settings.features.transfer ? "transfer " : "",
+                               settings.snapshots ? "snapshots" : "")
                         .text
                   : admin_features());
-    sim_json_put_bool(line, "learners", settings_has_feature("learners"));
+    sim_json_put_bool(line, "learners", settings.features.learners);
     put_words(line, "service",
-              settings.client != NULL && !forms ? clients_calls() : "");
+              settings.client.is_given && !forms ? clients_calls() : "");
     sim_json_put_bool(line, "stale_reads",
-                      !forms && cJSON_IsTrue(settings_member(
-                                    settings.client, "stale_reads")) != 0);
+                      !forms && settings.client.stale_reads);
     put_words(line, "shows", shows ? shown : "");
     put_words(line, "claims", leader_claims());
     sim_json_open_list(line, "election_timeout_us");
-    sim_json_put_number(line, NULL, settings.timeouts_ms[0] * 1000);
-    sim_json_put_number(line, NULL, settings.timeouts_ms[1] * 1000);
+    sim_json_put_number(line, NULL, settings.election_timeout_ms[0] * 1000);
+    sim_json_put_number(line, NULL, settings.election_timeout_ms[1] * 1000);
     sim_json_close_list(line);
     sim_json_put_number(line, "usual_commands", USUAL_COMMANDS);
     sim_json_put_number(line, "usual_value_bytes", USUAL_VALUE_BYTES);
-    if (settings.max_command_bytes > 0) {
+    if (settings.max_command_length > 0) {
         sim_json_put_number(line, "max_command_bytes",
-                            settings.max_command_bytes);
+                            (settings.max_command_length -
+                             strlen(COMMAND_BEGINNING COMMAND_END)) /
+                                2);
     }
     sim_json_put_number(line, "min_nodes", settings.nodes[0]);
     sim_json_put_number(line, "max_nodes", settings.nodes[1]);
@@ -210,14 +209,12 @@ static void declare(struct sim_json_writer *line)
 
 static char *formed_disks(void)
 {
-    if (settings.form == NULL || settings.formed_into != NULL) {
+    if (!settings.form.is_given || source.formed_into != NULL) {
         return NULL;
     }
-    char *text = cJSON_PrintUnformatted(settings.top);
-    char *both = sim_format("%s %s", fingerprint(), text);
+    char *both = sim_format("%s %s", fingerprint(), source.text);
     char *disks = forming_disks(both);
     free(both);
-    free(text);
     return disks;
 }
 
@@ -242,12 +239,12 @@ static void set_up(const cJSON *start)
 static void live(const cJSON *start, bool *was_stopped)
 {
     int status = 0;
-    life.node = (uint32_t)settings_member(start, "node")->valueint;
-    life.nodes = (uint32_t)settings_member(start, "nodes")->valueint;
-    life.is_upgraded = settings_member(start, "upgraded") != NULL;
+    life.node = (uint32_t)input_number(start, "node");
+    life.nodes = (uint32_t)input_number(start, "nodes");
+    life.is_upgraded = input_member(start, "upgraded") != NULL;
     char *disks = formed_disks();
-    if (settings.setup != NULL && disks == NULL &&
-        settings_member(start, "life")->valueint == 1) {
+    if (settings.setup.others != NULL && disks == NULL &&
+        input_number(start, "life") == 1) {
         set_up(start);
     }
     *was_stopped = false;
@@ -280,7 +277,6 @@ int main(int argc, char **argv)
     check_machine(argv);
     cJSON *input = cJSON_Parse(machine_receive());
     find_inside();
-    settings.formed_into = getenv("RAFTSIM_FORMED_INTO");
     settings_read(argv[1]);
     bool *was_stopped = mmap(NULL, sizeof *was_stopped, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -288,8 +284,9 @@ int main(int argc, char **argv)
         kit_fail("the native kit has no memory: %s", strerror(errno));
     }
     for (;; input = cJSON_Parse(machine_receive())) {
-        bool starts = strcmp(settings_text(input, "input", ""), "start") == 0;
-        if (starts && settings_member(input, "life") == NULL) {
+        bool starts =
+            strcmp(or_default(input_text(input, "input"), ""), "start") == 0;
+        if (starts && input_member(input, "life") == NULL) {
             declare(answer_object());
         } else if (starts) {
             live(input, was_stopped);

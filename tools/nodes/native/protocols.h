@@ -4,22 +4,20 @@
 #define NATIVE_PROTOCOLS_H
 
 #include "tools/nodes/native/settings.h"
+#include "tools/nodes/native/templates.h"
 
 struct protocol {
-    const char *name;
     bool keeps_connections;
 
-    /* What holds unless the settings say otherwise; NULL where they have to. */
-    const char *port;
-    const char *write, *read, *append, *remove, *refused;
-    const char *write_ok, *read_ok;
-    const char *change_ok;  /* It is for appends and deletes, if it differs. */
-    const char *missing[4]; /* Any of these counts, and NULL ends the list. */
+    /* The defaults of the settings. NULL means that there is none. */
+    const char *port, *refused;
+    const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
+    const char *missing[4]; /* Alternative patterns, ended by NULL. */
 
-    /* `line` is the member "request" of `request`, with its words filled in. */
-    void (*put_request)(struct sim_text *bytes, const char *line,
-                        const cJSON *request,
-                        const struct request_words *words);
+    /* `line` is the member "request" of `request`, with `values` filled in. */
+    void (*put_request)(struct sim_text *bytes, const struct sim_text *line,
+                        const struct sim_server_request *request,
+                        const struct placeholders *values);
 
     /* If `got` begins with a whole reply, adds its text and returns its size.
      * Otherwise returns 0. `got` has data, if only its final NUL. */
@@ -27,7 +25,10 @@ struct protocol {
                          struct sim_text *text);
 };
 
-/* Returns NULL if there is none of that name. */
-const struct protocol *protocol_named(const char *name);
+/* Returns the protocol that the settings name. */
+const struct protocol *protocol(void);
+
+/* Returns whether one of the shell patterns matches the text. */
+bool matches_any(const struct sim_server_strings *patterns, const char *text);
 
 #endif

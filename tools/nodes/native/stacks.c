@@ -12,7 +12,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/nodes/native/settings.h"
 
 /* The function that waits for a lock is among so many innermost ones. */
 #define INNERMOST_CALLS 5u
@@ -279,7 +278,7 @@ static bool is_of_system(const char *path)
             return true;
         }
     }
-    return strncmp(path, "/lib", 4) == 0 || strcmp(path, settings.inside) == 0;
+    return strncmp(path, "/lib", 4) == 0 || strcmp(path, life.inside_path) == 0;
 }
 
 /* `where` is "FILE:LINE", and anything may follow. A function loses its

@@ -6,6 +6,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/input.h"
 #include "tools/nodes/native/output.h"
 #include "tools/nodes/native/settings.h"
 
@@ -30,7 +31,7 @@ static struct {
 
 void watch_take_input(const cJSON *input)
 {
-    watch.is_on = settings_member(input, "watch") != NULL;
+    watch.is_on = input_member(input, "watch") != NULL;
 }
 
 void watch_note_panic(void)
@@ -40,7 +41,7 @@ void watch_note_panic(void)
 
 void watch_note_call(const char *what, uint32_t to, const char *path)
 {
-    if (watch.is_on && settings.shows_state && watch.n_calls < MAX_CALLS) {
+    if (watch.is_on && settings.state && watch.n_calls < MAX_CALLS) {
         watch.calls[watch.n_calls++] = (struct watched_call){
             what, to, sim_strdup(path), stacks_of(current)};
     }

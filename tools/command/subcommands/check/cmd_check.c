@@ -103,7 +103,7 @@ static enum exit_code check(const struct command *command, const char *path)
     struct sim_scenario *scenario = NULL;
     bool is_valid = false;
     if (text != NULL && is_server_file(text, size)) {
-        is_valid = sim_server_file_check(text, size, &problems);
+        is_valid = sim_server_file_read(text, size, NULL, &problems);
     } else if (text != NULL) {
         errno = 0;
         text = run_request_edit(&command->request, path, text, &size);

@@ -1,0 +1,69 @@
+/* The values that the native kit gets from a server's file. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "sim/scenario/server_file.h"
+
+#define REQUIRED                                                               \
+    "{\"election_timeout_ms\": [150.5, 300], \"addresses\": [\"a:1\"], "
+
+/* The values are never freed, so they have to stay reachable. */
+static struct sim_server_file file;
+
+static void read_file(const char *text)
+{
+    struct sim_scenario_problems problems;
+    cr_assert(sim_server_file_read(text, strlen(text), &file, &problems), "%s",
+              problems.count > 0 ? problems.items[0].message : "");
+}
+
+Test(server_file, a_key_that_is_left_out_has_its_default)
+{
+    read_file(REQUIRED "\"command\": \"./a\", \"state\": true}");
+    cr_assert_eq(file.election_timeout_ms[0], 150);
+    cr_assert_eq(file.nodes[0], 3);
+    cr_assert_eq(file.nodes[1], 0);
+    cr_assert(file.shows_vote);
+    cr_assert_not(file.client.is_given);
+    cr_assert_not(file.form.is_given);
+    cr_assert_null(file.environment);
+}
+
+Test(server_file, a_list_of_features_sets_only_their_flags)
+{
+    read_file(REQUIRED "\"command\": \"./a\", \"state\": true, "
+                       "\"features\": [\"joint\", \"members\"]}");
+    cr_assert(file.features.members && file.features.joint);
+    cr_assert_not(file.features.transfer || file.features.learners);
+}
+
+Test(server_file, nested_keys_reach_their_fields)
+{
+    read_file(REQUIRED
+              "\"command\": \"./a\", \"restart_on_exit\": [1, 7], \"client\": "
+              "{\"protocol\": \"raw\", "
+              "\"frame\": {\"length\": \"le16\", \"extra\": -2}, "
+              "\"write\": {\"request\": \"{key}{value}\", \"ok\": \"+\"}, "
+              "\"read\": {\"request\": \"{key}\", \"ok\": \"*\", "
+              "\"encoding\": \"hex\"}}}");
+    cr_assert_eq(file.n_restart_on_exit, 2);
+    cr_assert_eq(file.restart_on_exit[1], 7);
+    cr_assert_eq(file.client.protocol, SIM_SERVER_RAW);
+    cr_assert_eq(file.client.frame.extra, -2);
+    cr_assert_str_eq(file.client.frame.length, "le16");
+    cr_assert_str_eq(file.client.framing_key, "frame");
+    cr_assert_str_eq(file.client.encoding, "hex");
+    cr_assert_str_eq(file.client.calls[SIM_SERVER_WRITE].ok, "+");
+    cr_assert_not(file.client.calls[SIM_SERVER_APPEND].is_given);
+}
+
+/* Releases took these bytes, although JSON does not have them. */
+Test(server_file, strings_keep_control_characters_and_latin_1)
+{
+    read_file(REQUIRED "\"command\": \"a \\\"\tb\\u0020\\\\\n\", \"state\": "
+                       "true, \"files\": {\"\xe4\": \"\xf6 \\\\u0020\r\"}}");
+    cr_assert_str_eq(file.command, "a \"\tb \\\n");
+    cr_assert_str_eq(file.files[0].name, "\xe4");
+    cr_assert_str_eq(file.files[0].text, "\xf6 \\u0020\r");
+    cr_assert_null(file.files[1].name);
+}
