@@ -1,13 +1,10 @@
 #include "tools/nodes/native/addresses.h"
 
 #include <arpa/inet.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/kit.h"
-#include "tools/nodes/native/settings.h"
-#include "tools/nodes/native/templates.h"
 
 /* A name gets this address, plus the first node that has it. */
 #define NAMED_HOSTS UINT32_C(0x0a630000)
@@ -46,44 +43,21 @@ static void read_host(struct route *route, const char *host)
     }
 }
 
-static void add_route(uint32_t node, char *text)
+uint32_t addresses_add(uint32_t node, const char *host, uint16_t port)
 {
-    struct route route = {.node = node};
-    char *colon = strrchr(text, ':');
-    char *end = NULL;
-    long port = colon != NULL ? strtol(colon + 1, &end, 10) : 0;
-    if (port < 1 || port > UINT16_MAX || *end != '\0' || colon == text ||
-        (text[0] == '[' && strncmp(text, "[::1]:", 6) != 0)) {
-        kit_fail("/addresses: %s is not a host of IPv4 with a port, such as "
-                 "127.0.0.1:{7000+node}",
-                 text);
-    }
-    *colon = '\0';
-    route.address.port = (uint16_t)port;
-    read_host(&route, text);
+    struct route route = {.address.port = port, .node = node};
+    read_host(&route, host);
     for (size_t i = 0; i < table.count; i++) {
         const struct route *other = &table.routes[i];
         if (other->address.host == route.address.host &&
             other->address.port == port && other->node != node) {
-            kit_fail("/addresses: the nodes %u and %u both have %s:%ld. Put "
-                     "{node} into the host or the port.",
-                     other->node, node, text, port);
+            return other->node;
         }
     }
     table.routes = sim_grow(table.routes, &table.capacity, table.count + 1,
                             sizeof *table.routes);
     table.routes[table.count++] = route;
-}
-
-void addresses_begin(void)
-{
-    for (uint32_t node = 1; node <= life.nodes; node++) {
-        for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
-            char *text = template_expand(settings.addresses.items[i], node);
-            add_route(node, text);
-            free(text);
-        }
-    }
+    return 0;
 }
 
 uint32_t addresses_node_at(struct address address)

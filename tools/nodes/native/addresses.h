@@ -13,8 +13,9 @@ struct address {
     uint16_t port;
 };
 
-/* Reads the nodes' addresses from the settings. */
-void addresses_begin(void);
+/* Gives a node an address, whose host is a name, an IPv4 address or "[::1]".
+ * Returns another node that has it already, or else 0. */
+uint32_t addresses_add(uint32_t node, const char *host, uint16_t port);
 
 /* Returns the node, or 0. A host that only one node has leads there with any
  * port. The loopback address leads back with a port that no other node has. */

@@ -42,19 +42,12 @@ const char *admin_features(void)
     return words.bytes;
 }
 
-void admin_begin(const cJSON *start)
-{
-    life.generation = (uint32_t)input_number(start, "generation");
-    life.members = input_nodes(start, "voters");
-    life.is_removed = input_member(start, "removed") != NULL;
-}
-
 const char *admin_join_command(void)
 {
-    if (life.generation == 0 || settings.admin.join == NULL) {
+    if (incarnation.generation == 0 || settings.admin.join == NULL) {
         return NULL;
     }
-    if (life.is_upgraded) {
+    if (incarnation.is_upgraded) {
         kit_fail("/admin/join has no new version, but node %u is both added "
                  "again and upgraded. Do these to different nodes.",
                  life.node);
@@ -97,7 +90,7 @@ static void carry_out(void *argument)
                       order == &admin.snapshot ? "snapshots" : order->key);
     sim_json_put_text(&admin.results, "outcome", sim_outcome_name(outcome));
     sim_json_put_number(&admin.results, "node", order->node);
-    answer_put_text(&admin.results, "reason", reason);
+    pipe_put_text(&admin.results, "reason", reason);
     sim_json_close_object(&admin.results);
     free(reason);
     free(word);
@@ -159,12 +152,7 @@ void admin_take_order(const cJSON *input, const char *kind)
     }
 }
 
-void admin_report(struct sim_json_writer *answer)
+void admin_report(void)
 {
-    if (admin.results.size > 0) {
-        sim_json_open_list(answer, "orders");
-        sim_json_put_raw(answer, NULL, admin.results.text, admin.results.size);
-        sim_json_close_list(answer);
-        sim_json_rewind(&admin.results);
-    }
+    answer_move_list("orders", &admin.results);
 }

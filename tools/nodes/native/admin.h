@@ -5,13 +5,8 @@
 
 #include <cjson/cJSON.h>
 
-#include "sim/base/json_write.h"
-
 /* Returns the words for "features" in the declaration, separated by spaces. */
 const char *admin_features(void);
-
-/* Takes what the input "start" says of the members. */
-void admin_begin(const cJSON *start);
 
 /* Returns NULL unless this life starts with the command of "join". Fails if it
  * should also run the new version. */
@@ -21,6 +16,6 @@ const char *admin_join_command(void);
 void admin_take_order(const cJSON *input, const char *kind);
 
 /* Adds the results so far to an answer. */
-void admin_report(struct sim_json_writer *answer);
+void admin_report(void);
 
 #endif

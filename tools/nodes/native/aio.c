@@ -9,14 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/uio.h>
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/clock.h"
-#include "tools/nodes/native/files.h"
 #include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/threads.h"
-#include "tools/nodes/native/trap.h"
 
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
 
@@ -117,10 +116,10 @@ static void carry_out(void *argument)
                                         {.size = request->aio_buf},
                                         {.size = request->aio_nbytes},
                                         {.number = request->aio_offset}};
-    long result = trap_call(call_of(request), arguments);
+    long result = syscalls_call(call_of(request), arguments);
     long error = writes(request) && result >= 0 &&
                          (request->aio_rw_flags & SYNC_FLAGS) != 0
-                     ? trap_call(SYS_fsync, arguments)
+                     ? syscalls_call(SYS_fsync, arguments)
                      : 0;
     const struct io_event event = {.data = request->aio_data,
                                    .obj = job->address,
@@ -156,7 +155,7 @@ static long submit(struct context *context, const struct iocb *request)
         request->aio_nbytes > IOV_MAX) {
         return -EINVAL;
     }
-    long descriptor = trap_call(
+    long descriptor = syscalls_call(
         SYS_fcntl, (union argument[]){{.number = request->aio_fildes},
                                       {.number = F_DUPFD},
                                       {.number = PROCESS_MAX_DESCRIPTORS / 2}});

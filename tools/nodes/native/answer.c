@@ -1,12 +1,8 @@
 #include "tools/nodes/native/answer.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 
-#include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "tools/nodes/native/machine.h"
-#include "tools/nodes/native/watch.h"
 
 static struct {
     struct sim_json_writer writer;
@@ -20,19 +16,6 @@ struct sim_json_writer *answer_object(void)
         sim_json_open_object(&answer.writer, NULL);
     }
     return &answer.writer;
-}
-
-void answer_put_text(struct sim_json_writer *writer, const char *name,
-                     const char *text)
-{
-    char *plain = sim_strdup(text);
-    for (char *at = plain; *at != '\0'; at++) {
-        if (*at < ' ' || *at > '~') {
-            *at = '?';
-        }
-    }
-    sim_json_put_text(writer, name, plain);
-    free(plain);
 }
 
 void answer_doubt(const char *about, const char *format, ...)
@@ -53,12 +36,12 @@ void answer_send(void)
     if (answer.doubt_about != NULL) {
         sim_json_open_object(writer, "doubt");
         sim_json_put_text(writer, "about", answer.doubt_about);
-        answer_put_text(writer, "text", answer.doubt.bytes);
+        pipe_put_text(writer, "text", answer.doubt.bytes);
         sim_json_close_object(writer);
         answer.doubt_about = NULL;
     }
     sim_json_close_object(writer);
-    machine_send(writer);
+    pipe_send(writer);
 }
 
 struct sim_json_writer *answer_anew(void)
@@ -68,22 +51,12 @@ struct sim_json_writer *answer_anew(void)
     return answer_object();
 }
 
-void answer_only(const char *name, const char *text)
+void answer_move_list(const char *name, struct sim_json_writer *items)
 {
-    answer_put_text(answer_anew(), name, text);
-    answer_send();
-}
-
-void answer_invalid(const char *format, ...)
-{
-    struct sim_text text = {0};
-    va_list list;
-    va_start(list, format);
-    sim_text_add_list(&text, format, list);
-    va_end(list);
-    sim_json_rewind(&answer.writer);
-    answer_put_text(answer_object(), "invalid", text.bytes);
-    watch_report(answer_object());
-    answer_send();
-    _Exit(2);
+    if (items->size > 0) {
+        sim_json_open_list(answer_object(), name);
+        sim_json_put_raw(answer_object(), NULL, items->text, items->size);
+        sim_json_close_list(answer_object());
+        sim_json_rewind(items);
+    }
 }

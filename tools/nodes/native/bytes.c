@@ -1,6 +1,5 @@
 #include "tools/nodes/native/bytes.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -29,23 +28,6 @@ void bytes_drop(struct sim_text *text, size_t size)
         text->size -= size;
         memmove(text->bytes, text->bytes + size, text->size + 1);
     }
-}
-
-bool bytes_add_file(struct sim_text *text, const char *path)
-{
-    char part[16384];
-    FILE *file = fopen(path, "rb");
-    if (file == NULL) {
-        return false;
-    }
-    size_t size = 0;
-    do {
-        size = fread(part, 1, sizeof part, file);
-        bytes_add(text, part, size);
-    } while (size == sizeof part);
-    bool good = ferror(file) == 0;
-    fclose(file);
-    return good;
 }
 
 void bytes_free(struct sim_text *text)

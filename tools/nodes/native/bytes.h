@@ -12,9 +12,6 @@ void bytes_add(struct sim_text *text, const void *data, size_t size);
 /* Removes the first `size` bytes. */
 void bytes_drop(struct sim_text *text, size_t size);
 
-/* Adds the rest of a real file. Returns false, with errno, if that fails. */
-bool bytes_add_file(struct sim_text *text, const char *path);
-
 void bytes_free(struct sim_text *text);
 
 #endif

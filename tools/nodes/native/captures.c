@@ -7,6 +7,15 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 
+bool matches_any(const struct sim_server_strings *patterns, const char *text)
+{
+    uint32_t i = 0;
+    while (i < patterns->n_items && fnmatch(patterns->items[i], text, 0) != 0) {
+        i++;
+    }
+    return i < patterns->n_items;
+}
+
 char *captures_match(const char *pattern, const char *gap, const char *letters,
                      const char *text)
 {

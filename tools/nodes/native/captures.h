@@ -1,6 +1,12 @@
-/* Shell patterns with a gap, such as {term}, whose text is wanted. */
+/* Matches the shell patterns of the settings, which may have a gap such as
+ * {term}, whose text is wanted. */
 #ifndef NATIVE_CAPTURES_H
 #define NATIVE_CAPTURES_H
+
+#include "sim/scenario/server_file.h"
+
+/* Returns whether one of the shell patterns matches the text. */
+bool matches_any(const struct sim_server_strings *patterns, const char *text);
 
 /* Returns NULL unless the pattern matches the whole text. Otherwise returns
  * what stands in the gap, to be freed: the last run of these `letters` that

@@ -9,7 +9,6 @@
 #ifndef NATIVE_CLIENTS_H
 #define NATIVE_CLIENTS_H
 
-#include "sim/base/json_write.h"
 #include "sim/node.h"
 #include "tools/nodes/native/input.h"
 #include "tools/nodes/native/settings.h"
@@ -26,7 +25,7 @@ void clients_call(int64_t id, enum sim_server_call call, const char *key,
 bool clients_take_input(const cJSON *input, const char *kind);
 
 /* Adds the results so far to an answer. */
-void clients_report(struct sim_json_writer *answer);
+void clients_report(void);
 
 /* Sends a node a request in the form of the settings, from a thread of the kit.
  * Adds the answer to `reply`, and returns whether it is an OK. */

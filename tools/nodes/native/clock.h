@@ -8,8 +8,6 @@
 
 #include "tools/nodes/native/kit.h"
 
-extern const struct call clock_calls[];
-
 /* Reads the monotonic clock. */
 uint64_t clock_read_ns(void);
 

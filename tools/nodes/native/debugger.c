@@ -7,7 +7,7 @@
 
 #include "sim/base/text.h"
 #include "tools/nodes/native/input.h"
-#include "tools/nodes/native/machine.h"
+#include "tools/nodes/native/pipe.h"
 #include "tools/nodes/native/stacks.h"
 
 #define LOOK_MS 10
@@ -72,8 +72,8 @@ static void start_gdb(const char *last)
     sim_json_put_text(&line, NULL, "gdb");
     sim_json_put_text(&line, NULL, script);
     sim_json_close_list(&line);
-    machine_send(&line);
-    long process = strtol(machine_receive() + 1, NULL, 10);
+    pipe_send(&line);
+    long process = strtol(pipe_receive() + 1, NULL, 10);
     struct pollfd gdb = {(int)syscall(SYS_pidfd_open, process, 0), POLLIN, 0};
     while (gdb.fd >= 0 && !debugger.is_attached &&
            poll(&gdb, 1, LOOK_MS) <= 0) {

@@ -5,10 +5,8 @@
 #ifndef NATIVE_DESCRIPTORS_H
 #define NATIVE_DESCRIPTORS_H
 
-#include <sys/uio.h>
-
 #include "tools/nodes/native/bytes.h"
-#include "tools/nodes/native/kit.h"
+#include "tools/nodes/native/syscalls.h"
 
 struct description;
 
@@ -24,6 +22,7 @@ struct description_type {
     /* It answers FIONREAD. */
     long (*unread)(const struct description *description);
     void (*close)(struct description *description);
+    bool is_socket; /* Its descriptions are those of sockets_internal.h. */
 };
 
 /* A type that needs more fields has this struct as its first field. */
@@ -36,10 +35,6 @@ struct description {
     uint64_t edges;  /* So often has something new happened. */
     uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
 };
-
-extern const struct call descriptors_calls[];
-extern const struct call counters_calls[];
-extern const struct call polling_calls[];
 
 /* Returns a description of `size` bytes, with one reference. */
 struct description *description_new(const struct description_type *type,
@@ -84,15 +79,6 @@ long descriptors_close(int descriptor);
 
 /* Takes news from raftsim. */
 void descriptors_take_events(int number, unsigned events);
-
-/* Returns Linux's error for a vector with an impossible part, or 0. */
-long vector_check(const struct iovec *parts, size_t count);
-
-/* Joins the parts of a vector, and spreads data over them. */
-void vector_gather(const struct iovec *parts, size_t count,
-                   struct sim_text *all);
-size_t vector_size(const struct iovec *parts, size_t count);
-void vector_scatter(const struct iovec *parts, const char *data, size_t size);
 
 /* Removes a description from all sets of epoll. */
 void polling_forget(const struct description *description);

@@ -69,3 +69,15 @@ void encoding_add_decoded(const struct encoding *encoding,
         }
     }
 }
+
+const char *command_find(const char *text, size_t *size)
+{
+    while ((text = strstr(text, COMMAND_BEGINNING)) != NULL) {
+        text += strlen(COMMAND_BEGINNING);
+        *size = strspn(text, "0123456789abcdef");
+        if (*size > 0 && *size % 2 == 0 && text[*size] == COMMAND_END[0]) {
+            return text;
+        }
+    }
+    return NULL;
+}

@@ -22,4 +22,12 @@ void encoding_add(const struct encoding *encoding, struct sim_text *result,
 void encoding_add_decoded(const struct encoding *encoding,
                           struct sim_text *result, const char *text);
 
+/* A command or value of raftsim's travels as a word: these around its
+ * hexadecimal digits. */
+#define COMMAND_BEGINNING "cmd"
+#define COMMAND_END "x"
+
+/* Returns the digits of the first command in a text, or NULL. */
+const char *command_find(const char *text, size_t *size);
+
 #endif

@@ -1,4 +1,4 @@
-/* Handles the calls on open files and folders. */
+/* Handles the calls on open files and folders, and read() and write(). */
 #include "tools/nodes/native/files.h"
 
 #include <dirent.h>
@@ -11,18 +11,21 @@
 #include <unistd.h>
 
 #include "sim/base/memory.h"
+#include "tools/nodes/native/buffers.h"
 #include "tools/nodes/native/clock.h"
 #include "tools/nodes/native/machine.h"
 #include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/threads.h"
-#include "tools/nodes/native/watch.h"
 
 #define BLOCK_BYTES 4096
 #define SECTOR_BYTES 512u
 #define DEVICE 1
 #define SEND_BYTES ((size_t)65536)
 #define SYNC_FLAGS (RWF_DSYNC | RWF_SYNC)
+
+/* As an offset, this stands for the description's own position. */
+#define FILES_POSITION (-1L)
 
 /* --- types ---------------------------------------------------------------- */
 
@@ -40,7 +43,7 @@ static long take_data(long result, void *data)
 static long read_file(struct description *file, void *data, size_t size)
 {
     memory_write_back();
-    watch_note_call("read", 0, ((struct file *)file)->path);
+    hooks.note_io("read", 0, ((struct file *)file)->path);
     return take_data(machine_call("read", "in", file->number, (long)size),
                      data);
 }
@@ -62,7 +65,7 @@ static long write_file(struct description *file, const void *data, size_t size)
     if (appends(file) && !((struct file *)file)->was_opened_to_append) {
         machine_call("seek", "iii", file->number, 0, SEEK_END);
     }
-    watch_note_call("write", 0, ((struct file *)file)->path);
+    hooks.note_io("write", 0, ((struct file *)file)->path);
     long result = machine_call("write", "ib", file->number, data, size);
     if (result > 0) {
         memory_note_change(file, -1, data, (size_t)result);
@@ -229,10 +232,10 @@ static long check_parts(const struct description *description,
                : 0;
 }
 
-long files_check_buffer(const struct description *description, void *data,
-                        size_t size, long offset, bool writes)
+static long check_buffer(const struct description *description, void *data,
+                         size_t size, long offset, bool writes)
 {
-    return is_open(description) && !memory_could_hold(data, size)
+    return is_open(description) && !buffer_is_valid(data, size)
                ? -EFAULT
                : check_parts(description, &(struct iovec){data, size}, 1,
                              offset, writes);
@@ -249,7 +252,7 @@ static long read_at(const struct description *file, void *data, size_t size,
         return result_of(pread(file->number, data, size, offset));
     }
     memory_write_back();
-    watch_note_call("read", 0, ((const struct file *)file)->path);
+    hooks.note_io("read", 0, ((const struct file *)file)->path);
     return take_data(
         machine_call("pread", "inn", file->number, (long)size, offset), data);
 }
@@ -268,7 +271,7 @@ static long write_at(struct description *file, const void *data, size_t size,
         offset = status.st_size;
     }
     file->n_references++;
-    watch_note_call("write", 0, ((struct file *)file)->path);
+    hooks.note_io("write", 0, ((struct file *)file)->path);
     result = machine_call("pwrite", "ibn", file->number, data, size, offset);
     if (result > 0) {
         memory_note_change(file, offset, data, (size_t)result);
@@ -277,17 +280,31 @@ static long write_at(struct description *file, const void *data, size_t size,
     return result;
 }
 
+HANDLER(call_read, int descriptor, void *data, size_t size)
+{
+    struct description *description = descriptors_get(descriptor);
+    long error = check_buffer(description, data, size, FILES_POSITION, false);
+    return error != 0 ? error : description_read(description, data, size);
+}
+
+HANDLER(call_write, int descriptor, void *data, size_t size)
+{
+    struct description *description = descriptors_get(descriptor);
+    long error = check_buffer(description, data, size, FILES_POSITION, true);
+    return error != 0 ? error : description_write(description, data, size);
+}
+
 HANDLER(call_pread64, int descriptor, void *data, size_t size, long offset)
 {
     const struct description *file = descriptors_get(descriptor);
-    long error = files_check_buffer(file, data, size, offset, false);
+    long error = check_buffer(file, data, size, offset, false);
     return error != 0 ? error : read_at(file, data, size, offset);
 }
 
 HANDLER(call_pwrite64, int descriptor, void *data, size_t size, long offset)
 {
     struct description *file = descriptors_get(descriptor);
-    long error = files_check_buffer(file, data, size, offset, true);
+    long error = check_buffer(file, data, size, offset, true);
     return error != 0 ? error : write_at(file, data, size, offset);
 }
 
@@ -591,6 +608,8 @@ HANDLER(call_getdents64, int descriptor, void *entries, unsigned room)
 const struct call files_calls[] = {
     CALL(SYS_fstat, call_fstat),
     CALL(SYS_fstatfs, call_fstatfs),
+    CALL(SYS_read, call_read),
+    CALL(SYS_write, call_write),
     CALL(SYS_pread64, call_pread64),
     CALL(SYS_pwrite64, call_pwrite64),
     CALL(SYS_readv, call_readv),

@@ -12,6 +12,8 @@
 
 #include "tools/nodes/native/descriptors.h"
 
+#define FIRST_FOLDER "/cwd"
+
 struct file {
     struct description base;
     char *path; /* It was opened by this absolute path. */
@@ -28,8 +30,6 @@ struct file {
  * of a real or made-up file. */
 extern const struct description_type file_type, real_type;
 
-extern const struct call files_calls[], paths_calls[], aio_calls[];
-
 long files_inode(const struct description *file);
 
 /* Asks raftsim about a path, or with "" about the descriptor itself. */
@@ -40,24 +40,14 @@ long files_truncate(struct description *file, long size);
 long files_fstat(int descriptor, struct stat *status);
 long files_statfs(struct statfs *status);
 
-/* As an offset, this stands for the description's own position. */
-#define FILES_POSITION (-1L)
-
-/* Returns the error that Linux gives before it reads or writes this buffer, or
- * 0. The description may be of any type, or NULL. */
-long files_check_buffer(const struct description *description, void *data,
-                        size_t size, long offset, bool writes);
-
 /* Returns the path of the real file behind an absolute one, to be freed; or
  * NULL if that is hidden. */
 char *paths_real(const char *path);
 
-/* Tells which real file the program is. */
-void paths_set_program(const char *path);
-
 /* Adds the text of a file that is made up. Returns false for any other. */
 bool made_up_text(const char *path, struct sim_text *text);
 
-bool made_up_hides(const char *path);
+/* Returns whether the path is that of the folder, or of something in it. */
+bool path_is_below(const char *path, const char *folder);
 
 #endif

@@ -49,6 +49,24 @@ static void write_real(const char *path, const struct sim_text *text)
     }
 }
 
+/* Adds all of a real file. Returns false, with errno, if that fails. */
+static bool read_real(struct sim_text *text, const char *path)
+{
+    char part[16384];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL) {
+        return false;
+    }
+    size_t size = 0;
+    do {
+        size = fread(part, 1, sizeof part, file);
+        bytes_add(text, part, size);
+    } while (size == sizeof part);
+    bool good = ferror(file) == 0;
+    fclose(file);
+    return good;
+}
+
 /* --- disks ---------------------------------------------------------------- */
 
 static void add_record(struct sim_text *disk, int64_t size, const char *path)
@@ -114,7 +132,7 @@ void forming_restore(const char *folder)
 {
     struct sim_text disk = {0};
     char *real = sim_format("%s/%" PRIu32, folder, life.node);
-    if (!bytes_add_file(&disk, real)) {
+    if (!read_real(&disk, real)) {
         kit_fail("%s: %s", real, strerror(errno));
     }
     for (size_t at = 0; at < disk.size;) {
@@ -149,7 +167,7 @@ static const struct sim_server_turn *own_turn(void)
 
 static void wait_for_turn(uint32_t number)
 {
-    threads_wait(SLEEPS, life.born_ns + number * turn_ms() * NS_PER_MS);
+    threads_wait(SLEEPS, incarnation.born_ns + number * turn_ms() * NS_PER_MS);
 }
 
 static void ask_until_ok(uint32_t node, const char *key,
@@ -255,7 +273,7 @@ static void form(const char *folder, const char *mark)
         wait_a_moment();
     }
     if (ended < 0 || status != 0 || access(last, F_OK) != 0) {
-        bytes_add_file(&text, output);
+        read_real(&text, output);
         fputs(text.bytes + text.size - lesser(text.size, PAGE_BYTES), stderr);
         kit_fail("a cluster of %" PRIu32 " nodes did not form. All that they "
                  "printed is in %s.",

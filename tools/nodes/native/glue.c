@@ -9,8 +9,12 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/encodings.h"
 #include "tools/nodes/native/settings.h"
 #include "tools/nodes/native/threads.h"
+#include "tools/nodes/native/watch.h"
+
+#define GLUE_PORT 1
 
 /* The header native.h of earlier versions reads a line in pieces of this size.
  */
@@ -81,23 +85,40 @@ static void close_glue(struct description *socket)
     glue.reader = NULL;
 }
 
-const struct description_type glue_type = {
-    read_glue, write_glue, events_of_glue, unread_of_glue, close_glue};
-
-void glue_connect(struct description *socket)
+bool glue_connect(struct description *socket, uint16_t port)
 {
-    assert(socket != NULL);
+    static const struct description_type glue_type = {
+        read_glue,      write_glue, events_of_glue,
+        unread_of_glue, close_glue, .is_socket = true};
+    if (port != GLUE_PORT) {
+        return false;
+    }
     if (glue.socket != NULL && glue.socket != socket) {
         kit_fail("the glue has connected twice");
     }
     glue.socket = socket;
     socket->type = &glue_type;
     description_notify(socket);
+    return true;
 }
 
 bool glue_is_connected(void)
 {
     return glue.socket != NULL;
+}
+
+void glue_invalid(const char *format, ...)
+{
+    struct sim_text text = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&text, format, list);
+    va_end(list);
+    sim_json_rewind(answer_object());
+    pipe_put_text(answer_object(), "invalid", text.bytes);
+    watch_report(answer_object());
+    answer_send();
+    _Exit(2);
 }
 
 /* --- commands that are cut ------------------------------------------------ */
@@ -112,8 +133,8 @@ static size_t length_of_word(size_t n_digits)
 static void remember_command(const char *line)
 {
     size_t n_digits = 0;
-    const char *digits = glue_find_command(line, &n_digits);
-    if (digits != NULL && life.is_first) {
+    const char *digits = command_find(line, &n_digits);
+    if (digits != NULL && incarnation.is_first) {
         char **slot = &glue.given[glue.n_given++ % KEPT_COMMANDS];
         free(*slot);
         *slot = sim_format("%.*s", (int)n_digits, digits);
@@ -150,9 +171,9 @@ static void check_entries(const char *answer)
         size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
         bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
         if (is_cut && settings.max_command_length > 0) {
-            answer_invalid("it was given a command of %zu characters, but its "
-                           "entry has only the first %zu",
-                           length_of_word(strlen(whole)), kept);
+            glue_invalid("it was given a command of %zu characters, but its "
+                         "entry has only the first %zu",
+                         length_of_word(strlen(whole)), kept);
         }
         if (is_cut) {
             kit_fail("the glue was given a command of %zu characters, but its "
@@ -192,7 +213,7 @@ static char *ask(uint64_t from, size_t line_bytes)
     static const char verb[] = "state ";
     /* An answer that came late may be older than what the node has done since.
      */
-    if (glue.socket == NULL || life.has_exited ||
+    if (glue.socket == NULL || incarnation.has_exited ||
         (glue.is_asked && !take_answer())) {
         return NULL;
     }
@@ -241,7 +262,7 @@ static void check_long_line(const char *line)
     size_t n_digits = 0;
     int for_short = count_threads_for(0);
     int for_long = for_short >= 0 ? count_threads_for(OLD_LINE_BYTES) : -1;
-    if (for_long > for_short && glue_find_command(line, &n_digits) != NULL) {
+    if (for_long > for_short && command_find(line, &n_digits) != NULL) {
         size_t length = length_of_word(n_digits);
         size_t most = OLD_LINE_BYTES - (strlen(line) - length);
         kit_fail("the glue was built with an earlier <raftsim/native.h>, which "
@@ -278,16 +299,4 @@ void glue_note_send(void)
     if (glue.reader != NULL && !life.is_starting && settings.state) {
         threads_interrupt();
     }
-}
-
-const char *glue_find_command(const char *text, size_t *size)
-{
-    while ((text = strstr(text, COMMAND_BEGINNING)) != NULL) {
-        text += strlen(COMMAND_BEGINNING);
-        *size = strspn(text, DIGITS);
-        if (*size > 0 && *size % 2 == 0 && text[*size] == COMMAND_END[0]) {
-            return text;
-        }
-    }
-    return NULL;
 }

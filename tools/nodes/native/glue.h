@@ -5,16 +5,8 @@
 
 #include "tools/nodes/native/descriptors.h"
 
-#define GLUE_PORT 1
-
-/* A command travels as a word: these around its hexadecimal digits. */
-#define COMMAND_BEGINNING "cmd"
-#define COMMAND_END "x"
-
-extern const struct description_type glue_type;
-
-/* Turns a socket into that connection. */
-void glue_connect(struct description *socket);
+/* The hook for connect(): takes a socket that connects to the glue's port. */
+bool glue_connect(struct description *socket, uint16_t port);
 
 bool glue_is_connected(void);
 
@@ -31,7 +23,8 @@ char *glue_ask(uint64_t from);
  * that is possible without running any other. */
 void glue_note_send(void);
 
-/* Returns the digits of the first command in a text, or NULL. */
-const char *glue_find_command(const char *text, size_t *size);
+/* Ends the run for a state that no answer can show, which is a finding. */
+__attribute__((format(printf, 1, 2))) _Noreturn void
+glue_invalid(const char *format, ...);
 
 #endif

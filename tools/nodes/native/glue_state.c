@@ -7,8 +7,8 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/encodings.h"
 #include "tools/nodes/native/glue.h"
-#include "tools/nodes/native/machine.h"
 #include "tools/nodes/native/settings.h"
 #include "tools/nodes/native/threads.h"
 
@@ -31,7 +31,7 @@ static _Noreturn void refuse(const char *about, const char *line,
                              const char *advice)
 {
     answer_doubt(about, "the glue has told \"%.100s\". %s", line, advice);
-    answer_invalid("its glue told \"%.100s\"", line);
+    glue_invalid("its glue told \"%.100s\"", line);
 }
 
 static bool read_number(const char **at, uint64_t *number)
@@ -59,10 +59,10 @@ static const char *role_named(const char *name, size_t size)
     char *copy = strndup(name, size);
     sim_json_open_list(&question, NULL);
     sim_json_put_text(&question, NULL, "role");
-    answer_put_text(&question, NULL, copy);
+    pipe_put_text(&question, NULL, copy);
     sim_json_close_list(&question);
-    machine_send(&question);
-    const char *reply = strchr(machine_receive(), '"');
+    pipe_send(&question);
+    const char *reply = strchr(pipe_receive(), '"');
     if (reply == NULL) {
         free(copy);
         return NULL;
@@ -170,7 +170,7 @@ static bool read_entry(const char *line, struct log *log)
     if (index < log->first || index != log->first + log->count) {
         return index < log->first;
     }
-    const char *digits = glue_find_command(at, &size);
+    const char *digits = command_find(at, &size);
     entry.command = digits != NULL ? strndup(digits, size) : NULL;
     if (digits == NULL) {
         read_members(line, at, entry.sets);
@@ -190,7 +190,7 @@ static void read_snapshot(const char *line, struct log *log)
     if (log->snapshot > 0 && !settings.snapshots) {
         kit_fail("the glue shows a snapshot. Add \"snapshots\": true.");
     }
-    if (log->snapshot > 0 && life.is_first && life.is_starting) {
+    if (log->snapshot > 0 && incarnation.is_first && life.is_starting) {
         kit_fail(
             "the glue shows a snapshot at the first start, but raftsim has "
             "to see each entry. Let the Raft compact its log later.");

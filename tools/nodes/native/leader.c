@@ -35,7 +35,7 @@ static struct {
 /* Returns NULL unless the settings have a pattern, and it is to be used. */
 static const char *pattern(void)
 {
-    if (settings.state || source.formed_into != NULL || life.is_setup) {
+    if (settings.state || source.formed_into != NULL || incarnation.is_setup) {
         return NULL;
     }
     return or_default(settings.leader.line, settings.leader.status.ok);
@@ -155,7 +155,7 @@ void leader_report(struct sim_json_writer *answer)
     if (leader.claim.leads) {
         sim_json_put_number(answer, "term", leader.claim.term);
     } else {
-        answer_put_text(answer, "text", leader.reply.bytes);
+        pipe_put_text(answer, "text", leader.reply.bytes);
     }
     sim_json_close_object(answer);
 }

@@ -3,15 +3,12 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/hex.h"
 #include "sim/base/text.h"
-#include "tools/nodes/native/answer.h"
 #include "tools/nodes/native/descriptors.h"
+#include "tools/nodes/native/pipe.h"
 #include "tools/nodes/native/threads.h"
-
-#define READ_BYTES ((size_t)65536)
 
 /* raftsim reads numbers of at most 18 digits. No size or offset that it accepts
  * is nearly as large, so a larger one can be cut to this. */
@@ -25,66 +22,11 @@ struct ticket {
 };
 
 static struct {
-    struct sim_text input;
+
     struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
 } machine;
-
-/* --- lines ---------------------------------------------------------------- */
-
-/* raftsim sends nothing before it has the answer to its last line, so no byte
- * is read ahead, and a fork can take over. */
-const char *machine_receive(void)
-{
-    struct sim_text *input = &machine.input;
-    input->size = 0;
-    do {
-        ssize_t size =
-            read(STDIN_FILENO, bytes_extend(input, READ_BYTES), READ_BYTES);
-        if (size <= 0) {
-            _exit(0);
-        }
-        input->size -= READ_BYTES - (size_t)size;
-    } while (input->bytes[input->size - 1] != '\n');
-    input->bytes[input->size] = '\0';
-    return input->bytes;
-}
-
-void machine_send(struct sim_json_writer *line)
-{
-    sim_json_end_line(line);
-    for (size_t sent = 0; sent < line->size;) {
-        ssize_t size =
-            write(STDOUT_FILENO, line->text + sent, line->size - sent);
-        if (size < 0) {
-            _exit(0);
-        }
-        sent += (size_t)size;
-    }
-    sim_json_rewind(line);
-}
-
-void kit_fail(const char *format, ...)
-{
-    struct sim_text text = {0};
-    va_list list;
-    va_start(list, format);
-    sim_text_add_list(&text, format, list);
-    va_end(list);
-    answer_only("error", text.bytes);
-    _exit(2);
-}
-
-/* assert() calls this. The C library's own would abort, and raftsim would take
- * that for a crash of the Raft. */
-/* NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*,readability-inconsistent-*) */
-void __assert_fail(const char *condition, const char *file, unsigned line,
-                   const char *function)
-{
-    kit_fail("the native kit has a defect: %s:%u: %s() asserts %s", file, line,
-             function, condition);
-}
 
 /* --- replies -------------------------------------------------------------- */
 
@@ -124,8 +66,7 @@ const char *machine_data(size_t *size)
 /* Reads a reply up to its values. */
 static long take_reply(void)
 {
-    machine_receive();
-    machine.rest = machine.input.bytes;
+    machine.rest = pipe_receive();
     skip('[');
     long result = take_int();
     skip(',');
@@ -200,7 +141,7 @@ long machine_call(const char *name, const char *types, ...)
     }
     va_end(list);
     sim_json_close_list(line);
-    machine_send(line);
+    pipe_send(line);
     long result = take_reply();
     return result == -EINPROGRESS && *machine.rest == ','
                ? wait_for_disk(reply_next_int())

@@ -1,17 +1,9 @@
-/* The pipe to raftsim, and the calls of its machine (tools/manual/protocol.md).
- * Descriptors are raftsim's here. */
+/* Makes the calls of raftsim's kernel, which has the files and sockets
+ * (sim/kernel/calls.def). Descriptors are the kernel's here. */
 #ifndef NATIVE_MACHINE_H
 #define NATIVE_MACHINE_H
 
-#include "sim/base/json_write.h"
-#include "tools/nodes/native/bytes.h"
-
-/* Returns raftsim's next line, which is valid until the one after it. Ends the
- * process if there is none. */
-const char *machine_receive(void);
-
-/* Sends the line, and empties it. */
-void machine_send(struct sim_json_writer *line);
+#include <stddef.h>
 
 /* Makes a call, and waits for the disk if it has to. Each letter of `types` is
  * an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a

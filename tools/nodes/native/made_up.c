@@ -1,10 +1,13 @@
-/* Makes up the files that describe the machine. The program finds no others in
- * these places, as on a Linux that has not mounted them. */
+/* Decides which real files the program sees, and makes up those that describe
+ * the machine. It finds no others in these folders, as on a Linux that has not
+ * mounted them. */
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/memory.h"
 #include "tools/nodes/native/addresses.h"
 #include "tools/nodes/native/files.h"
+#include "tools/nodes/native/inside.h"
 #include "tools/nodes/native/loader.h"
 #include "tools/nodes/native/process.h"
 
@@ -60,7 +63,14 @@ bool made_up_text(const char *path, struct sim_text *text)
     return text->size > 0;
 }
 
-bool made_up_hides(const char *path)
+bool path_is_below(const char *path, const char *folder)
+{
+    size_t size = strlen(folder);
+    return strncmp(path, folder, size) == 0 &&
+           (path[size] == '\0' || path[size] == '/');
+}
+
+char *paths_real(const char *path)
 {
     static const char *const hidden[] = {
         "/proc",
@@ -76,12 +86,18 @@ bool made_up_hides(const char *path)
         "/etc/resolv.conf",
         "/etc/ld.so.preload",
     };
+    if (strcmp(path, INSIDE_PATH) == 0) {
+        return sim_strdup(life.inside_path);
+    }
+    if (strcmp(path, "/proc/self/exe") == 0) {
+        return sim_strdup(life.program_path);
+    }
     for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) {
-        size_t size = strlen(hidden[i]);
-        if (strncmp(path, hidden[i], size) == 0 &&
-            (path[size] == '\0' || path[size] == '/')) {
-            return true;
+        if (path_is_below(path, hidden[i])) {
+            return NULL;
         }
     }
-    return false;
+    return path_is_below(path, FIRST_FOLDER)
+               ? sim_format(".%s", path + strlen(FIRST_FOLDER))
+               : sim_strdup(path);
 }

@@ -8,12 +8,6 @@
 
 #include "tools/nodes/native/descriptors.h"
 
-extern const struct call memory_calls[];
-
-/* Returns false for a buffer whose first byte cannot be read, or that has a
- * size such as -1. Its other bytes are not looked at. */
-bool memory_could_hold(const void *data, size_t size);
-
 /* Returns addresses that nothing has had before. */
 uintptr_t memory_reserve(size_t size);
 

@@ -1,11 +1,10 @@
-#include "tools/nodes/native/netlink.h"
-
+/* The library of Go lists the interfaces by netlink, and servers do not start
+ * if that fails. On this socket, every list is empty. */
+#include "tools/nodes/native/sockets_internal.h"
 #include <fcntl.h>
 #include <linux/netlink.h>
 #include <string.h>
 #include <sys/socket.h>
-
-#include "tools/nodes/native/descriptors.h"
 
 static const struct description_type netlink_type = {.read = NULL};
 

@@ -8,11 +8,8 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
-#include "tools/nodes/native/bytes.h"
 #include "tools/nodes/native/descriptors.h"
-#include "tools/nodes/native/leader.h"
 #include "tools/nodes/native/process.h"
-#include "tools/nodes/native/watch.h"
 
 #define KEPT_BYTES ((size_t)2048)
 #define TRACEBACK_BYTES ((size_t)16384)
@@ -26,7 +23,9 @@ static struct {
     struct sim_text text;
     struct sim_text panic; /* It begins with the report of the latest one. */
     struct sim_text traceback;
+    struct call_stack panic_stack;
     char *first_panic;
+    output_listener *listener;
     bool is_shown, is_in_line, has_crashed;
 } output;
 
@@ -84,7 +83,7 @@ static void look_for_panic(const char *added)
             output.first_panic = sim_format("%s", words);
         }
         process_warn(words);
-        watch_note_panic();
+        output.panic_stack = stacks_of(current);
     }
     if (panic != NULL || tells_of_crash(added)) {
         output.has_crashed = true;
@@ -112,7 +111,7 @@ static long print(struct description *stream, const void *data, size_t size)
     if (size == 0) {
         return 0;
     }
-    leader_take_output(stream, data, size);
+    output.listener(stream, data, size);
     if (output.is_shown) {
         show(data, size);
     }
@@ -140,11 +139,12 @@ static unsigned events_of_stream(const struct description *stream)
     return (stream->flags & O_ACCMODE) == O_WRONLY ? POLLOUT : 0;
 }
 
-void output_begin(void)
+void output_begin(output_listener *listener)
 {
     static const struct description_type type = {
         .read = read_nothing, .write = print, .events = events_of_stream};
     const char *prints = getenv("RAFTSIM_PRINTS");
+    output.listener = listener;
     output.is_shown = prints != NULL && strcmp(prints, "1") == 0;
     for (int i = 0; i < 3; i++) {
         descriptors_add(
@@ -168,7 +168,7 @@ static const char *last_lines(unsigned count)
     return at;
 }
 
-const char *process_last_line(void)
+const char *output_last_line(void)
 {
     static struct sim_text line;
     const char *last = last_lines(1);
@@ -191,14 +191,19 @@ char *output_last_lines(void)
     return lines.bytes;
 }
 
-const char *process_first_panic(void)
+const char *output_first_panic(void)
 {
     return output.first_panic;
 }
 
+const struct call_stack *output_panic_stack(void)
+{
+    return &output.panic_stack;
+}
+
 bool output_tells_of_crash(void)
 {
-    return output.has_crashed || tells_of_crash(process_last_line());
+    return output.has_crashed || tells_of_crash(output_last_line());
 }
 
 /* Since Rust 1.73, the message has a line of its own after the place. */

@@ -2,16 +2,22 @@
 #ifndef NATIVE_OUTPUT_H
 #define NATIVE_OUTPUT_H
 
-#include <stdbool.h>
+#include "tools/nodes/native/stacks.h"
+
+/* Takes bytes that the current thread prints to one of the two streams. */
+typedef void output_listener(const void *stream, const char *data, size_t size);
 
 /* Opens the three standard streams. Input never comes. */
-void output_begin(void);
+void output_begin(output_listener *listener);
 
 /* Returns the last line, or "". It is valid until the next call. */
-const char *process_last_line(void);
+const char *output_last_line(void);
 
 /* Returns the line with which the first thread has panicked, or NULL. */
-const char *process_first_panic(void);
+const char *output_first_panic(void);
+
+/* Returns the stack of the latest panic in Rust, or an empty one. */
+const struct call_stack *output_panic_stack(void);
 
 /* Returns the last few lines, each with its newline, to be freed. */
 char *output_last_lines(void);

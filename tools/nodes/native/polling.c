@@ -8,9 +8,9 @@
 #include <sys/select.h>
 
 #include "sim/base/memory.h"
+#include "tools/nodes/native/buffers.h"
 #include "tools/nodes/native/clock.h"
 #include "tools/nodes/native/descriptors.h"
-#include "tools/nodes/native/memory.h"
 #include "tools/nodes/native/process.h"
 #include "tools/nodes/native/threads.h"
 
@@ -88,7 +88,7 @@ static long wait_for_list(const struct poll_query *query, uint64_t until_ns)
     if (query->count > INT_MAX) {
         return -EINVAL;
     }
-    return memory_could_hold(query->list, query->count * sizeof *query->list)
+    return buffer_is_valid(query->list, query->count * sizeof *query->list)
                ? look_until(look_at_list, query, until_ns)
                : -EFAULT;
 }

@@ -1,16 +1,12 @@
-/* The program as a process: what it learns of itself and of the machine, and
- * how it ends. */
+/* The program as a process: what it learns of itself and of the machine. */
 #ifndef NATIVE_PROCESS_H
 #define NATIVE_PROCESS_H
 
-#include "tools/nodes/native/kit.h"
-#include "tools/nodes/native/output.h"
+#include "tools/nodes/native/syscalls.h"
 
 #define PROCESS_STACK_BYTES ((size_t)8 << 20)
 #define PROCESS_MAX_DESCRIPTORS 4096
 #define PROCESS_USER 1000
-
-extern const struct call process_calls[];
 
 void process_begin(void);
 
@@ -26,9 +22,5 @@ long process_lack(const char *what, int error);
 /* Returns the first panic or lack since the last call, or NULL. The caller
  * frees it. */
 char *process_take_warning(void);
-
-/* Passes on the program's last words, and ends as it would have. `place` is
- * where its own code has faulted, or 0. */
-_Noreturn void process_end_by_signal(int signal, uintptr_t place);
 
 #endif

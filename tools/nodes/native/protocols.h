@@ -28,7 +28,4 @@ struct protocol {
 /* Returns the protocol that the settings name. */
 const struct protocol *protocol(void);
 
-/* Returns whether one of the shell patterns matches the text. */
-bool matches_any(const struct sim_server_strings *patterns, const char *text);
-
 #endif

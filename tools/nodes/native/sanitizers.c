@@ -1,5 +1,4 @@
-#include "tools/nodes/native/sanitizers.h"
-
+/* Most sanitizers need addresses that the kit keeps for itself. */
 #include <elf.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -8,6 +7,7 @@
 
 #include "sim/base/memory.h"
 #include "tools/nodes/native/kit.h"
+#include "tools/nodes/native/loader.h"
 
 /* A larger table is damaged. */
 #define MAX_TABLE_BYTES ((size_t)1 << 30)

@@ -1,8 +1,20 @@
-/* Converts between the program's struct sockaddr, addresses and nodes. */
+/* Finds the socket of a descriptor, and the node of the program's sockaddr. */
 #include <arpa/inet.h>
 #include <string.h>
 
 #include "tools/nodes/native/sockets_internal.h"
+
+struct traffic traffic;
+
+struct socket *socket_at(int descriptor, long *error)
+{
+    struct description *base = descriptors_get(descriptor);
+    bool is_socket = base != NULL && base->type->is_socket &&
+                     ((struct socket *)base)->type != 0;
+    long lack = base == NULL ? -EBADF : -ENOTSOCK;
+    *error = is_socket ? 0 : lack;
+    return is_socket ? (struct socket *)base : NULL;
+}
 
 long socket_read_address(const struct socket *socket, const void *bytes,
                          int size, struct address *address)
@@ -86,7 +98,7 @@ struct address socket_address_of(uint32_t node, long port)
                             (uint16_t)port};
 }
 
-/* A wrong address in the settings must not look like a Raft that stalls. */
+/* The user has to learn of a wrong address, which looks like a stall. */
 uint32_t socket_route(struct address address)
 {
     uint32_t node = addresses_node_at(address);

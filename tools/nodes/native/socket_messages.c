@@ -6,13 +6,11 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "tools/nodes/native/glue.h"
+#include "tools/nodes/native/buffers.h"
 #include "tools/nodes/native/machine.h"
-#include "tools/nodes/native/memory.h"
+#include "tools/nodes/native/signals.h"
 #include "tools/nodes/native/sockets_internal.h"
 #include "tools/nodes/native/threads.h"
-#include "tools/nodes/native/trap.h"
-#include "tools/nodes/native/watch.h"
 
 #define MAX_DATAGRAM_BYTES (1L << 20)
 #define KNOWN_MESSAGE_FLAGS                                                    \
@@ -90,7 +88,7 @@ static long try_send(struct description *base, void *argument)
                       : machine_call("write", "ib", base->number, data, size);
     if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_quiet &&
         (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
-        trap_raise(SIGPIPE);
+        signals_raise(SIGPIPE);
     }
     if (result < 0) {
         return result;
@@ -100,8 +98,7 @@ static long try_send(struct description *base, void *argument)
     if (is_remote(to) && !socket->is_quiet) {
         traffic.is_begun = true;
         sim_set_add(&traffic.sent_to, to);
-        glue_note_send();
-        watch_note_call("send", to, "");
+        hooks.note_io("send", to, "");
     }
     return (size_t)result < size ? -EAGAIN : 0;
 }
@@ -140,7 +137,8 @@ static long unread_of_socket(const struct description *base)
 const struct description_type socket_type = {.read = read_socket,
                                              .write = write_socket,
                                              .events = events_of_socket,
-                                             .unread = unread_of_socket};
+                                             .unread = unread_of_socket,
+                                             .is_socket = true};
 
 bool sockets_may_reach_peer(int descriptor)
 {
@@ -171,11 +169,10 @@ static long carry_out(struct socket *socket, unsigned event,
     /* Linux faults only when it copies, so NULL can ask for a stream's end. */
     bool may_copy_nothing =
         event == POLLIN && transfer->data == NULL && base->type == &socket_type;
-    if (!may_copy_nothing &&
-        !memory_could_hold(transfer->data, transfer->size)) {
+    if (!may_copy_nothing && !buffer_is_valid(transfer->data, transfer->size)) {
         return -EFAULT;
     }
-    if (base->type == &glue_type) {
+    if (base->type != &socket_type) {
         return event == POLLIN
                    ? description_read(base, transfer->data, transfer->size)
                    : description_write(base, transfer->data, transfer->size);

@@ -18,9 +18,6 @@ struct traffic {
 
 extern struct traffic traffic;
 
-extern const struct call sockets_calls[], socket_messages_calls[],
-    socket_options_calls[];
-
 /* Returns whether what is written to the descriptor may go to another node. */
 bool sockets_may_reach_peer(int descriptor);
 
@@ -28,5 +25,8 @@ bool sockets_may_reach_peer(int descriptor);
  * in `*error`. It blocks, and gives up when its timeouts are over. */
 struct description *sockets_dial(uint32_t node, uint16_t port,
                                  uint64_t timeout_ns, long *error);
+
+/* Carries out a call on a socket of netlink. Returns false for any other. */
+bool netlink_take_call(int number, const union argument *a, long *result);
 
 #endif

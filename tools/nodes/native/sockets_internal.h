@@ -1,9 +1,10 @@
 /* These files implement sockets.h:
  *
  *   sockets.c          opens, names and connects sockets.
- *   socket_addresses.c converts the forms of an address.
+ *   socket_addresses.c finds a socket, and converts the forms of an address.
  *   socket_messages.c  reads and writes.
  *   socket_options.c   has setsockopt() and getsockopt().
+ *   netlink.c          has the socket by which Go lists the interfaces.
  */
 #ifndef NATIVE_SOCKETS_INTERNAL_H
 #define NATIVE_SOCKETS_INTERNAL_H
@@ -37,8 +38,8 @@ static inline bool is_remote(uint32_t node)
     return node != 0 && node != life.node;
 }
 
-/* Returns the socket, or NULL with an error. The glue's connection counts as a
- * socket. */
+/* Returns the socket, or NULL with an error. One that the hook `connect` has
+ * taken counts too. */
 struct socket *socket_at(int descriptor, long *error);
 
 /* These two convert from and to the program's struct sockaddr, and return an
@@ -56,5 +57,8 @@ struct address socket_address_of(uint32_t node, long port);
 /* Returns the node that an address leads to, or 0, and notes the attempt in
  * `traffic`. */
 uint32_t socket_route(struct address address);
+
+/* Returns a new descriptor. It uses only O_CLOEXEC of `flags`. */
+long netlink_open(int flags);
 
 #endif

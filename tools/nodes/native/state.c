@@ -1,11 +1,11 @@
 #include "tools/nodes/native/state.h"
 
-#include <assert.h>
 #include <string.h>
 
 #include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/encodings.h"
+#include "tools/nodes/native/glue.h"
 #include "tools/nodes/native/glue_state.h"
-#include "tools/nodes/native/kit.h"
 #include "tools/nodes/native/settings.h"
 
 /* Committed entries are compared only in one of so many steps. */
@@ -167,7 +167,7 @@ bool state_look(void)
     }
     /* raftsim has yet to see the logs of the nodes that start after this one.
      */
-    node.commit = life.is_first && life.is_starting ? 0 : node.commit;
+    node.commit = incarnation.is_first && life.is_starting ? 0 : node.commit;
     report_log(&seen);
     state.node = node;
     return true;
@@ -198,7 +198,7 @@ bool state_leads(void)
     return strcmp(state.node.role, "leader") == 0;
 }
 
-void state_note_proposal(void)
+void state_propose(const char *digits)
 {
     if (state.n_proposals++ == 0) {
         state.first_proposal_ns = life.now_ns;
@@ -213,4 +213,37 @@ void state_note_proposal(void)
                      "entry with that text.",
                      state.n_proposals - 1, state.log.count);
     }
+    glue_tell("propose " COMMAND_BEGINNING "%s" COMMAND_END, digits);
+}
+
+/* Adds the nodes of a list of the input "change", as in " 1,2,4", or " -". */
+static void add_nodes(struct sim_text *line, const cJSON *input,
+                      const char *key)
+{
+    const cJSON *list = input_member(input_member(input, "members"), key);
+    const cJSON *item;
+    sim_text_put(line, cJSON_GetArraySize(list) > 0 ? " " : " -");
+    cJSON_ArrayForEach(item, list)
+    {
+        sim_text_add(line, "%d%s", item->valueint,
+                     item->next != NULL ? "," : "");
+    }
+}
+
+void state_take_order(const cJSON *input, const char *kind)
+{
+    struct sim_text line = {0};
+    if (!state_leads()) {
+        sim_json_put_number(answer_object(), "rejected", 0);
+        return;
+    }
+    sim_json_put_bool(answer_object(), "accepted", true);
+    if (strcmp(kind, "change") == 0) {
+        add_nodes(&line, input, "voters");
+        add_nodes(&line, input, "learners");
+    } else {
+        sim_text_add(&line, " %u", (unsigned)input_number(input, "to"));
+    }
+    glue_tell("%s%s", kind, line.bytes);
+    bytes_free(&line);
 }

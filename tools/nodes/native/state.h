@@ -5,6 +5,8 @@
 
 #include <stdbool.h>
 
+#include "tools/nodes/native/input.h"
+
 /* Asks the glue, and adds the changes of the log to the answer. Returns false
  * if the state cannot be seen now. */
 bool state_look(void);
@@ -17,8 +19,11 @@ bool state_has_news(void);
 
 bool state_leads(void);
 
-/* Counts a command that the glue was given, and doubts the glue if no command
- * ever appears in the log. */
-void state_note_proposal(void);
+/* Gives the glue a command, and doubts the glue if no command ever appears in
+ * the log. */
+void state_propose(const char *digits);
+
+/* Rejects the input "change" or "transfer", or passes it on to the glue. */
+void state_take_order(const cJSON *input, const char *kind);
 
 #endif

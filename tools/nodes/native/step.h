@@ -7,7 +7,7 @@
 
 /* Starts the program, and serves raftsim until that stops the node. `disks` is
  * the folder of forming_disks(), or NULL. */
-void step_live(const cJSON *start, const char *disks);
+void step_live(const cJSON *start, char *disks);
 
 /* Runs the command that sets the node's disk up, and ends this process. */
 _Noreturn void step_set_up(const cJSON *start);

@@ -26,17 +26,12 @@ static struct {
     size_t n_calls;
     bool is_on;
     char *lines; /* These were reported last. */
-    struct call_stack panic;
+
 } watch;
 
 void watch_take_input(const cJSON *input)
 {
     watch.is_on = input_member(input, "watch") != NULL;
-}
-
-void watch_note_panic(void)
-{
-    watch.panic = stacks_of(current);
 }
 
 void watch_note_call(const char *what, uint32_t to, const char *path)
@@ -54,13 +49,13 @@ static void put_item(struct sim_json_writer *answer, const char *what,
     sim_json_open_object(answer, NULL);
     sim_json_put_text(answer, "what", what);
     sim_json_put_number(answer, "value", value);
-    answer_put_text(answer, "text", text);
+    pipe_put_text(answer, "text", text);
     sim_json_open_list(answer, "stack");
     for (size_t i = 0; places != NULL && i < places->count; i++) {
         sim_json_open_object(answer, NULL);
         sim_json_put_text(answer, "file", places->items[i].file);
         sim_json_put_number(answer, "line", places->items[i].line);
-        answer_put_text(answer, "function", places->items[i].function);
+        pipe_put_text(answer, "function", places->items[i].function);
         sim_json_close_object(answer);
     }
     sim_json_close_list(answer);
@@ -125,16 +120,14 @@ static const char *deed_of(const struct thread *thread,
 static void put_holder(struct sim_json_writer *answer,
                        const struct thread *waiter)
 {
-    const struct thread *thread;
-    for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
-        if (thread->id == waiter->futex[OWNER_OF_MUTEX]) {
-            struct call_stack stack = stacks_of(thread);
-            struct places places = stacks_places(&stack);
-            bool is_other = thread != waiter;
-            put_item(answer, "holds", false,
-                     is_other ? deed_of(thread, &stack) : "is that same thread",
-                     is_other ? &places : NULL);
-        }
+    const struct thread *thread = threads_find(waiter->futex[OWNER_OF_MUTEX]);
+    if (thread != NULL) {
+        struct call_stack stack = stacks_of(thread);
+        struct places places = stacks_places(&stack);
+        bool is_other = thread != waiter;
+        put_item(answer, "holds", false,
+                 is_other ? deed_of(thread, &stack) : "is that same thread",
+                 is_other ? &places : NULL);
     }
 }
 
@@ -176,8 +169,8 @@ void watch_report(struct sim_json_writer *answer)
     }
     watch.n_calls = 0;
     put_lines(answer);
-    if (watch.panic.count > 0) {
-        struct places places = stacks_places(&watch.panic);
+    if (output_panic_stack()->count > 0) {
+        struct places places = stacks_places(output_panic_stack());
         put_item(answer, "panic", false, output_panic(), &places);
     }
     if (!life.is_go) { /* Its threads do not tell where goroutines wait. */
@@ -193,8 +186,9 @@ struct places watch_last_places(bool is_by_panic)
     if (life.is_go) {
         return stacks_read_go(sim_format("%s", output_traceback()));
     }
-    struct call_stack stack =
-        is_by_panic && watch.panic.count > 0 ? watch.panic : stacks_of(current);
+    struct call_stack stack = is_by_panic && output_panic_stack()->count > 0
+                                  ? *output_panic_stack()
+                                  : stacks_of(current);
     return stacks_places(&stack);
 }
 
@@ -205,7 +199,7 @@ void watch_end(const char *deed, bool is_by_panic)
     }
     struct places places = watch_last_places(is_by_panic);
     struct sim_json_writer *answer = answer_anew();
-    answer_put_text(answer, "crashed", deed);
+    pipe_put_text(answer, "crashed", deed);
     sim_json_open_list(answer, "watched");
     put_lines(answer);
     put_item(answer, "raise", true, deed, &places);

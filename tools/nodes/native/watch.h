@@ -10,9 +10,6 @@
 
 void watch_take_input(const cJSON *input);
 
-/* Keeps the stack of the current thread, which has begun to panic. */
-void watch_note_panic(void);
-
 /* Notes a "send" to the node `to`, or a "write" or "read" of a file. */
 void watch_note_call(const char *what, uint32_t to, const char *path);
 

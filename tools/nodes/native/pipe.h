@@ -1,0 +1,22 @@
+/* The pipe to raftsim, which carries lines of JSON (tools/manual/protocol.md).
+ */
+#ifndef NATIVE_PIPE_H
+#define NATIVE_PIPE_H
+
+#include "sim/base/json_write.h"
+
+/* Returns raftsim's next line, which the caller may change, and which is valid
+ * until the one after it. Ends the process if there is none. */
+char *pipe_receive(void);
+
+/* Sends the line, and empties it. */
+void pipe_send(struct sim_json_writer *line);
+
+/* Adds a text from the program, with '?' for all but printable ASCII. */
+void pipe_put_text(struct sim_json_writer *writer, const char *name,
+                   const char *text);
+
+/* Sends an object that has only this member. */
+void pipe_send_text(const char *name, const char *text);
+
+#endif

@@ -1,0 +1,209 @@
+#include "tools/nodes/native/program.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/addresses.h"
+#include "tools/nodes/native/admin.h"
+#include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/crash.h"
+#include "tools/nodes/native/forming.h"
+#include "tools/nodes/native/glue.h"
+#include "tools/nodes/native/inside.h"
+#include "tools/nodes/native/leader.h"
+#include "tools/nodes/native/loader.h"
+#include "tools/nodes/native/machine.h"
+#include "tools/nodes/native/memory.h"
+#include "tools/nodes/native/output.h"
+#include "tools/nodes/native/process.h"
+#include "tools/nodes/native/settings.h"
+#include "tools/nodes/native/templates.h"
+#include "tools/nodes/native/trap.h"
+#include "tools/nodes/native/watch.h"
+
+/* --- the command ---------------------------------------------------------- */
+
+static void write_files(void)
+{
+    for (const struct sim_server_pair *at = settings.files;
+         at != NULL && at->name != NULL; at++) {
+        char *path = template_expand(at->name, life.node);
+        char *text = template_expand(at->text, life.node);
+        long file =
+            machine_call("open", "isi", -1, path, O_WRONLY | O_CREAT | O_TRUNC);
+        if (file < 0) {
+            kit_fail("/files: %s: %s", path, strerror((int)-file));
+        }
+        machine_call("write", "ns", file, text);
+        machine_call("close", "n", file);
+        free(path);
+        free(text);
+    }
+}
+
+/* Returns the user's value of a variable, or NULL. */
+static const char *variable(const char *name)
+{
+    const struct sim_server_pair *at = settings.environment;
+    while (at != NULL && at->name != NULL && strcmp(at->name, name) != 0) {
+        at++;
+    }
+    return at != NULL ? at->text : NULL;
+}
+
+/* Passes on no real variable but the path of libraries. */
+static char **environment(void)
+{
+    const struct sim_server_pair *given = settings.environment;
+    const char *libraries = getenv("LD_LIBRARY_PATH");
+    char *preloaded =
+        template_expand(or_default(variable("LD_PRELOAD"), ""), life.node);
+    size_t count = 0;
+    while (given != NULL && given[count].name != NULL) {
+        count++;
+    }
+    char **all = sim_calloc(count + 8, sizeof *all);
+    char **next = all;
+    for (size_t i = 0; i < count; i++) {
+        char *value = template_expand(given[i].text, life.node);
+        if (strcmp(given[i].name, "LD_PRELOAD") != 0) {
+            *next++ = sim_format("%s=%s", given[i].name, value);
+        }
+        free(value);
+    }
+    if (libraries != NULL && variable("LD_LIBRARY_PATH") == NULL) {
+        *next++ = sim_format("LD_LIBRARY_PATH=%s", libraries);
+    }
+    *next++ = sim_format("LD_PRELOAD=" INSIDE_PATH " %s", preloaded);
+    *next++ = sim_format("RAFTSIM_NODE=%u", life.node);
+    *next++ = sim_strdup("HOME=/cwd");
+    /* A short life has a small heap, which Go would collect again and again. */
+    if (variable("GOGC") == NULL) {
+        *next++ = sim_strdup("GOGC=400");
+    }
+    /* OpenSSL and BoringSSL are to do without rdrand and rdseed. */
+    *next = sim_strdup("OPENSSL_ia32cap=~0x4000000000000000:~0x40000");
+    free(preloaded);
+    return all;
+}
+
+static _Noreturn void run_command(const char *command)
+{
+    char **words = template_arguments(command);
+    char *path = loader_find(words[0], settings.package);
+    loader_run(path, words, environment());
+}
+
+static void run_setup(void *argument)
+{
+    const char *command = settings.setup.others;
+    (void)argument;
+    write_files();
+    run_command(life.node == 1 ? or_default(settings.setup.first, command)
+                               : command);
+}
+
+static void run_program(void *disks)
+{
+    if (incarnation.is_first && disks != NULL) {
+        forming_restore(disks);
+    } else if (incarnation.is_first && settings.setup.others == NULL) {
+        write_files();
+    }
+    if (incarnation.is_first && (disks != NULL || settings.files != NULL)) {
+        machine_call("sync", "");
+    }
+    run_command(source.formed_into != NULL     ? forming_take_turn()
+                : admin_join_command() != NULL ? admin_join_command()
+                : incarnation.is_upgraded      ? settings.upgrade
+                                               : settings.command);
+}
+
+/* --- the hooks ------------------------------------------------------------ */
+
+/* A first start that fails shows a mistake in the command. In any start, glue
+ * has to show what the node has recovered. */
+static bool is_on_purpose(int code)
+{
+    bool is_listed = incarnation.is_removed;
+    for (uint32_t i = 0; i < settings.n_restart_on_exit; i++) {
+        is_listed = is_listed || settings.restart_on_exit[i] == (uint32_t)code;
+    }
+    return is_listed && !output_tells_of_crash() &&
+           source.formed_into == NULL &&
+           !(life.is_starting && (incarnation.is_first || settings.state));
+}
+
+static void take_exit(int status)
+{
+    if (is_on_purpose(status)) {
+        incarnation.has_exited = true;
+        sim_json_put_number(answer_object(), "exited", (uint64_t)status);
+        threads_halt();
+    }
+    if (incarnation.is_setup && status != 0) {
+        kit_fail("/setup: the command exits with %d. Its last line was: %.200s",
+                 status, output_last_line());
+    }
+    if (incarnation.is_setup) {
+        memory_write_back();
+        for (int i = 0; i < PROCESS_MAX_DESCRIPTORS; i++) {
+            descriptors_close(i);
+        }
+        machine_call("sync", "");
+    } else {
+        crash_by_exit(status);
+    }
+    _exit(status);
+}
+
+static void note_io(const char *what, uint32_t to, const char *path)
+{
+    if (to != 0) {
+        glue_note_send();
+    }
+    watch_note_call(what, to, path);
+}
+
+/* --- the start ------------------------------------------------------------ */
+
+static void add_address(uint32_t node, char *text)
+{
+    char *colon = strrchr(text, ':');
+    char *end = NULL;
+    long port = colon != NULL ? strtol(colon + 1, &end, 10) : 0;
+    if (port < 1 || port > UINT16_MAX || *end != '\0' || colon == text ||
+        (text[0] == '[' && strncmp(text, "[::1]:", 6) != 0)) {
+        kit_fail("/addresses: %s is not a host of IPv4 with a port, such as "
+                 "127.0.0.1:{7000+node}",
+                 text);
+    }
+    *colon = '\0';
+    uint32_t other = addresses_add(node, text, (uint16_t)port);
+    if (other != 0) {
+        kit_fail("/addresses: the nodes %u and %u both have %s:%ld. Put {node} "
+                 "into the host or the port.",
+                 other, node, text, port);
+    }
+}
+
+void program_start(char *disks)
+{
+    hooks = (struct hooks){take_exit, crash_by_signal, glue_connect,
+                           note_io,   stacks_sentence, crash_dump_stack};
+    for (uint32_t node = 1; node <= life.nodes; node++) {
+        for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
+            char *text = template_expand(settings.addresses.items[i], node);
+            add_address(node, text);
+            free(text);
+        }
+    }
+    process_begin();
+    output_begin(leader_take_output);
+    threads_begin();
+    trap_begin();
+    threads_start(incarnation.is_setup ? run_setup : run_program, disks);
+}

@@ -1,0 +1,14 @@
+/* The program's signals. Only those that a thread causes itself are delivered.
+ */
+#ifndef NATIVE_SIGNALS_H
+#define NATIVE_SIGNALS_H
+
+#include <signal.h>
+
+/* Raises a signal in the current thread, which may block or ignore it. */
+void signals_raise(int signal);
+
+/* Runs the program's handler at once, or ends the program if it has none. */
+void signals_deliver(siginfo_t *info, ucontext_t *context);
+
+#endif
