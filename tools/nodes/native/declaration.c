@@ -11,14 +11,14 @@
 #include <unistd.h>
 
 #include "sim/base/hash.h"
-#include "tools/nodes/native/admin.h"
-#include "tools/nodes/native/clients.h"
-#include "tools/nodes/native/encodings.h"
-#include "tools/nodes/native/kit.h"
-#include "tools/nodes/native/leader.h"
-#include "tools/nodes/native/loader.h"
-#include "tools/nodes/native/pipe.h"
-#include "tools/nodes/native/templates.h"
+#include "tools/nodes/native/client/admin.h"
+#include "tools/nodes/native/client/clients.h"
+#include "tools/nodes/native/client/leader.h"
+#include "tools/nodes/native/common/encodings.h"
+#include "tools/nodes/native/common/templates.h"
+#include "tools/nodes/native/linux/kit.h"
+#include "tools/nodes/native/linux/loader.h"
+#include "tools/nodes/native/linux/pipe.h"
 
 /* Many short runs find more than a few long ones. */
 #define USUAL_COMMANDS 200

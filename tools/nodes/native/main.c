@@ -12,12 +12,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tools/nodes/native/answer.h"
+#include "tools/nodes/native/client/forming.h"
+#include "tools/nodes/native/common/input.h"
+#include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/common/settings.h"
 #include "tools/nodes/native/declaration.h"
-#include "tools/nodes/native/forming.h"
-#include "tools/nodes/native/input.h"
-#include "tools/nodes/native/process.h"
-#include "tools/nodes/native/settings.h"
+#include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/step.h"
 
 #define HAS_FSGSBASE 2u

@@ -1,0 +1,41 @@
+/* The server's clients are threads of the kit on the server's own node.
+ * They pass on raftsim's writes and reads, in the protocol of the settings.
+ *
+ * With "pipelines", about every second request follows another on its
+ * connection without waiting for the reply.
+ *
+ * A reply that fits no pattern leaves the outcome unknown, and goes to raftsim
+ * with the patterns. raftsim also decides what the values in a reply mean. */
+#ifndef NATIVE_CLIENTS_H
+#define NATIVE_CLIENTS_H
+
+#include "sim/node.h"
+#include "tools/nodes/native/common/input.h"
+#include "tools/nodes/native/common/settings.h"
+
+/* Returns the calls that the settings have, with spaces between them. */
+const char *clients_calls(void);
+
+/* Begins a call. Only a write and an append have `digits`. With an `id` of 0,
+ * no client waits for the result. */
+void clients_call(int64_t id, enum sim_server_call call, const char *key,
+                  const char *digits);
+
+/* Begins the call that an input asks for. Returns false for any other kind. */
+bool clients_take_input(const cJSON *input, const char *kind);
+
+/* Adds the results so far to an answer. */
+void clients_report(void);
+
+/* Sends a node a request in the form of the settings, from a thread of the kit.
+ * Adds the answer to `reply`, and returns whether it is an OK. */
+bool clients_ask(uint32_t node, const struct sim_server_request *request,
+                 struct sim_text *reply);
+
+/* Sends this node a request that is about `node`, in the same way. `found` may
+ * be NULL. */
+enum sim_outcome clients_order(const struct sim_server_request *request,
+                               uint32_t node, const char *found,
+                               struct sim_text *reply);
+
+#endif

@@ -1,0 +1,161 @@
+#include "tools/nodes/native/client/leader.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/nodes/native/client/clients.h"
+#include "tools/nodes/native/client/patterns.h"
+#include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/linux/threads.h"
+
+#define TERM "{term}"
+#define MAX_TERM_DIGITS 15u /* JSON holds such a number exactly. */
+#define MAX_LINE_BYTES ((size_t)16384)
+#define POLLS_PER_TIMEOUT 2u
+
+struct claim {
+    bool leads;
+    uint64_t term;
+};
+
+struct line {
+    const void *stream;
+    struct sim_text text;
+    int thread;      /* It has begun the line. */
+    bool is_garbled; /* Another thread has added to it, or it is too long. */
+};
+
+static struct {
+    struct line lines[2];
+    struct claim claim;
+    bool is_news;
+    struct sim_text reply; /* The last status request got it. */
+} leader;
+
+/* Returns NULL unless the settings have a pattern, and it is to be used. */
+static const char *pattern(void)
+{
+    if (settings.state || source.formed_into != NULL || incarnation.is_setup) {
+        return NULL;
+    }
+    return or_default(settings.leader.line, settings.leader.status.ok);
+}
+
+const char *leader_claims(void)
+{
+    if (pattern() == NULL) {
+        return "";
+    }
+    return strstr(pattern(), TERM) != NULL ? "leader term" : "leader";
+}
+
+static struct claim claim_in(const char *text)
+{
+    char *digits = captures_match(pattern(), TERM, "0123456789", text);
+    struct claim claim = {.leads = digits != NULL};
+    if (claim.leads && strlen(digits) > MAX_TERM_DIGITS) {
+        kit_fail("/leader: " TERM " matches %.40s, which is too large for a "
+                 "term, in: %.200s",
+                 digits, text);
+    }
+    claim.term = claim.leads ? strtoull(digits, NULL, 10) : 0;
+    free(digits);
+    return claim;
+}
+
+/* --- printed lines -------------------------------------------------------- */
+
+static void end_line(struct line *line)
+{
+    struct sim_text *text = &line->text;
+    if (text->size > 0 && text->bytes[text->size - 1] == '\r') {
+        text->bytes[--text->size] = '\0';
+    }
+    if (text->size > 0 && !line->is_garbled) {
+        struct claim claim = claim_in(text->bytes);
+        leader.claim = claim.leads ? claim : leader.claim;
+        leader.is_news = leader.is_news || claim.leads;
+    }
+    text->size = 0;
+    line->is_garbled = false;
+}
+
+/* Pieces of two threads could make up a term that neither has printed. */
+void leader_take_output(const void *stream, const char *data, size_t size)
+{
+    if (settings.leader.line == NULL || pattern() == NULL) {
+        return;
+    }
+    struct line *line = leader.lines;
+    line += line->stream != NULL && line->stream != stream ? 1 : 0;
+    line->stream = stream;
+    while (size > 0) {
+        const char *end = memchr(data, '\n', size);
+        size_t n = end != NULL ? (size_t)(end - data) : size;
+        line->thread = line->text.size == 0 ? current->id : line->thread;
+        line->is_garbled = line->is_garbled || line->thread != current->id ||
+                           line->text.size + n > MAX_LINE_BYTES;
+        bytes_add(&line->text, data, line->is_garbled ? 0 : n);
+        if (end != NULL) {
+            end_line(line);
+            n++;
+        }
+        data += n;
+        size -= n;
+    }
+}
+
+/* --- the status request --------------------------------------------------- */
+
+static bool is_same(struct claim a, struct claim b)
+{
+    return a.leads == b.leads && a.term == b.term;
+}
+
+static struct claim ask(void)
+{
+    struct sim_text reply = {0};
+    clients_ask(life.node, &settings.leader.status, &reply);
+    bytes_free(&leader.reply);
+    leader.reply = reply;
+    return claim_in(reply.bytes);
+}
+
+/* A server may read its role, lose it, and then read the next term. So a new
+ * term counts only if the next reply has it too. */
+static void poll_status(void *argument)
+{
+    (void)argument;
+    for (;;) {
+        threads_wait(SLEEPS, life.now_ns + life.timeout_ns / POLLS_PER_TIMEOUT);
+        struct claim claim = ask();
+        if (!claim.leads || (!is_same(claim, leader.claim) &&
+                             (claim.term == 0 || is_same(claim, ask())))) {
+            leader.claim = claim;
+            leader.is_news = true;
+        }
+    }
+}
+
+void leader_begin(void)
+{
+    if (settings.leader.status.is_given && pattern() != NULL) {
+        threads_start(poll_status, NULL);
+    }
+}
+
+void leader_report(struct sim_json_writer *answer)
+{
+    if (!leader.is_news) {
+        return;
+    }
+    leader.is_news = false;
+    sim_json_open_object(answer, "claim");
+    sim_json_put_bool(answer, "leads", leader.claim.leads);
+    if (leader.claim.leads) {
+        sim_json_put_number(answer, "term", leader.claim.term);
+    } else {
+        pipe_put_text(answer, "text", leader.reply.bytes);
+    }
+    sim_json_close_object(answer);
+}

@@ -1,0 +1,17 @@
+/* Matches the shell patterns of the settings, which may have a gap such as
+ * {term}, whose text is wanted. */
+#ifndef NATIVE_PATTERNS_H
+#define NATIVE_PATTERNS_H
+
+#include "sim/scenario/server_file.h"
+
+/* Returns whether one of the shell patterns matches the text. */
+bool matches_any(const struct sim_server_strings *patterns, const char *text);
+
+/* Returns NULL unless the pattern matches the whole text. Otherwise returns
+ * what stands in the gap, to be freed: the last run of these `letters` that
+ * fits, or "" if the pattern does not have the gap. */
+char *captures_match(const char *pattern, const char *gap, const char *letters,
+                     const char *text);
+
+#endif

@@ -1,0 +1,31 @@
+/* The protocols that the kit's clients speak. Each turns a reply into one text,
+ * which the patterns of the settings are matched against. */
+#ifndef NATIVE_PROTOCOLS_H
+#define NATIVE_PROTOCOLS_H
+
+#include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/common/templates.h"
+
+struct protocol {
+    bool keeps_connections;
+
+    /* The defaults of the settings. NULL means that there is none. */
+    const char *port, *refused;
+    const char *requests[SIM_SERVER_CALLS], *oks[SIM_SERVER_CALLS];
+    const char *missing[4]; /* Alternative patterns, ended by NULL. */
+
+    /* `line` is the member "request" of `request`, with `values` filled in. */
+    void (*put_request)(struct sim_text *bytes, const struct sim_text *line,
+                        const struct sim_server_request *request,
+                        const struct placeholders *values);
+
+    /* If `got` begins with a whole reply, adds its text and returns its size.
+     * Otherwise returns 0. `got` has data, if only its final NUL. */
+    size_t (*take_reply)(const struct sim_text *got, bool is_at_end,
+                         struct sim_text *text);
+};
+
+/* Returns the protocol that the settings name. */
+const struct protocol *protocol(void);
+
+#endif

@@ -1,0 +1,21 @@
+/* The binary parts of the protocol "raw": numbers and bytes in a request, and
+ * replies that are framed by a length. */
+#ifndef NATIVE_BINARY_H
+#define NATIVE_BINARY_H
+
+#include "tools/nodes/native/common/settings.h"
+
+/* Returns whether these `size` letters name a binary placeholder. */
+bool binary_has_placeholder(const char *name, size_t size);
+
+/* Adds what that placeholder makes of its text, or fails if it does not fit. */
+void binary_add(const char *name, size_t size, const char *text,
+                struct sim_text *result);
+
+/* If the bytes begin with a whole frame, adds it to `text` and returns its
+ * size. Otherwise returns 0. The text has no length, and has "%XX" for '%' and
+ * for each byte that is not printable. */
+size_t binary_take_frame(const struct sim_server_frame *frame,
+                         const char *bytes, size_t size, struct sim_text *text);
+
+#endif

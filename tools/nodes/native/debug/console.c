@@ -1,0 +1,243 @@
+#include "tools/nodes/native/debug/console.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/text.h"
+#include "tools/nodes/native/linux/descriptors.h"
+#include "tools/nodes/native/linux/process.h"
+
+#define KEPT_BYTES ((size_t)2048)
+#define TRACEBACK_BYTES ((size_t)16384)
+#define PANIC_BYTES ((size_t)400)
+#define LAST_LINES 6u
+#define LINE_BYTES 240
+
+#define RUST_PANIC "panicked at "
+
+static struct {
+    struct sim_text text;
+    struct sim_text panic; /* It begins with the report of the latest one. */
+    struct sim_text traceback;
+    struct call_stack panic_stack;
+    char *first_panic;
+    output_listener *listener;
+    bool is_shown, is_in_line, has_crashed;
+} output;
+
+/* --- writing -------------------------------------------------------------- */
+
+static void show(const char *text, size_t size)
+{
+    struct sim_text shown = {0};
+    for (size_t i = 0; i < size; i++) {
+        if (!output.is_in_line) {
+            sim_text_add(&shown, "node %u: ", life.node);
+        }
+        bytes_add(&shown, text + i, 1);
+        output.is_in_line = text[i] != '\n';
+    }
+    fwrite(shown.bytes, 1, shown.size, stderr);
+    bytes_free(&shown);
+}
+
+/* These runtimes end a crash with an exit code that servers use too. */
+static bool tells_of_crash(const char *text)
+{
+    static const char *const beginnings[] = {
+        "panic: ",                           /* Go */
+        "fatal error: ",                     /* Go */
+        "SIGABRT: ",                         /* Go, for its parts in C */
+        "SIGSEGV: ",                         /* Go, for its parts in C */
+        "Traceback (most recent call last)", /* Python */
+        "Exception in thread ",              /* Java */
+        "Node.js v",                         /* This is its last line. */
+    };
+    for (size_t i = 0; i < sizeof beginnings / sizeof *beginnings; i++) {
+        if (text[0] == beginnings[i][0] &&
+            strncmp(text, beginnings[i], strlen(beginnings[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void keep_up_to(struct sim_text *text, const void *data, size_t size,
+                       size_t most)
+{
+    bytes_add(text, data, lesser(size, most - text->size));
+}
+
+/* Rust goes on without the thread that panics. */
+static void look_for_panic(const char *added)
+{
+    const char *panic = strstr(added, RUST_PANIC);
+    if (panic != NULL) {
+        char *words =
+            sim_format("a thread %.*s", (int)strcspn(panic, "\n"), panic);
+        if (output.first_panic == NULL) {
+            output.first_panic = sim_format("%s", words);
+        }
+        process_warn(words);
+        output.panic_stack = stacks_of(current);
+    }
+    if (panic != NULL || tells_of_crash(added)) {
+        output.has_crashed = true;
+        output.panic.size = 0;
+    }
+    if (output.has_crashed) {
+        added = panic != NULL ? panic : added;
+        keep_up_to(&output.panic, added, strlen(added), PANIC_BYTES);
+    }
+}
+
+/* Go's runtime writes this word by itself. Its stacks would push the message of
+ * the crash out of the last lines. */
+static bool is_traceback(const void *data, size_t size)
+{
+    static const char first[] = "goroutine ";
+    return output.has_crashed && life.is_go &&
+           (output.traceback.size > 0 ||
+            (size == strlen(first) && memcmp(data, first, size) == 0));
+}
+
+static long print(struct description *stream, const void *data, size_t size)
+{
+    struct sim_text *text = &output.text;
+    if (size == 0) {
+        return 0;
+    }
+    output.listener(stream, data, size);
+    if (output.is_shown) {
+        show(data, size);
+    }
+    if (is_traceback(data, size)) {
+        keep_up_to(&output.traceback, data, size, TRACEBACK_BYTES);
+        return (long)size;
+    }
+    if (text->size > 2 * KEPT_BYTES) {
+        bytes_drop(text, text->size - KEPT_BYTES);
+    }
+    look_for_panic(memcpy(bytes_extend(text, size), data, size));
+    return (long)size;
+}
+
+static long read_nothing(struct description *stream, void *data, size_t size)
+{
+    (void)stream;
+    (void)data;
+    (void)size;
+    return -EAGAIN;
+}
+
+static unsigned events_of_stream(const struct description *stream)
+{
+    return (stream->flags & O_ACCMODE) == O_WRONLY ? POLLOUT : 0;
+}
+
+void output_begin(output_listener *listener)
+{
+    static const struct description_type type = {
+        .read = read_nothing, .write = print, .events = events_of_stream};
+    const char *prints = getenv("RAFTSIM_PRINTS");
+    output.listener = listener;
+    output.is_shown = prints != NULL && strcmp(prints, "1") == 0;
+    for (int i = 0; i < 3; i++) {
+        descriptors_add(
+            description_new(&type, sizeof(struct description),
+                            i == STDIN_FILENO ? O_RDONLY : O_WRONLY),
+            0);
+    }
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+/* Returns where the last lines that are not empty begin. */
+static const char *last_lines(unsigned count)
+{
+    const char *first = output.text.size > 0 ? output.text.bytes : "";
+    const char *at = first + output.text.size;
+    while (at > first && count > 0) {
+        at--;
+        count -= *at != '\n' && (at == first || at[-1] == '\n');
+    }
+    return at;
+}
+
+const char *output_last_line(void)
+{
+    static struct sim_text line;
+    const char *last = last_lines(1);
+    line.size = 0;
+    sim_text_add(&line, "%.*s", (int)strcspn(last, "\n"), last);
+    return line.bytes;
+}
+
+char *output_last_lines(void)
+{
+    struct sim_text lines = {0};
+    sim_text_put(&lines, "");
+    for (const char *at = last_lines(LAST_LINES); at[strspn(at, "\n")] != '\0';
+         at += strcspn(at, "\n")) {
+        at += strspn(at, "\n");
+        size_t size = strcspn(at, "\n");
+        sim_text_add(&lines, "%.*s%s\n", (int)lesser(size, LINE_BYTES), at,
+                     size > LINE_BYTES ? "..." : "");
+    }
+    return lines.bytes;
+}
+
+const char *output_first_panic(void)
+{
+    return output.first_panic;
+}
+
+const struct call_stack *output_panic_stack(void)
+{
+    return &output.panic_stack;
+}
+
+bool output_tells_of_crash(void)
+{
+    return output.has_crashed || tells_of_crash(output_last_line());
+}
+
+/* Since Rust 1.73, the message has a line of its own after the place. */
+const char *output_panic(void)
+{
+    static struct sim_text text;
+    const char *message = output.panic.size > 0 ? output.panic.bytes : "";
+    const char *end = message + strcspn(message, "\n");
+    if (strncmp(message, RUST_PANIC, strlen(RUST_PANIC)) == 0) {
+        message = *end == '\n' && end[-1] == ':' ? end + 1
+                                                 : message + strlen(RUST_PANIC);
+    } else if (strncmp(message, "panic: ", strlen("panic: ")) == 0) {
+        message += strlen("panic: ");
+    }
+    text.size = 0;
+    sim_text_add(&text, "panics%s%.*s", *message != '\0' ? ": " : "",
+                 (int)strcspn(message, "\n"), message);
+    return text.bytes;
+}
+
+const char *output_traceback(void)
+{
+    return output.traceback.size > 0 ? output.traceback.bytes : "";
+}
+
+/* raftsim needs them without the node's number, even if they were shown. */
+void output_pass_on(void)
+{
+    const struct sim_text *text = &output.text;
+    const char *from = text->size > KEPT_BYTES
+                           ? strchr(text->bytes + text->size - KEPT_BYTES, '\n')
+                           : text->bytes;
+    if (from != NULL) {
+        fputs(output.is_in_line ? "\n" : "", stderr);
+        fputs(from, stderr);
+    }
+}

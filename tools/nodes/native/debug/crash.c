@@ -1,0 +1,83 @@
+#include "tools/nodes/native/debug/crash.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/text.h"
+#include "tools/nodes/native/debug/console.h"
+#include "tools/nodes/native/debug/debugger.h"
+#include "tools/nodes/native/debug/tracing.h"
+#include "tools/nodes/native/linux/loader.h"
+#include "tools/nodes/native/linux/pipe.h"
+
+/* A program in Rust exits with this code if its main thread panics. */
+#define EXIT_OF_PANIC 101
+
+/* An abort() follows the line that states its error, by which raftsim names the
+ * crash. Before any other signal, the last lines do not tell the reason. */
+void crash_by_signal(int signal, uintptr_t fault)
+{
+    uintptr_t place = fault != 0 ? loader_code_offset(fault) : 0;
+    debugger_stop_at_end();
+    output_pass_on();
+    watch_end(signal == SIGABRT ? "aborts"
+                                : sim_phrase("gets the signal %d (%s)", signal,
+                                             strsignal(signal))
+                                      .text,
+              false);
+    if (signal != SIGABRT) {
+        struct sim_text how = {0};
+        sim_text_add(&how, "%s (signal %d)", strsignal(signal), signal);
+        if (place != 0) {
+            sim_text_add(&how, "; 'addr2line -Cfie PROGRAM %#lx' tells where",
+                         (unsigned long)place);
+        }
+        pipe_send_text("crashed", how.bytes);
+    }
+    sigaction(signal, &(struct sigaction){.sa_handler = SIG_DFL}, NULL);
+    raise(signal);
+    _exit(128 + signal);
+}
+
+/* Go's line does not have the place, which tells one panic from another. */
+void crash_by_exit(int code)
+{
+    bool is_of_go = output_traceback()[0] != '\0';
+    bool is_by_panic =
+        is_of_go || (code == EXIT_OF_PANIC && output_first_panic() != NULL);
+    debugger_stop_at_end();
+    output_pass_on();
+    watch_end(
+        is_by_panic
+            ? output_panic()
+            : sim_phrase("%sexits with code %d",
+                         current->n_handlers > 0 ? "gets a signal, and " : "",
+                         code)
+                  .text,
+        is_by_panic);
+    struct places places =
+        is_of_go ? watch_last_places(true) : (struct places){.count = 0};
+    if (places.count > 0) {
+        pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
+                                             output_panic() + strlen("panics"),
+                                             basename(places.items->file),
+                                             places.items->line));
+    }
+}
+
+void crash_dump_stack(void)
+{
+    signal(SIGWINCH, SIG_IGN);
+    struct call_stack stack = stacks_of(current);
+    struct places places = stacks_places(&stack);
+    dprintf(STDOUT_FILENO, "\n%s",
+            life.is_go ? "A server in Go must not set GOMAXPROCS above 1, or "
+                         "its runtime spins.\n"
+                       : "");
+    for (size_t i = 0; i < places.count; i++) {
+        dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", places.items[i].file,
+                places.items[i].line, places.items[i].function);
+    }
+    _exit(2);
+}

@@ -1,0 +1,58 @@
+/* The stacks of the program's threads, and their places in its source.
+ *
+ * libdw unwinds them, and addr2line names the places. Both are used only after
+ * a failure. Without the first, a stack has one frame; without the second, or
+ * without debug information, it has no place. */
+#ifndef NATIVE_STACKS_H
+#define NATIVE_STACKS_H
+
+#include "tools/nodes/native/linux/threads.h"
+
+#define STACK_MAX_CALLS 64u
+#define STACK_MAX_PLACES 8u
+
+/* Each address is within an instruction, and the innermost comes first. */
+struct call_stack {
+    uintptr_t addresses[STACK_MAX_CALLS];
+    size_t count;
+};
+
+/* The texts live as long as the process. */
+struct source_place {
+    const char *file, *function;
+    unsigned long line;
+    uintptr_t address; /* It is 0 if that is not known. */
+};
+
+struct places {
+    struct source_place items[STACK_MAX_PLACES];
+    size_t count;
+};
+
+/* A file of the program is loaded `bias` bytes above its own addresses. */
+struct object {
+    char *path; /* NULL ends a list. */
+    uintptr_t from, end, bias;
+};
+
+/* Returns the program and its libraries, as they were at the first call. */
+const struct object *stacks_objects(void);
+
+/* Returns the stack of a thread that is in the kit. If the thread handles a
+ * signal, this is where the signal came. */
+struct call_stack stacks_of(const struct thread *thread);
+
+/* Returns the places in the user's source, without the system's libraries. */
+struct places stacks_places(const struct call_stack *stack);
+
+/* Returns whether the name of one of the innermost functions has the text. */
+bool stacks_is_in(const struct call_stack *stack, const char *text);
+
+/* Returns the places in a traceback that Go has printed, and cuts it up. */
+struct places stacks_read_go(char *traceback);
+
+/* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current
+ * thread, or "". */
+const char *stacks_sentence(void);
+
+#endif

@@ -1,0 +1,209 @@
+#include "tools/nodes/native/debug/tracing.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/common/input.h"
+#include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/debug/console.h"
+
+/* A mutex of glibc has the id of its owner so many ints after its futex. */
+#define OWNER_OF_MUTEX 2
+
+/* A step reports only so many calls, because each has to be unwound. */
+#define MAX_CALLS 64u
+
+static struct {
+    struct watched_call {
+        const char *what;
+        uint32_t to;
+        char *path;
+        struct call_stack stack;
+    } calls[MAX_CALLS];
+    size_t n_calls;
+    bool is_on;
+    char *lines; /* These were reported last. */
+
+} watch;
+
+void watch_take_input(const cJSON *input)
+{
+    watch.is_on = input_member(input, "watch") != NULL;
+}
+
+void watch_note_call(const char *what, uint32_t to, const char *path)
+{
+    if (watch.is_on && settings.state && watch.n_calls < MAX_CALLS) {
+        watch.calls[watch.n_calls++] = (struct watched_call){
+            what, to, sim_strdup(path), stacks_of(current)};
+    }
+}
+
+static void put_item(struct sim_json_writer *answer, const char *what,
+                     uint32_t value, const char *text,
+                     const struct places *places)
+{
+    sim_json_open_object(answer, NULL);
+    sim_json_put_text(answer, "what", what);
+    sim_json_put_number(answer, "value", value);
+    pipe_put_text(answer, "text", text);
+    sim_json_open_list(answer, "stack");
+    for (size_t i = 0; places != NULL && i < places->count; i++) {
+        sim_json_open_object(answer, NULL);
+        sim_json_put_text(answer, "file", places->items[i].file);
+        sim_json_put_number(answer, "line", places->items[i].line);
+        pipe_put_text(answer, "function", places->items[i].function);
+        sim_json_close_object(answer);
+    }
+    sim_json_close_list(answer);
+    sim_json_close_object(answer);
+}
+
+static void put_lines(struct sim_json_writer *answer)
+{
+    char *lines = output_last_lines();
+    if (watch.lines == NULL || strcmp(lines, watch.lines) != 0) {
+        for (const char *at = lines; *at != '\0'; at = strchr(at, '\n') + 1) {
+            char *line = sim_format("%.*s", (int)strcspn(at, "\n"), at);
+            put_item(answer, "print", false, line, NULL);
+            free(line);
+        }
+    }
+    free(watch.lines);
+    watch.lines = lines;
+}
+
+/* --- threads -------------------------------------------------------------- */
+
+static bool waits_for_lock(const struct thread *thread,
+                           const struct call_stack *stack)
+{
+    /* The first two are C's, the next Rust's, and the last parking_lot's. */
+    static const char *const names[] = {"pthread_mutex_lock", "pthread_rwlock_",
+                                        "_contended", "lock_slow"};
+    bool is_lock = false;
+    for (size_t i = 0;
+         thread->wait == WAITS_FOR_FUTEX && i < sizeof names / sizeof *names;
+         i++) {
+        is_lock = is_lock || stacks_is_in(stack, names[i]);
+    }
+    return is_lock;
+}
+
+static const char *deed_of(const struct thread *thread,
+                           const struct call_stack *stack)
+{
+    switch (thread->wait) {
+    case SLEEPS:
+    case IDLES:
+        return "sleeps";
+    case WAITS_FOR_EVENT:
+        return "waits for an event";
+    case WAITS_FOR_FUTEX:
+        return waits_for_lock(thread, stack) ? "waits for a lock"
+                                             : "waits for another thread";
+    case WAITS_FOR_DISK:
+        return "waits for the disk";
+    case SPINS:
+        return "polls";
+    case RUNS:
+    case IS_PAUSED:
+    case HAS_ENDED:
+        break;
+    }
+    return "";
+}
+
+static void put_holder(struct sim_json_writer *answer,
+                       const struct thread *waiter)
+{
+    const struct thread *thread = threads_find(waiter->futex[OWNER_OF_MUTEX]);
+    if (thread != NULL) {
+        struct call_stack stack = stacks_of(thread);
+        struct places places = stacks_places(&stack);
+        bool is_other = thread != waiter;
+        put_item(answer, "holds", false,
+                 is_other ? deed_of(thread, &stack) : "is that same thread",
+                 is_other ? &places : NULL);
+    }
+}
+
+/* Of threads that leak, only so many and the last one are worth unwinding. */
+#define MAX_WAITS 128u
+
+static void put_waits(struct sim_json_writer *answer)
+{
+    const struct thread *thread;
+    for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
+        if (i >= MAX_WAITS && threads_at(i + 1) != NULL) {
+            continue;
+        }
+        struct call_stack stack = stacks_of(thread);
+        struct places places = stacks_places(&stack);
+        const char *deed = deed_of(thread, &stack);
+        if (places.count == 0 || deed[0] == '\0') {
+            continue;
+        }
+        bool is_at_lock = waits_for_lock(thread, &stack);
+        put_item(answer, "wait", is_at_lock, deed, &places);
+        if (is_at_lock && stacks_is_in(&stack, "pthread_mutex_lock")) {
+            put_holder(answer, thread);
+        }
+    }
+}
+
+void watch_report(struct sim_json_writer *answer)
+{
+    if (!watch.is_on) {
+        return;
+    }
+    sim_json_open_list(answer, "watched");
+    for (size_t i = 0; i < watch.n_calls; i++) {
+        const struct watched_call *call = &watch.calls[i];
+        struct places places = stacks_places(&call->stack);
+        put_item(answer, call->what, call->to, call->path, &places);
+        free(call->path);
+    }
+    watch.n_calls = 0;
+    put_lines(answer);
+    if (output_panic_stack()->count > 0) {
+        struct places places = stacks_places(output_panic_stack());
+        put_item(answer, "panic", false, output_panic(), &places);
+    }
+    if (!life.is_go) { /* Its threads do not tell where goroutines wait. */
+        put_waits(answer);
+    }
+    sim_json_close_list(answer);
+}
+
+/* --- the end -------------------------------------------------------------- */
+
+struct places watch_last_places(bool is_by_panic)
+{
+    if (life.is_go) {
+        return stacks_read_go(sim_format("%s", output_traceback()));
+    }
+    struct call_stack stack = is_by_panic && output_panic_stack()->count > 0
+                                  ? *output_panic_stack()
+                                  : stacks_of(current);
+    return stacks_places(&stack);
+}
+
+void watch_end(const char *deed, bool is_by_panic)
+{
+    if (!watch.is_on) {
+        return;
+    }
+    struct places places = watch_last_places(is_by_panic);
+    struct sim_json_writer *answer = answer_anew();
+    pipe_put_text(answer, "crashed", deed);
+    sim_json_open_list(answer, "watched");
+    put_lines(answer);
+    put_item(answer, "raise", true, deed, &places);
+    sim_json_close_list(answer);
+    answer_send();
+    _exit(1);
+}

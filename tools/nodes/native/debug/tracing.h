@@ -1,0 +1,26 @@
+/* When raftsim replays a failure, it watches some steps. Their answers then
+ * have the program's last lines, where its threads wait, and where it ends. */
+#ifndef NATIVE_TRACING_H
+#define NATIVE_TRACING_H
+
+#include <cjson/cJSON.h>
+
+#include "sim/base/json_write.h"
+#include "tools/nodes/native/debug/stacks.h"
+
+void watch_take_input(const cJSON *input);
+
+/* Notes a "send" to the node `to`, or a "write" or "read" of a file. */
+void watch_note_call(const char *what, uint32_t to, const char *path);
+
+/* Adds "watched" to the answer if this step is watched. */
+void watch_report(struct sim_json_writer *answer);
+
+/* Returns where the program comes to its end in the current thread. */
+struct places watch_last_places(bool is_by_panic);
+
+/* If this step is watched, answers that the program ends, and ends this
+ * process. `deed` follows "node 1", as in "exits with code 3". */
+void watch_end(const char *deed, bool is_by_panic);
+
+#endif

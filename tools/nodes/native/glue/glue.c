@@ -1,0 +1,302 @@
+#include "tools/nodes/native/glue/glue.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/nodes/native/common/encodings.h"
+#include "tools/nodes/native/common/output.h"
+#include "tools/nodes/native/common/settings.h"
+#include "tools/nodes/native/debug/tracing.h"
+#include "tools/nodes/native/linux/threads.h"
+
+#define GLUE_PORT 1
+
+/* The header native.h of earlier versions reads a line in pieces of this size.
+ */
+#define OLD_LINE_BYTES 511u
+
+/* The entries are compared with so many of the latest commands. */
+#define KEPT_COMMANDS 16u
+
+#define DIGITS "0123456789abcdef"
+
+static struct {
+    struct description *socket;
+    struct thread *reader; /* This thread, if any, blocks in a read of it. */
+    struct sim_text to_glue, from_glue;
+    bool is_asked; /* The glue still owes an answer. */
+    uint64_t from; /* The latest question began at this index. */
+    bool takes_long_lines;
+
+    /* The digits of the latest commands that it was given in a first life. */
+    char *given[KEPT_COMMANDS];
+    size_t n_given;
+    uint64_t cut_index; /* This entry has only a part of a command. */
+    size_t cut_digits;
+} glue;
+
+/* --- the socket ----------------------------------------------------------- */
+
+static long read_glue(struct description *socket, void *data, size_t size)
+{
+    size = lesser(size, glue.to_glue.size);
+    bool blocks = size == 0 && (socket->flags & O_NONBLOCK) == 0;
+    glue.reader = blocks ? current : NULL;
+    if (size == 0) {
+        return -EAGAIN;
+    }
+    memcpy(data, glue.to_glue.bytes, size);
+    bytes_drop(&glue.to_glue, size);
+    return (long)size;
+}
+
+static long write_glue(struct description *socket, const void *data,
+                       size_t size)
+{
+    (void)socket;
+    char *added = memcpy(bytes_extend(&glue.from_glue, size), data, size);
+    for (char *zero; (zero = memchr(added, '\0', size)) != NULL;) {
+        *zero = ' ';
+    }
+    return (long)size;
+}
+
+static unsigned events_of_glue(const struct description *socket)
+{
+    (void)socket;
+    return POLLOUT | (glue.to_glue.size > 0 ? POLLIN : 0u);
+}
+
+static long unread_of_glue(const struct description *socket)
+{
+    (void)socket;
+    return (long)glue.to_glue.size;
+}
+
+static void close_glue(struct description *socket)
+{
+    (void)socket;
+    glue.socket = NULL;
+    glue.reader = NULL;
+}
+
+bool glue_connect(struct description *socket, uint16_t port)
+{
+    static const struct description_type glue_type = {
+        read_glue,      write_glue, events_of_glue,
+        unread_of_glue, close_glue, .is_socket = true};
+    if (port != GLUE_PORT) {
+        return false;
+    }
+    if (glue.socket != NULL && glue.socket != socket) {
+        kit_fail("the glue has connected twice");
+    }
+    glue.socket = socket;
+    socket->type = &glue_type;
+    description_notify(socket);
+    return true;
+}
+
+bool glue_is_connected(void)
+{
+    return glue.socket != NULL;
+}
+
+void glue_invalid(const char *format, ...)
+{
+    struct sim_text text = {0};
+    va_list list;
+    va_start(list, format);
+    sim_text_add_list(&text, format, list);
+    va_end(list);
+    sim_json_rewind(answer_object());
+    pipe_put_text(answer_object(), "invalid", text.bytes);
+    watch_report(answer_object());
+    answer_send();
+    _Exit(2);
+}
+
+/* --- commands that are cut ------------------------------------------------ */
+
+/* Returns the length of a word with so many digits. */
+static size_t length_of_word(size_t n_digits)
+{
+    return strlen(COMMAND_BEGINNING) + n_digits + strlen(COMMAND_END);
+}
+
+/* In a later life, a cut command may be a torn write, and so a defect. */
+static void remember_command(const char *line)
+{
+    size_t n_digits = 0;
+    const char *digits = command_find(line, &n_digits);
+    if (digits != NULL && incarnation.is_first) {
+        char **slot = &glue.given[glue.n_given++ % KEPT_COMMANDS];
+        free(*slot);
+        *slot = sim_format("%.*s", (int)n_digits, digits);
+    }
+}
+
+/* Returns the digits of a given command that begins with these, or NULL. */
+static const char *given_with(const char *digits, size_t n_digits)
+{
+    for (size_t i = 0; i < lesser(glue.n_given, KEPT_COMMANDS); i++) {
+        if (n_digits > 0 && strncmp(glue.given[i], digits, n_digits) == 0) {
+            return glue.given[i];
+        }
+    }
+    return NULL;
+}
+
+/* A Raft that keeps commands in a buffer of a fixed size cuts each long one at
+ * the same place. Such an entry counts as a no-op, so the Raft would seem to
+ * stall. A single one may be a change that is half made. */
+static void check_entries(const char *answer)
+{
+    for (const char *at = answer;
+         glue.n_given > 0 && (at = strstr(at, COMMAND_BEGINNING)) != NULL;) {
+        at += strlen(COMMAND_BEGINNING);
+        size_t n_digits = strspn(at, DIGITS);
+        const char *whole =
+            at[n_digits] != COMMAND_END[0] ? given_with(at, n_digits) : NULL;
+        if (whole == NULL) {
+            continue;
+        }
+        const char *line = memrchr(answer, '\n', (size_t)(at - answer));
+        uint64_t index = line != NULL ? strtoull(line, NULL, 10) : 0;
+        size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
+        bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
+        if (is_cut && settings.max_command_length > 0) {
+            glue_invalid("it was given a command of %zu characters, but its "
+                         "entry has only the first %zu",
+                         length_of_word(strlen(whole)), kept);
+        }
+        if (is_cut) {
+            kit_fail("the glue was given a command of %zu characters, but its "
+                     "entry has only the first %zu. If the Raft takes no more, "
+                     "add \"max_command_length\": %zu.",
+                     length_of_word(strlen(whole)), kept, kept);
+        }
+        glue.cut_index = index;
+        glue.cut_digits = n_digits;
+    }
+}
+
+/* --- the state ------------------------------------------------------------ */
+
+/* Cuts off the line "." if the glue has written it. */
+static bool take_answer(void)
+{
+    struct sim_text *text = &glue.from_glue;
+    size_t size = text->size;
+    if (size < 2 || text->bytes[size - 1] != '\n') {
+        return false;
+    }
+    size -= text->bytes[size - 2] == '\r' ? 2 : 1;
+    if (size == 0 || text->bytes[size - 1] != '.' ||
+        (size > 1 && text->bytes[size - 2] != '\n')) {
+        return false;
+    }
+    text->bytes[size - 1] = '\0';
+    text->size = 0;
+    glue.is_asked = false;
+    return true;
+}
+
+/* Zeros fill the number up to the line's size, if that is larger. */
+static char *ask(uint64_t from, size_t line_bytes)
+{
+    static const char verb[] = "state ";
+    /* An answer that came late may be older than what the node has done since.
+     */
+    if (glue.socket == NULL || incarnation.has_exited ||
+        (glue.is_asked && !take_answer())) {
+        return NULL;
+    }
+    glue.is_asked = true;
+    glue.from = from;
+    sim_text_add(&glue.to_glue, "%s%0*llu\n", verb,
+                 (int)(greater(line_bytes, strlen(verb)) - strlen(verb)),
+                 (unsigned long long)from);
+    if (glue.reader != NULL) {
+        threads_run_only(glue.reader);
+    } else {
+        description_notify(glue.socket);
+        while (!threads_run()) {
+        }
+    }
+    return take_answer() ? glue.from_glue.bytes : NULL;
+}
+
+char *glue_ask(uint64_t from)
+{
+    assert(current == NULL);
+    char *answer = ask(from, 0);
+    if (answer != NULL) {
+        check_entries(answer);
+    }
+    return answer;
+}
+
+/* --- other lines ---------------------------------------------------------- */
+
+/* Asks for the state in a line of this size. Returns how many threads the glue
+ * has started for it, or -1 if it is blocked. */
+static int count_threads_for(size_t line_bytes)
+{
+    int before = threads_next_id();
+    bool answers = glue.reader != NULL && glue.to_glue.size == 0 &&
+                   ask(glue.from, line_bytes) != NULL;
+    return answers ? threads_next_id() - before : -1;
+}
+
+/* The earlier header takes the newline after a full piece for a line of its
+ * own, and starts a thread for that. To any other glue, both questions mean the
+ * same. */
+static void check_long_line(const char *line)
+{
+    size_t n_digits = 0;
+    int for_short = count_threads_for(0);
+    int for_long = for_short >= 0 ? count_threads_for(OLD_LINE_BYTES) : -1;
+    if (for_long > for_short && command_find(line, &n_digits) != NULL) {
+        size_t length = length_of_word(n_digits);
+        size_t most = OLD_LINE_BYTES - (strlen(line) - length);
+        kit_fail("the glue was built with an earlier <raftsim/native.h>, which "
+                 "cuts a command of %zu characters to %zu. Build it again, or "
+                 "add \"max_command_length\": %zu.",
+                 length, most, most);
+    }
+    glue.takes_long_lines = for_long >= 0;
+}
+
+void glue_tell(const char *format, ...)
+{
+    struct sim_text line = {0};
+    va_list list;
+    assert(current == NULL);
+    va_start(list, format);
+    sim_text_add_list(&line, format, list);
+    va_end(list);
+    assert(strchr(line.bytes, '\n') == NULL);
+    if (line.size > OLD_LINE_BYTES && !glue.takes_long_lines) {
+        check_long_line(line.bytes);
+    }
+    if (glue.socket != NULL) {
+        remember_command(line.bytes);
+        bytes_add(&glue.to_glue, line.bytes, line.size);
+        sim_text_put(&glue.to_glue, "\n");
+        description_notify(glue.socket);
+    }
+    free(line.bytes);
+}
+
+void glue_note_send(void)
+{
+    if (glue.reader != NULL && !life.is_starting && settings.state) {
+        threads_interrupt();
+    }
+}

@@ -1,0 +1,29 @@
+/* Puts the changes of the Raft's state and log into the answer. raftsim decides
+ * what a half-made change means. */
+#ifndef NATIVE_STATE_H
+#define NATIVE_STATE_H
+
+#include <stdbool.h>
+
+#include "tools/nodes/native/common/input.h"
+
+/* Asks the glue, and adds the changes of the log to the answer. Returns false
+ * if the state cannot be seen now. */
+bool state_look(void);
+
+/* Adds the role, term, vote and commit index that were seen last. */
+void state_report(void);
+
+/* Returns whether the role, term or vote has changed since the last look. */
+bool state_has_news(void);
+
+bool state_leads(void);
+
+/* Gives the glue a command, and doubts the glue if no command ever appears in
+ * the log. */
+void state_propose(const char *digits);
+
+/* Rejects the input "change" or "transfer", or passes it on to the glue. */
+void state_take_order(const cJSON *input, const char *kind);
+
+#endif

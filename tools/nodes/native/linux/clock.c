@@ -1,0 +1,177 @@
+#include "tools/nodes/native/linux/clock.h"
+
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/time.h>
+#include <sys/times.h>
+
+#include "tools/nodes/native/linux/threads.h"
+
+/* No two readings of gettimeofday() are equal. */
+#define READING_NS NS_PER_US
+
+#define MAX_SECONDS INT64_C(4000000000)
+#define NS_PER_CLOCK_TICK (10 * NS_PER_MS)
+
+uint64_t clock_read_ns(void)
+{
+    threads_poll();
+    assert(life.now_ns < NEVER - READING_NS);
+    life.now_ns += READING_NS;
+    return life.now_ns;
+}
+
+bool clock_is_of_day(int clock)
+{
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+           clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
+}
+
+bool clock_is_wrong(const struct timespec *time)
+{
+    return time != NULL &&
+           (time->tv_sec < 0 || (uint64_t)time->tv_nsec >= NS_PER_S);
+}
+
+uint64_t clock_ns_of(const struct timespec *span)
+{
+    if (span == NULL || span->tv_sec > MAX_SECONDS) {
+        return NEVER;
+    }
+    if (span->tv_sec < 0) {
+        return 0;
+    }
+    return (uint64_t)span->tv_sec * NS_PER_S + (uint64_t)span->tv_nsec;
+}
+
+struct timespec clock_span_of(uint64_t ns)
+{
+    return (struct timespec){(time_t)(ns / NS_PER_S), (long)(ns % NS_PER_S)};
+}
+
+uint64_t clock_after_ns(const struct timespec *span)
+{
+    uint64_t ns = clock_ns_of(span);
+    return ns == NEVER ? NEVER : life.now_ns + ns;
+}
+
+uint64_t clock_at_ns(const struct timespec *time, bool is_of_day)
+{
+    uint64_t ns = clock_ns_of(time);
+    return ns == NEVER || !is_of_day ? ns : ns - lesser(ns, life.day_ns);
+}
+
+uint64_t clock_after_ms(int timeout_ms)
+{
+    return timeout_ms < 0 ? NEVER
+                          : life.now_ns + (uint64_t)timeout_ms * NS_PER_MS;
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+struct timespec clock_read_in_place(int clock)
+{
+    life.now_ns += READING_NS;
+    return clock_span_of(life.now_ns +
+                         (clock_is_of_day(clock) ? life.day_ns : 0));
+}
+
+static struct timespec read_clock(int clock)
+{
+    threads_poll();
+    return clock_read_in_place(clock);
+}
+
+HANDLER(call_clock_gettime, int clock, struct timespec *time)
+{
+    if (time == NULL) {
+        return -EFAULT;
+    }
+    *time = read_clock(clock);
+    return 0;
+}
+
+HANDLER(call_clock_getres, int clock, struct timespec *resolution)
+{
+    (void)clock;
+    if (resolution != NULL) {
+        *resolution = clock_span_of(1);
+    }
+    return 0;
+}
+
+HANDLER(call_gettimeofday, struct timeval *time, struct timezone *zone)
+{
+    struct timespec now = read_clock(CLOCK_REALTIME);
+    if (time != NULL) {
+        *time = (struct timeval){now.tv_sec, now.tv_nsec / (long)NS_PER_US};
+    }
+    if (zone != NULL) {
+        *zone = (struct timezone){0};
+    }
+    return 0;
+}
+
+HANDLER(call_time, time_t *seconds)
+{
+    time_t now = read_clock(CLOCK_REALTIME).tv_sec;
+    if (seconds != NULL) {
+        *seconds = now;
+    }
+    return now;
+}
+
+HANDLER(call_times, struct tms *times)
+{
+    if (times != NULL) {
+        *times = (struct tms){0};
+    }
+    return (long)(clock_read_ns() / NS_PER_CLOCK_TICK);
+}
+
+HANDLER(call_getrusage, int whose, struct rusage *usage)
+{
+    (void)whose;
+    if (usage == NULL) {
+        return -EFAULT;
+    }
+    memset(usage, 0, sizeof *usage);
+    return 0;
+}
+
+/* No signal ends a sleep, so the time that is left is never written. */
+HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
+{
+    if (time == NULL) {
+        return -EFAULT;
+    }
+    if (clock_is_wrong(time)) {
+        return -EINVAL;
+    }
+    threads_wait(SLEEPS, (flags & TIMER_ABSTIME) != 0
+                             ? clock_at_ns(time, clock_is_of_day(clock))
+                             : clock_after_ns(time));
+    return 0;
+}
+
+/* Go sleeps so briefly only in its runtime, or in C code that it links. */
+HANDLER(call_nanosleep, const struct timespec *span)
+{
+    if (life.is_go && !clock_is_wrong(span) && clock_ns_of(span) < NS_PER_MS) {
+        threads_nap(clock_after_ns(span));
+        return 0;
+    }
+    return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);
+}
+
+const struct call clock_calls[] = {
+    CALL(SYS_clock_gettime, call_clock_gettime),
+    CALL(SYS_clock_getres, call_clock_getres),
+    CALL(SYS_gettimeofday, call_gettimeofday),
+    CALL(SYS_time, call_time),
+    CALL(SYS_times, call_times),
+    CALL(SYS_getrusage, call_getrusage),
+    CALL(SYS_clock_nanosleep, call_clock_nanosleep),
+    CALL(SYS_nanosleep, call_nanosleep),
+    {0, NULL},
+};

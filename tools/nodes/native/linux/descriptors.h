@@ -1,0 +1,92 @@
+/* The program's descriptors, and what they lead to.
+ *
+ * A description is what the duplicates of a descriptor share. Its type has the
+ * operations, none of which blocks for another thread or node. */
+#ifndef NATIVE_DESCRIPTORS_H
+#define NATIVE_DESCRIPTORS_H
+
+#include "tools/nodes/native/linux/bytes.h"
+#include "tools/nodes/native/linux/syscalls.h"
+
+struct description;
+
+/* Any of these operations may be NULL. */
+struct description_type {
+    /* These two return -EAGAIN where the caller would have to wait. */
+    long (*read)(struct description *description, void *data, size_t size);
+    long (*write)(struct description *description, const void *data,
+                  size_t size);
+    /* Returns the events of poll(). A type without this operation is a file,
+     * which is always ready. */
+    unsigned (*events)(const struct description *description);
+    /* It answers FIONREAD. */
+    long (*unread)(const struct description *description);
+    void (*close)(struct description *description);
+    bool is_socket; /* Its descriptions are those of sockets_internal.h. */
+};
+
+/* A type that needs more fields has this struct as its first field. */
+struct description {
+    const struct description_type *type;
+    int flags; /* F_GETFL returns these. */
+    int n_references;
+    int number;      /* It is raftsim's descriptor, a real one, or -1. */
+    unsigned events; /* raftsim has reported these last. */
+    uint64_t edges;  /* So often has something new happened. */
+    uint64_t read_timeout_ns, write_timeout_ns; /* 0 means no timeout. */
+};
+
+/* Returns a description of `size` bytes, with one reference. */
+struct description *description_new(const struct description_type *type,
+                                    size_t size, int flags);
+
+/* Lets the description stand for a descriptor of raftsim's, which is closed
+ * with the last reference. */
+void description_adopt(struct description *description, long number);
+
+void description_release(struct description *description);
+
+unsigned description_events(const struct description *description);
+
+/* Notes that something new has happened, and wakes the waiting threads. */
+void description_notify(struct description *description);
+
+/* Waits for one of these events, an error or the end. Returns false if the time
+ * has come first. */
+bool description_wait(const struct description *description, unsigned events,
+                      uint64_t until_ns);
+
+/* Repeats an attempt while it gives -EAGAIN, as far as the description blocks.
+ * `event` is POLLIN or POLLOUT. */
+long description_retry(struct description *description, unsigned event,
+                       long (*attempt)(struct description *description,
+                                       void *argument),
+                       void *argument);
+
+/* These two work as read() and write() do. */
+long description_read(struct description *description, void *data, size_t size);
+long description_write(struct description *description, const void *data,
+                       size_t size);
+
+/* Takes over a reference, and returns the lowest free descriptor. It uses only
+ * O_CLOEXEC of `flags`. */
+long descriptors_add(struct description *description, int flags);
+
+/* Returns NULL if the descriptor is not open. */
+struct description *descriptors_get(int descriptor);
+
+long descriptors_close(int descriptor);
+
+/* Takes news from raftsim. */
+void descriptors_take_events(int number, unsigned events);
+
+/* Removes a description from all sets of epoll. */
+void polling_forget(const struct description *description);
+
+/* Makes a description's edge one of each epoll that watches it. */
+void polling_pass_on_edge(const struct description *description);
+
+/* Fires the timers that are due, and returns when the next one is. */
+uint64_t counters_run(void);
+
+#endif

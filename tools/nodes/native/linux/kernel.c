@@ -1,0 +1,149 @@
+#include "tools/nodes/native/linux/kernel.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/hex.h"
+#include "sim/base/text.h"
+#include "tools/nodes/native/linux/descriptors.h"
+#include "tools/nodes/native/linux/pipe.h"
+#include "tools/nodes/native/linux/threads.h"
+
+/* raftsim reads numbers of at most 18 digits. No size or offset that it accepts
+ * is nearly as large, so a larger one can be cut to this. */
+#define MAX_NUMBER 999999999999999999L
+
+/* A ticket stands for a thread that waits for the disk. */
+struct ticket {
+    long number, result;
+    bool is_done;
+    struct ticket *next;
+};
+
+static struct {
+
+    struct sim_json_writer call;
+    char *rest; /* The unread part of the last reply begins here. */
+    struct ticket *tickets;
+} machine;
+
+/* --- replies -------------------------------------------------------------- */
+
+/* A reply is [RESULT,[DESCRIPTOR,EVENTS,...],VALUE,...], without spaces. */
+static void skip(char expected)
+{
+    assert(*machine.rest == expected);
+    machine.rest++;
+}
+
+static long take_int(void)
+{
+    const char *first = machine.rest;
+    long number = strtol(first, &machine.rest, 10);
+    assert(machine.rest > first);
+    return number;
+}
+
+long reply_next_int(void)
+{
+    skip(',');
+    return take_int();
+}
+
+const char *machine_data(size_t *size)
+{
+    char *data = machine.rest;
+    skip(',');
+    skip('"');
+    *size = sim_hex_read(machine.rest, (uint8_t *)data);
+    machine.rest += 2 * *size;
+    skip('"');
+    data[*size] = '\0';
+    return data;
+}
+
+/* Reads a reply up to its values. */
+static long take_reply(void)
+{
+    machine.rest = pipe_receive();
+    skip('[');
+    long result = take_int();
+    skip(',');
+    skip('[');
+    for (bool is_first = true; *machine.rest != ']'; is_first = false) {
+        long descriptor = is_first ? take_int() : reply_next_int();
+        descriptors_take_events((int)descriptor, (unsigned)reply_next_int());
+    }
+    skip(']');
+    return result;
+}
+
+/* --- the disk ------------------------------------------------------------- */
+
+static long wait_for_disk(long number)
+{
+    struct ticket ticket = {.number = number, .next = machine.tickets};
+    machine.tickets = &ticket;
+    while (!ticket.is_done) {
+        threads_wait(WAITS_FOR_DISK, NEVER);
+    }
+    struct ticket **link = &machine.tickets;
+    while (*link != &ticket) {
+        assert(*link != NULL);
+        link = &(*link)->next;
+    }
+    *link = ticket.next;
+    return ticket.result;
+}
+
+void machine_take_result(long ticket, long result)
+{
+    for (struct ticket *at = machine.tickets; at != NULL; at = at->next) {
+        if (at->number == ticket) {
+            at->result = result;
+            at->is_done = true;
+        }
+    }
+    threads_wake(WAITS_FOR_DISK);
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+static void put_signed(struct sim_json_writer *line, long number)
+{
+    if (number >= 0) {
+        sim_json_put_number(line, NULL, lesser((uint64_t)number, MAX_NUMBER));
+        return;
+    }
+    struct sim_phrase digits =
+        sim_phrase("%ld", number < -MAX_NUMBER ? -MAX_NUMBER : number);
+    sim_json_put_raw(line, NULL, digits.text, strlen(digits.text));
+}
+
+long machine_call(const char *name, const char *types, ...)
+{
+    struct sim_json_writer *line = &machine.call;
+    va_list list;
+    sim_json_open_list(line, NULL);
+    sim_json_put_text(line, NULL, name);
+    va_start(list, types);
+    for (; *types != '\0'; types++) {
+        if (*types == 'i' || *types == 'n') {
+            put_signed(line,
+                       *types == 'i' ? va_arg(list, int) : va_arg(list, long));
+            continue;
+        }
+        assert(*types == 's' || *types == 'b');
+        const char *data = va_arg(list, const char *);
+        sim_json_put_bytes(line, NULL, (const uint8_t *)data,
+                           *types == 's' ? strlen(data) : va_arg(list, size_t));
+    }
+    va_end(list);
+    sim_json_close_list(line);
+    pipe_send(line);
+    long result = take_reply();
+    return result == -EINPROGRESS && *machine.rest == ','
+               ? wait_for_disk(reply_next_int())
+               : result;
+}

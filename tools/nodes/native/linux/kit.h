@@ -1,0 +1,104 @@
+/* What all parts of the native kit share: the simulated machine that this
+ * process is, the hooks by which it calls the layers above, and the ways to
+ * end. */
+#ifndef NATIVE_KIT_H
+#define NATIVE_KIT_H
+
+/* A failed assertion ends the command as kit_fail() does. */
+#include <assert.h>
+#include <errno.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/random/prng.h"
+
+#define NEVER UINT64_MAX
+#define NS_PER_US UINT64_C(1000)
+#define NS_PER_MS UINT64_C(1000000)
+#define NS_PER_S UINT64_C(1000000000)
+#define PAGE_BYTES ((size_t)4096)
+
+/* Everything of the program is below this address, and all of the kit above. */
+#define PROGRAM_END ((uintptr_t)1 << 44)
+
+#define PROCESSORS 2
+
+struct life {
+    uint32_t node, nodes; /* Its number on the network, and the count of all. */
+    int process;          /* Result of getpid(). */
+    bool is_go;           /* The program has the runtime of Go. */
+    bool is_starting;     /* The first step has not ended, so nothing pauses. */
+    uint64_t now_ns;      /* Time of the monotonic clock. */
+    uint64_t day_ns;      /* Offset of the time of day from that clock. */
+    uint64_t timeout_ns;  /* The program's usual timeout, the unit of pauses. */
+    uint64_t
+        preempts_until_ns;  /* End of the time in which preemption.h applies. */
+    struct sim_prng random; /* Source of the program's random bytes. */
+    struct sim_prng order;  /* Source of the scheduler's choices. */
+    const char *program_path, *inside_path; /* Real paths; see inside.h. */
+};
+
+extern struct life life;
+
+struct description;
+
+/* All calls from linux/ to the layers above it. Each has to be set before the
+ * program runs, and is called in the program's current thread. */
+struct hooks {
+    /* The program exits, or a signal kills it. `fault` is the address of the
+     * instruction that has faulted, or 0. Neither returns. */
+    void (*exit)(int status);
+    void (*kill)(int signal, uintptr_t fault);
+
+    /* A stream connects to this port of the loopback address. Returns true if
+     * the kit itself serves the port, and has given the socket its own type. */
+    bool (*connect)(struct description *socket, uint16_t port);
+
+    /* The program has made a "send" to the node `to`, or is about to "read" or
+     * "write" the file at `path`. The other argument is "" or 0. */
+    void (*note_io)(const char *what, uint32_t to, const char *path);
+
+    /* Returns a sentence with the thread's source lines, or "". */
+    const char *(*describe_stack)(void);
+
+    /* raftsim has found the thread hanging. Prints its stack, and exits. */
+    void (*dump_stack)(void);
+};
+
+extern struct hooks hooks;
+
+static inline void *pointer_to(uintptr_t address)
+{
+    return (union {
+               uintptr_t address;
+               void *pointer;
+           }){address}
+        .pointer;
+}
+
+static inline uint64_t lesser(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+static inline uint64_t greater(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Turns the result of a real call into that of a system call. */
+static inline long result_of(long result)
+{
+    return result < 0 ? -errno : result;
+}
+
+/* Ends the command with exit code 2, for something that is not the Raft's
+ * fault. */
+__attribute__((format(printf, 1, 2))) _Noreturn void
+kit_fail(const char *format, ...);
+
+/* Does the same, for something that the kit cannot simulate. */
+#define kit_refuse(...) kit_fail("the native kit cannot simulate " __VA_ARGS__)
+
+#endif

@@ -1,0 +1,427 @@
+#include "tools/nodes/native/linux/memory.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/linux/buffers.h"
+#include "tools/nodes/native/linux/files.h"
+#include "tools/nodes/native/linux/kernel.h"
+
+/* The program may choose addresses below this one. The kit takes its from here
+ * on, and never takes one again. */
+#define FIRST_ADDRESS ((uintptr_t)1 << 40)
+
+/* The machine has less memory than this, so an allocation of it fails. */
+#define TOO_MANY_BYTES ((size_t)1 << 40)
+
+#define HEAP_BYTES ((size_t)16 << 30)
+#define READ_BYTES ((size_t)1 << 20)
+
+/* No simulated file is larger. */
+#define COPY_BYTES ((size_t)256 << 20)
+
+/* A file that is or was mapped. */
+struct copy {
+    long inode;
+    int number;    /* a descriptor of raftsim's for it */
+    int memory;    /* a real descriptor, which the program's maps are of */
+    char *data;    /* the kit's own map of that */
+    char *written; /* as the file is; NULL while no map can change it */
+    size_t size;
+};
+
+/* A shared map of such a file. */
+struct map {
+    uintptr_t from, end;
+    size_t copy;
+    bool may_write; /* Its descriptor allowed that. */
+};
+
+static struct {
+    uintptr_t next;
+    uintptr_t heap, heap_end; /* of brk() */
+    struct copy *copies;
+    size_t n_copies, copies_capacity;
+    struct map *maps;
+    size_t n_maps, maps_capacity;
+    bool has_stored; /* It is set once this write-back has written a page. */
+} memory = {.next = FIRST_ADDRESS};
+
+static size_t in_pages(size_t size)
+{
+    return (size + PAGE_BYTES - 1) & ~(PAGE_BYTES - 1);
+}
+
+uintptr_t memory_reserve(size_t size)
+{
+    uintptr_t address = memory.next;
+    if (size >= PROGRAM_END - address) {
+        kit_refuse("a program that maps more than 15 TiB, as with a sanitizer");
+    }
+    memory.next += in_pages(size);
+    return address;
+}
+
+/* --- copies of files ------------------------------------------------------ */
+
+static void store(struct copy *copy, size_t offset, const char *data,
+                  size_t size)
+{
+    /* Pages that stay holes need not be compared. */
+    for (size_t at = 0; at < size; at += PAGE_BYTES) {
+        size_t part = lesser(size - at, PAGE_BYTES);
+        bool is_blank = offset + at >= copy->size && data[at] == 0 &&
+                        memcmp(data + at, data + at + 1, part - 1) == 0;
+        if (!is_blank) {
+            memcpy(copy->data + offset + at, data + at, part);
+        }
+        if (!is_blank && copy->written != NULL) {
+            memcpy(copy->written + offset + at, data + at, part);
+        }
+    }
+    copy->size = greater(copy->size, offset + size);
+}
+
+static void read_copy(struct copy *copy, size_t offset, size_t size)
+{
+    size_t got = 1;
+    for (size_t end = offset + size; offset < end && got > 0; offset += got) {
+        got = 0;
+        if (machine_call("pread", "inn", copy->number,
+                         (long)lesser(end - offset, READ_BYTES),
+                         (long)offset) > 0) {
+            const char *data = machine_data(&got);
+            store(copy, offset, data, got);
+        }
+    }
+}
+
+static struct copy *copy_with(long inode)
+{
+    for (size_t i = 0; i < memory.n_copies; i++) {
+        if (memory.copies[i].inode == inode) {
+            return &memory.copies[i];
+        }
+    }
+    return NULL;
+}
+
+static void *map_own(int flags, int file)
+{
+    void *data = mmap(NULL, COPY_BYTES, PROT_READ | PROT_WRITE,
+                      flags | MAP_NORESERVE, file, 0);
+    if (data == MAP_FAILED) {
+        kit_fail("a file cannot be mapped: %s", strerror(errno));
+    }
+    return data;
+}
+
+static struct copy *copy_of(const struct description *file)
+{
+    long inode = files_inode(file);
+    struct copy *copy = copy_with(inode);
+    if (copy != NULL) {
+        return copy;
+    }
+    memory.copies = sim_grow(memory.copies, &memory.copies_capacity,
+                             memory.n_copies + 1, sizeof *memory.copies);
+    copy = &memory.copies[memory.n_copies++];
+    *copy = (struct copy){.inode = inode,
+                          .number =
+                              (int)machine_call("dup", "ii", file->number, -1),
+                          .memory = memfd_create("map", MFD_CLOEXEC)};
+    if (ftruncate(copy->memory, (off_t)PROGRAM_END) != 0) {
+        kit_fail("a file cannot be mapped: %s", strerror(errno));
+    }
+    copy->data = map_own(MAP_SHARED, copy->memory);
+    read_copy(copy, 0, COPY_BYTES);
+    return copy;
+}
+
+/* Calls the function for each page of the copy that is not a hole. */
+static void visit_pages(struct copy *copy,
+                        void (*visit)(struct copy *copy, size_t at,
+                                      size_t size))
+{
+    off_t from = lseek(copy->memory, 0, SEEK_DATA);
+    while (from >= 0 && (size_t)from < copy->size) {
+        off_t hole = lseek(copy->memory, from, SEEK_HOLE);
+        size_t end = lesser((size_t)hole, copy->size);
+        for (size_t at = (size_t)from; at < end; at += PAGE_BYTES) {
+            visit(copy, at, lesser(end - at, PAGE_BYTES));
+        }
+        from = lseek(copy->memory, hole, SEEK_DATA);
+    }
+}
+
+static void remember_page(struct copy *copy, size_t at, size_t size)
+{
+    memcpy(copy->written + at, copy->data + at, size);
+}
+
+static void write_page(struct copy *copy, size_t at, size_t size)
+{
+    if (memcmp(copy->written + at, copy->data + at, size) != 0) {
+        remember_page(copy, at, size);
+        machine_call("store", "ibni", copy->number, copy->data + at, size,
+                     (long)at, (int)memory.has_stored);
+        memory.has_stored = true;
+    }
+}
+
+/* Each step pays for this from now on, so it waits for a map that can write. */
+static void allow_changes(const struct map *map, int protection)
+{
+    struct copy *copy = &memory.copies[map->copy];
+    if (copy->written == NULL && map->may_write &&
+        (protection & PROT_WRITE) != 0) {
+        copy->written = map_own(MAP_PRIVATE | MAP_ANONYMOUS, -1);
+        visit_pages(copy, remember_page);
+    }
+}
+
+void memory_write_back(void)
+{
+    memory.has_stored = false;
+    for (size_t i = 0; i < memory.n_maps; i++) {
+        struct copy *copy = &memory.copies[memory.maps[i].copy];
+        if (copy->written != NULL) {
+            visit_pages(copy, write_page);
+        }
+    }
+}
+
+void memory_note_change(const struct description *file, long offset,
+                        const void *data, size_t size)
+{
+    struct copy *copy =
+        memory.n_copies > 0 ? copy_with(files_inode(file)) : NULL;
+    if (copy == NULL) {
+        return;
+    }
+    if (offset < 0) {
+        offset =
+            machine_call("seek", "iii", file->number, 0, SEEK_CUR) - (long)size;
+    }
+    /* While a write waits for the disk, another one may overtake it. */
+    if (size > 0 && (file->flags & O_DSYNC) != 0) {
+        read_copy(copy, (size_t)offset, size);
+        return;
+    }
+    if (size > 0) {
+        store(copy, (size_t)offset, data, size);
+        return;
+    }
+    if ((size_t)offset < copy->size) {
+        fallocate(copy->memory, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+                  offset, (off_t)COPY_BYTES);
+    }
+    if ((size_t)offset < copy->size && copy->written != NULL) {
+        memset(copy->written + offset, 0, copy->size - (size_t)offset);
+    }
+    copy->size = (size_t)offset;
+}
+
+/* --- calls ---------------------------------------------------------------- */
+
+HANDLER(call_brk, uintptr_t wanted)
+{
+    if (memory.heap == 0) {
+        memory.heap = memory.heap_end = memory_reserve(HEAP_BYTES);
+    }
+    uintptr_t old_top = in_pages(memory.heap_end);
+    uintptr_t top = in_pages(wanted);
+    if (wanted >= memory.heap && wanted - memory.heap <= HEAP_BYTES &&
+        (top == old_top ||
+         (top < old_top
+              ? munmap(pointer_to(top), old_top - top) == 0
+              : mmap(pointer_to(old_top), top - old_top, PROT_READ | PROT_WRITE,
+                     MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1,
+                     0) != MAP_FAILED))) {
+        memory.heap_end = wanted;
+    }
+    return (long)memory.heap_end;
+}
+
+/* These are the arguments of mmap(), without the descriptor. */
+struct map_request {
+    uintptr_t address;
+    size_t size;
+    int protection, flags;
+    long offset;
+};
+
+static long map_there(const struct map_request *request, int real,
+                      uintptr_t address, int more_flags)
+{
+    return result_of(
+        (long)mmap(pointer_to(address), request->size, request->protection,
+                   request->flags | more_flags, real, request->offset));
+}
+
+static long map_real(const struct map_request *request, int real)
+{
+    uintptr_t wanted = request->address;
+    size_t size = request->size;
+    if ((request->flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0) {
+        if (wanted >= PROGRAM_END || size > PROGRAM_END - wanted) {
+            kit_refuse("a map at the address %p, as with a sanitizer",
+                       pointer_to(wanted));
+        }
+        return map_there(request, real, wanted, 0);
+    }
+    if (wanted != 0 && wanted < FIRST_ADDRESS &&
+        size < FIRST_ADDRESS - wanted) {
+        long address = map_there(request, real, wanted, MAP_FIXED_NOREPLACE);
+        if (address >= 0) {
+            return address;
+        }
+    }
+    return map_there(request, real, memory_reserve(size), MAP_FIXED);
+}
+
+static long map_file(const struct map_request *request,
+                     const struct description *file)
+{
+    assert(file->type == &file_type);
+    bool is_shared = (request->flags & MAP_SHARED) != 0;
+    int access = file->flags & O_ACCMODE;
+    if (access == O_WRONLY ||
+        (is_shared && (request->protection & PROT_WRITE) != 0 &&
+         access != O_RDWR)) {
+        return -EACCES;
+    }
+    if (is_shared && access == O_RDWR && (file->flags & O_DSYNC) != 0) {
+        kit_refuse(
+            "a shared map of a file that is open with O_SYNC or O_DSYNC");
+    }
+    struct copy *copy = copy_of(file);
+    long address = map_real(request, copy->memory);
+    if (address >= 0 && is_shared && access == O_RDWR &&
+        copy->written == NULL) {
+        machine_call("dup", "ii", file->number, copy->number);
+    }
+    if (address >= 0 && is_shared) {
+        memory.maps = sim_grow(memory.maps, &memory.maps_capacity,
+                               memory.n_maps + 1, sizeof *memory.maps);
+        memory.maps[memory.n_maps++] =
+            (struct map){(uintptr_t)address, (uintptr_t)address + request->size,
+                         (size_t)(copy - memory.copies), access == O_RDWR};
+        allow_changes(&memory.maps[memory.n_maps - 1], request->protection);
+    }
+    return address;
+}
+
+HANDLER(call_mmap, uintptr_t address, size_t size, int protection, int flags,
+        int descriptor, long offset)
+{
+    /* The copy of a file has no end, so Linux would fill all of its map. */
+    const struct map_request request = {address, size, protection,
+                                        flags & ~(MAP_POPULATE | MAP_LOCKED),
+                                        offset};
+    bool allocates = (protection & PROT_WRITE) != 0 &&
+                     (flags & (MAP_ANONYMOUS | MAP_NORESERVE)) == MAP_ANONYMOUS;
+    if (size >= (allocates ? TOO_MANY_BYTES : LINUX_END)) {
+        return -ENOMEM;
+    }
+    if ((flags & MAP_ANONYMOUS) != 0) {
+        return map_real(&request, -1);
+    }
+    const struct description *file = descriptors_get(descriptor);
+    if (file == NULL) {
+        return -EBADF;
+    }
+    if (file->type == &real_type) {
+        return map_real(&request, file->number);
+    }
+    return file->type == &file_type ? map_file(&request, file) : -ENODEV;
+}
+
+static struct map *map_at(uintptr_t address)
+{
+    for (size_t i = 0; i < memory.n_maps; i++) {
+        if (address >= memory.maps[i].from && address < memory.maps[i].end) {
+            return &memory.maps[i];
+        }
+    }
+    return NULL;
+}
+
+HANDLER(call_mprotect, uintptr_t address, size_t size, int protection)
+{
+    long error = result_of(mprotect(pointer_to(address), size, protection));
+    for (size_t i = 0; i < memory.n_maps && error == 0; i++) {
+        const struct map *map = &memory.maps[i];
+        if (address < map->end && map->from < address + size) {
+            allow_changes(map, protection);
+        }
+    }
+    return error;
+}
+
+HANDLER(call_munmap, uintptr_t address, size_t size)
+{
+    struct map *map = map_at(address);
+    if (address >= PROGRAM_END || size > PROGRAM_END - address) {
+        return -EINVAL;
+    }
+    if (map != NULL && address == map->from && address + size >= map->end) {
+        memory_write_back();
+        *map = memory.maps[--memory.n_maps];
+    }
+    return result_of(munmap(pointer_to(address), size));
+}
+
+HANDLER(call_mremap, void *from, size_t old_size, size_t size, int flags,
+        void *to)
+{
+    struct map *map = map_at((uintptr_t)from);
+    bool grows = in_pages(size) > in_pages(old_size);
+    if (grows && ((flags & MREMAP_MAYMOVE) == 0 || size >= TOO_MANY_BYTES)) {
+        return -ENOMEM;
+    }
+    if (grows && (flags & MREMAP_FIXED) == 0) {
+        flags |= MREMAP_FIXED;
+        to = pointer_to(memory_reserve(size));
+    }
+    long address = result_of((long)mremap(from, old_size, size, flags, to));
+    if (address >= 0 && map != NULL) {
+        map->from = (uintptr_t)address;
+        map->end = map->from + size;
+    }
+    return address;
+}
+
+HANDLER(call_msync, void *address, size_t size, int flags)
+{
+    const struct map *map = map_at((uintptr_t)address);
+    /* The real call checks the alignment, the range and the flags. */
+    long error = result_of(msync(address, size, flags));
+    if (error != 0 || map == NULL || (flags & MS_SYNC) == 0) {
+        return error;
+    }
+    int number = memory.copies[map->copy].number;
+    memory_write_back();
+    return machine_call("fsync", "i", number);
+}
+
+/* Which pages are in memory is up to the real machine. */
+HANDLER(call_mincore, void *address, size_t size, unsigned char *pages)
+{
+    long result = result_of(mincore(address, size, pages));
+    if (result == 0 && size > 0) {
+        memset(pages, 1, in_pages(size) / PAGE_BYTES);
+    }
+    return result;
+}
+
+const struct call memory_calls[] = {
+    CALL(SYS_brk, call_brk),           CALL(SYS_mmap, call_mmap),
+    CALL(SYS_mprotect, call_mprotect), CALL(SYS_munmap, call_munmap),
+    CALL(SYS_mremap, call_mremap),     CALL(SYS_msync, call_msync),
+    CALL(SYS_mincore, call_mincore),   {0, NULL},
+};

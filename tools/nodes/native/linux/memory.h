@@ -1,0 +1,23 @@
+/* The program's addresses, which the kit chooses, and its mapped files.
+ *
+ * A file that is mapped has a copy in memory, which all its maps share. Writes
+ * to the file go there too, and what the program changes there is written to
+ * the file before any file is read or changed, and at the end of each step. */
+#ifndef NATIVE_MEMORY_H
+#define NATIVE_MEMORY_H
+
+#include "tools/nodes/native/linux/descriptors.h"
+
+/* Returns addresses that nothing has had before. */
+uintptr_t memory_reserve(size_t size);
+
+/* Writes what the program has changed through maps to their files. A kill
+ * keeps all of that or nothing, because the order of the stores is unknown. */
+void memory_write_back(void);
+
+/* Brings the maps of a file up to date after a write. An `offset` of -1 is just
+ * before its position. A `size` of 0 means that it was truncated there. */
+void memory_note_change(const struct description *file, long offset,
+                        const void *data, size_t size);
+
+#endif

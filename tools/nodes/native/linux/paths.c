@@ -1,0 +1,530 @@
+/* The calls that follow a path. */
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "sim/base/memory.h"
+#include "sim/base/text.h"
+#include "tools/nodes/native/linux/files.h"
+#include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/memory.h"
+#include "tools/nodes/native/linux/process.h"
+
+#define PASSED_FLAGS                                                           \
+    (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
+
+/* A place has a path in two forms: as raftsim takes it, and as an absolute one.
+ */
+struct place {
+    int folder;       /* It is raftsim's descriptor, or -1. */
+    const char *name; /* This path begins at that folder. */
+    char whole[2 * PATH_MAX];
+};
+
+static struct {
+    char *folder; /* It is the working folder, or NULL for FIRST_FOLDER. */
+
+    /* It lists the real files that were found, each with its NUL. */
+    struct sim_text seen;
+} paths;
+
+/* --- places --------------------------------------------------------------- */
+
+static long find(int descriptor, const char *path, struct place *place)
+{
+    const char *from = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
+    place->folder = -1;
+    place->name = paths.folder != NULL ? place->whole : path;
+    if (path == NULL) {
+        return -EFAULT; /* Rust probes for statx() in this way. */
+    }
+    if (strlen(path) >= PATH_MAX || path[0] == '\0') {
+        return path[0] == '\0' ? -ENOENT : -ENAMETOOLONG;
+    }
+    if (path[0] != '/' && descriptor != AT_FDCWD) {
+        const struct description *folder = descriptors_get(descriptor);
+        if (folder == NULL || folder->type != &file_type) {
+            return folder == NULL ? -EBADF : -ENOTDIR;
+        }
+        place->folder = folder->number;
+        place->name = path;
+        from = ((const struct file *)folder)->path;
+    }
+    snprintf(place->whole, sizeof place->whole, "%s%s%s",
+             path[0] != '/' ? from : "", path[0] != '/' ? "/" : "", path);
+    return 0;
+}
+
+static bool was_seen(const char *whole)
+{
+    assert(whole[0] == '/');
+    for (size_t at = 0; at < paths.seen.size;
+         at += strlen(paths.seen.bytes + at) + 1) {
+        if (strcmp(paths.seen.bytes + at, whole) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether there is a real file or folder, and its status. */
+static bool is_real(const struct place *place, struct stat *status)
+{
+    char *real = paths_real(place->whole);
+    bool is_there = real != NULL && stat(real, status) == 0 &&
+                    (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode));
+    free(real);
+    /* Other processes change a real folder. */
+    if (is_there && S_ISDIR(status->st_mode)) {
+        *status = (struct stat){.st_dev = status->st_dev,
+                                .st_ino = status->st_ino,
+                                .st_mode = status->st_mode,
+                                .st_nlink = 1,
+                                .st_size = PAGE_BYTES,
+                                .st_blksize = PAGE_BYTES};
+    }
+    if (is_there && S_ISREG(status->st_mode) && !was_seen(place->whole)) {
+        bytes_add(&paths.seen, place->whole, strlen(place->whole) + 1);
+    }
+    return is_there;
+}
+
+/* The data of a real run would be on the disk of every node. */
+static void check_change(const struct place *place)
+{
+    if (was_seen(place->whole)) {
+        char *real = paths_real(place->whole);
+        kit_fail("the program has found the real file %s, and now changes it. "
+                 "If it is left from a real run, remove it. Otherwise put its "
+                 "text into \"files\".",
+                 real);
+    }
+}
+
+/* Gives the node's disk a folder that exists on the real one. Returns whether
+ * there is such a folder. */
+static bool provide(const struct place *place)
+{
+    struct stat status;
+    return is_real(place, &status) && S_ISDIR(status.st_mode) &&
+           machine_call("provide", "s", place->whole) == 0;
+}
+
+/* Libraries are looked for in many places, and raftsim need not be asked. */
+static bool is_of_system(const struct place *place)
+{
+    static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
+                                          "/usr/lib64", "/proc",  "/sys"};
+    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
+        if (path_is_below(place->whole, folders[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- opening -------------------------------------------------------------- */
+
+static struct description *new_file(const struct description_type *type,
+                                    const struct place *place, int flags)
+{
+    struct file *file =
+        (struct file *)description_new(type, sizeof(struct file), flags);
+    file->path = sim_strdup(place->whole);
+    file->was_opened_to_append = (flags & O_APPEND) != 0;
+    return &file->base;
+}
+
+static int open_made_up(const struct place *place)
+{
+    struct sim_text text = {0};
+    int real = made_up_text(place->whole, &text)
+                   ? memfd_create("text", MFD_CLOEXEC)
+                   : -1;
+    if (real >= 0 && pwrite(real, text.bytes, text.size, 0) < 0) {
+        kit_fail("%s cannot be made up: %s", place->whole, strerror(errno));
+    }
+    bytes_free(&text);
+    return real;
+}
+
+static long open_real(const struct place *place, int flags)
+{
+    struct stat status;
+    int real = open_made_up(place);
+    if (real < 0 && !is_real(place, &status)) {
+        return -ENOENT;
+    }
+    if ((flags & O_ACCMODE) != O_RDONLY) {
+        check_change(place);
+    }
+    if ((flags & (O_DIRECTORY | O_ACCMODE)) != 0) {
+        close(real);
+        return (flags & O_DIRECTORY) != 0 ? -ENOTDIR : -EACCES;
+    }
+    if (real < 0) {
+        char *path = paths_real(place->whole);
+        real = (int)result_of(open(path, O_RDONLY | O_CLOEXEC));
+        free(path);
+    }
+    if (real < 0) {
+        return real;
+    }
+    struct description *file = new_file(&real_type, place, flags);
+    file->number = real;
+    return descriptors_add(file, flags);
+}
+
+static long open_own(const struct place *place, int flags)
+{
+    if ((flags & (O_CREAT | O_TRUNC)) != 0) {
+        memory_write_back();
+    }
+    return machine_call("open", "isi", place->folder, place->name,
+                        flags & PASSED_FLAGS);
+}
+
+static long open_stream(const struct place *place)
+{
+    int stream = strcmp(place->whole, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
+    stream = strcmp(place->whole, "/dev/stderr") == 0 ? STDERR_FILENO : stream;
+    struct description *description = descriptors_get(stream);
+    if (description == NULL) {
+        return -ENOENT;
+    }
+    description->n_references++;
+    return descriptors_add(description, 0);
+}
+
+HANDLER(call_openat, int folder, const char *path, int flags)
+{
+    struct place place;
+    /* pthread_setname_np() writes the name of another thread there. */
+    if (path != NULL && (flags & O_ACCMODE) != O_RDONLY &&
+        fnmatch("/proc/self/task/*/comm", path, FNM_PATHNAME) == 0) {
+        path = "/dev/null";
+    }
+    if ((flags & O_PATH) != 0) {
+        flags &= O_PATH | O_DIRECTORY | O_CLOEXEC;
+    }
+    long result = find(folder, path, &place);
+    if (result != 0 || (flags & O_TMPFILE) == O_TMPFILE) {
+        return result != 0 ? result : -EOPNOTSUPP;
+    }
+    if ((result = open_stream(&place)) >= 0) {
+        return result;
+    }
+    if ((flags & (O_CREAT | O_TRUNC)) != 0) {
+        check_change(&place);
+    }
+    result = is_of_system(&place) ? -ENOENT : open_own(&place, flags);
+    if (result == -ENOENT && provide(&place)) {
+        result = open_own(&place, flags);
+    }
+    if (result < 0) {
+        return result == -ENOENT ? open_real(&place, flags) : result;
+    }
+    struct description *file = new_file(&file_type, &place, flags);
+    description_adopt(file, result);
+    if ((flags & O_TRUNC) != 0) {
+        memory_note_change(file, 0, NULL, 0);
+    }
+    return descriptors_add(file, flags);
+}
+
+/* --- looking -------------------------------------------------------------- */
+
+static long stat_place(const struct place *place, struct stat *status)
+{
+    long error = is_of_system(place)
+                     ? -ENOENT
+                     : files_stat(place->folder, place->name, status);
+    int real = error == -ENOENT ? open_made_up(place) : -1;
+    if (real >= 0) {
+        *status = (struct stat){.st_mode = S_IFREG | 0444,
+                                .st_nlink = 1,
+                                .st_size = lseek(real, 0, SEEK_END)};
+        return close(real);
+    }
+    return error == -ENOENT && is_real(place, status) ? 0 : error;
+}
+
+/* A real link counts as what it leads to. */
+HANDLER(call_newfstatat, int folder, const char *path, struct stat *status,
+        int flags)
+{
+    struct place place;
+    bool is_empty =
+        path != NULL && path[0] == '\0' && (flags & AT_EMPTY_PATH) != 0;
+    if (is_empty && folder != AT_FDCWD) {
+        return files_fstat(folder, status);
+    }
+    long error = find(folder, is_empty ? "." : path, &place);
+    return error != 0 ? error : stat_place(&place, status);
+}
+
+/* This also serves the calls that set owners, permissions and times, which are
+ * not kept. */
+HANDLER(call_faccessat, int folder, const char *path)
+{
+    struct stat status;
+    return path == NULL ? 0 : call_newfstatat(folder, path, &status, 0);
+}
+
+HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
+{
+    struct place place;
+    struct stat status;
+    long error = room <= 0 ? -EINVAL : find(folder, path, &place);
+    if (error == 0 && strcmp(place.whole, "/proc/self/exe") == 0) {
+        size_t size = lesser(strlen(life.program_path), (size_t)room);
+        memcpy(target, life.program_path, size);
+        return (long)size;
+    }
+    error = error != 0 ? error : stat_place(&place, &status);
+    return error != 0 ? error : -EINVAL;
+}
+
+HANDLER(call_getcwd, char *path, size_t room)
+{
+    const char *folder = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
+    size_t size = strlen(folder) + 1;
+    if (size > room) {
+        return -ERANGE;
+    }
+    memcpy(path, folder, size);
+    return (long)size;
+}
+
+/* Returns an absolute path without "." and "..", to be freed. */
+static char *without_dots(const char *path)
+{
+    struct sim_text plain = {0};
+    sim_text_put(&plain, "");
+    for (size_t size; *path != '\0'; path += size) {
+        path += strspn(path, "/");
+        size = strcspn(path, "/");
+        if (size > 2 || strspn(path, ".") < size) {
+            sim_text_add(&plain, "/%.*s", (int)size, path);
+        } else if (size == 2 && plain.size > 0) {
+            plain.size = (size_t)(strrchr(plain.bytes, '/') - plain.bytes);
+            plain.bytes[plain.size] = '\0';
+        }
+    }
+    sim_text_put(&plain, plain.size == 0 ? "/" : "");
+    return plain.bytes;
+}
+
+HANDLER(call_chdir, const char *path)
+{
+    struct place place;
+    struct stat status;
+    long error = find(AT_FDCWD, path, &place);
+    error = error != 0 ? error : stat_place(&place, &status);
+    if (error != 0 || !S_ISDIR(status.st_mode)) {
+        return error != 0 ? error : -ENOTDIR;
+    }
+    provide(&place);
+    free(paths.folder);
+    paths.folder = without_dots(place.whole);
+    return 0;
+}
+
+HANDLER(call_fchdir, int descriptor)
+{
+    const struct description *folder = descriptors_get(descriptor);
+    if (folder == NULL) {
+        return -EBADF;
+    }
+    return folder->type != &file_type
+               ? -ENOTDIR
+               : call_chdir(((const struct file *)folder)->path);
+}
+
+/* --- changing ------------------------------------------------------------- */
+
+HANDLER(call_mkdirat, int folder, const char *path)
+{
+    struct place place;
+    memory_write_back();
+    long error = find(folder, path, &place);
+    if (error != 0) {
+        return error;
+    }
+    return provide(&place)
+               ? -EEXIST
+               : machine_call("mkdir", "is", place.folder, place.name);
+}
+
+HANDLER(call_unlinkat, int folder, const char *path, int flags)
+{
+    struct place place;
+    long error =
+        (flags & ~AT_REMOVEDIR) != 0 ? -EINVAL : find(folder, path, &place);
+    if (error != 0) {
+        return error;
+    }
+    check_change(&place);
+    memory_write_back();
+    return machine_call((flags & AT_REMOVEDIR) != 0 ? "rmdir" : "unlink", "is",
+                        place.folder, place.name);
+}
+
+static long give_name(const char *call, int old_folder, const char *old_path,
+                      int new_folder, const char *new_path, bool replaces)
+{
+    struct place from;
+    struct place to;
+    struct stat status;
+    long error = find(old_folder, old_path, &from);
+    error = error != 0 ? error : find(new_folder, new_path, &to);
+    if (error != 0 || (!replaces && stat_place(&to, &status) == 0)) {
+        return error != 0 ? error : -EEXIST;
+    }
+    check_change(&from);
+    check_change(&to);
+    memory_write_back();
+    return machine_call(call, "isis", from.folder, from.name, to.folder,
+                        to.name);
+}
+
+HANDLER(call_renameat, int old_folder, const char *old_path, int new_folder,
+        const char *new_path)
+{
+    return give_name("rename", old_folder, old_path, new_folder, new_path,
+                     true);
+}
+
+HANDLER(call_renameat2, int old_folder, const char *old_path, int new_folder,
+        const char *new_path, unsigned flags)
+{
+    if (flags > RENAME_NOREPLACE) {
+        kit_refuse("the flags %u of renameat2()", flags);
+    }
+    return give_name("rename", old_folder, old_path, new_folder, new_path,
+                     flags == 0);
+}
+
+HANDLER(call_linkat, int old_folder, const char *old_path, int new_folder,
+        const char *new_path)
+{
+    return give_name("link", old_folder, old_path, new_folder, new_path, true);
+}
+
+/* A file system without symbolic links gives this error. */
+HANDLER_0(call_symlink)
+{
+    return process_lack("symbolic links", EPERM);
+}
+
+/* --- older calls, without a folder ---------------------------------------- */
+
+HANDLER(call_open, const char *path, int flags)
+{
+    return call_openat(AT_FDCWD, path, flags);
+}
+
+HANDLER(call_creat, const char *path)
+{
+    return call_open(path, O_WRONLY | O_CREAT | O_TRUNC);
+}
+
+HANDLER(call_truncate, const char *path, long size)
+{
+    long descriptor = call_open(path, O_WRONLY);
+    if (descriptor < 0) {
+        return descriptor;
+    }
+    struct description *file = descriptors_get((int)descriptor);
+    long error =
+        file->type == &file_type ? files_truncate(file, size) : -EINVAL;
+    descriptors_close((int)descriptor);
+    return error;
+}
+
+HANDLER(call_stat, const char *path, struct stat *status)
+{
+    return call_newfstatat(AT_FDCWD, path, status, 0);
+}
+
+HANDLER(call_access, const char *path)
+{
+    return call_faccessat(AT_FDCWD, path);
+}
+
+HANDLER(call_statfs, const char *path, struct statfs *status)
+{
+    long error = call_access(path);
+    return error != 0 ? error : files_statfs(status);
+}
+
+HANDLER(call_readlink, const char *path, char *target, int room)
+{
+    return call_readlinkat(AT_FDCWD, path, target, room);
+}
+
+HANDLER(call_mkdir, const char *path)
+{
+    return call_mkdirat(AT_FDCWD, path);
+}
+
+HANDLER(call_unlink, const char *path)
+{
+    return call_unlinkat(AT_FDCWD, path, 0);
+}
+
+HANDLER(call_rmdir, const char *path)
+{
+    return call_unlinkat(AT_FDCWD, path, AT_REMOVEDIR);
+}
+
+HANDLER(call_rename, const char *old_path, const char *new_path)
+{
+    return call_renameat(AT_FDCWD, old_path, AT_FDCWD, new_path);
+}
+
+HANDLER(call_link, const char *old_path, const char *new_path)
+{
+    return call_linkat(AT_FDCWD, old_path, AT_FDCWD, new_path);
+}
+
+const struct call paths_calls[] = {
+    CALL(SYS_openat, call_openat),
+    CALL(SYS_open, call_open),
+    CALL(SYS_creat, call_creat),
+    CALL(SYS_newfstatat, call_newfstatat),
+    CALL(SYS_stat, call_stat),
+    CALL(SYS_lstat, call_stat),
+    CALL(SYS_faccessat, call_faccessat),
+    CALL(SYS_fchmodat, call_faccessat),
+    CALL(SYS_fchownat, call_faccessat),
+    CALL(SYS_utimensat, call_faccessat),
+    CALL(SYS_access, call_access),
+    CALL(SYS_chmod, call_access),
+    CALL(SYS_chown, call_access),
+    CALL(SYS_readlinkat, call_readlinkat),
+    CALL(SYS_readlink, call_readlink),
+    CALL(SYS_getcwd, call_getcwd),
+    CALL(SYS_chdir, call_chdir),
+    CALL(SYS_fchdir, call_fchdir),
+    CALL(SYS_mkdirat, call_mkdirat),
+    CALL(SYS_mkdir, call_mkdir),
+    CALL(SYS_unlinkat, call_unlinkat),
+    CALL(SYS_unlink, call_unlink),
+    CALL(SYS_rmdir, call_rmdir),
+    CALL(SYS_renameat, call_renameat),
+    CALL(SYS_renameat2, call_renameat2),
+    CALL(SYS_rename, call_rename),
+    CALL(SYS_linkat, call_linkat),
+    CALL(SYS_link, call_link),
+    CALL(SYS_symlinkat, call_symlink),
+    CALL(SYS_symlink, call_symlink),
+    CALL(SYS_truncate, call_truncate),
+    CALL(SYS_statfs, call_statfs),
+    {0, NULL},
+};

@@ -1,0 +1,76 @@
+#include "tools/nodes/native/linux/preemption.h"
+
+#include "tools/nodes/native/linux/sockets.h"
+
+/* A hold lasts at most a quarter of an election timeout. Holds take an eighth
+ * of a long life, but a new place may be so many timeouts ahead of that. */
+#define LONGEST_DIVISOR 4u
+#define SHARE_DIVISOR 8u
+#define CREDIT_TIMEOUTS 16u
+
+/* The depth of the stack stands for the place in the program. It is aligned to
+ * so many bytes. */
+#define PLACES 256u
+#define FRAME_BYTES 16u
+
+static struct {
+    uintptr_t count_offset; /* from a thread's register FS; 0: not known */
+    uint8_t visits[PLACES];
+    uint64_t rested_ns; /* The holds so far have used their share until then. */
+    const char *news;
+} holds;
+
+void holds_note_count(const int *n_held)
+{
+    holds.count_offset = (uintptr_t)n_held - current->tls;
+}
+
+/* The threads of Go are not its goroutines, so their order means little. */
+static bool is_open(void)
+{
+    return life.now_ns < life.preempts_until_ns && !life.is_starting &&
+           !life.is_go && current->n_handlers == 0;
+}
+
+static void offer(uintptr_t stack_pointer, const char *words)
+{
+    uint8_t *visits = &holds.visits[stack_pointer / FRAME_BYTES % PLACES];
+    *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
+    if (life.now_ns + CREDIT_TIMEOUTS * life.timeout_ns / *visits <
+            holds.rested_ns ||
+        sim_prng_below(&life.order, 2u + *visits) != 0) {
+        return;
+    }
+    uint64_t pause_ns =
+        1 + sim_prng_below(&life.order, life.timeout_ns / LONGEST_DIVISOR);
+    holds.rested_ns =
+        greater(holds.rested_ns, life.now_ns) + pause_ns * SHARE_DIVISOR;
+    holds.news = words;
+    threads_pause(pause_ns);
+}
+
+void holds_offer_at_call(int number, const union argument *a)
+{
+    bool sends = number == SYS_write || number == SYS_writev ||
+                 number == SYS_sendto || number == SYS_sendmsg;
+    if (sends && is_open() && holds.count_offset != 0 &&
+        sockets_may_reach_peer(a[0].integer) &&
+        *(const int *)pointer_to(current->tls + holds.count_offset) == 0) {
+        offer((uintptr_t)current->context->uc_mcontext.gregs[REG_RSP],
+              "a send");
+    }
+}
+
+void holds_offer_at_start(uintptr_t creator)
+{
+    if (is_open()) {
+        offer(creator, "its start");
+    }
+}
+
+const char *holds_take_news(void)
+{
+    const char *news = holds.news;
+    holds.news = NULL;
+    return news;
+}

@@ -1,0 +1,26 @@
+/* The program as a process: what it learns of itself and of the machine. */
+#ifndef NATIVE_PROCESS_H
+#define NATIVE_PROCESS_H
+
+#include "tools/nodes/native/linux/syscalls.h"
+
+#define PROCESS_STACK_BYTES ((size_t)8 << 20)
+#define PROCESS_MAX_DESCRIPTORS 4096
+#define PROCESS_USER 1000
+
+void process_begin(void);
+
+void process_draw(void *bytes, size_t size);
+
+/* Takes over the words. Only the first warning of a step is reported. */
+void process_warn(char *words);
+
+/* Returns minus the error, for a call that needs something that the machine
+ * lacks. The first such call gets a warning. */
+long process_lack(const char *what, int error);
+
+/* Returns the first panic or lack since the last call, or NULL. The caller
+ * frees it. */
+char *process_take_warning(void);
+
+#endif

@@ -1,0 +1,103 @@
+/* Decides which real files the program sees, and makes up those that describe
+ * the machine. It finds no others in these folders, as on a Linux that has not
+ * mounted them. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/files.h"
+#include "tools/nodes/native/linux/inside.h"
+#include "tools/nodes/native/linux/loader.h"
+#include "tools/nodes/native/linux/process.h"
+
+#define PROCESSOR_LIST "0-1\n"
+_Static_assert(PROCESSORS == 2, "the texts name two processors");
+
+static const char *const fixed[][2] = {
+    {"/etc/nsswitch.conf", "hosts: files\npasswd: files\ngroup: files\n"},
+    {"/etc/passwd", "raft:x:1000:1000::/cwd:/bin/sh\n"},
+    {"/etc/group", "raft:x:1000:\n"},
+    {"/proc/cpuinfo", "processor\t: 0\n\nprocessor\t: 1\n\n"},
+    {"/proc/loadavg", "0.00 0.00 0.00 1/100 1\n"},
+    {"/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 2097152 kB\n"
+                      "MemAvailable: 2097152 kB\n"},
+    {"/proc/self/statm", "1000 1000 0 0 0 0 0\n"},
+    {"/proc/sys/net/core/somaxconn", "4096\n"},
+    {"/sys/devices/system/cpu/online", PROCESSOR_LIST},
+    {"/sys/devices/system/cpu/possible", PROCESSOR_LIST},
+    {"/sys/devices/system/cpu/present", PROCESSOR_LIST},
+};
+
+/* Servers take their identity from this, which is new with each opening. */
+static void put_uuid(struct sim_text *text)
+{
+    uint16_t parts[8];
+    process_draw(parts, sizeof parts);
+    sim_text_add(text, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", parts[0],
+                 parts[1], parts[2], parts[3] & 0xfffu,
+                 (parts[4] & 0x3fffu) | 0x8000u, parts[5], parts[6], parts[7]);
+}
+
+bool made_up_text(const char *path, struct sim_text *text)
+{
+    for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
+        if (strcmp(path, fixed[i][0]) == 0) {
+            sim_text_put(text, fixed[i][1]);
+        }
+    }
+    if (strcmp(path, "/etc/hosts") == 0) {
+        addresses_put_hosts(text);
+    } else if (strcmp(path, "/proc/sys/kernel/hostname") == 0) {
+        sim_text_add(text, "%s\n", addresses_own_name());
+    } else if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) {
+        put_uuid(text);
+    } else if (strcmp(path, "/proc/uptime") == 0) {
+        sim_text_add(text, "%" PRIu64 ".00 0.00\n", life.now_ns / NS_PER_S);
+    } else if (strcmp(path, "/proc/self/maps") == 0) {
+        /* The C library finds the first thread's stack there. */
+        sim_text_add(
+            text, "%" PRIxPTR "-%" PRIxPTR " rw-p 00000000 00:00 0 [stack]\n",
+            LOADER_STACK_END - PROCESS_STACK_BYTES, LOADER_STACK_END);
+    }
+    return text->size > 0;
+}
+
+bool path_is_below(const char *path, const char *folder)
+{
+    size_t size = strlen(folder);
+    return strncmp(path, folder, size) == 0 &&
+           (path[size] == '\0' || path[size] == '/');
+}
+
+char *paths_real(const char *path)
+{
+    static const char *const hidden[] = {
+        "/proc",
+        "/sys",
+        "/dev",
+        "/run",
+        "/var/run",
+        "/etc/gai.conf",
+        "/etc/host.conf",
+        "/etc/hostname",
+        "/etc/localtime",
+        "/etc/timezone",
+        "/etc/resolv.conf",
+        "/etc/ld.so.preload",
+    };
+    if (strcmp(path, INSIDE_PATH) == 0) {
+        return sim_strdup(life.inside_path);
+    }
+    if (strcmp(path, "/proc/self/exe") == 0) {
+        return sim_strdup(life.program_path);
+    }
+    for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) {
+        if (path_is_below(path, hidden[i])) {
+            return NULL;
+        }
+    }
+    return path_is_below(path, FIRST_FOLDER)
+               ? sim_format(".%s", path + strlen(FIRST_FOLDER))
+               : sim_strdup(path);
+}

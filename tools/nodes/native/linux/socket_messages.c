@@ -1,0 +1,324 @@
+/* The calls that read from and write to sockets and pipes. */
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/linux/buffers.h"
+#include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/signals.h"
+#include "tools/nodes/native/linux/sockets_internal.h"
+#include "tools/nodes/native/linux/threads.h"
+
+#define MAX_DATAGRAM_BYTES (1L << 20)
+#define KNOWN_MESSAGE_FLAGS                                                    \
+    (MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_NOSIGNAL | MSG_MORE |         \
+     MSG_CMSG_CLOEXEC | MSG_CONFIRM | MSG_EOR | MSG_TRUNC)
+
+/* A transfer is one read or write, which may take several attempts. */
+struct transfer {
+    char *data;
+    size_t size, done;
+    int flags;
+    bool drops;    /* What is read is not stored. */
+    size_t n_lost; /* So many bytes of a datagram did not fit. */
+    uint32_t node; /* This node sends or receives a datagram. */
+    uint16_t port;
+};
+
+/* --- data ----------------------------------------------------------------- */
+
+static long try_receive(struct description *base, void *argument)
+{
+    const struct socket *socket = (struct socket *)base;
+    struct transfer *transfer = argument;
+    assert(transfer->done <= transfer->size);
+    long room = (long)lesser(transfer->size - transfer->done, INT_MAX);
+    size_t size = 0;
+    if ((base->events & (POLLIN | POLLERR | POLLHUP)) == 0 && room > 0 &&
+        !socket->listens) {
+        return -EAGAIN;
+    }
+    if (transfer->data == NULL && !transfer->drops && room > 0 &&
+        machine_call("unread", "i", base->number) > 0) {
+        return -EFAULT;
+    }
+    long result =
+        socket->type == 0
+            ? machine_call("read", "in", base->number, room)
+            : machine_call("recv", "ini", base->number,
+                           socket->type == SOCK_DGRAM ? MAX_DATAGRAM_BYTES
+                                                      : room,
+                           transfer->flags & MSG_PEEK);
+    if (result < 0) {
+        return result;
+    }
+    const char *data = machine_data(&size);
+    assert(size == (size_t)result);
+    transfer->n_lost = size - lesser(size, (size_t)room);
+    size -= transfer->n_lost;
+    if (size > 0 && !transfer->drops) {
+        memcpy(transfer->data + transfer->done, data, size);
+    }
+    transfer->done += size;
+    transfer->node = (uint32_t)reply_next_int();
+    transfer->port = (uint16_t)reply_next_int();
+    if (is_remote(transfer->node) && size > 0) {
+        traffic.has_reached_peer = true;
+        threads_offer_pause();
+    }
+    return (transfer->flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL &&
+                   socket->type == SOCK_STREAM && result > 0 && result < room
+               ? -EAGAIN
+               : 0;
+}
+
+static long try_send(struct description *base, void *argument)
+{
+    const struct socket *socket = (struct socket *)base;
+    struct transfer *transfer = argument;
+    const char *data = transfer->data + transfer->done;
+    size_t size = transfer->size - transfer->done;
+    uint32_t to = transfer->port != 0 ? transfer->node : socket->peer;
+    long result = socket->type == SOCK_DGRAM
+                      ? machine_call("send", "ibii", base->number, data, size,
+                                     (int)transfer->node, (int)transfer->port)
+                      : machine_call("write", "ib", base->number, data, size);
+    if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_quiet &&
+        (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
+        signals_raise(SIGPIPE);
+    }
+    if (result < 0) {
+        return result;
+    }
+    assert((size_t)result <= size);
+    transfer->done += (size_t)result;
+    if (is_remote(to) && !socket->is_quiet) {
+        traffic.is_begun = true;
+        sim_set_add(&traffic.sent_to, to);
+        hooks.note_io("send", to, "");
+    }
+    return (size_t)result < size ? -EAGAIN : 0;
+}
+
+static long result_of_transfer(const struct transfer *transfer, long error)
+{
+    return transfer->done > 0 ? (long)transfer->done : error;
+}
+
+static long read_socket(struct description *base, void *data, size_t size)
+{
+    struct transfer transfer = {.data = data, .size = size};
+    long error = try_receive(base, &transfer);
+    return result_of_transfer(&transfer, error);
+}
+
+static long write_socket(struct description *base, const void *data,
+                         size_t size)
+{
+    struct transfer transfer = {.data = (union argument){.text = data}.pointer,
+                                .size = size};
+    long error = try_send(base, &transfer);
+    return result_of_transfer(&transfer, error);
+}
+
+static unsigned events_of_socket(const struct description *base)
+{
+    return base->events;
+}
+
+static long unread_of_socket(const struct description *base)
+{
+    return machine_call("unread", "i", base->number);
+}
+
+const struct description_type socket_type = {.read = read_socket,
+                                             .write = write_socket,
+                                             .events = events_of_socket,
+                                             .unread = unread_of_socket,
+                                             .is_socket = true};
+
+bool sockets_may_reach_peer(int descriptor)
+{
+    const struct description *base = descriptors_get(descriptor);
+    const struct socket *socket = (const struct socket *)base;
+    return base != NULL && base->type == &socket_type &&
+           (socket->type == SOCK_DGRAM || is_remote(socket->peer));
+}
+
+/* --- messages ------------------------------------------------------------- */
+
+static long carry_out(struct socket *socket, unsigned event,
+                      struct transfer *transfer)
+{
+    struct description *base = &socket->base;
+    long (*attempt)(struct description *, void *) =
+        event == POLLIN ? try_receive : try_send;
+    if (event == POLLIN && (transfer->flags & MSG_ERRQUEUE) != 0) {
+        return -EAGAIN; /* That queue is always empty. */
+    }
+    if ((transfer->flags & ~KNOWN_MESSAGE_FLAGS) != 0) {
+        kit_refuse("the flags %#x of a message", (unsigned)transfer->flags);
+    }
+    /* With MSG_TRUNC, a stream's data is dropped, so it needs no buffer. */
+    transfer->drops = event == POLLIN && (transfer->flags & MSG_TRUNC) != 0 &&
+                      socket->type == SOCK_STREAM &&
+                      socket->family != AF_UNIX && transfer->data == NULL;
+    /* Linux faults only when it copies, so NULL can ask for a stream's end. */
+    bool may_copy_nothing =
+        event == POLLIN && transfer->data == NULL && base->type == &socket_type;
+    if (!may_copy_nothing && !buffer_is_valid(transfer->data, transfer->size)) {
+        return -EFAULT;
+    }
+    if (base->type != &socket_type) {
+        return event == POLLIN
+                   ? description_read(base, transfer->data, transfer->size)
+                   : description_write(base, transfer->data, transfer->size);
+    }
+    long error = 0;
+    if ((transfer->flags & MSG_DONTWAIT) != 0) {
+        threads_poll();
+        base->n_references++;
+        error = attempt(base, transfer);
+        description_release(base);
+    } else {
+        error = description_retry(base, event, attempt, transfer);
+    }
+    return result_of_transfer(transfer, error);
+}
+
+/* Reads into the transfer, which then tells whether a datagram was cut. */
+static long receive(int descriptor, struct transfer *transfer, void *address,
+                    int *address_size)
+{
+    long result = 0;
+    struct socket *socket = socket_at(descriptor, &result);
+    if (socket == NULL) {
+        return result;
+    }
+    const struct socket before = *socket; /* Another thread may close it. */
+    result = carry_out(socket, POLLIN, transfer);
+    long error = result < 0 ? result : socket_check_room(address, address_size);
+    if (error != 0) {
+        return error;
+    }
+    if (before.type == SOCK_DGRAM) {
+        socket_write_address(&before,
+                             socket_address_of(transfer->node, transfer->port),
+                             address, address_size);
+    } else if (address != NULL) {
+        *address_size = 0;
+    }
+    return result +
+           ((transfer->flags & MSG_TRUNC) != 0 ? (long)transfer->n_lost : 0);
+}
+
+HANDLER(call_recvfrom, int descriptor, void *data, size_t room, int flags,
+        void *address, int *address_size)
+{
+    struct transfer transfer = {
+        .data = data, .size = lesser(room, INT_MAX), .flags = flags};
+    return receive(descriptor, &transfer, address, address_size);
+}
+
+HANDLER(call_sendto, int descriptor, void *data, size_t size, int flags,
+        const void *address, int address_size)
+{
+    struct transfer transfer = {.data = data, .size = size, .flags = flags};
+    struct address to = {0, 0};
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket != NULL && socket->type == SOCK_DGRAM && address != NULL) {
+        error = socket_read_address(socket, address, address_size, &to);
+        transfer.node = error == 0 ? socket_route(to) : 0;
+        transfer.port = to.port;
+    }
+    return error != 0 ? error : carry_out(socket, POLLOUT, &transfer);
+}
+
+static long check_message(const struct msghdr *message)
+{
+    if (message == NULL) {
+        return -EFAULT;
+    }
+    return message->msg_iovlen > IOV_MAX
+               ? -EMSGSIZE
+               : vector_check(message->msg_iov, message->msg_iovlen);
+}
+
+HANDLER(call_recvmsg, int descriptor, struct msghdr *message, int flags)
+{
+    long error = check_message(message);
+    if (error != 0) {
+        return error;
+    }
+    size_t room = vector_size(message->msg_iov, message->msg_iovlen);
+    struct transfer transfer = {
+        .data = sim_realloc(NULL, room + 1, 1), .size = room, .flags = flags};
+    long size = receive(descriptor, &transfer, message->msg_name,
+                        (int *)&message->msg_namelen);
+    vector_scatter(message->msg_iov, transfer.data,
+                   size > 0 ? lesser((size_t)size, room) : 0);
+    message->msg_flags = transfer.n_lost > 0 ? MSG_TRUNC : 0;
+    message->msg_controllen = 0;
+    free(transfer.data);
+    return size;
+}
+
+HANDLER(call_sendmsg, int descriptor, const struct msghdr *message, int flags)
+{
+    struct sim_text all = {0};
+    long error = check_message(message);
+    if (error != 0) {
+        return error;
+    }
+    if (message->msg_controllen > 0) {
+        kit_refuse("a message with control data");
+    }
+    vector_gather(message->msg_iov, message->msg_iovlen, &all);
+    /* This call ignores an empty address, and cuts a long one. */
+    long size = call_sendto(
+        descriptor, all.bytes, all.size, flags,
+        message->msg_namelen > 0 ? message->msg_name : NULL,
+        (int)lesser(message->msg_namelen, sizeof(struct sockaddr_storage)));
+    bytes_free(&all);
+    return size;
+}
+
+/* Linux may handle fewer messages than it was given, so the next two calls
+ * handle only the first. */
+static long count_first(struct mmsghdr *first, long size)
+{
+    first->msg_len = size > 0 ? (unsigned)size : 0;
+    return size < 0 ? size : 1;
+}
+
+HANDLER(call_recvmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
+        int flags)
+{
+    return count == 0 ? 0
+                      : count_first(messages,
+                                    call_recvmsg(descriptor, &messages->msg_hdr,
+                                                 flags & ~MSG_WAITFORONE));
+}
+
+HANDLER(call_sendmmsg, int descriptor, struct mmsghdr *messages, unsigned count,
+        int flags)
+{
+    return count == 0
+               ? 0
+               : count_first(messages, call_sendmsg(descriptor,
+                                                    &messages->msg_hdr, flags));
+}
+
+const struct call socket_messages_calls[] = {
+    CALL(SYS_recvfrom, call_recvfrom),
+    CALL(SYS_sendto, call_sendto),
+    CALL(SYS_recvmsg, call_recvmsg),
+    CALL(SYS_sendmsg, call_sendmsg),
+    CALL(SYS_recvmmsg, call_recvmmsg),
+    CALL(SYS_sendmmsg, call_sendmmsg),
+    {0, NULL},
+};

@@ -1,0 +1,191 @@
+/* The options of sockets. raftsim keeps those that are one number. */
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <string.h>
+
+#include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/sockets_internal.h"
+
+/* A read from one of raftsim's streams can end after so many bytes. */
+#define SEGMENT_BYTES 1448
+
+/* This gives one number for a level and a name, for a switch. */
+#define OPTION(level, name) ((long)(level) * (1L << 32) + (unsigned)(name))
+
+union value {
+    int number;
+    struct linger linger;
+    struct timeval time;
+    struct tcp_info info;
+};
+
+static uint64_t *timeout_of(struct socket *socket, int name)
+{
+    assert(name == SO_RCVTIMEO || name == SO_SNDTIMEO);
+    return name == SO_RCVTIMEO ? &socket->base.read_timeout_ns
+                               : &socket->base.write_timeout_ns;
+}
+
+/* --- setting -------------------------------------------------------------- */
+
+/* Returns the size below which Linux rejects the value of an option. */
+static size_t least_size_of(int level, int name)
+{
+    switch (OPTION(level, name)) {
+    case OPTION(SOL_SOCKET, SO_RCVTIMEO):
+    case OPTION(SOL_SOCKET, SO_SNDTIMEO):
+        return sizeof(struct timeval);
+    case OPTION(SOL_SOCKET, SO_LINGER):
+        return sizeof(struct linger);
+    case OPTION(IPPROTO_IPV6, IPV6_V6ONLY):
+        return sizeof(int);
+    case OPTION(SOL_SOCKET, SO_BINDTODEVICE):
+    case OPTION(IPPROTO_TCP, TCP_CONGESTION):
+    case OPTION(IPPROTO_TCP, TCP_ULP):
+        return 0; /* These are texts. */
+    default:
+        return level == SOL_SOCKET || level == IPPROTO_TCP ? sizeof(int) : 0;
+    }
+}
+
+static long set_timeout(uint64_t *timeout_ns, struct timeval time)
+{
+    if (time.tv_usec < 0 || time.tv_usec >= (long)(NS_PER_S / NS_PER_US)) {
+        return -EDOM;
+    }
+    /* A negative timeout is over at once. */
+    uint64_t ns = time.tv_sec < 0
+                      ? 1
+                      : clock_ns_of(&(struct timespec){
+                            time.tv_sec, time.tv_usec * (long)NS_PER_US});
+    *timeout_ns = ns != NEVER ? ns : 0;
+    return 0;
+}
+
+HANDLER(call_setsockopt, int descriptor, int level, int name, const void *bytes,
+        int size)
+{
+    union value value;
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket == NULL) {
+        return error;
+    }
+    if (size < (int)least_size_of(level, name)) {
+        return -EINVAL;
+    }
+    memset(&value, 0, sizeof value);
+    if (size > 0 && bytes == NULL) {
+        return -EFAULT;
+    }
+    if (size > 0) {
+        memcpy(&value, bytes, lesser((size_t)size, sizeof value.time));
+    }
+    switch (OPTION(level, name)) {
+    case OPTION(IPPROTO_IP, IP_ADD_MEMBERSHIP):
+        kit_refuse("multicast");
+    case OPTION(SOL_SOCKET, SO_RCVTIMEO):
+    case OPTION(SOL_SOCKET, SO_SNDTIMEO):
+        return set_timeout(timeout_of(socket, name), value.time);
+    case OPTION(IPPROTO_IPV6, IPV6_V6ONLY):
+        socket->is_six_only = value.number != 0;
+        break;
+    case OPTION(SOL_SOCKET, SO_LINGER):
+        value.number = value.linger.l_onoff != 0 ? value.linger.l_linger : -1;
+        break;
+    default:
+        break;
+    }
+    return machine_call("setsockopt", "iiii", socket->base.number, level, name,
+                        value.number);
+}
+
+/* --- getting -------------------------------------------------------------- */
+
+/* Servers ask for the state to learn whether the peer has closed. */
+static uint8_t tcp_state_of(const struct socket *socket)
+{
+    unsigned events = description_events(&socket->base);
+    if (socket->listens) {
+        return TCP_LISTEN;
+    }
+    if ((events & POLLHUP) != 0) {
+        return TCP_CLOSE;
+    }
+    if ((events & POLLRDHUP) != 0) {
+        return TCP_CLOSE_WAIT;
+    }
+    machine_call("names", "i", socket->base.number);
+    reply_next_int();
+    return reply_next_int() != 0 ? TCP_ESTABLISHED : TCP_SYN_SENT;
+}
+
+static int number_of(const struct socket *socket, int level, int name)
+{
+    if (level == SOL_SOCKET && name == SO_DOMAIN) {
+        return socket->family;
+    }
+    if (level == SOL_SOCKET && name == SO_PROTOCOL &&
+        socket->family != AF_UNIX) {
+        return socket->type == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
+    }
+    machine_call("getsockopt", "iii", socket->base.number, level, name);
+    int number = (int)reply_next_int();
+    return level == IPPROTO_TCP && name == TCP_MAXSEG && number == 0
+               ? SEGMENT_BYTES
+               : number;
+}
+
+/* Returns the size of the value. */
+static size_t get(struct socket *socket, int level, int name,
+                  union value *value)
+{
+    switch (OPTION(level, name)) {
+    case OPTION(SOL_SOCKET, SO_RCVTIMEO):
+    case OPTION(SOL_SOCKET, SO_SNDTIMEO): {
+        struct timespec span = clock_span_of(*timeout_of(socket, name));
+        TIMESPEC_TO_TIMEVAL(&value->time, &span);
+        return sizeof value->time;
+    }
+    case OPTION(SOL_SOCKET, SO_LINGER): {
+        int seconds = number_of(socket, level, name);
+        value->linger =
+            (struct linger){seconds >= 0, seconds >= 0 ? seconds : 0};
+        return sizeof value->linger;
+    }
+    case OPTION(IPPROTO_TCP, TCP_INFO):
+        value->info.tcpi_state = tcp_state_of(socket);
+        value->info.tcpi_snd_mss = value->info.tcpi_rcv_mss = SEGMENT_BYTES;
+        return sizeof value->info;
+    default:
+        value->number = number_of(socket, level, name);
+        return sizeof value->number;
+    }
+}
+
+HANDLER(call_getsockopt, int descriptor, int level, int name, void *bytes,
+        int *size)
+{
+    union value value;
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket == NULL) {
+        return error;
+    }
+    error = bytes == NULL ? -EFAULT : socket_check_room(bytes, size);
+    if (error != 0) {
+        return error;
+    }
+    memset(&value, 0, sizeof value);
+    *size = (int)lesser((size_t)*size, get(socket, level, name, &value));
+    memcpy(bytes, &value, (size_t)*size);
+    return 0;
+}
+
+const struct call socket_options_calls[] = {
+    CALL(SYS_setsockopt, call_setsockopt),
+    CALL(SYS_getsockopt, call_getsockopt),
+    {0, NULL},
+};

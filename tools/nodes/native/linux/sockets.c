@@ -1,0 +1,361 @@
+/* Handles the calls that open, name and connect sockets and pipes. */
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <string.h>
+
+#include "tools/nodes/native/linux/kernel.h"
+#include "tools/nodes/native/linux/process.h"
+#include "tools/nodes/native/linux/sockets_internal.h"
+
+#define TYPE_FLAGS (SOCK_NONBLOCK | SOCK_CLOEXEC)
+
+static struct socket *new_socket(long number, int family, int type, int flags)
+{
+    struct socket *socket = (struct socket *)description_new(
+        &socket_type, sizeof(struct socket), flags);
+    socket->family = family;
+    socket->type = type;
+    description_adopt(&socket->base, number);
+    return socket;
+}
+
+/* --- names ---------------------------------------------------------------- */
+
+HANDLER(call_getsockname, int descriptor, void *address, int *size)
+{
+    long error = 0;
+    const struct socket *socket = socket_at(descriptor, &error);
+    if (socket == NULL) {
+        return error;
+    }
+    machine_call("names", "i", socket->base.number);
+    struct address own = {socket->own_host, (uint16_t)reply_next_int()};
+    own.port = socket->bound_port != 0 ? socket->bound_port : own.port;
+    if (own.host == 0 && socket->is_connected) {
+        own.host = addresses_of(life.node).host;
+    }
+    return socket_write_address(socket, own, address, size);
+}
+
+HANDLER(call_getpeername, int descriptor, void *address, int *size)
+{
+    long error = 0;
+    const struct socket *socket = socket_at(descriptor, &error);
+    if (socket == NULL) {
+        return error;
+    }
+    machine_call("names", "i", socket->base.number);
+    reply_next_int();
+    if (reply_next_int() == 0 && socket->base.type == &socket_type) {
+        return -ENOTCONN;
+    }
+    const struct address peer = {socket->peer_host, (uint16_t)reply_next_int()};
+    return socket_write_address(socket, peer, address, size);
+}
+
+/* --- opening -------------------------------------------------------------- */
+
+static int flags_of(int type)
+{
+    return O_RDWR | (type & SOCK_NONBLOCK);
+}
+
+/* Without netlink, the C library assumes that both kinds of IP are usable. */
+HANDLER(call_socket, int family, int type_and_flags, int protocol)
+{
+    int type = type_and_flags & ~TYPE_FLAGS;
+    if (family == AF_NETLINK && life.is_go) {
+        return netlink_open(type_and_flags);
+    }
+    if (family != AF_INET && family != AF_INET6 && family != AF_UNIX) {
+        return -EAFNOSUPPORT;
+    }
+    if ((type == SOCK_STREAM && protocol == IPPROTO_UDP) ||
+        (type == SOCK_DGRAM && protocol == IPPROTO_TCP)) {
+        return -EPROTONOSUPPORT;
+    }
+    long number = machine_call("socket", "i", type);
+    if (number < 0) {
+        return number;
+    }
+    struct socket *socket =
+        new_socket(number, family, type, flags_of(type_and_flags));
+    return descriptors_add(&socket->base, type_and_flags);
+}
+
+static long add_pair(int *descriptors, int type, int flags)
+{
+    long numbers[2];
+    numbers[0] = reply_next_int();
+    numbers[1] = reply_next_int();
+    for (int i = 0; i < 2; i++) {
+        int end_of_pipe = i == 0 ? O_RDONLY : O_WRONLY;
+        int access = type != 0 ? O_RDWR : end_of_pipe;
+        descriptors[i] = (int)descriptors_add(
+            &new_socket(numbers[i], type != 0 ? AF_UNIX : 0, type,
+                        access | (flags & O_NONBLOCK))
+                 ->base,
+            flags);
+    }
+    return descriptors[1] < 0 ? descriptors[1] : 0;
+}
+
+HANDLER(call_socketpair, int family, int type_and_flags, int protocol,
+        int *descriptors)
+{
+    int type = type_and_flags & ~TYPE_FLAGS;
+    (void)protocol;
+    if (family != AF_UNIX) {
+        return -EOPNOTSUPP;
+    }
+    if (machine_call("pair", "i", type) != 0) {
+        kit_refuse("a pair of sockets of the type %d", type);
+    }
+    return add_pair(descriptors, type, type_and_flags);
+}
+
+HANDLER(call_pipe2, int *descriptors, int flags)
+{
+    if ((flags & ~(O_CLOEXEC | O_NONBLOCK | O_DIRECT)) != 0) {
+        return -EINVAL;
+    }
+    machine_call("pipe", "");
+    return add_pair(descriptors, 0, flags);
+}
+
+HANDLER(call_pipe, int *descriptors)
+{
+    return call_pipe2(descriptors, 0);
+}
+
+/* Returns the kinds of IP that a socket with this address takes. */
+static unsigned kinds_of(const struct socket *socket, const void *bytes)
+{
+    struct in6_addr host;
+    if (socket->family == AF_INET) {
+        return IP_FOUR;
+    }
+    memcpy(&host,
+           (const char *)bytes + offsetof(struct sockaddr_in6, sin6_addr),
+           sizeof host);
+    if (IN6_IS_ADDR_V4MAPPED(&host)) {
+        return IP_FOUR;
+    }
+    return IN6_IS_ADDR_UNSPECIFIED(&host) && !socket->is_six_only
+               ? IP_FOUR | IP_SIX
+               : IP_SIX;
+}
+
+/* raftsim has one address for a node. If a server binds a port at several, the
+ * first socket gets all that arrives, and each later one a spare port. */
+static bool needs_spare_port(int type, struct address address, unsigned kinds)
+{
+    bool is_taken = false;
+    for (int i = 0; address.port != 0 && i < PROCESS_MAX_DESCRIPTORS; i++) {
+        long error = 0;
+        const struct socket *other = socket_at(i, &error);
+        if (other == NULL || other->type != type ||
+            other->bound_port != address.port) {
+            continue;
+        }
+        if ((other->kinds & kinds) != 0 &&
+            (other->own_host == address.host || other->own_host == 0 ||
+             address.host == 0)) {
+            return false; /* raftsim decides whether they may share it. */
+        }
+        is_taken = is_taken || !other->has_spare_port;
+    }
+    return is_taken;
+}
+
+HANDLER(call_bind, int descriptor, const struct sockaddr *bytes, int size)
+{
+    struct address address;
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket == NULL) {
+        return error;
+    }
+    if (socket->family == AF_UNIX && size == (int)sizeof(sa_family_t)) {
+        return 0; /* Linux chooses a name, which no other process knows. */
+    }
+    if (socket->family == AF_UNIX) {
+        kit_refuse("a Unix socket with a name");
+    }
+    if ((error = socket_read_address(socket, bytes, size, &address)) != 0) {
+        return error;
+    }
+    if (bytes->sa_family == AF_UNSPEC && address.host != 0) {
+        return -EAFNOSUPPORT;
+    }
+    unsigned kinds = kinds_of(socket, bytes);
+    bool is_spare = needs_spare_port(socket->type, address, kinds);
+    if ((error = machine_call("bind", "ii", socket->base.number,
+                              is_spare ? 0 : address.port)) != 0) {
+        return error;
+    }
+    socket->kinds = kinds;
+    socket->has_spare_port = is_spare;
+    socket->own_host = address.host;
+    machine_call("names", "i", socket->base.number);
+    socket->bound_port = is_spare ? address.port : (uint16_t)reply_next_int();
+    if (address.port != 0) {
+        traffic.is_begun = true;
+        sim_text_add(&traffic.ports, "%s%u", traffic.ports.size > 0 ? ", " : "",
+                     address.port);
+    }
+    return 0;
+}
+
+HANDLER(call_listen, int descriptor, int backlog)
+{
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket != NULL) {
+        error = machine_call("listen", "ii", socket->base.number, backlog);
+        socket->listens = socket->listens || error == 0;
+    }
+    return error;
+}
+
+struct accept_request {
+    void *address;
+    int *size;
+    int flags;
+};
+
+static long try_accept(struct description *base, void *argument)
+{
+    const struct socket *listener = (struct socket *)base;
+    const struct accept_request *request = argument;
+    long number = listener->listens && base->events == 0
+                      ? -EAGAIN
+                      : machine_call("accept", "i", base->number);
+    if (number < 0) {
+        return number;
+    }
+    struct socket *socket = new_socket(number, listener->family, SOCK_STREAM,
+                                       flags_of(request->flags));
+    socket->peer = (uint32_t)reply_next_int();
+    struct address peer = socket_address_of(socket->peer, reply_next_int());
+    socket->is_connected = true;
+    socket->own_host = listener->own_host;
+    socket->peer_host = peer.host;
+    socket->base.read_timeout_ns = base->read_timeout_ns;
+    socket->base.write_timeout_ns = base->write_timeout_ns;
+    long error =
+        socket_write_address(socket, peer, request->address, request->size);
+    if (error != 0) { /* Linux loses the connection too. */
+        description_release(&socket->base);
+        return error;
+    }
+    return descriptors_add(&socket->base, request->flags);
+}
+
+HANDLER(call_accept4, int descriptor, void *address, int *size, int flags)
+{
+    long error = 0;
+    struct socket *listener = socket_at(descriptor, &error);
+    if ((flags & ~TYPE_FLAGS) != 0) {
+        return -EINVAL;
+    }
+    return listener == NULL
+               ? error
+               : description_retry(
+                     &listener->base, POLLIN, try_accept,
+                     &(struct accept_request){address, size, flags});
+}
+
+HANDLER(call_accept, int descriptor, void *address, int *size)
+{
+    return call_accept4(descriptor, address, size, 0);
+}
+
+static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
+{
+    struct description *base = &socket->base;
+    long error = machine_call("connect", "iii", base->number, (int)node, port);
+    if (error == 0 || error == -EINPROGRESS) {
+        socket->peer = node;
+        socket->is_connected = true;
+    }
+    if (error == -EINPROGRESS && is_remote(node) && !socket->is_quiet) {
+        traffic.has_dialed = true;
+    }
+    if ((error != -EINPROGRESS && error != -EALREADY) ||
+        (base->flags & O_NONBLOCK) != 0) {
+        return error;
+    }
+    base->n_references++;
+    if (description_wait(base, POLLOUT,
+                         base->write_timeout_ns > 0
+                             ? life.now_ns + base->write_timeout_ns
+                             : NEVER)) {
+        error = machine_call("connect", "iii", base->number, (int)node, port);
+    }
+    description_release(base);
+    return error;
+}
+
+HANDLER(call_connect, int descriptor, const struct sockaddr *bytes, int size)
+{
+    struct address address;
+    long error = 0;
+    struct socket *socket = socket_at(descriptor, &error);
+    if (socket != NULL && bytes != NULL && size >= (int)sizeof(sa_family_t) &&
+        bytes->sa_family == AF_UNSPEC) {
+        return connect_to(socket, 0, 0); /* This removes the peer. */
+    }
+    error =
+        error != 0 ? error : socket_read_address(socket, bytes, size, &address);
+    if (error != 0) {
+        return error;
+    }
+    socket->peer_host = address.host != 0 ? address.host : LOOPBACK;
+    if (address.host == LOOPBACK && socket->type == SOCK_STREAM &&
+        hooks.connect(&socket->base, address.port)) {
+        return 0;
+    }
+    return connect_to(socket, socket_route(address), address.port);
+}
+
+struct description *sockets_dial(uint32_t node, uint16_t port,
+                                 uint64_t timeout_ns, long *error)
+{
+    struct socket *socket = new_socket(machine_call("socket", "i", SOCK_STREAM),
+                                       AF_INET, SOCK_STREAM, O_RDWR);
+    socket->is_quiet = true;
+    socket->base.read_timeout_ns = socket->base.write_timeout_ns = timeout_ns;
+    *error = connect_to(socket, node, port);
+    if (*error != 0) {
+        description_release(&socket->base);
+        return NULL;
+    }
+    return &socket->base;
+}
+
+HANDLER(call_shutdown, int descriptor, int how)
+{
+    long error = 0;
+    const struct socket *socket = socket_at(descriptor, &error);
+    return socket == NULL
+               ? error
+               : machine_call("shutdown", "ii", socket->base.number, how);
+}
+
+const struct call sockets_calls[] = {
+    CALL(SYS_socket, call_socket),
+    CALL(SYS_socketpair, call_socketpair),
+    CALL(SYS_pipe, call_pipe),
+    CALL(SYS_pipe2, call_pipe2),
+    CALL(SYS_bind, call_bind),
+    CALL(SYS_listen, call_listen),
+    CALL(SYS_accept, call_accept),
+    CALL(SYS_accept4, call_accept4),
+    CALL(SYS_connect, call_connect),
+    CALL(SYS_shutdown, call_shutdown),
+    CALL(SYS_getsockname, call_getsockname),
+    CALL(SYS_getpeername, call_getpeername),
+    {0, NULL},
+};

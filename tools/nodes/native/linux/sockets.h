@@ -1,0 +1,32 @@
+/* Sockets and pipes, which are raftsim's. A socket of IPv6 reaches the same
+ * hosts as one of IPv4. */
+#ifndef NATIVE_SOCKETS_H
+#define NATIVE_SOCKETS_H
+
+#include "sim/configuration.h"
+#include "tools/nodes/native/linux/descriptors.h"
+
+/* What the program has done on the network. */
+struct traffic {
+    bool is_begun;         /* It listens, or has tried to reach another node. */
+    bool has_reached_peer; /* It has addressed or heard a peer in this life. */
+    struct sim_set sent_to; /* It has sent to these nodes in this step. */
+    bool has_dialed;        /* It has dialed another node in this step. */
+    struct sim_text ports;  /* This text lists the ports that it has bound. */
+    struct sim_text astray; /* This address, if any, led to no other node. */
+};
+
+extern struct traffic traffic;
+
+/* Returns whether what is written to the descriptor may go to another node. */
+bool sockets_may_reach_peer(int descriptor);
+
+/* Returns a stream to a node's port for the kit itself, or NULL with an error
+ * in `*error`. It blocks, and gives up when its timeouts are over. */
+struct description *sockets_dial(uint32_t node, uint16_t port,
+                                 uint64_t timeout_ns, long *error);
+
+/* Carries out a call on a socket of netlink. Returns false for any other. */
+bool netlink_take_call(int number, const union argument *a, long *result);
+
+#endif

@@ -1,0 +1,64 @@
+/* These files implement sockets.h:
+ *
+ *   sockets.c          opens, names and connects sockets.
+ *   socket_addresses.c finds a socket, and converts the forms of an address.
+ *   socket_messages.c  reads and writes.
+ *   socket_options.c   has setsockopt() and getsockopt().
+ *   netlink.c          has the socket by which Go lists the interfaces.
+ */
+#ifndef NATIVE_SOCKETS_INTERNAL_H
+#define NATIVE_SOCKETS_INTERNAL_H
+
+#include <sys/socket.h>
+
+#include "tools/nodes/native/linux/addresses.h"
+#include "tools/nodes/native/linux/sockets.h"
+
+enum ip_kind { IP_FOUR = 1, IP_SIX = 2 };
+
+struct socket {
+    struct description base;
+    int family, type; /* Both are 0 for a pipe. */
+    bool listens, is_six_only, is_connected;
+    /* The kit's own sockets raise no SIGPIPE, and do not count as traffic. */
+    bool is_quiet;
+    uint32_t own_host, peer_host;
+    uint32_t peer; /* This is the peer's node, or 0. */
+
+    /* bind() sets these. */
+    uint16_t bound_port; /* The program knows it by this port. */
+    bool has_spare_port; /* raftsim knows it by another port. */
+    unsigned kinds;      /* This is a set of enum ip_kind. */
+};
+
+extern const struct description_type socket_type;
+
+static inline bool is_remote(uint32_t node)
+{
+    return node != 0 && node != life.node;
+}
+
+/* Returns the socket, or NULL with an error. One that the hook `connect` has
+ * taken counts too. */
+struct socket *socket_at(int descriptor, long *error);
+
+/* These two convert from and to the program's struct sockaddr, and return an
+ * error or 0. Nothing is written if `bytes` is NULL. */
+long socket_read_address(const struct socket *socket, const void *bytes,
+                         int size, struct address *address);
+long socket_write_address(const struct socket *socket, struct address address,
+                          void *bytes, int *size);
+
+/* Returns the error for a buffer whose size is missing or negative, or 0. */
+long socket_check_room(const void *bytes, const int *size);
+
+struct address socket_address_of(uint32_t node, long port);
+
+/* Returns the node that an address leads to, or 0, and notes the attempt in
+ * `traffic`. */
+uint32_t socket_route(struct address address);
+
+/* Returns a new descriptor. It uses only O_CLOEXEC of `flags`. */
+long netlink_open(int flags);
+
+#endif

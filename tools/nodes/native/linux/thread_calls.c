@@ -1,0 +1,176 @@
+/* Handles the calls that start, end and synchronize threads. */
+#include <asm/prctl.h>
+#include <limits.h>
+#include <linux/futex.h>
+#include <sched.h>
+#include <stdlib.h>
+
+#include "sim/base/memory.h"
+#include "tools/nodes/native/linux/clock.h"
+#include "tools/nodes/native/linux/inside.h"
+#include "tools/nodes/native/linux/preemption.h"
+#include "tools/nodes/native/linux/process.h"
+
+static long wait_for_futex(const int *futex, int expected, unsigned bits,
+                           uint64_t until_ns)
+{
+    if (futex == NULL) {
+        return -EFAULT;
+    }
+    if (*futex != expected) {
+        return -EAGAIN;
+    }
+    current->futex = futex;
+    current->futex_bits = bits;
+    threads_wait(WAITS_FOR_FUTEX, until_ns);
+    return current->futex == NULL ? 0 : -ETIMEDOUT;
+}
+
+/* `value` is what a wait expects, or how many threads to wake. Only for a wait
+ * is `timeout` a pointer. */
+HANDLER(call_futex, const int *futex, int flags, int value,
+        const struct timespec *timeout, const int *second_futex, unsigned bits)
+{
+    int operation = flags & FUTEX_CMD_MASK;
+    bool is_of_day = (flags & FUTEX_CLOCK_REALTIME) != 0;
+    bool waits = operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET;
+    long n_woken = 0;
+    (void)second_futex;
+    if (waits && clock_is_wrong(timeout)) {
+        return -EINVAL;
+    }
+    switch (operation) {
+    case FUTEX_WAIT:
+        return wait_for_futex(futex, value, UINT_MAX, clock_after_ns(timeout));
+    case FUTEX_WAIT_BITSET:
+        return wait_for_futex(futex, value, bits,
+                              clock_at_ns(timeout, is_of_day));
+    case FUTEX_WAKE:
+        n_woken = threads_wake_futex(futex, value, UINT_MAX);
+        break;
+    case FUTEX_WAKE_BITSET:
+        n_woken = threads_wake_futex(futex, value, bits);
+        break;
+    case FUTEX_REQUEUE:
+    case FUTEX_CMP_REQUEUE: /* a thread may always wake without a reason */
+        n_woken = threads_wake_futex(futex, INT_MAX, UINT_MAX);
+        break;
+    default:
+        kit_refuse("the operation %d of futex(), as for a mutex that inherits "
+                   "priorities",
+                   operation);
+    }
+    if (n_woken > 0) {
+        threads_offer_switch();
+    }
+    return n_woken;
+}
+
+static void enter_clone(void *argument)
+{
+    mcontext_t registers = *(mcontext_t *)argument;
+    free(argument);
+    holds_offer_at_start(current->creator);
+    threads_enter(&registers);
+}
+
+HANDLER_0(call_fork)
+{
+    if (life.is_go) { /* Its libraries ask such programs as getconf. */
+        return process_lack("child processes", EAGAIN);
+    }
+    kit_refuse("child processes. Start the server itself, in the foreground");
+}
+
+HANDLER(call_clone, size_t flags, long stack, int *id_for_parent,
+        int *id_for_child, uintptr_t tls)
+{
+    if ((flags & CLONE_THREAD) == 0) {
+        return call_fork();
+    }
+    mcontext_t *registers = sim_calloc(1, sizeof *registers);
+    *registers = current->context->uc_mcontext;
+    registers->gregs[REG_RSP] = stack;
+    registers->gregs[REG_RAX] = 0;
+    struct thread *thread = threads_start(enter_clone, registers);
+    int id = thread->id;
+    thread->tls = (flags & CLONE_SETTLS) != 0 ? tls : current->tls;
+    thread->creator = (uintptr_t)current->context->uc_mcontext.gregs[REG_RSP];
+    thread->blocked_signals = current->blocked_signals;
+    thread->cleared_at_end =
+        (flags & CLONE_CHILD_CLEARTID) != 0 ? id_for_child : NULL;
+    if ((flags & CLONE_PARENT_SETTID) != 0) {
+        *id_for_parent = id;
+    }
+    threads_offer_switch();
+    return id;
+}
+
+HANDLER_0(call_exit)
+{
+    if (current->cleared_at_end != NULL) {
+        *current->cleared_at_end = 0;
+        threads_wake_futex(current->cleared_at_end, 1, UINT_MAX);
+    }
+    current->wait = HAS_ENDED;
+    threads_yield();
+    return 0;
+}
+
+HANDLER_0(call_gettid)
+{
+    return current->id;
+}
+
+HANDLER(call_set_tid_address, int *cleared_at_end)
+{
+    current->cleared_at_end = cleared_at_end;
+    return current->id;
+}
+
+HANDLER_0(call_sched_yield)
+{
+    threads_poll();
+    threads_yield();
+    return 0;
+}
+
+/* A thread that holds another lock may be in the middle of a change. */
+HANDLER(call_lock, const int *n_held)
+{
+    holds_note_count(n_held);
+    if (*n_held == 0) {
+        threads_poll();
+        threads_offer_pause();
+    }
+    threads_offer_switch();
+    return 0;
+}
+
+HANDLER(call_arch_prctl, int operation, uintptr_t *address)
+{
+    if (operation == ARCH_SET_FS) {
+        current->tls = (uintptr_t)address;
+    } else if (operation == ARCH_GET_FS) {
+        *address = current->tls;
+    } else {
+        return -EINVAL;
+    }
+    return 0;
+}
+
+const struct call thread_calls[] = {
+    CALL(SYS_futex, call_futex),
+    CALL(SYS_clone, call_clone),
+    CALL(SYS_fork, call_fork),
+    CALL(SYS_vfork, call_fork),
+    CALL(SYS_execve, call_fork),
+    CALL(SYS_execveat, call_fork),
+    CALL(SYS_exit, call_exit),
+    CALL(SYS_gettid, call_gettid),
+    CALL(SYS_set_tid_address, call_set_tid_address),
+    CALL(SYS_sched_yield, call_sched_yield),
+    CALL(INSIDE_LOCK_CALL, call_lock),
+    CALL(SYS_arch_prctl, call_arch_prctl),
+    {0, NULL},
+};

@@ -1,0 +1,148 @@
+/* The program's threads, and the kit's own, as coroutines of one real thread.
+ *
+ * Each has a stack on which the kit carries out its system calls, so a call
+ * that blocks simply switches to the scheduler. The seed decides which of the
+ * threads that can run is next. Computing takes no time. */
+#ifndef NATIVE_THREADS_H
+#define NATIVE_THREADS_H
+
+#include <signal.h>
+#include <ucontext.h>
+
+#include "tools/nodes/native/linux/syscalls.h"
+
+enum wait {
+    RUNS,
+    SLEEPS,
+    IDLES,           /* until another thread runs; see threads_nap() */
+    WAITS_FOR_EVENT, /* of any descriptor; it then looks again */
+    WAITS_FOR_FUTEX,
+    WAITS_FOR_DISK,
+    SPINS,     /* it has polled so often that it waits for the next input */
+    IS_PAUSED, /* as by a busy machine */
+    HAS_ENDED,
+};
+
+struct thread {
+    int id;
+    uintptr_t tls;       /* its register FS */
+    ucontext_t *context; /* of the system call that it is in */
+    uint64_t blocked_signals, pending_signals;
+    unsigned n_handlers;   /* It is in so many handlers of signals. */
+    ucontext_t *signalled; /* The outermost of these has this context. */
+    stack_t
+        signal_stack; /* The program has asked for it, unless its size is 0. */
+    char name[16];
+    int *cleared_at_end;
+
+    /* The rest is for threads.c. */
+    void *stack, *stack_pointer;
+    enum wait wait;
+    uint64_t until_ns;
+    uint64_t call_ns; /* when raftsim has to call for that */
+    const int *futex; /* NULL once it is woken */
+    unsigned futex_bits;
+    uint32_t polls;
+    uintptr_t creator; /* the stack pointer at the call that has made it */
+    uint64_t no_pause_until_ns;
+    void (*function)(void *argument);
+    void *argument;
+};
+
+/* The one that runs, or NULL in the scheduler. */
+extern struct thread *current;
+
+/* The kit's own value of the register FS. */
+extern uintptr_t kit_tls;
+
+/* The C library of the program and that of the kit each have their own data
+ * for a thread. Nothing of either may be used around a change. */
+static inline uintptr_t exchange_tls(uintptr_t tls)
+{
+    uintptr_t before;
+    __asm__ volatile("rdfsbase %0; wrfsbase %1"
+                     : "=&r"(before)
+                     : "r"(tls)
+                     : "memory");
+    return before;
+}
+
+void threads_begin(void);
+
+/* Makes a thread that runs a function of the kit. */
+struct thread *threads_start(void (*function)(void *argument), void *argument);
+
+/* Lets the current thread go on in the program, with these registers. */
+_Noreturn void threads_enter(const mcontext_t *registers);
+
+/* --- for a thread --- */
+
+/* Blocks until it is woken. Returns false if the time has come. */
+bool threads_wait(enum wait wait, uint64_t until_ns);
+
+/* Sleeps for a runtime that only watches its other threads. If none of them has
+ * run for several naps, this one lasts until one does, or up to 10 ms more. */
+void threads_nap(uint64_t until_ns);
+
+/* Wakes all that wait for this. */
+void threads_wake(enum wait wait);
+
+/* Wakes at most `most` threads that wait for a futex, and returns how many. */
+long threads_wake_futex(const int *futex, int most, unsigned bits);
+
+/* Lets the scheduler choose again. */
+void threads_yield(void);
+
+/* Counts a look at the clock, or at something that is not ready. */
+void threads_poll(void);
+
+/* Lets another thread run first, or holds this one up, if the seed says so. */
+void threads_offer_switch(void);
+void threads_offer_pause(void);
+
+/* Holds this thread up for so long. */
+void threads_pause(uint64_t pause_ns);
+
+/* Pauses all threads of the program for ever, the current one too. */
+void threads_halt(void);
+
+/* Makes threads_run() return. Its next call goes on with this thread. */
+void threads_interrupt(void);
+
+/* --- for the scheduler --- */
+
+/* Runs threads until all wait. Returns false if one has interrupted that. */
+bool threads_run(void);
+
+/* Runs only this one, until it waits. */
+void threads_run_only(struct thread *thread);
+
+/* Returns when the first wait ends. `*call_ns` gets when raftsim has to call:
+ * short sleeps share a step. Both may be NEVER. */
+uint64_t threads_next_ns(uint64_t *call_ns);
+
+/* Returns whether a thread may be in the middle of a change: it waits for the
+ * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
+bool threads_are_unfinished(void);
+
+/* Returns the longest sleep or timeout so far. */
+uint64_t threads_longest_wait_ns(void);
+
+/* Returns a time that is short beside the Raft's timeouts. */
+uint64_t threads_tick_ns(void);
+
+/* Returns the stack on which the current thread handles signals. */
+stack_t threads_signal_stack(void);
+
+/* Returns the thread with this id, or NULL. */
+const struct thread *threads_find(int id);
+
+/* Returns each thread for one of the indexes from 0 on, and then NULL. */
+const struct thread *threads_at(size_t index);
+size_t threads_count(void);
+
+/* Returns the id that the next thread gets. Each gets one more than the last.
+ */
+int threads_next_id(void);
+
+#endif
