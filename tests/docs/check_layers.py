@@ -3,7 +3,8 @@
 
 Each folder of sim/ and tools/ is a module, and so is raft/. A file includes
 headers of its own module and of modules below it. The order is that of the table
-"Modules" in sim/README.md. Each file of tests has to be in its meson.build.
+"Modules" in sim/README.md. The calls of the native kit follow that order too.
+Each file of tests has to be in its meson.build.
 """
 
 import os
@@ -52,6 +53,14 @@ KNOW_BLACK_BOXES = (
 # a kit's build script. A step of a run must not start another raftsim.
 KNOW_OWN_PATH = ("tools/command/cli/self.c", "tools/command/program/launch.c")
 
+KIT = "tools/nodes/native"
+
+# The kit's model of Linux runs any program. So it takes only these from the simulator,
+# and does not speak of what the program is.
+KIT_LINUX_HEADERS = (f"{KIT}/linux/", "sim/base/", "sim/configuration.h", "sim/kernel/",
+                     "sim/random/")
+KIT_LINUX_FOREIGN = re.compile(r"\bRaft|\b(?:election|leader|client|glue)")
+
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*"([^"]+)"', re.MULTILINE)
 
 
@@ -98,6 +107,56 @@ def check_file(top: Path, path: str, layers: dict[str, int]) -> list[str]:
             layers[user] >= layers[used] or user not in USERS.get(used, (user,))
         ):
             faults.append(f"{place}: {user}/ may not use {used}/ ({match[1]})")
+    return faults
+
+
+def kit_sources(top: Path) -> dict[str, str]:
+    """Returns the text of each source of the native kit, but not of the users' header."""
+    return {
+        path.relative_to(top).as_posix(): path.read_text(encoding="utf-8")
+        for path in sorted((top / KIT).rglob("*.[ch]"))
+        if path.name != "native.h"
+    }
+
+
+def upward_calls_of_kit(top: Path, layers: dict[str, int]) -> list[str]:
+    """Returns a fault for each call or `extern` that names a definition in a layer
+    above or beside its own. A declaration of its own would need no include."""
+    function = re.compile(r"^(?!static)\w[^;={}()]*?\b(\w+)\([^;{}]*\)\n\{", re.M)
+    variable = re.compile(r"^(?!static|extern)\w+ [\w *]*?(\w+)(?:\[\])?(?:;| =)", re.M)
+    use = re.compile(r"(?<![\w.>])(\w+)\(|\bextern\b([^;]*)")
+    code = {
+        name: re.sub(r'/\*.*?\*/|"(?:[^"\\\n]|\\.)*"', "", text, flags=re.DOTALL)
+        for name, text in kit_sources(top).items()
+        if module_of(name) in layers
+    }
+    owners = {
+        symbol: module_of(name)
+        for name, text in code.items()
+        if name.endswith(".c")
+        for symbol in function.findall(text) + variable.findall(text)
+    }
+    return [
+        f"{name}: {user}/ may not use {owner}/ ({symbol})"
+        for name, text in code.items()
+        for called, declared in use.findall(text)
+        for symbol in re.findall(r"\w+", called + declared)
+        if (owner := owners.get(symbol, user := module_of(name))) != user
+        if layers[user] >= layers[owner]
+    ]
+
+
+def knowledge_of_kit_linux(top: Path) -> list[str]:
+    """Returns a fault wherever the kit's model of Linux knows what runs on it."""
+    faults = []
+    for name, text in kit_sources(top).items():
+        if module_of(name) == f"{KIT}/linux":
+            headers = INCLUDE.findall(text)
+            found = [each for each in headers if not each.startswith(KIT_LINUX_HEADERS)]
+            faults += [
+                f'{name}: "{each}" does not belong in linux/; add a hook to kit.h'
+                for each in found + KIT_LINUX_FOREIGN.findall(text)
+            ]
     return faults
 
 
@@ -202,6 +261,7 @@ def main() -> int:
     faults += calls_of_observers(top) + unlisted_tests(top)
     faults += questions_for_programs(top) + writes_to_cluster(top)
     faults += mentions_of_black_boxes(top) + uses_of_own_path(top)
+    faults += upward_calls_of_kit(top, layers) + knowledge_of_kit_linux(top)
     for fault in faults:
         print(fault, file=sys.stderr)
     return 1 if faults else 0

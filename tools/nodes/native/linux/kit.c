@@ -20,7 +20,7 @@ void kit_fail(const char *format, ...)
 }
 
 /* assert() calls this. The C library's own would abort, and raftsim would take
- * that for a crash of the Raft. */
+ * that for a crash of the program. */
 /* NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*,readability-inconsistent-*) */
 void __assert_fail(const char *condition, const char *file, unsigned line,
                    const char *function)

@@ -93,7 +93,7 @@ static inline long result_of(long result)
     return result < 0 ? -errno : result;
 }
 
-/* Ends the command with exit code 2, for something that is not the Raft's
+/* Ends the command with exit code 2, for something that is not the program's
  * fault. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
 kit_fail(const char *format, ...);

@@ -2,7 +2,7 @@
 
 #include "tools/nodes/native/linux/sockets.h"
 
-/* A hold lasts at most a quarter of an election timeout. Holds take an eighth
+/* A hold lasts at most a quarter of a timeout. Holds take an eighth
  * of a long life, but a new place may be so many timeouts ahead of that. */
 #define LONGEST_DIVISOR 4u
 #define SHARE_DIVISOR 8u

@@ -11,7 +11,7 @@
 #define STACK_BYTES ((size_t)256 << 10)
 #define MAX_THREADS 4096u
 
-/* A shorter sleep than this share of an election timeout shares a step. */
+/* A shorter sleep than this share of a timeout shares a step. */
 #define TICKS_PER_TIMEOUT 30u
 
 /* After so many polls without a wait, a thread is in a busy loop. It then gets
@@ -24,7 +24,7 @@
 #define USEFUL_NAPS 2u
 #define IDLE_NS (10 * NS_PER_MS)
 
-/* A pause is at most a quarter of an election timeout, and a thread is paused
+/* A pause is at most a quarter of a timeout, and a thread is paused
  * for at most this share of the time. */
 #define LONGEST_PAUSE_DIVISOR 4u
 #define PAUSED_SHARE_DIVISOR 7u

@@ -128,7 +128,7 @@ bool threads_are_unfinished(void);
 /* Returns the longest sleep or timeout so far. */
 uint64_t threads_longest_wait_ns(void);
 
-/* Returns a time that is short beside the Raft's timeouts. */
+/* Returns a time that is short beside the program's timeout. */
 uint64_t threads_tick_ns(void);
 
 /* Returns the stack on which the current thread handles signals. */
