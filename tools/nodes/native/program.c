@@ -33,12 +33,12 @@ static void write_files(void)
         char *path = template_expand(at->name, life.node);
         char *text = template_expand(at->text, life.node);
         long file =
-            machine_call("open", "isi", -1, path, O_WRONLY | O_CREAT | O_TRUNC);
+            kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT | O_TRUNC);
         if (file < 0) {
             kit_fail("/files: %s: %s", path, strerror((int)-file));
         }
-        machine_call("write", "ns", file, text);
-        machine_call("close", "n", file);
+        kernel_call("write", "ns", file, text);
+        kernel_call("close", "n", file);
         free(path);
         free(text);
     }
@@ -114,7 +114,7 @@ static void run_program(void *disks)
         write_files();
     }
     if (incarnation.is_first && (disks != NULL || settings.files != NULL)) {
-        machine_call("sync", "");
+        kernel_call("sync", "");
     }
     run_command(source.formed_into != NULL     ? forming_take_turn()
                 : admin_join_command() != NULL ? admin_join_command()
@@ -153,7 +153,7 @@ static void take_exit(int status)
         for (int i = 0; i < PROCESS_MAX_DESCRIPTORS; i++) {
             descriptors_close(i);
         }
-        machine_call("sync", "");
+        kernel_call("sync", "");
     } else {
         crash_by_exit(status);
     }

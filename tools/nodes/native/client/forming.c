@@ -78,13 +78,13 @@ static void add_record(struct sim_text *disk, int64_t size, const char *path)
 static void add_file(struct sim_text *disk, const char *path)
 {
     struct sim_text data = {0};
-    int file = (int)machine_call("open", "isi", -1, path, O_RDONLY);
-    while (machine_call("read", "in", file, PART_BYTES) > 0) {
+    int file = (int)kernel_call("open", "isi", -1, path, O_RDONLY);
+    while (kernel_call("read", "in", file, PART_BYTES) > 0) {
         size_t size = 0;
-        const char *part = machine_data(&size);
+        const char *part = kernel_next_data(&size);
         bytes_add(&data, part, size);
     }
-    machine_call("close", "i", file);
+    kernel_call("close", "i", file);
     add_record(disk, (int64_t)data.size, path);
     bytes_add(disk, data.bytes, data.size);
     bytes_free(&data);
@@ -93,16 +93,16 @@ static void add_file(struct sim_text *disk, const char *path)
 /* Adds the paths in a folder, each with its 0; a folder's ends with '/'. */
 static void list_into(struct sim_text *paths, const char *path)
 {
-    int folder = (int)machine_call("open", "isi", -1, path, O_DIRECTORY);
-    for (long count = machine_call("list", "i", folder); count > 0; count--) {
+    int folder = (int)kernel_call("open", "isi", -1, path, O_DIRECTORY);
+    for (long count = kernel_call("list", "i", folder); count > 0; count--) {
         size_t size = 0;
-        const char *name = machine_data(&size);
-        reply_next_int();
+        const char *name = kernel_next_data(&size);
+        kernel_next_int();
         sim_text_add(paths, "%s%s%s", path, name,
-                     reply_next_int() != 0 ? "/" : "");
+                     kernel_next_int() != 0 ? "/" : "");
         bytes_add(paths, "", 1);
     }
-    machine_call("close", "i", folder);
+    kernel_call("close", "i", folder);
 }
 
 static void keep_disk(void)
@@ -145,13 +145,13 @@ void forming_restore(const char *folder)
             kit_fail("%s is damaged. Remove its folder.", real);
         }
         if (size == FOLDER) {
-            machine_call("provide", "s", path);
+            kernel_call("provide", "s", path);
             continue;
         }
         int file =
-            (int)machine_call("open", "isi", -1, path, O_WRONLY | O_CREAT);
-        machine_call("write", "ib", file, disk.bytes + at, (size_t)size);
-        machine_call("close", "i", file);
+            (int)kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT);
+        kernel_call("write", "ib", file, disk.bytes + at, (size_t)size);
+        kernel_call("close", "i", file);
         at += (size_t)size;
     }
     bytes_free(&disk);
@@ -238,7 +238,7 @@ static void write_scenario(const char *path)
 static void wait_a_moment(void)
 {
     usleep(MOMENT_US);
-    machine_call("close", "i", -1);
+    kernel_call("close", "i", -1);
 }
 
 static _Noreturn void become_raftsim(const char *folder, const char *output)

@@ -76,7 +76,7 @@ void description_release(struct description *description)
     }
     if (description->number >= 0) {
         *remote_at((size_t)description->number) = (struct remote){NULL, 0};
-        machine_call("close", "i", description->number);
+        kernel_call("close", "i", description->number);
     }
     free(description);
 }

@@ -33,7 +33,7 @@ static long take_data(long result, void *data)
 {
     size_t size = 0;
     if (result > 0) {
-        const char *got = machine_data(&size);
+        const char *got = kernel_next_data(&size);
         assert(size == (size_t)result);
         memcpy(data, got, size);
     }
@@ -44,8 +44,7 @@ static long read_file(struct description *file, void *data, size_t size)
 {
     memory_write_back();
     hooks.note_io("read", 0, ((struct file *)file)->path);
-    return take_data(machine_call("read", "in", file->number, (long)size),
-                     data);
+    return take_data(kernel_call("read", "in", file->number, (long)size), data);
 }
 
 /* raftsim knows a file's flags only from its opening, and fdopen() sets
@@ -63,10 +62,10 @@ static long write_file(struct description *file, const void *data, size_t size)
 {
     memory_write_back();
     if (appends(file) && !((struct file *)file)->was_opened_to_append) {
-        machine_call("seek", "iii", file->number, 0, SEEK_END);
+        kernel_call("seek", "iii", file->number, 0, SEEK_END);
     }
     hooks.note_io("write", 0, ((struct file *)file)->path);
-    long result = machine_call("write", "ib", file->number, data, size);
+    long result = kernel_call("write", "ib", file->number, data, size);
     if (result > 0) {
         memory_note_change(file, -1, data, (size_t)result);
     }
@@ -75,7 +74,7 @@ static long write_file(struct description *file, const void *data, size_t size)
 
 static long unread_of_file(const struct description *file)
 {
-    return machine_call("unread", "i", file->number);
+    return kernel_call("unread", "i", file->number);
 }
 
 static void close_file(struct description *base)
@@ -124,7 +123,7 @@ static long check(const struct description *file, long error)
 
 long files_stat(int number, const char *path, struct stat *status)
 {
-    long error = machine_call("stat", "is", number, path);
+    long error = kernel_call("stat", "is", number, path);
     if (error != 0) {
         return error;
     }
@@ -132,11 +131,11 @@ long files_stat(int number, const char *path, struct stat *status)
                             .st_uid = PROCESS_USER,
                             .st_gid = PROCESS_USER,
                             .st_blksize = BLOCK_BYTES};
-    status->st_mode = (mode_t)reply_next_int();
-    status->st_ino = (ino_t)reply_next_int();
-    status->st_size = reply_next_int();
-    status->st_mtim = clock_span_of((uint64_t)reply_next_int() * NS_PER_US);
-    status->st_nlink = (nlink_t)reply_next_int();
+    status->st_mode = (mode_t)kernel_next_int();
+    status->st_ino = (ino_t)kernel_next_int();
+    status->st_size = kernel_next_int();
+    status->st_mtim = clock_span_of((uint64_t)kernel_next_int() * NS_PER_US);
+    status->st_nlink = (nlink_t)kernel_next_int();
     status->st_atim = status->st_ctim = status->st_mtim;
     status->st_blocks = (status->st_size + 511) / 512;
     return 0;
@@ -174,9 +173,9 @@ HANDLER(call_fstat, int descriptor, struct stat *status)
 
 long files_statfs(struct statfs *status)
 {
-    machine_call("space", "");
-    fsblkcnt_t total = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
-    fsblkcnt_t n_free = (fsblkcnt_t)reply_next_int() / BLOCK_BYTES;
+    kernel_call("space", "");
+    fsblkcnt_t total = (fsblkcnt_t)kernel_next_int() / BLOCK_BYTES;
+    fsblkcnt_t n_free = (fsblkcnt_t)kernel_next_int() / BLOCK_BYTES;
     *status = (struct statfs){.f_type = EXT4_SUPER_MAGIC,
                               .f_bsize = BLOCK_BYTES,
                               .f_frsize = BLOCK_BYTES,
@@ -219,7 +218,7 @@ static long check_parts(const struct description *description,
     if (writes && (flags & O_APPEND) != 0) {
         offset = status.st_size;
     } else if (offset == FILES_POSITION) {
-        offset = machine_call("seek", "iii", description->number, 0, SEEK_CUR);
+        offset = kernel_call("seek", "iii", description->number, 0, SEEK_CUR);
     }
     size_t bits = (size_t)offset;
     for (size_t i = 0; i < count; i++) {
@@ -254,7 +253,7 @@ static long read_at(const struct description *file, void *data, size_t size,
     memory_write_back();
     hooks.note_io("read", 0, ((const struct file *)file)->path);
     return take_data(
-        machine_call("pread", "inn", file->number, (long)size, offset), data);
+        kernel_call("pread", "inn", file->number, (long)size, offset), data);
 }
 
 static long write_at(struct description *file, const void *data, size_t size,
@@ -272,7 +271,7 @@ static long write_at(struct description *file, const void *data, size_t size,
     }
     file->n_references++;
     hooks.note_io("write", 0, ((struct file *)file)->path);
-    result = machine_call("pwrite", "ibn", file->number, data, size, offset);
+    result = kernel_call("pwrite", "ibn", file->number, data, size, offset);
     if (result > 0) {
         memory_note_change(file, offset, data, (size_t)result);
     }
@@ -322,7 +321,7 @@ HANDLER(call_lseek, int descriptor, long offset, int whence)
         file->entries.size = file->position > 0 ? file->entries.size : 0;
         return offset;
     }
-    return machine_call("seek", "ini", base->number, offset, whence);
+    return kernel_call("seek", "ini", base->number, offset, whence);
 }
 
 HANDLER(call_sendfile, int to, int from, long *given_offset, size_t most)
@@ -350,7 +349,7 @@ long files_truncate(struct description *file, long size)
 {
     assert(file->type == &file_type);
     memory_write_back();
-    long error = machine_call("truncate", "in", file->number, size);
+    long error = kernel_call("truncate", "in", file->number, size);
     if (error == 0) {
         memory_note_change(file, size, NULL, 0);
     }
@@ -386,7 +385,7 @@ HANDLER(call_fallocate, int descriptor, int mode, long offset, long size)
         return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
     }
     memory_write_back();
-    long error = machine_call("allocate", "in", file->number, offset + size);
+    long error = kernel_call("allocate", "in", file->number, offset + size);
     if (error == 0 && files_stat(file->number, "", &status) == 0) {
         memory_note_change(file, status.st_size, NULL, 0);
     }
@@ -401,7 +400,7 @@ HANDLER(call_fsync, int descriptor)
         return error;
     }
     memory_write_back();
-    return machine_call("fsync", "i", file->number);
+    return kernel_call("fsync", "i", file->number);
 }
 
 HANDLER(call_preadv2, int descriptor, const struct iovec *parts, unsigned count,
@@ -473,7 +472,7 @@ HANDLER(call_writev, int descriptor, const struct iovec *parts, unsigned count)
 HANDLER_0(call_sync)
 {
     memory_write_back();
-    return machine_call("sync", "");
+    return kernel_call("sync", "");
 }
 
 HANDLER(call_syncfs, int descriptor)
@@ -488,10 +487,10 @@ HANDLER(call_flock, int descriptor, int operation)
         return file == NULL ? -EBADF : 0;
     }
     int number = file->number;
-    long error = machine_call("flock", "ii", number, operation);
+    long error = kernel_call("flock", "ii", number, operation);
     while (error == -EAGAIN && (operation & LOCK_NB) == 0) {
         threads_wait(SLEEPS, life.now_ns + NS_PER_MS);
-        error = machine_call("flock", "ii", number, operation);
+        error = kernel_call("flock", "ii", number, operation);
     }
     return error;
 }
@@ -564,17 +563,17 @@ static void add_real_entries(struct file *folder)
 
 static long list(struct file *folder)
 {
-    long count = machine_call("list", "i", folder->base.number);
+    long count = kernel_call("list", "i", folder->base.number);
     if (count < 0) {
         return count;
     }
     add_entry(&folder->entries, ".", 1, DT_DIR);
     add_entry(&folder->entries, "..", 1, DT_DIR);
     for (size_t size; count > 0; count--) {
-        const char *name = machine_data(&size);
-        uint64_t inode = (uint64_t)reply_next_int();
+        const char *name = kernel_next_data(&size);
+        uint64_t inode = (uint64_t)kernel_next_int();
         add_entry(&folder->entries, name, inode,
-                  reply_next_int() != 0 ? DT_DIR : DT_REG);
+                  kernel_next_int() != 0 ? DT_DIR : DT_REG);
     }
     add_real_entries(folder);
     return 0;

@@ -26,38 +26,38 @@ static struct {
     struct sim_json_writer call;
     char *rest; /* The unread part of the last reply begins here. */
     struct ticket *tickets;
-} machine;
+} kernel;
 
 /* --- replies -------------------------------------------------------------- */
 
 /* A reply is [RESULT,[DESCRIPTOR,EVENTS,...],VALUE,...], without spaces. */
 static void skip(char expected)
 {
-    assert(*machine.rest == expected);
-    machine.rest++;
+    assert(*kernel.rest == expected);
+    kernel.rest++;
 }
 
 static long take_int(void)
 {
-    const char *first = machine.rest;
-    long number = strtol(first, &machine.rest, 10);
-    assert(machine.rest > first);
+    const char *first = kernel.rest;
+    long number = strtol(first, &kernel.rest, 10);
+    assert(kernel.rest > first);
     return number;
 }
 
-long reply_next_int(void)
+long kernel_next_int(void)
 {
     skip(',');
     return take_int();
 }
 
-const char *machine_data(size_t *size)
+const char *kernel_next_data(size_t *size)
 {
-    char *data = machine.rest;
+    char *data = kernel.rest;
     skip(',');
     skip('"');
-    *size = sim_hex_read(machine.rest, (uint8_t *)data);
-    machine.rest += 2 * *size;
+    *size = sim_hex_read(kernel.rest, (uint8_t *)data);
+    kernel.rest += 2 * *size;
     skip('"');
     data[*size] = '\0';
     return data;
@@ -66,14 +66,14 @@ const char *machine_data(size_t *size)
 /* Reads a reply up to its values. */
 static long take_reply(void)
 {
-    machine.rest = pipe_receive();
+    kernel.rest = pipe_receive();
     skip('[');
     long result = take_int();
     skip(',');
     skip('[');
-    for (bool is_first = true; *machine.rest != ']'; is_first = false) {
-        long descriptor = is_first ? take_int() : reply_next_int();
-        descriptors_take_events((int)descriptor, (unsigned)reply_next_int());
+    for (bool is_first = true; *kernel.rest != ']'; is_first = false) {
+        long descriptor = is_first ? take_int() : kernel_next_int();
+        descriptors_take_events((int)descriptor, (unsigned)kernel_next_int());
     }
     skip(']');
     return result;
@@ -83,12 +83,12 @@ static long take_reply(void)
 
 static long wait_for_disk(long number)
 {
-    struct ticket ticket = {.number = number, .next = machine.tickets};
-    machine.tickets = &ticket;
+    struct ticket ticket = {.number = number, .next = kernel.tickets};
+    kernel.tickets = &ticket;
     while (!ticket.is_done) {
         threads_wait(WAITS_FOR_DISK, NEVER);
     }
-    struct ticket **link = &machine.tickets;
+    struct ticket **link = &kernel.tickets;
     while (*link != &ticket) {
         assert(*link != NULL);
         link = &(*link)->next;
@@ -97,9 +97,9 @@ static long wait_for_disk(long number)
     return ticket.result;
 }
 
-void machine_take_result(long ticket, long result)
+void kernel_take_result(long ticket, long result)
 {
-    for (struct ticket *at = machine.tickets; at != NULL; at = at->next) {
+    for (struct ticket *at = kernel.tickets; at != NULL; at = at->next) {
         if (at->number == ticket) {
             at->result = result;
             at->is_done = true;
@@ -121,9 +121,9 @@ static void put_signed(struct sim_json_writer *line, long number)
     sim_json_put_raw(line, NULL, digits.text, strlen(digits.text));
 }
 
-long machine_call(const char *name, const char *types, ...)
+long kernel_call(const char *name, const char *types, ...)
 {
-    struct sim_json_writer *line = &machine.call;
+    struct sim_json_writer *line = &kernel.call;
     va_list list;
     sim_json_open_list(line, NULL);
     sim_json_put_text(line, NULL, name);
@@ -143,7 +143,7 @@ long machine_call(const char *name, const char *types, ...)
     sim_json_close_list(line);
     pipe_send(line);
     long result = take_reply();
-    return result == -EINPROGRESS && *machine.rest == ','
-               ? wait_for_disk(reply_next_int())
+    return result == -EINPROGRESS && *kernel.rest == ','
+               ? wait_for_disk(kernel_next_int())
                : result;
 }

@@ -8,14 +8,14 @@
 /* Makes a call, and waits for the disk if it has to. Each letter of `types` is
  * an argument: 'i' an int, 'n' a long, 's' a string, and 'b' a pointer and a
  * size_t. Returns the result, which is negative for an error. */
-long machine_call(const char *name, const char *types, ...);
+long kernel_call(const char *name, const char *types, ...);
 
 /* Take the next value of the last reply. The data is valid until the next use
  * of this file. */
-long reply_next_int(void);
-const char *machine_data(size_t *size);
+long kernel_next_int(void);
+const char *kernel_next_data(size_t *size);
 
 /* Notes that the disk has finished what a thread waits for. */
-void machine_take_result(long ticket, long result);
+void kernel_take_result(long ticket, long result);
 
 #endif

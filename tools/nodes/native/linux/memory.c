@@ -91,10 +91,10 @@ static void read_copy(struct copy *copy, size_t offset, size_t size)
     size_t got = 1;
     for (size_t end = offset + size; offset < end && got > 0; offset += got) {
         got = 0;
-        if (machine_call("pread", "inn", copy->number,
-                         (long)lesser(end - offset, READ_BYTES),
-                         (long)offset) > 0) {
-            const char *data = machine_data(&got);
+        if (kernel_call("pread", "inn", copy->number,
+                        (long)lesser(end - offset, READ_BYTES),
+                        (long)offset) > 0) {
+            const char *data = kernel_next_data(&got);
             store(copy, offset, data, got);
         }
     }
@@ -130,10 +130,10 @@ static struct copy *copy_of(const struct description *file)
     memory.copies = sim_grow(memory.copies, &memory.copies_capacity,
                              memory.n_copies + 1, sizeof *memory.copies);
     copy = &memory.copies[memory.n_copies++];
-    *copy = (struct copy){.inode = inode,
-                          .number =
-                              (int)machine_call("dup", "ii", file->number, -1),
-                          .memory = memfd_create("map", MFD_CLOEXEC)};
+    *copy =
+        (struct copy){.inode = inode,
+                      .number = (int)kernel_call("dup", "ii", file->number, -1),
+                      .memory = memfd_create("map", MFD_CLOEXEC)};
     if (ftruncate(copy->memory, (off_t)PROGRAM_END) != 0) {
         kit_fail("a file cannot be mapped: %s", strerror(errno));
     }
@@ -167,8 +167,8 @@ static void write_page(struct copy *copy, size_t at, size_t size)
 {
     if (memcmp(copy->written + at, copy->data + at, size) != 0) {
         remember_page(copy, at, size);
-        machine_call("store", "ibni", copy->number, copy->data + at, size,
-                     (long)at, (int)memory.has_stored);
+        kernel_call("store", "ibni", copy->number, copy->data + at, size,
+                    (long)at, (int)memory.has_stored);
         memory.has_stored = true;
     }
 }
@@ -205,7 +205,7 @@ void memory_note_change(const struct description *file, long offset,
     }
     if (offset < 0) {
         offset =
-            machine_call("seek", "iii", file->number, 0, SEEK_CUR) - (long)size;
+            kernel_call("seek", "iii", file->number, 0, SEEK_CUR) - (long)size;
     }
     /* While a write waits for the disk, another one may overtake it. */
     if (size > 0 && (file->flags & O_DSYNC) != 0) {
@@ -303,7 +303,7 @@ static long map_file(const struct map_request *request,
     long address = map_real(request, copy->memory);
     if (address >= 0 && is_shared && access == O_RDWR &&
         copy->written == NULL) {
-        machine_call("dup", "ii", file->number, copy->number);
+        kernel_call("dup", "ii", file->number, copy->number);
     }
     if (address >= 0 && is_shared) {
         memory.maps = sim_grow(memory.maps, &memory.maps_capacity,
@@ -406,7 +406,7 @@ HANDLER(call_msync, void *address, size_t size, int flags)
     }
     int number = memory.copies[map->copy].number;
     memory_write_back();
-    return machine_call("fsync", "i", number);
+    return kernel_call("fsync", "i", number);
 }
 
 /* Which pages are in memory is up to the real machine. */

@@ -112,7 +112,7 @@ static bool provide(const struct place *place)
 {
     struct stat status;
     return is_real(place, &status) && S_ISDIR(status.st_mode) &&
-           machine_call("provide", "s", place->whole) == 0;
+           kernel_call("provide", "s", place->whole) == 0;
 }
 
 /* Libraries are looked for in many places, and raftsim need not be asked. */
@@ -185,8 +185,8 @@ static long open_own(const struct place *place, int flags)
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
         memory_write_back();
     }
-    return machine_call("open", "isi", place->folder, place->name,
-                        flags & PASSED_FLAGS);
+    return kernel_call("open", "isi", place->folder, place->name,
+                       flags & PASSED_FLAGS);
 }
 
 static long open_stream(const struct place *place)
@@ -358,7 +358,7 @@ HANDLER(call_mkdirat, int folder, const char *path)
     }
     return provide(&place)
                ? -EEXIST
-               : machine_call("mkdir", "is", place.folder, place.name);
+               : kernel_call("mkdir", "is", place.folder, place.name);
 }
 
 HANDLER(call_unlinkat, int folder, const char *path, int flags)
@@ -371,8 +371,8 @@ HANDLER(call_unlinkat, int folder, const char *path, int flags)
     }
     check_change(&place);
     memory_write_back();
-    return machine_call((flags & AT_REMOVEDIR) != 0 ? "rmdir" : "unlink", "is",
-                        place.folder, place.name);
+    return kernel_call((flags & AT_REMOVEDIR) != 0 ? "rmdir" : "unlink", "is",
+                       place.folder, place.name);
 }
 
 static long give_name(const char *call, int old_folder, const char *old_path,
@@ -389,8 +389,8 @@ static long give_name(const char *call, int old_folder, const char *old_path,
     check_change(&from);
     check_change(&to);
     memory_write_back();
-    return machine_call(call, "isis", from.folder, from.name, to.folder,
-                        to.name);
+    return kernel_call(call, "isis", from.folder, from.name, to.folder,
+                       to.name);
 }
 
 HANDLER(call_renameat, int old_folder, const char *old_path, int new_folder,

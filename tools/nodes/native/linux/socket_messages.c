@@ -42,20 +42,20 @@ static long try_receive(struct description *base, void *argument)
         return -EAGAIN;
     }
     if (transfer->data == NULL && !transfer->drops && room > 0 &&
-        machine_call("unread", "i", base->number) > 0) {
+        kernel_call("unread", "i", base->number) > 0) {
         return -EFAULT;
     }
     long result =
         socket->type == 0
-            ? machine_call("read", "in", base->number, room)
-            : machine_call("recv", "ini", base->number,
-                           socket->type == SOCK_DGRAM ? MAX_DATAGRAM_BYTES
-                                                      : room,
-                           transfer->flags & MSG_PEEK);
+            ? kernel_call("read", "in", base->number, room)
+            : kernel_call("recv", "ini", base->number,
+                          socket->type == SOCK_DGRAM ? MAX_DATAGRAM_BYTES
+                                                     : room,
+                          transfer->flags & MSG_PEEK);
     if (result < 0) {
         return result;
     }
-    const char *data = machine_data(&size);
+    const char *data = kernel_next_data(&size);
     assert(size == (size_t)result);
     transfer->n_lost = size - lesser(size, (size_t)room);
     size -= transfer->n_lost;
@@ -63,8 +63,8 @@ static long try_receive(struct description *base, void *argument)
         memcpy(transfer->data + transfer->done, data, size);
     }
     transfer->done += size;
-    transfer->node = (uint32_t)reply_next_int();
-    transfer->port = (uint16_t)reply_next_int();
+    transfer->node = (uint32_t)kernel_next_int();
+    transfer->port = (uint16_t)kernel_next_int();
     if (is_remote(transfer->node) && size > 0) {
         traffic.has_reached_peer = true;
         threads_offer_pause();
@@ -83,9 +83,9 @@ static long try_send(struct description *base, void *argument)
     size_t size = transfer->size - transfer->done;
     uint32_t to = transfer->port != 0 ? transfer->node : socket->peer;
     long result = socket->type == SOCK_DGRAM
-                      ? machine_call("send", "ibii", base->number, data, size,
-                                     (int)transfer->node, (int)transfer->port)
-                      : machine_call("write", "ib", base->number, data, size);
+                      ? kernel_call("send", "ibii", base->number, data, size,
+                                    (int)transfer->node, (int)transfer->port)
+                      : kernel_call("write", "ib", base->number, data, size);
     if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_quiet &&
         (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
         signals_raise(SIGPIPE);
@@ -131,7 +131,7 @@ static unsigned events_of_socket(const struct description *base)
 
 static long unread_of_socket(const struct description *base)
 {
-    return machine_call("unread", "i", base->number);
+    return kernel_call("unread", "i", base->number);
 }
 
 const struct description_type socket_type = {.read = read_socket,

@@ -98,8 +98,8 @@ HANDLER(call_setsockopt, int descriptor, int level, int name, const void *bytes,
     default:
         break;
     }
-    return machine_call("setsockopt", "iiii", socket->base.number, level, name,
-                        value.number);
+    return kernel_call("setsockopt", "iiii", socket->base.number, level, name,
+                       value.number);
 }
 
 /* --- getting -------------------------------------------------------------- */
@@ -117,9 +117,9 @@ static uint8_t tcp_state_of(const struct socket *socket)
     if ((events & POLLRDHUP) != 0) {
         return TCP_CLOSE_WAIT;
     }
-    machine_call("names", "i", socket->base.number);
-    reply_next_int();
-    return reply_next_int() != 0 ? TCP_ESTABLISHED : TCP_SYN_SENT;
+    kernel_call("names", "i", socket->base.number);
+    kernel_next_int();
+    return kernel_next_int() != 0 ? TCP_ESTABLISHED : TCP_SYN_SENT;
 }
 
 static int number_of(const struct socket *socket, int level, int name)
@@ -131,8 +131,8 @@ static int number_of(const struct socket *socket, int level, int name)
         socket->family != AF_UNIX) {
         return socket->type == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
     }
-    machine_call("getsockopt", "iii", socket->base.number, level, name);
-    int number = (int)reply_next_int();
+    kernel_call("getsockopt", "iii", socket->base.number, level, name);
+    int number = (int)kernel_next_int();
     return level == IPPROTO_TCP && name == TCP_MAXSEG && number == 0
                ? SEGMENT_BYTES
                : number;

@@ -29,8 +29,8 @@ HANDLER(call_getsockname, int descriptor, void *address, int *size)
     if (socket == NULL) {
         return error;
     }
-    machine_call("names", "i", socket->base.number);
-    struct address own = {socket->own_host, (uint16_t)reply_next_int()};
+    kernel_call("names", "i", socket->base.number);
+    struct address own = {socket->own_host, (uint16_t)kernel_next_int()};
     own.port = socket->bound_port != 0 ? socket->bound_port : own.port;
     if (own.host == 0 && socket->is_connected) {
         own.host = addresses_of(life.node).host;
@@ -45,12 +45,13 @@ HANDLER(call_getpeername, int descriptor, void *address, int *size)
     if (socket == NULL) {
         return error;
     }
-    machine_call("names", "i", socket->base.number);
-    reply_next_int();
-    if (reply_next_int() == 0 && socket->base.type == &socket_type) {
+    kernel_call("names", "i", socket->base.number);
+    kernel_next_int();
+    if (kernel_next_int() == 0 && socket->base.type == &socket_type) {
         return -ENOTCONN;
     }
-    const struct address peer = {socket->peer_host, (uint16_t)reply_next_int()};
+    const struct address peer = {socket->peer_host,
+                                 (uint16_t)kernel_next_int()};
     return socket_write_address(socket, peer, address, size);
 }
 
@@ -75,7 +76,7 @@ HANDLER(call_socket, int family, int type_and_flags, int protocol)
         (type == SOCK_DGRAM && protocol == IPPROTO_TCP)) {
         return -EPROTONOSUPPORT;
     }
-    long number = machine_call("socket", "i", type);
+    long number = kernel_call("socket", "i", type);
     if (number < 0) {
         return number;
     }
@@ -87,8 +88,8 @@ HANDLER(call_socket, int family, int type_and_flags, int protocol)
 static long add_pair(int *descriptors, int type, int flags)
 {
     long numbers[2];
-    numbers[0] = reply_next_int();
-    numbers[1] = reply_next_int();
+    numbers[0] = kernel_next_int();
+    numbers[1] = kernel_next_int();
     for (int i = 0; i < 2; i++) {
         int end_of_pipe = i == 0 ? O_RDONLY : O_WRONLY;
         int access = type != 0 ? O_RDWR : end_of_pipe;
@@ -109,7 +110,7 @@ HANDLER(call_socketpair, int family, int type_and_flags, int protocol,
     if (family != AF_UNIX) {
         return -EOPNOTSUPP;
     }
-    if (machine_call("pair", "i", type) != 0) {
+    if (kernel_call("pair", "i", type) != 0) {
         kit_refuse("a pair of sockets of the type %d", type);
     }
     return add_pair(descriptors, type, type_and_flags);
@@ -120,7 +121,7 @@ HANDLER(call_pipe2, int *descriptors, int flags)
     if ((flags & ~(O_CLOEXEC | O_NONBLOCK | O_DIRECT)) != 0) {
         return -EINVAL;
     }
-    machine_call("pipe", "");
+    kernel_call("pipe", "");
     return add_pair(descriptors, 0, flags);
 }
 
@@ -191,15 +192,15 @@ HANDLER(call_bind, int descriptor, const struct sockaddr *bytes, int size)
     }
     unsigned kinds = kinds_of(socket, bytes);
     bool is_spare = needs_spare_port(socket->type, address, kinds);
-    if ((error = machine_call("bind", "ii", socket->base.number,
-                              is_spare ? 0 : address.port)) != 0) {
+    if ((error = kernel_call("bind", "ii", socket->base.number,
+                             is_spare ? 0 : address.port)) != 0) {
         return error;
     }
     socket->kinds = kinds;
     socket->has_spare_port = is_spare;
     socket->own_host = address.host;
-    machine_call("names", "i", socket->base.number);
-    socket->bound_port = is_spare ? address.port : (uint16_t)reply_next_int();
+    kernel_call("names", "i", socket->base.number);
+    socket->bound_port = is_spare ? address.port : (uint16_t)kernel_next_int();
     if (address.port != 0) {
         traffic.is_begun = true;
         sim_text_add(&traffic.ports, "%s%u", traffic.ports.size > 0 ? ", " : "",
@@ -213,7 +214,7 @@ HANDLER(call_listen, int descriptor, int backlog)
     long error = 0;
     struct socket *socket = socket_at(descriptor, &error);
     if (socket != NULL) {
-        error = machine_call("listen", "ii", socket->base.number, backlog);
+        error = kernel_call("listen", "ii", socket->base.number, backlog);
         socket->listens = socket->listens || error == 0;
     }
     return error;
@@ -231,14 +232,14 @@ static long try_accept(struct description *base, void *argument)
     const struct accept_request *request = argument;
     long number = listener->listens && base->events == 0
                       ? -EAGAIN
-                      : machine_call("accept", "i", base->number);
+                      : kernel_call("accept", "i", base->number);
     if (number < 0) {
         return number;
     }
     struct socket *socket = new_socket(number, listener->family, SOCK_STREAM,
                                        flags_of(request->flags));
-    socket->peer = (uint32_t)reply_next_int();
-    struct address peer = socket_address_of(socket->peer, reply_next_int());
+    socket->peer = (uint32_t)kernel_next_int();
+    struct address peer = socket_address_of(socket->peer, kernel_next_int());
     socket->is_connected = true;
     socket->own_host = listener->own_host;
     socket->peer_host = peer.host;
@@ -275,7 +276,7 @@ HANDLER(call_accept, int descriptor, void *address, int *size)
 static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
 {
     struct description *base = &socket->base;
-    long error = machine_call("connect", "iii", base->number, (int)node, port);
+    long error = kernel_call("connect", "iii", base->number, (int)node, port);
     if (error == 0 || error == -EINPROGRESS) {
         socket->peer = node;
         socket->is_connected = true;
@@ -292,7 +293,7 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
                          base->write_timeout_ns > 0
                              ? life.now_ns + base->write_timeout_ns
                              : NEVER)) {
-        error = machine_call("connect", "iii", base->number, (int)node, port);
+        error = kernel_call("connect", "iii", base->number, (int)node, port);
     }
     description_release(base);
     return error;
@@ -323,7 +324,7 @@ HANDLER(call_connect, int descriptor, const struct sockaddr *bytes, int size)
 struct description *sockets_dial(uint32_t node, uint16_t port,
                                  uint64_t timeout_ns, long *error)
 {
-    struct socket *socket = new_socket(machine_call("socket", "i", SOCK_STREAM),
+    struct socket *socket = new_socket(kernel_call("socket", "i", SOCK_STREAM),
                                        AF_INET, SOCK_STREAM, O_RDWR);
     socket->is_quiet = true;
     socket->base.read_timeout_ns = socket->base.write_timeout_ns = timeout_ns;
@@ -341,7 +342,7 @@ HANDLER(call_shutdown, int descriptor, int how)
     const struct socket *socket = socket_at(descriptor, &error);
     return socket == NULL
                ? error
-               : machine_call("shutdown", "ii", socket->base.number, how);
+               : kernel_call("shutdown", "ii", socket->base.number, how);
 }
 
 const struct call sockets_calls[] = {
