@@ -2,7 +2,7 @@
  *
  *   calls.def      the list of calls
  *   calls.c        how a call is found and made
- *   kernel.c       machines, with their lives and steps
+ *   kernel.c       machines, with their incarnations and steps
  *   descriptors.c  descriptors and their news
  *   paths.c        the calls that follow a path (file_system.h)
  *   files.c        the data of open files, and the disk
@@ -103,7 +103,7 @@ struct stream_end {
     /* The connecting end has an even number, and its peer the next. */
     uint32_t number;
     uint32_t node, port;
-    uint32_t life; /* It was made in this life of its machine. */
+    uint32_t incarnation; /* It was made in this incarnation of its machine. */
     enum end_state state;
     struct open_file *file; /* It is NULL once the socket is closed. */
     bool is_local; /* It belongs to a pair or a pipe, and has no port. */
@@ -200,15 +200,16 @@ struct kernel_numbers {
 struct sim_kernel {
     struct sim_kernels *all;
     uint32_t node;
-    uint32_t life;
+    uint32_t incarnation;
     bool has_power, is_starting, is_in_step, has_failed;
     bool holds_back; /* Nothing leaves for other machines. */
     struct sim_prng prng;
     uint64_t salt; /* It decides the order of a folder's names. */
     /* The time of day is so far ahead of the program's clock. */
     uint64_t day_us;
-    uint64_t skipped_us; /* The call "skip" has added so much in this life. */
-    uint64_t call_us;    /* The current call is made at this time of day. */
+    uint64_t
+        skipped_us; /* The call "skip" has added so much in this incarnation. */
+    uint64_t call_us; /* The current call is made at this time of day. */
     int64_t moved_us;
 
     struct open_file **files; /* A descriptor is a position in this table. */
@@ -228,7 +229,7 @@ struct sim_kernel {
     struct kernel_numbers owing; /* These ends owe a packet. */
     size_t n_owing_held; /* So many of the first wait for the step's end. */
     struct datagram *leaving, *last_leaving; /* These leave with this step. */
-    uint32_t step;                           /* It counts on across lives. */
+    uint32_t step; /* It counts on across incarnations. */
     uint64_t step_us;
     struct kernel_numbers void_steps; /* Their packets never arrive. */
 
@@ -313,7 +314,8 @@ void files__format(struct sim_kernel *kernel);
 
 bool files__is_full(const struct sim_kernel *kernel);
 
-/* Returns ENOSPC or EIO for a failed call, and reports the first of a life. */
+/* Returns ENOSPC or EIO for a failed call, and reports the first of an
+ * incarnation. */
 int64_t files__fail(struct sim_kernel *kernel, const char *what,
                     const struct sim_inode *inode);
 

@@ -1,4 +1,5 @@
-/* This file keeps the machines, with their lives, steps and time of day. */
+/* This file keeps the machines, with their incarnations, steps and time of day.
+ */
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
@@ -74,11 +75,11 @@ bool sim_kernel_has_power(const struct sim_kernel *kernel)
     return kernel->has_power;
 }
 
-/* --- lives and steps ------------------------------------------------------ */
+/* --- incarnations and steps ----------------------------------------------- */
 
 void sim_kernel_begin_step(struct sim_kernel *kernel)
 {
-    assert(kernel->life > 0);
+    assert(kernel->incarnation > 0);
     sim_fs_settle(kernel->fs);
     kernel->is_in_step = true;
     kernel->step++;
@@ -88,7 +89,7 @@ void sim_kernel_begin_step(struct sim_kernel *kernel)
 void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
 {
     kernel->prng = sim_prng_stream(seed, SIM_STREAM_NODE, kernel->node, 1);
-    if (kernel->life++ == 0) {
+    if (kernel->incarnation++ == 0) {
         kernel->salt = sim_prng_next(&kernel->prng);
         kernel->day_us = EPOCH_US + kernel->node * SKEW_US +
                          sim_prng_below(&kernel->prng, SKEW_US / 2);
@@ -104,7 +105,7 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
 
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen)
 {
-    if (is_seen || (kernel->is_starting && kernel->life == 1)) {
+    if (is_seen || (kernel->is_starting && kernel->incarnation == 1)) {
         sim_fs_settle(kernel->fs);
     }
     kernel->is_starting = kernel->is_in_step = false;
@@ -170,7 +171,7 @@ const char *sim_kernels_unsynced_folder(const struct sim_kernels *kernels)
 void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng)
 {
-    assert(kernel->life > 0);
+    assert(kernel->incarnation > 0);
     struct sim_text words = {0};
     bool is_void = kernel->is_in_step;
     if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&

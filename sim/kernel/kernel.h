@@ -78,7 +78,7 @@ bool sim_kernel_has_news(const struct sim_kernel *kernel);
 /* Returns by how much the time of day is ahead of the program's clock. */
 uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);
 
-/* Returns whether the disk has let a call fail in this life. */
+/* Returns whether the disk has let a call fail in this incarnation. */
 bool sim_kernel_has_failed(const struct sim_kernel *kernel);
 
 /* A disk is in the simulator's memory, with a live and a durable copy of each
@@ -90,8 +90,8 @@ bool sim_kernel_has_failed(const struct sim_kernel *kernel);
  * their ends. No call fails for it, because the program is not at fault. */
 bool sim_kernel_exceeds_disk(struct sim_kernel *kernel);
 
-/* Returns the first corrupted byte that any life has read, as in "offset 12 of
- * raft.log", or NULL. */
+/* Returns the first corrupted byte that any incarnation has read, as in "offset
+ * 12 of raft.log", or NULL. */
 const char *sim_kernel_damage_read(const struct sim_kernel *kernel);
 
 /* --- the world around them ------------------------------------------------ */
@@ -111,7 +111,7 @@ struct sim_kernel_world {
     void *context;
     uint64_t retry_us;  /* A lost packet is first sent again after this time. */
     uint64_t second_us; /* A second of the programs' clocks takes so long. */
-    bool has_scratch_files; /* Each life begins without files. */
+    bool has_scratch_files; /* Each incarnation begins without files. */
     bool fsync_keeps_names; /* file_system.h explains this. */
 
     uint64_t (*now_us)(void *context);

@@ -56,7 +56,7 @@ struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
                                   .number = number,
                                   .node = kernel->node,
                                   .port = port,
-                                  .life = kernel->life,
+                                  .incarnation = kernel->incarnation,
                                   .state = END_CONNECTING};
     ends[1] = (struct stream_end){.peer = &ends[0],
                                   .number = number + 1,
@@ -298,7 +298,7 @@ static struct open_file *listener_of(const struct sim_kernel *kernel,
 static void take_connect(struct sim_kernel *kernel, struct stream_end *end)
 {
     const struct open_file *listener = listener_of(kernel, end);
-    end->life = kernel->life;
+    end->incarnation = kernel->incarnation;
     if (listener != NULL && listener->n_waiting > listener->backlog) {
         plan_retry(kernel->all, end->peer);
         return;
@@ -324,7 +324,7 @@ static void take_data(struct sim_kernel *kernel, struct stream_end *end,
 {
     if (end->state == END_ACCEPTING) {
         struct open_file *listener = listener_of(kernel, end);
-        if (listener == NULL || end->life != kernel->life) {
+        if (listener == NULL || end->incarnation != kernel->incarnation) {
             packets__reset(kernel, end);
             return;
         }

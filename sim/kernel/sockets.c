@@ -194,7 +194,8 @@ static bool both_have(const struct open_file *one,
     return sockets__option(one, name) != 0 && sockets__option(other, name) != 0;
 }
 
-/* Returns whether a connection that was closed in this life keeps the port. */
+/* Returns whether a connection that was closed in this incarnation keeps the
+ * port. */
 static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
 {
     const struct sim_kernels *all = kernel->all;
@@ -202,7 +203,7 @@ static bool lingers_at(const struct sim_kernel *kernel, uint32_t port)
     for (size_t i = 0; i < all->n_ends; i++) {
         const struct stream_end *end = all->ends[i];
         if (end->lingers && end->number % 2 == 1 && end->node == kernel->node &&
-            end->port == port && end->life == kernel->life &&
+            end->port == port && end->incarnation == kernel->incarnation &&
             end->state == END_OPEN &&
             now_us <= end->closed_us + TIME_WAIT_S * all->world.second_us) {
             return true;

@@ -59,15 +59,15 @@ const char *declaration_fingerprint(void)
 {
     static char *text;
     if (text == NULL) {
-        const struct life own = life;
+        const struct machine own = machine;
         struct sim_hash hash = {0};
-        life.node = life.nodes = 1;
+        machine.node = machine.nodes = 1;
         const char *name = hash_command(&hash, settings.command);
         if (settings.upgrade != NULL) {
             hash_command(&hash, settings.upgrade);
         }
         text = sim_format("%s %016" PRIx64, name, sim_hash_value(&hash));
-        life = own;
+        machine = own;
     }
     return text;
 }

@@ -1,5 +1,5 @@
 /* The native kit: a program for `--node FILE.json`. It declares what the file
- * says, and then forks for each life of a node. */
+ * says, and then forks for each incarnation of a node. */
 #include <libgen.h>
 #include <signal.h>
 #include <stdio.h>
@@ -42,8 +42,9 @@ static void find_inside(void)
 {
     char *self = realpath("/proc/self/exe", NULL);
     char *path = sim_format("%s/inside.so", self != NULL ? dirname(self) : ".");
-    life.inside_path = realpath(path, NULL); /* A stack has it by this name. */
-    if (life.inside_path == NULL || access(life.inside_path, R_OK) != 0) {
+    machine.inside_path =
+        realpath(path, NULL); /* A stack has it by this name. */
+    if (machine.inside_path == NULL || access(machine.inside_path, R_OK) != 0) {
         kit_fail("%s: %s", path, strerror(errno));
     }
     free(path);
@@ -54,7 +55,7 @@ static void find_inside(void)
     free(self);
 }
 
-/* --- lives ---------------------------------------------------------------- */
+/* --- incarnations --------------------------------------------------------- */
 
 static char *formed_disks(void)
 {
@@ -82,11 +83,11 @@ static bool fork_and_wait(int *status)
 
 /* Returns when raftsim has stopped the node. If the program ends, this process
  * ends in the same way. */
-static void live(const cJSON *start, bool *was_stopped)
+static void run_incarnation(const cJSON *start, bool *was_stopped)
 {
     int status = 0;
-    life.node = (uint32_t)input_number(start, "node");
-    life.nodes = (uint32_t)input_number(start, "nodes");
+    machine.node = (uint32_t)input_number(start, "node");
+    machine.nodes = (uint32_t)input_number(start, "nodes");
     char *disks = formed_disks();
     if (settings.setup.others != NULL && disks == NULL &&
         input_number(start, "life") == 1 && fork_and_wait(&status)) {
@@ -97,7 +98,7 @@ static void live(const cJSON *start, bool *was_stopped)
     }
     *was_stopped = false;
     if (fork_and_wait(&status)) {
-        step_live(start, disks);
+        step_serve(start, disks);
         *was_stopped = true;
         _exit(0);
     }
@@ -132,7 +133,7 @@ int main(int argc, char **argv)
         if (starts && input_member(input, "life") == NULL) {
             declaration_put(answer_object());
         } else if (starts) {
-            live(input, was_stopped);
+            run_incarnation(input, was_stopped);
         }
         answer_send();
         cJSON_Delete(input);

@@ -30,8 +30,8 @@ static void write_files(void)
 {
     for (const struct sim_server_pair *at = settings.files;
          at != NULL && at->name != NULL; at++) {
-        char *path = template_expand(at->name, life.node);
-        char *text = template_expand(at->text, life.node);
+        char *path = template_expand(at->name, machine.node);
+        char *text = template_expand(at->text, machine.node);
         long file =
             kernel_call("open", "isi", -1, path, O_WRONLY | O_CREAT | O_TRUNC);
         if (file < 0) {
@@ -60,7 +60,7 @@ static char **environment(void)
     const struct sim_server_pair *given = settings.environment;
     const char *libraries = getenv("LD_LIBRARY_PATH");
     char *preloaded =
-        template_expand(or_default(variable("LD_PRELOAD"), ""), life.node);
+        template_expand(or_default(variable("LD_PRELOAD"), ""), machine.node);
     size_t count = 0;
     while (given != NULL && given[count].name != NULL) {
         count++;
@@ -68,7 +68,7 @@ static char **environment(void)
     char **all = sim_calloc(count + 8, sizeof *all);
     char **next = all;
     for (size_t i = 0; i < count; i++) {
-        char *value = template_expand(given[i].text, life.node);
+        char *value = template_expand(given[i].text, machine.node);
         if (strcmp(given[i].name, "LD_PRELOAD") != 0) {
             *next++ = sim_format("%s=%s", given[i].name, value);
         }
@@ -78,9 +78,10 @@ static char **environment(void)
         *next++ = sim_format("LD_LIBRARY_PATH=%s", libraries);
     }
     *next++ = sim_format("LD_PRELOAD=" INSIDE_PATH " %s", preloaded);
-    *next++ = sim_format("RAFTSIM_NODE=%u", life.node);
+    *next++ = sim_format("RAFTSIM_NODE=%u", machine.node);
     *next++ = sim_strdup("HOME=/cwd");
-    /* A short life has a small heap, which Go would collect again and again. */
+    /* A short incarnation has a small heap, which Go would collect again and
+     * again. */
     if (variable("GOGC") == NULL) {
         *next++ = sim_strdup("GOGC=400");
     }
@@ -102,8 +103,8 @@ static void run_setup(void *argument)
     const char *command = settings.setup.others;
     (void)argument;
     write_files();
-    run_command(life.node == 1 ? or_default(settings.setup.first, command)
-                               : command);
+    run_command(machine.node == 1 ? or_default(settings.setup.first, command)
+                                  : command);
 }
 
 static void run_program(void *disks)
@@ -134,7 +135,7 @@ static bool is_on_purpose(int code)
     }
     return is_listed && !output_tells_of_crash() &&
            source.formed_into == NULL &&
-           !(life.is_starting && (incarnation.is_first || settings.state));
+           !(machine.is_starting && (incarnation.is_first || settings.state));
 }
 
 static void take_exit(int status)
@@ -194,7 +195,7 @@ void program_start(char *disks)
 {
     hooks = (struct hooks){take_exit, crash_by_signal, glue_connect,
                            note_io,   stacks_sentence, crash_dump_stack};
-    for (uint32_t node = 1; node <= life.nodes; node++) {
+    for (uint32_t node = 1; node <= machine.nodes; node++) {
         for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
             char *text = template_expand(settings.addresses.items[i], node);
             add_address(node, text);

@@ -1,5 +1,5 @@
-/* One life of one node. A step takes an input, runs the threads until all wait,
- * looks at the state, and answers. */
+/* One incarnation of one node. A step takes an input, runs the threads until
+ * all wait, looks at the state, and answers. */
 #ifndef NATIVE_STEP_H
 #define NATIVE_STEP_H
 
@@ -7,7 +7,7 @@
 
 /* Starts the program, and serves raftsim until that stops the node. `disks` is
  * the folder of forming_disks(), or NULL. */
-void step_live(const cJSON *start, char *disks);
+void step_serve(const cJSON *start, char *disks);
 
 /* Runs the command that sets the node's disk up, and ends this process. */
 _Noreturn void step_set_up(const cJSON *start);

@@ -50,7 +50,7 @@ const char *admin_join_command(void)
     if (incarnation.is_upgraded) {
         kit_fail("/admin/join has no new version, but node %u is both added "
                  "again and upgraded. Do these to different nodes.",
-                 life.node);
+                 machine.node);
     }
     return settings.admin.join;
 }
@@ -97,7 +97,7 @@ static void carry_out(void *argument)
     bytes_free(&reply);
     /* raftsim would repeat these orders faster than any operator does. */
     if (outcome != SIM_OUTCOME_OK || order == &admin.snapshot) {
-        threads_wait(SLEEPS, life.now_ns + life.timeout_ns);
+        threads_wait(SLEEPS, machine.now_ns + machine.timeout_ns);
     }
     order->key = NULL;
 }
@@ -127,18 +127,20 @@ static void take(struct order *order, struct order wanted)
 /* Returns another node, or 0. */
 static uint32_t successor(uint32_t wanted)
 {
-    if (wanted != 0 || life.nodes == 1) {
-        return wanted != life.node ? wanted : 0;
+    if (wanted != 0 || machine.nodes == 1) {
+        return wanted != machine.node ? wanted : 0;
     }
-    uint32_t skipped = (uint32_t)sim_prng_below(&life.order, life.nodes - 1);
-    return (life.node + skipped) % life.nodes + 1;
+    uint32_t skipped =
+        (uint32_t)sim_prng_below(&machine.order, machine.nodes - 1);
+    return (machine.node + skipped) % machine.nodes + 1;
 }
 
 void admin_take_order(const cJSON *input, const char *kind)
 {
     if (strcmp(kind, "snapshot") == 0) {
-        begin(&admin.snapshot,
-              (struct order){"snapshot", &settings.admin.snapshot, life.node});
+        begin(
+            &admin.snapshot,
+            (struct order){"snapshot", &settings.admin.snapshot, machine.node});
     } else if (strcmp(kind, "transfer") == 0) {
         take(&admin.transfer,
              (struct order){"transfer", &settings.admin.transfer,

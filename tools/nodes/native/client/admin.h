@@ -8,8 +8,8 @@
 /* Returns the words for "features" in the declaration, separated by spaces. */
 const char *admin_features(void);
 
-/* Returns NULL unless this life starts with the command of "join". Fails if it
- * should also run the new version. */
+/* Returns NULL unless this incarnation starts with the command of "join". Fails
+ * if it should also run the new version. */
 const char *admin_join_command(void);
 
 /* Accepts or rejects the input, if it is an order. */

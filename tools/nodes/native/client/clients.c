@@ -116,7 +116,7 @@ static void put_reason(struct sim_json_writer *result, long error,
     if (error == 0) {
         sim_text_put(&text, "the server answered: ");
     } else {
-        sim_text_add(&text, "port %u: %s", port_of(life.node),
+        sim_text_add(&text, "port %u: %s", port_of(machine.node),
                      strerror((int)-error));
     }
     if (error != 0 && reply->size > 0) {
@@ -189,14 +189,14 @@ static void hang_up(struct connection *connection)
 static struct connection *connection_to(uint32_t node, long *error)
 {
     assert(node >= 1);
-    assert(node <= life.nodes);
+    assert(node <= machine.nodes);
     struct connection *busy = clients.busy;
-    if (node == life.node && busy != NULL && busy->error == 0 &&
-        sim_prng_below(&life.order, 2) == 0) {
+    if (node == machine.node && busy != NULL && busy->error == 0 &&
+        sim_prng_below(&machine.order, 2) == 0) {
         busy->is_shared = true;
         return busy;
     }
-    while (node == life.node && clients.n_idle > 0) {
+    while (node == machine.node && clients.n_idle > 0) {
         struct connection *idle = clients.idle[--clients.n_idle];
         if (description_events(idle->socket) == POLLOUT) {
             return idle;
@@ -225,7 +225,7 @@ static void leave(struct connection *connection)
     }
     clients.busy = clients.busy != connection ? clients.busy : NULL;
     if (connection->error == 0 && connection->got.size == 0 &&
-        protocol()->keeps_connections && connection->node == life.node &&
+        protocol()->keeps_connections && connection->node == machine.node &&
         clients.n_idle < MAX_IDLE) {
         clients.idle[clients.n_idle++] = connection;
     } else {
@@ -252,7 +252,7 @@ static void send_request(struct connection *connection,
         description_write(connection->socket, request->bytes, request->size);
     if (size != (long)request->size) {
         connection->error = error_of(size);
-    } else if (settings.client.pipelines && connection->node == life.node) {
+    } else if (settings.client.pipelines && connection->node == machine.node) {
         clients.busy = connection;
     }
     while (connection->n_done < turn) {
@@ -355,8 +355,8 @@ bool clients_ask(uint32_t node, const struct sim_server_request *request,
 {
     enum delivery delivery = NOT_SENT;
     long error = make_request(node, request, NULL,
-                              (struct placeholders){.node = life.node}, reply,
-                              &delivery);
+                              (struct placeholders){.node = machine.node},
+                              reply, &delivery);
     if (error != 0) {
         sim_text_put(reply, strerror((int)-error));
     }
@@ -473,11 +473,12 @@ static void put_result(struct sim_json_writer *result,
     }
 }
 
-/* Returns a number that differs between nodes, and grows across their lives. */
+/* Returns a number that differs between nodes, and grows across their
+ * incarnations. */
 static uint64_t new_id(void)
 {
-    clients.last_us = greater(clients.last_us + 1, life.now_ns / NS_PER_US);
-    return clients.last_us * 10 + life.node;
+    clients.last_us = greater(clients.last_us + 1, machine.now_ns / NS_PER_US);
+    return clients.last_us * 10 + machine.node;
 }
 
 enum sim_outcome clients_order(const struct sim_server_request *request,
@@ -486,7 +487,7 @@ enum sim_outcome clients_order(const struct sim_server_request *request,
 {
     enum delivery delivery = NOT_SENT;
     long error = make_request(
-        life.node, request, NULL,
+        machine.node, request, NULL,
         (struct placeholders){.id = new_id(), .node = node, .found = found},
         reply, &delivery);
     if (error != 0) {
@@ -504,8 +505,8 @@ static void run_client(void *argument)
     struct client *client = argument;
     struct sim_text reply = {0};
     enum delivery delivery = NOT_SENT;
-    long error = make_request(life.node, request_of(client->call), client,
-                              (struct placeholders){.node = life.node,
+    long error = make_request(machine.node, request_of(client->call), client,
+                              (struct placeholders){.node = machine.node,
                                                     .key = client->key,
                                                     .value = client->value,
                                                     .id = new_id()},

@@ -121,7 +121,7 @@ static void keep_disk(void)
         }
         free(path);
     }
-    char *real = sim_format("%s/%" PRIu32, source.formed_into, life.node);
+    char *real = sim_format("%s/%" PRIu32, source.formed_into, machine.node);
     write_real(real, &disk);
     free(real);
     bytes_free(&paths);
@@ -131,7 +131,7 @@ static void keep_disk(void)
 void forming_restore(const char *folder)
 {
     struct sim_text disk = {0};
-    char *real = sim_format("%s/%" PRIu32, folder, life.node);
+    char *real = sim_format("%s/%" PRIu32, folder, machine.node);
     if (!read_real(&disk, real)) {
         kit_fail("%s: %s", real, strerror(errno));
     }
@@ -162,12 +162,13 @@ void forming_restore(const char *folder)
 
 static const struct sim_server_turn *own_turn(void)
 {
-    return life.node == 1 ? &settings.form.first : &settings.form.others;
+    return machine.node == 1 ? &settings.form.first : &settings.form.others;
 }
 
 static void wait_for_turn(uint32_t number)
 {
-    threads_wait(SLEEPS, incarnation.born_ns + number * turn_ms() * NS_PER_MS);
+    threads_wait(SLEEPS,
+                 incarnation.started_ns + number * turn_ms() * NS_PER_MS);
 }
 
 static void ask_until_ok(uint32_t node, const char *key,
@@ -175,8 +176,8 @@ static void ask_until_ok(uint32_t node, const char *key,
 {
     struct sim_text reply = {0};
     for (uint32_t i = 1; request->is_given; i++) {
-        threads_wait(SLEEPS,
-                     life.now_ns + turn_ms() * NS_PER_MS / ATTEMPTS_PER_TURN);
+        threads_wait(SLEEPS, machine.now_ns +
+                                 turn_ms() * NS_PER_MS / ATTEMPTS_PER_TURN);
         reply.size = 0;
         if (clients_ask(node, request, &reply)) {
             break;
@@ -184,7 +185,7 @@ static void ask_until_ok(uint32_t node, const char *key,
         if (i == ATTEMPTS_PER_TURN) {
             kit_fail("/form: \"%s\" of node %" PRIu32
                      " gets no OK, but: %.200s",
-                     key, life.node, reply.bytes);
+                     key, machine.node, reply.bytes);
         }
     }
     bytes_free(&reply);
@@ -193,10 +194,10 @@ static void ask_until_ok(uint32_t node, const char *key,
 static void guide(void *argument)
 {
     (void)argument;
-    wait_for_turn(life.node);
-    ask_until_ok(life.node, "ask_itself", &own_turn()->ask_itself);
+    wait_for_turn(machine.node);
+    ask_until_ok(machine.node, "ask_itself", &own_turn()->ask_itself);
     ask_until_ok(1, "ask_first", &own_turn()->ask_first);
-    wait_for_turn(life.nodes + 2);
+    wait_for_turn(machine.nodes + 2);
     keep_disk();
 }
 
@@ -205,7 +206,7 @@ const char *forming_take_turn(void)
     const char *command = own_turn()->command;
     threads_start(guide, NULL);
     if (command != NULL) {
-        wait_for_turn(life.node);
+        wait_for_turn(machine.node);
     }
     return or_default(command, settings.command);
 }
@@ -226,7 +227,7 @@ static void write_scenario(const char *path)
                  "\"heartbeat_interval\": \"%" PRIu64 "us\"}, "
                  "\"workload\": {\"clients\": 0}, "
                  "\"expect\": {\"progress_within\": \"never\"}}",
-                 life.nodes, (life.nodes + 3) * turn_ms(), timeout_us,
+                 machine.nodes, (machine.nodes + 3) * turn_ms(), timeout_us,
                  timeout_us / 4);
     write_real(path, &text);
     bytes_free(&text);
@@ -261,7 +262,7 @@ static _Noreturn void become_raftsim(const char *folder, const char *output)
 static void form(const char *folder, const char *mark)
 {
     char *output = sim_format("%s/output", folder);
-    char *last = sim_format("%s/%" PRIu32, folder, life.nodes);
+    char *last = sim_format("%s/%" PRIu32, folder, machine.nodes);
     struct sim_text text = {0};
     int status = 0;
     pid_t child = fork();
@@ -277,7 +278,7 @@ static void form(const char *folder, const char *mark)
         fputs(text.bytes + text.size - lesser(text.size, PAGE_BYTES), stderr);
         kit_fail("a cluster of %" PRIu32 " nodes did not form. All that they "
                  "printed is in %s.",
-                 life.nodes, output);
+                 machine.nodes, output);
     }
     sim_text_put(&text, "");
     write_real(mark, &text);
@@ -316,7 +317,7 @@ char *forming_disks(const char *fingerprint)
     bool has_cache = cache != NULL && cache[0] == '/';
     char *folder = sim_format(
         "%s%s/raftsim/formed/%016" PRIx64 "-%" PRIu32, has_cache ? cache : home,
-        has_cache ? "" : "/.cache", sim_hash_value(&hash), life.nodes);
+        has_cache ? "" : "/.cache", sim_hash_value(&hash), machine.nodes);
     char *mark = sim_format("%s/done", folder);
     make_folders(mark);
     int lock = open(folder, O_RDONLY | O_CLOEXEC);

@@ -8,8 +8,9 @@
 
 #include "tools/nodes/native/linux/bytes.h"
 
-/* Returns the real folder with the disks of a formed cluster of this life's
- * size, to be freed. Forms it if need be. `fingerprint` names the program. */
+/* Returns the real folder with the disks of a formed cluster of this
+ * incarnation's size, to be freed. Forms it if need be. `fingerprint` names the
+ * program. */
 char *forming_disks(const char *fingerprint);
 
 /* For a thread: puts this node's disk from that folder in place. */

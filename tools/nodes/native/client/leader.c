@@ -115,7 +115,7 @@ static bool is_same(struct claim a, struct claim b)
 static struct claim ask(void)
 {
     struct sim_text reply = {0};
-    clients_ask(life.node, &settings.leader.status, &reply);
+    clients_ask(machine.node, &settings.leader.status, &reply);
     bytes_free(&leader.reply);
     leader.reply = reply;
     return claim_in(reply.bytes);
@@ -127,7 +127,8 @@ static void poll_status(void *argument)
 {
     (void)argument;
     for (;;) {
-        threads_wait(SLEEPS, life.now_ns + life.timeout_ns / POLLS_PER_TIMEOUT);
+        threads_wait(SLEEPS,
+                     machine.now_ns + machine.timeout_ns / POLLS_PER_TIMEOUT);
         struct claim claim = ask();
         if (!claim.leads || (!is_same(claim, leader.claim) &&
                              (claim.term == 0 || is_same(claim, ask())))) {

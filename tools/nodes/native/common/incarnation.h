@@ -9,7 +9,7 @@
 struct incarnation {
     uint32_t generation; /* Number of times that the node was added again. */
     uint32_t members;    /* Members at the start, as bits 1 << node. */
-    uint64_t born_ns;    /* Time of the start, by the monotonic clock. */
+    uint64_t started_ns; /* Time of the start, by the monotonic clock. */
     bool is_first;       /* The node has not run before. */
     bool is_removed;     /* The node may be no member, and so may exit. */
     bool is_upgraded;    /* It runs the command of the new version. */

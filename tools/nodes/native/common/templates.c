@@ -33,7 +33,7 @@ static bool read_factor(const char **at, uint32_t node, long *value)
         return true;
     }
     bool is_count = skip(at, "nodes");
-    *value = is_count ? life.nodes : node;
+    *value = is_count ? machine.nodes : node;
     return is_count || skip(at, "node");
 }
 
@@ -190,7 +190,7 @@ static const char *put_list(struct sim_text *result, const char *at,
         kit_fail("a list has no end: %s. Write such as {all(,)n{node}}.", at);
     }
     bool is_first = true;
-    for (uint32_t node = 1; node <= life.nodes; node++) {
+    for (uint32_t node = 1; node <= machine.nodes; node++) {
         if ((left_out >> node & 1u) != 0) {
             continue;
         }
@@ -210,7 +210,7 @@ struct sim_text template_expand_with(const char *text,
                                      const struct placeholders *values)
 {
     assert(text != NULL);
-    assert(values->node <= life.nodes);
+    assert(values->node <= machine.nodes);
     struct sim_text result = {0};
     sim_text_put(&result, "");
     while (*text != '\0') {
@@ -238,7 +238,7 @@ char *template_expand(const char *text, uint32_t node)
 
 char **template_arguments(const char *text)
 {
-    char *from = template_expand(text, life.node);
+    char *from = template_expand(text, machine.node);
     char *to = from;
     char **arguments = sim_calloc(strlen(from) + 2, sizeof *arguments);
     size_t count = 0;

@@ -36,7 +36,7 @@ static void show(const char *text, size_t size)
     struct sim_text shown = {0};
     for (size_t i = 0; i < size; i++) {
         if (!output.is_in_line) {
-            sim_text_add(&shown, "node %u: ", life.node);
+            sim_text_add(&shown, "node %u: ", machine.node);
         }
         bytes_add(&shown, text + i, 1);
         output.is_in_line = text[i] != '\n';
@@ -100,7 +100,7 @@ static void look_for_panic(const char *added)
 static bool is_traceback(const void *data, size_t size)
 {
     static const char first[] = "goroutine ";
-    return output.has_crashed && life.is_go &&
+    return output.has_crashed && machine.is_go &&
            (output.traceback.size > 0 ||
             (size == strlen(first) && memcmp(data, first, size) == 0));
 }

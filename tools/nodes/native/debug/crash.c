@@ -72,9 +72,10 @@ void crash_dump_stack(void)
     struct call_stack stack = stacks_of(current);
     struct places places = stacks_places(&stack);
     dprintf(STDOUT_FILENO, "\n%s",
-            life.is_go ? "A server in Go must not set GOMAXPROCS above 1, or "
-                         "its runtime spins.\n"
-                       : "");
+            machine.is_go
+                ? "A server in Go must not set GOMAXPROCS above 1, or "
+                  "its runtime spins.\n"
+                : "");
     for (size_t i = 0; i < places.count; i++) {
         dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", places.items[i].file,
                 places.items[i].line, places.items[i].function);

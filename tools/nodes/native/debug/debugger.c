@@ -108,7 +108,7 @@ void debugger_stop_at_end(void)
                                 "end\n"
                                 "frame\n",
                                 address);
-        start_gdb(places.count > 0 && !life.is_go ? last : "");
+        start_gdb(places.count > 0 && !machine.is_go ? last : "");
         free(last);
     }
     program_is_stopped();

@@ -278,7 +278,8 @@ static bool is_of_system(const char *path)
             return true;
         }
     }
-    return strncmp(path, "/lib", 4) == 0 || strcmp(path, life.inside_path) == 0;
+    return strncmp(path, "/lib", 4) == 0 ||
+           strcmp(path, machine.inside_path) == 0;
 }
 
 /* `where` is "FILE:LINE", and anything may follow. A function loses its

@@ -173,7 +173,7 @@ void watch_report(struct sim_json_writer *answer)
         struct places places = stacks_places(output_panic_stack());
         put_item(answer, "panic", false, output_panic(), &places);
     }
-    if (!life.is_go) { /* Its threads do not tell where goroutines wait. */
+    if (!machine.is_go) { /* Its threads do not tell where goroutines wait. */
         put_waits(answer);
     }
     sim_json_close_list(answer);
@@ -183,7 +183,7 @@ void watch_report(struct sim_json_writer *answer)
 
 struct places watch_last_places(bool is_by_panic)
 {
-    if (life.is_go) {
+    if (machine.is_go) {
         return stacks_read_go(sim_format("%s", output_traceback()));
     }
     struct call_stack stack = is_by_panic && output_panic_stack()->count > 0

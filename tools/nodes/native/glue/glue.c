@@ -33,7 +33,8 @@ static struct {
     uint64_t from; /* The latest question began at this index. */
     bool takes_long_lines;
 
-    /* The digits of the latest commands that it was given in a first life. */
+    /* The digits of the latest commands that it was given in a first
+     * incarnation. */
     char *given[KEPT_COMMANDS];
     size_t n_given;
     uint64_t cut_index; /* This entry has only a part of a command. */
@@ -129,7 +130,8 @@ static size_t length_of_word(size_t n_digits)
     return strlen(COMMAND_BEGINNING) + n_digits + strlen(COMMAND_END);
 }
 
-/* In a later life, a cut command may be a torn write, and so a defect. */
+/* In a later incarnation, a cut command may be a torn write, and so a defect.
+ */
 static void remember_command(const char *line)
 {
     size_t n_digits = 0;
@@ -296,7 +298,7 @@ void glue_tell(const char *format, ...)
 
 void glue_note_send(void)
 {
-    if (glue.reader != NULL && !life.is_starting && settings.state) {
+    if (glue.reader != NULL && !machine.is_starting && settings.state) {
         threads_interrupt();
     }
 }

@@ -70,7 +70,7 @@ static bool has_moved(const struct log *seen)
 static void put_nodes(struct sim_json_writer *answer, const char *key,
                       uint32_t set)
 {
-    for (uint32_t node = 1; node <= life.nodes; node++) {
+    for (uint32_t node = 1; node <= machine.nodes; node++) {
         if ((set >> node & 1u) != 0) {
             sim_json_put_number(answer, key, node);
         }
@@ -167,7 +167,7 @@ bool state_look(void)
     }
     /* raftsim has yet to see the logs of the nodes that start after this one.
      */
-    node.commit = incarnation.is_first && life.is_starting ? 0 : node.commit;
+    node.commit = incarnation.is_first && machine.is_starting ? 0 : node.commit;
     report_log(&seen);
     state.node = node;
     return true;
@@ -201,11 +201,11 @@ bool state_leads(void)
 void state_propose(const char *digits)
 {
     if (state.n_proposals++ == 0) {
-        state.first_proposal_ns = life.now_ns;
+        state.first_proposal_ns = machine.now_ns;
     }
     if (!state.has_seen_command && state.n_proposals > PATIENCE_COMMANDS &&
-        life.now_ns >
-            state.first_proposal_ns + PATIENCE_TIMEOUTS * life.timeout_ns) {
+        machine.now_ns >
+            state.first_proposal_ns + PATIENCE_TIMEOUTS * machine.timeout_ns) {
         answer_doubt("commands",
                      "the glue was given %u commands on the leader, but none "
                      "is in the %zu entries that it shows. It has to make the "

@@ -79,7 +79,7 @@ static void read_node_state(const char *line, struct glue_state *node)
     const char *at = line + size;
     node->role = role_named(line, size);
     if (node->role == NULL || !read_number(&at, &node->term) ||
-        !read_number(&at, &node->vote) || node->vote > life.nodes ||
+        !read_number(&at, &node->vote) || node->vote > machine.nodes ||
         !read_number(&at, &node->commit)) {
         refuse(
             "commands", line,
@@ -113,7 +113,7 @@ static bool read_nodes(const char **at, uint32_t *set)
         return true;
     }
     do {
-        if (!read_number(at, &node) || node == 0 || node > life.nodes) {
+        if (!read_number(at, &node) || node == 0 || node > machine.nodes) {
             return false;
         }
         *set |= 1u << node;
@@ -190,7 +190,7 @@ static void read_snapshot(const char *line, struct log *log)
     if (log->snapshot > 0 && !settings.snapshots) {
         kit_fail("the glue shows a snapshot. Add \"snapshots\": true.");
     }
-    if (log->snapshot > 0 && incarnation.is_first && life.is_starting) {
+    if (log->snapshot > 0 && incarnation.is_first && machine.is_starting) {
         kit_fail(
             "the glue shows a snapshot at the first start, but raftsim has "
             "to see each entry. Let the Raft compact its log later.");

@@ -76,15 +76,15 @@ uint32_t addresses_node_at(struct address address)
         }
         n_at_host += route->node != last ? 1 : 0;
         last = route->node;
-        is_own = is_own || last == life.node;
+        is_own = is_own || last == machine.node;
     }
     uint32_t owner = address.port % 100u;
     if (is_own && address.port >= FIRST_FREE_PORT && owner >= 1 &&
-        owner <= life.nodes) {
+        owner <= machine.nodes) {
         return owner;
     }
     if (is_own) {
-        return life.node;
+        return machine.node;
     }
     return n_at_host == 1 ? last : 0;
 }
@@ -92,7 +92,7 @@ uint32_t addresses_node_at(struct address address)
 static const struct route *route_of(uint32_t node)
 {
     assert(node >= 1);
-    assert(node <= life.nodes);
+    assert(node <= machine.nodes);
     const struct route *route = table.routes;
     while (route->node != node) {
         route++;
@@ -108,7 +108,7 @@ struct address addresses_of(uint32_t node)
 
 const char *addresses_own_name(void)
 {
-    const char *name = route_of(life.node)->name;
+    const char *name = route_of(machine.node)->name;
     return name != NULL ? name : "localhost";
 }
 

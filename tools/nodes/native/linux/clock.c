@@ -16,9 +16,9 @@
 uint64_t clock_read_ns(void)
 {
     threads_poll();
-    assert(life.now_ns < NEVER - READING_NS);
-    life.now_ns += READING_NS;
-    return life.now_ns;
+    assert(machine.now_ns < NEVER - READING_NS);
+    machine.now_ns += READING_NS;
+    return machine.now_ns;
 }
 
 bool clock_is_of_day(int clock)
@@ -52,28 +52,28 @@ struct timespec clock_span_of(uint64_t ns)
 uint64_t clock_after_ns(const struct timespec *span)
 {
     uint64_t ns = clock_ns_of(span);
-    return ns == NEVER ? NEVER : life.now_ns + ns;
+    return ns == NEVER ? NEVER : machine.now_ns + ns;
 }
 
 uint64_t clock_at_ns(const struct timespec *time, bool is_of_day)
 {
     uint64_t ns = clock_ns_of(time);
-    return ns == NEVER || !is_of_day ? ns : ns - lesser(ns, life.day_ns);
+    return ns == NEVER || !is_of_day ? ns : ns - lesser(ns, machine.day_ns);
 }
 
 uint64_t clock_after_ms(int timeout_ms)
 {
     return timeout_ms < 0 ? NEVER
-                          : life.now_ns + (uint64_t)timeout_ms * NS_PER_MS;
+                          : machine.now_ns + (uint64_t)timeout_ms * NS_PER_MS;
 }
 
 /* --- calls ---------------------------------------------------------------- */
 
 struct timespec clock_read_in_place(int clock)
 {
-    life.now_ns += READING_NS;
-    return clock_span_of(life.now_ns +
-                         (clock_is_of_day(clock) ? life.day_ns : 0));
+    machine.now_ns += READING_NS;
+    return clock_span_of(machine.now_ns +
+                         (clock_is_of_day(clock) ? machine.day_ns : 0));
 }
 
 static struct timespec read_clock(int clock)
@@ -157,7 +157,8 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
 /* Go sleeps so briefly only in its runtime, or in C code that it links. */
 HANDLER(call_nanosleep, const struct timespec *span)
 {
-    if (life.is_go && !clock_is_wrong(span) && clock_ns_of(span) < NS_PER_MS) {
+    if (machine.is_go && !clock_is_wrong(span) &&
+        clock_ns_of(span) < NS_PER_MS) {
         threads_nap(clock_after_ns(span));
         return 0;
     }

@@ -91,11 +91,11 @@ uint64_t counters_run(void)
 {
     uint64_t next_ns = NEVER;
     for (struct counter *timer = timers; timer != NULL; timer = timer->next) {
-        if (timer->due_ns <= life.now_ns) {
+        if (timer->due_ns <= machine.now_ns) {
             uint64_t period_ns = timer->period_ns;
-            uint64_t count = period_ns > 0
-                                 ? 1 + (life.now_ns - timer->due_ns) / period_ns
-                                 : 1;
+            uint64_t count =
+                period_ns > 0 ? 1 + (machine.now_ns - timer->due_ns) / period_ns
+                              : 1;
             timer->count += count;
             timer->due_ns =
                 period_ns > 0 ? timer->due_ns + count * period_ns : NEVER;
@@ -150,12 +150,12 @@ HANDLER(call_timerfd_gettime, int descriptor, struct itimerspec *setting)
     }
     const struct counter *timer = (const struct counter *)base;
     counters_run();
-    assert(timer->due_ns > life.now_ns);
+    assert(timer->due_ns > machine.now_ns);
     if (setting != NULL) {
         *setting = (struct itimerspec){
             clock_span_of(timer->period_ns),
-            clock_span_of(timer->due_ns != NEVER ? timer->due_ns - life.now_ns
-                                                 : 0)};
+            clock_span_of(
+                timer->due_ns != NEVER ? timer->due_ns - machine.now_ns : 0)};
     }
     return 0;
 }

@@ -131,7 +131,7 @@ long description_retry(struct description *description, unsigned event,
     assert(event == POLLIN || event == POLLOUT);
     uint64_t timeout_ns = event == POLLIN ? description->read_timeout_ns
                                           : description->write_timeout_ns;
-    uint64_t until_ns = timeout_ns > 0 ? life.now_ns + timeout_ns : NEVER;
+    uint64_t until_ns = timeout_ns > 0 ? machine.now_ns + timeout_ns : NEVER;
     description->n_references++;
     long result = attempt(description, argument);
     while (result == -EAGAIN) {

@@ -489,7 +489,7 @@ HANDLER(call_flock, int descriptor, int operation)
     int number = file->number;
     long error = kernel_call("flock", "ii", number, operation);
     while (error == -EAGAIN && (operation & LOCK_NB) == 0) {
-        threads_wait(SLEEPS, life.now_ns + NS_PER_MS);
+        threads_wait(SLEEPS, machine.now_ns + NS_PER_MS);
         error = kernel_call("flock", "ii", number, operation);
     }
     return error;

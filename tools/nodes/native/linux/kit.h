@@ -24,7 +24,7 @@
 
 #define PROCESSORS 2
 
-struct life {
+struct machine {
     uint32_t node, nodes; /* Its number on the network, and the count of all. */
     int process;          /* Result of getpid(). */
     bool is_go;           /* The program has the runtime of Go. */
@@ -39,7 +39,7 @@ struct life {
     const char *program_path, *inside_path; /* Real paths; see inside.h. */
 };
 
-extern struct life life;
+extern struct machine machine;
 
 struct description;
 

@@ -261,8 +261,8 @@ void loader_run(const char *path, char *const *arguments,
     static struct image interpreter;
     char random[16];
     load(path, &program);
-    life.is_go = program.is_go;
-    life.program_path = path;
+    machine.is_go = program.is_go;
+    machine.program_path = path;
     const struct image *first = &program;
     if (program.interpreter[0] != '\0') {
         load(program.interpreter, &interpreter);
@@ -296,7 +296,8 @@ void loader_run(const char *path, char *const *arguments,
         {AT_RANDOM, random_address},
         {AT_PLATFORM, platform},
         {AT_EXECFN, name},
-        {life.is_go ? AT_SYSINFO_EHDR : AT_NULL, life.is_go ? vdso_make() : 0},
+        {machine.is_go ? AT_SYSINFO_EHDR : AT_NULL,
+         machine.is_go ? vdso_make() : 0},
         {AT_NULL, 0},
     };
     memcpy(stack.vector, facts, sizeof facts);

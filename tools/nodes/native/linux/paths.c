@@ -282,8 +282,8 @@ HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
     struct stat status;
     long error = room <= 0 ? -EINVAL : find(folder, path, &place);
     if (error == 0 && strcmp(place.whole, "/proc/self/exe") == 0) {
-        size_t size = lesser(strlen(life.program_path), (size_t)room);
-        memcpy(target, life.program_path, size);
+        size_t size = lesser(strlen(machine.program_path), (size_t)room);
+        memcpy(target, machine.program_path, size);
         return (long)size;
     }
     error = error != 0 ? error : stat_place(&place, &status);

@@ -3,7 +3,8 @@
 #include "tools/nodes/native/linux/sockets.h"
 
 /* A hold lasts at most a quarter of a timeout. Holds take an eighth
- * of a long life, but a new place may be so many timeouts ahead of that. */
+ * of a long incarnation, but a new place may be so many timeouts ahead of that.
+ */
 #define LONGEST_DIVISOR 4u
 #define SHARE_DIVISOR 8u
 #define CREDIT_TIMEOUTS 16u
@@ -28,23 +29,23 @@ void holds_note_count(const int *n_held)
 /* The threads of Go are not its goroutines, so their order means little. */
 static bool is_open(void)
 {
-    return life.now_ns < life.preempts_until_ns && !life.is_starting &&
-           !life.is_go && current->n_handlers == 0;
+    return machine.now_ns < machine.preempts_until_ns && !machine.is_starting &&
+           !machine.is_go && current->n_handlers == 0;
 }
 
 static void offer(uintptr_t stack_pointer, const char *words)
 {
     uint8_t *visits = &holds.visits[stack_pointer / FRAME_BYTES % PLACES];
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
-    if (life.now_ns + CREDIT_TIMEOUTS * life.timeout_ns / *visits <
+    if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
             holds.rested_ns ||
-        sim_prng_below(&life.order, 2u + *visits) != 0) {
+        sim_prng_below(&machine.order, 2u + *visits) != 0) {
         return;
     }
-    uint64_t pause_ns =
-        1 + sim_prng_below(&life.order, life.timeout_ns / LONGEST_DIVISOR);
+    uint64_t pause_ns = 1 + sim_prng_below(&machine.order, machine.timeout_ns /
+                                                               LONGEST_DIVISOR);
     holds.rested_ns =
-        greater(holds.rested_ns, life.now_ns) + pause_ns * SHARE_DIVISOR;
+        greater(holds.rested_ns, machine.now_ns) + pause_ns * SHARE_DIVISOR;
     holds.news = words;
     threads_pause(pause_ns);
 }

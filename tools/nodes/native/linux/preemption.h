@@ -1,9 +1,9 @@
 /* With /host/preempts, a new thread can be late, and so can one that has given
  * up its locks and is about to send. Later messages then overtake it.
  *
- * As in PCT (Burckhardt et al., 2010), a life has only a few such holds. The
- * chance of a place falls with its visits, so a frequent one does not use up
- * the time that they may take. */
+ * As in PCT (Burckhardt et al., 2010), an incarnation has only a few such
+ * holds. The chance of a place falls with its visits, so a frequent one does
+ * not use up the time that they may take. */
 #ifndef NATIVE_PREEMPTION_H
 #define NATIVE_PREEMPTION_H
 

@@ -77,7 +77,7 @@ HANDLER(call_exit_group, int status)
 void process_draw(void *bytes, size_t size)
 {
     for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
-        uint64_t word = sim_prng_next(&life.random);
+        uint64_t word = sim_prng_next(&machine.random);
         memcpy((char *)bytes + at, &word, lesser(size - at, sizeof word));
     }
 }
@@ -94,7 +94,7 @@ HANDLER(call_getrandom, void *bytes, size_t size, unsigned flags)
 
 HANDLER_0(call_getpid)
 {
-    return life.process;
+    return machine.process;
 }
 
 HANDLER_0(call_getppid)
@@ -133,7 +133,7 @@ HANDLER(call_uname, struct utsname *names)
 
 HANDLER(call_sysinfo, struct sysinfo *facts)
 {
-    *facts = (struct sysinfo){.uptime = (long)(life.now_ns / NS_PER_S),
+    *facts = (struct sysinfo){.uptime = (long)(machine.now_ns / NS_PER_S),
                               .totalram = (uint64_t)SIM_KERNEL_MEMORY_MIB << 20,
                               .freeram = (uint64_t)SIM_KERNEL_MEMORY_MIB << 19,
                               .mem_unit = 1};
@@ -178,7 +178,7 @@ HANDLER(call_sched_getaffinity, int id, unsigned room, void *set)
     (void)id;
     /* With two, Go's sweeper spins without a call while the thread that ends a
      * collection waits for its turn. */
-    const uint64_t processors = life.is_go ? 1 : (1u << PROCESSORS) - 1;
+    const uint64_t processors = machine.is_go ? 1 : (1u << PROCESSORS) - 1;
     if (room < sizeof processors) {
         return -EINVAL;
     }

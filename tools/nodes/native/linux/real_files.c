@@ -53,7 +53,7 @@ bool made_up_text(const char *path, struct sim_text *text)
     } else if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) {
         put_uuid(text);
     } else if (strcmp(path, "/proc/uptime") == 0) {
-        sim_text_add(text, "%" PRIu64 ".00 0.00\n", life.now_ns / NS_PER_S);
+        sim_text_add(text, "%" PRIu64 ".00 0.00\n", machine.now_ns / NS_PER_S);
     } else if (strcmp(path, "/proc/self/maps") == 0) {
         /* The C library finds the first thread's stack there. */
         sim_text_add(
@@ -87,10 +87,10 @@ char *paths_real(const char *path)
         "/etc/ld.so.preload",
     };
     if (strcmp(path, INSIDE_PATH) == 0) {
-        return sim_strdup(life.inside_path);
+        return sim_strdup(machine.inside_path);
     }
     if (strcmp(path, "/proc/self/exe") == 0) {
-        return sim_strdup(life.program_path);
+        return sim_strdup(machine.program_path);
     }
     for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++) {
         if (path_is_below(path, hidden[i])) {

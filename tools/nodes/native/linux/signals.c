@@ -80,7 +80,7 @@ static long send_signal(bool is_to_self, int signal)
     }
     /* Go asks another thread to yield. That thread is in a call, and finds the
      * same request when it next enters a function. */
-    if (signal == SIGURG && !is_to_self && life.is_go) {
+    if (signal == SIGURG && !is_to_self && machine.is_go) {
         return 0;
     }
     if (signal != 0 && !is_to_self) {
@@ -97,7 +97,7 @@ HANDLER(call_kill, int process, int signal)
 {
     bool is_blocked = signal > 0 && signal < N_SIGNALS &&
                       (current->blocked_signals & bit_of(signal)) != 0;
-    return process == life.process || process == 0
+    return process == machine.process || process == 0
                ? send_signal(!is_blocked, signal)
                : -ESRCH;
 }

@@ -33,7 +33,7 @@ HANDLER(call_getsockname, int descriptor, void *address, int *size)
     struct address own = {socket->own_host, (uint16_t)kernel_next_int()};
     own.port = socket->bound_port != 0 ? socket->bound_port : own.port;
     if (own.host == 0 && socket->is_connected) {
-        own.host = addresses_of(life.node).host;
+        own.host = addresses_of(machine.node).host;
     }
     return socket_write_address(socket, own, address, size);
 }
@@ -66,7 +66,7 @@ static int flags_of(int type)
 HANDLER(call_socket, int family, int type_and_flags, int protocol)
 {
     int type = type_and_flags & ~TYPE_FLAGS;
-    if (family == AF_NETLINK && life.is_go) {
+    if (family == AF_NETLINK && machine.is_go) {
         return netlink_open(type_and_flags);
     }
     if (family != AF_INET && family != AF_INET6 && family != AF_UNIX) {
@@ -291,7 +291,7 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
     base->n_references++;
     if (description_wait(base, POLLOUT,
                          base->write_timeout_ns > 0
-                             ? life.now_ns + base->write_timeout_ns
+                             ? machine.now_ns + base->write_timeout_ns
                              : NEVER)) {
         error = kernel_call("connect", "iii", base->number, (int)node, port);
     }

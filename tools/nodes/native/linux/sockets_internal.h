@@ -35,7 +35,7 @@ extern const struct description_type socket_type;
 
 static inline bool is_remote(uint32_t node)
 {
-    return node != 0 && node != life.node;
+    return node != 0 && node != machine.node;
 }
 
 /* Returns the socket, or NULL with an error. One that the hook `connect` has

@@ -76,7 +76,7 @@ static void enter_clone(void *argument)
 
 HANDLER_0(call_fork)
 {
-    if (life.is_go) { /* Its libraries ask such programs as getconf. */
+    if (machine.is_go) { /* Its libraries ask such programs as getconf. */
         return process_lack("child processes", EAGAIN);
     }
     kit_refuse("child processes. Start the server itself, in the foreground");

@@ -148,17 +148,17 @@ void threads_begin(void)
 {
     static const uint32_t switch_ppm[] = {20000, 100000, 400000};
     static const uint32_t pause_ppm[] = {0, 20000, 100000, 100000};
-    assert(threads.count == 0 && life.timeout_ns > 0);
-    threads.next_id = life.process;
-    threads.switch_ppm = switch_ppm[sim_prng_below(&life.order, 3)];
-    threads.pause_ppm = pause_ppm[sim_prng_below(&life.order, 4)];
+    assert(threads.count == 0 && machine.timeout_ns > 0);
+    threads.next_id = machine.process;
+    threads.switch_ppm = switch_ppm[sim_prng_below(&machine.order, 3)];
+    threads.pause_ppm = pause_ppm[sim_prng_below(&machine.order, 4)];
 }
 
 /* --- the scheduler -------------------------------------------------------- */
 
 static bool can_run(const struct thread *thread)
 {
-    return thread->wait == RUNS || thread->until_ns <= life.now_ns;
+    return thread->wait == RUNS || thread->until_ns <= machine.now_ns;
 }
 
 static void resume(struct thread *thread)
@@ -188,7 +188,7 @@ static struct thread *pick(void)
     for (size_t i = 0; i < threads.count; i++) {
         n_able += can_run(threads.all[i]) ? 1 : 0;
     }
-    uint64_t skipped = n_able > 1 ? sim_prng_below(&life.order, n_able) : 0;
+    uint64_t skipped = n_able > 1 ? sim_prng_below(&machine.order, n_able) : 0;
     for (size_t i = 0; i < threads.count && n_able > 0; i++) {
         if (can_run(threads.all[i]) && skipped-- == 0) {
             return threads.all[i];
@@ -225,8 +225,8 @@ uint64_t threads_next_ns(uint64_t *call_ns)
     for (size_t i = 0; i < threads.count; i++) {
         const struct thread *thread = threads.all[i];
         bool runs = thread->wait == RUNS;
-        next_ns = lesser(next_ns, runs ? life.now_ns : thread->until_ns);
-        *call_ns = lesser(*call_ns, runs ? life.now_ns : thread->call_ns);
+        next_ns = lesser(next_ns, runs ? machine.now_ns : thread->until_ns);
+        *call_ns = lesser(*call_ns, runs ? machine.now_ns : thread->call_ns);
     }
     return next_ns;
 }
@@ -281,34 +281,34 @@ int threads_next_id(void)
 
 uint64_t threads_tick_ns(void)
 {
-    return life.timeout_ns / TICKS_PER_TIMEOUT;
+    return machine.timeout_ns / TICKS_PER_TIMEOUT;
 }
 
 bool threads_wait(enum wait wait, uint64_t until_ns)
 {
     assert(current != NULL);
     assert(wait != RUNS && wait != HAS_ENDED);
-    if (until_ns <= life.now_ns) {
+    if (until_ns <= machine.now_ns) {
         threads_poll();
         return false;
     }
     if (until_ns != NEVER) {
         threads.longest_wait_ns =
-            greater(threads.longest_wait_ns, until_ns - life.now_ns);
+            greater(threads.longest_wait_ns, until_ns - machine.now_ns);
     }
     current->wait = wait;
     current->until_ns = until_ns;
-    current->call_ns = greater(until_ns, life.now_ns + threads_tick_ns());
+    current->call_ns = greater(until_ns, machine.now_ns + threads_tick_ns());
     current->polls = 0;
     threads_yield();
-    return life.now_ns < until_ns;
+    return machine.now_ns < until_ns;
 }
 
 void threads_nap(uint64_t until_ns)
 {
     threads_wait(SLEEPS, until_ns);
     if (++threads.n_naps > USEFUL_NAPS) {
-        threads_wait(IDLES, life.now_ns + IDLE_NS);
+        threads_wait(IDLES, machine.now_ns + IDLE_NS);
     }
 }
 
@@ -326,7 +326,8 @@ void threads_poll(void)
     assert(current != NULL);
     if (++current->polls > BUSY_POLLS) {
         current->wait = SPINS;
-        current->until_ns = current->call_ns = life.now_ns + threads_tick_ns();
+        current->until_ns = current->call_ns =
+            machine.now_ns + threads_tick_ns();
         threads_yield();
         current->polls = BUSY_POLLS - POLLS_PER_STEP;
     }
@@ -335,29 +336,30 @@ void threads_poll(void)
 /* Go has one processor, so only one of its threads has goroutines to run. */
 void threads_offer_switch(void)
 {
-    if (!life.is_go && sim_prng_chance(&life.order, threads.switch_ppm)) {
+    if (!machine.is_go && sim_prng_chance(&machine.order, threads.switch_ppm)) {
         threads_yield();
     }
 }
 
 void threads_offer_pause(void)
 {
-    if (life.is_starting || life.now_ns < current->no_pause_until_ns ||
-        !sim_prng_chance(&life.order, threads.pause_ppm)) {
+    if (machine.is_starting || machine.now_ns < current->no_pause_until_ns ||
+        !sim_prng_chance(&machine.order, threads.pause_ppm)) {
         return;
     }
-    uint64_t most_ns = life.timeout_ns / LONGEST_PAUSE_DIVISOR;
+    uint64_t most_ns = machine.timeout_ns / LONGEST_PAUSE_DIVISOR;
     uint64_t pause_ns =
-        1 +
-        sim_prng_below(&life.order, 1 + sim_prng_below(&life.order, most_ns));
-    current->no_pause_until_ns = life.now_ns + pause_ns * PAUSED_SHARE_DIVISOR;
+        1 + sim_prng_below(&machine.order,
+                           1 + sim_prng_below(&machine.order, most_ns));
+    current->no_pause_until_ns =
+        machine.now_ns + pause_ns * PAUSED_SHARE_DIVISOR;
     threads_pause(pause_ns);
 }
 
 void threads_pause(uint64_t pause_ns)
 {
     current->wait = IS_PAUSED;
-    current->until_ns = current->call_ns = life.now_ns + pause_ns;
+    current->until_ns = current->call_ns = machine.now_ns + pause_ns;
     threads_yield();
 }
 
@@ -384,7 +386,7 @@ long threads_wake_futex(const int *futex, int most, unsigned bits)
 {
     assert(threads.count > 0);
     long n_woken = 0;
-    size_t first = (size_t)sim_prng_below(&life.order, threads.count);
+    size_t first = (size_t)sim_prng_below(&machine.order, threads.count);
     for (size_t i = 0; i < threads.count && n_woken < most; i++) {
         struct thread *thread = threads.all[(first + i) % threads.count];
         if (thread->wait == WAITS_FOR_FUTEX && thread->futex == futex &&

@@ -28,8 +28,8 @@ static void trace(int number, const union argument *a, long result)
                        : number == SYS_access || number == SYS_stat ? a[0].text
                                                                     : "";
     fprintf(stderr, "node %u, %llu us, thread %d: %s(%ld, %ld, %ld) %s = %ld\n",
-            life.node, (unsigned long long)(life.now_ns / NS_PER_US),
-            current->id - life.process, syscalls_name(number), a[0].number,
+            machine.node, (unsigned long long)(machine.now_ns / NS_PER_US),
+            current->id - machine.process, syscalls_name(number), a[0].number,
             a[1].number, a[2].number, path, result);
 }
 
