@@ -133,8 +133,7 @@ static bool is_on_purpose(int code)
     for (uint32_t i = 0; i < settings.n_restart_on_exit; i++) {
         is_listed = is_listed || settings.restart_on_exit[i] == (uint32_t)code;
     }
-    return is_listed && !output_tells_of_crash() &&
-           source.formed_into == NULL &&
+    return is_listed && !console_shows_crash() && source.formed_into == NULL &&
            !(machine.is_starting && (incarnation.is_first || settings.state));
 }
 
@@ -147,7 +146,7 @@ static void take_exit(int status)
     }
     if (incarnation.is_setup && status != 0) {
         kit_fail("/setup: the command exits with %d. Its last line was: %.200s",
-                 status, output_last_line());
+                 status, console_last_line());
     }
     if (incarnation.is_setup) {
         memory_write_back();
@@ -203,7 +202,7 @@ void program_start(char *disks)
         }
     }
     process_begin();
-    output_begin(leader_take_output);
+    console_begin(leader_take_output);
     threads_begin();
     trap_begin();
     threads_start(incarnation.is_setup ? run_setup : run_program, disks);

@@ -25,9 +25,9 @@ static struct {
     struct sim_text traceback;
     struct call_stack panic_stack;
     char *first_panic;
-    output_listener *listener;
+    console_listener *listener;
     bool is_shown, is_in_line, has_crashed;
-} output;
+} console;
 
 /* --- writing -------------------------------------------------------------- */
 
@@ -35,11 +35,11 @@ static void show(const char *text, size_t size)
 {
     struct sim_text shown = {0};
     for (size_t i = 0; i < size; i++) {
-        if (!output.is_in_line) {
+        if (!console.is_in_line) {
             sim_text_add(&shown, "node %u: ", machine.node);
         }
         bytes_add(&shown, text + i, 1);
-        output.is_in_line = text[i] != '\n';
+        console.is_in_line = text[i] != '\n';
     }
     fwrite(shown.bytes, 1, shown.size, stderr);
     bytes_free(&shown);
@@ -79,19 +79,19 @@ static void look_for_panic(const char *added)
     if (panic != NULL) {
         char *words =
             sim_format("a thread %.*s", (int)strcspn(panic, "\n"), panic);
-        if (output.first_panic == NULL) {
-            output.first_panic = sim_format("%s", words);
+        if (console.first_panic == NULL) {
+            console.first_panic = sim_format("%s", words);
         }
         process_warn(words);
-        output.panic_stack = stacks_of(current);
+        console.panic_stack = stacks_of(current);
     }
     if (panic != NULL || tells_of_crash(added)) {
-        output.has_crashed = true;
-        output.panic.size = 0;
+        console.has_crashed = true;
+        console.panic.size = 0;
     }
-    if (output.has_crashed) {
+    if (console.has_crashed) {
         added = panic != NULL ? panic : added;
-        keep_up_to(&output.panic, added, strlen(added), PANIC_BYTES);
+        keep_up_to(&console.panic, added, strlen(added), PANIC_BYTES);
     }
 }
 
@@ -100,23 +100,23 @@ static void look_for_panic(const char *added)
 static bool is_traceback(const void *data, size_t size)
 {
     static const char first[] = "goroutine ";
-    return output.has_crashed && machine.is_go &&
-           (output.traceback.size > 0 ||
+    return console.has_crashed && machine.is_go &&
+           (console.traceback.size > 0 ||
             (size == strlen(first) && memcmp(data, first, size) == 0));
 }
 
 static long print(struct description *stream, const void *data, size_t size)
 {
-    struct sim_text *text = &output.text;
+    struct sim_text *text = &console.text;
     if (size == 0) {
         return 0;
     }
-    output.listener(stream, data, size);
-    if (output.is_shown) {
+    console.listener(stream, data, size);
+    if (console.is_shown) {
         show(data, size);
     }
     if (is_traceback(data, size)) {
-        keep_up_to(&output.traceback, data, size, TRACEBACK_BYTES);
+        keep_up_to(&console.traceback, data, size, TRACEBACK_BYTES);
         return (long)size;
     }
     if (text->size > 2 * KEPT_BYTES) {
@@ -139,13 +139,13 @@ static unsigned events_of_stream(const struct description *stream)
     return (stream->flags & O_ACCMODE) == O_WRONLY ? POLLOUT : 0;
 }
 
-void output_begin(output_listener *listener)
+void console_begin(console_listener *listener)
 {
     static const struct description_type type = {
         .read = read_nothing, .write = print, .events = events_of_stream};
     const char *prints = getenv("RAFTSIM_PRINTS");
-    output.listener = listener;
-    output.is_shown = prints != NULL && strcmp(prints, "1") == 0;
+    console.listener = listener;
+    console.is_shown = prints != NULL && strcmp(prints, "1") == 0;
     for (int i = 0; i < 3; i++) {
         descriptors_add(
             description_new(&type, sizeof(struct description),
@@ -159,8 +159,8 @@ void output_begin(output_listener *listener)
 /* Returns where the last lines that are not empty begin. */
 static const char *last_lines(unsigned count)
 {
-    const char *first = output.text.size > 0 ? output.text.bytes : "";
-    const char *at = first + output.text.size;
+    const char *first = console.text.size > 0 ? console.text.bytes : "";
+    const char *at = first + console.text.size;
     while (at > first && count > 0) {
         at--;
         count -= *at != '\n' && (at == first || at[-1] == '\n');
@@ -168,7 +168,7 @@ static const char *last_lines(unsigned count)
     return at;
 }
 
-const char *output_last_line(void)
+const char *console_last_line(void)
 {
     static struct sim_text line;
     const char *last = last_lines(1);
@@ -177,7 +177,7 @@ const char *output_last_line(void)
     return line.bytes;
 }
 
-char *output_last_lines(void)
+char *console_last_lines(void)
 {
     struct sim_text lines = {0};
     sim_text_put(&lines, "");
@@ -191,26 +191,26 @@ char *output_last_lines(void)
     return lines.bytes;
 }
 
-const char *output_first_panic(void)
+const char *console_first_panic(void)
 {
-    return output.first_panic;
+    return console.first_panic;
 }
 
-const struct call_stack *output_panic_stack(void)
+const struct call_stack *console_panic_stack(void)
 {
-    return &output.panic_stack;
+    return &console.panic_stack;
 }
 
-bool output_tells_of_crash(void)
+bool console_shows_crash(void)
 {
-    return output.has_crashed || tells_of_crash(output_last_line());
+    return console.has_crashed || tells_of_crash(console_last_line());
 }
 
 /* Since Rust 1.73, the message has a line of its own after the place. */
-const char *output_panic(void)
+const char *console_panic(void)
 {
     static struct sim_text text;
-    const char *message = output.panic.size > 0 ? output.panic.bytes : "";
+    const char *message = console.panic.size > 0 ? console.panic.bytes : "";
     const char *end = message + strcspn(message, "\n");
     if (strncmp(message, RUST_PANIC, strlen(RUST_PANIC)) == 0) {
         message = *end == '\n' && end[-1] == ':' ? end + 1
@@ -224,20 +224,20 @@ const char *output_panic(void)
     return text.bytes;
 }
 
-const char *output_traceback(void)
+const char *console_traceback(void)
 {
-    return output.traceback.size > 0 ? output.traceback.bytes : "";
+    return console.traceback.size > 0 ? console.traceback.bytes : "";
 }
 
 /* raftsim needs them without the node's number, even if they were shown. */
-void output_pass_on(void)
+void console_forward(void)
 {
-    const struct sim_text *text = &output.text;
+    const struct sim_text *text = &console.text;
     const char *from = text->size > KEPT_BYTES
                            ? strchr(text->bytes + text->size - KEPT_BYTES, '\n')
                            : text->bytes;
     if (from != NULL) {
-        fputs(output.is_in_line ? "\n" : "", stderr);
+        fputs(console.is_in_line ? "\n" : "", stderr);
         fputs(from, stderr);
     }
 }

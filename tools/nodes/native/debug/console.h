@@ -5,35 +5,36 @@
 #include "tools/nodes/native/debug/stacks.h"
 
 /* Takes bytes that the current thread prints to one of the two streams. */
-typedef void output_listener(const void *stream, const char *data, size_t size);
+typedef void console_listener(const void *stream, const char *data,
+                              size_t size);
 
 /* Opens the three standard streams. Input never comes. */
-void output_begin(output_listener *listener);
+void console_begin(console_listener *listener);
 
 /* Returns the last line, or "". It is valid until the next call. */
-const char *output_last_line(void);
+const char *console_last_line(void);
 
 /* Returns the line with which the first thread has panicked, or NULL. */
-const char *output_first_panic(void);
+const char *console_first_panic(void);
 
 /* Returns the stack of the latest panic in Rust, or an empty one. */
-const struct call_stack *output_panic_stack(void);
+const struct call_stack *console_panic_stack(void);
 
 /* Returns the last few lines, each with its newline, to be freed. */
-char *output_last_lines(void);
+char *console_last_lines(void);
 
 /* Returns whether a runtime has reported a panic or an uncaught exception. */
-bool output_tells_of_crash(void);
+bool console_shows_crash(void);
 
 /* Returns "panics", and the message of the latest panic if there is one. The
  * text is valid until the next call. */
-const char *output_panic(void);
+const char *console_panic(void);
 
 /* Returns the beginning of the stacks that Go has printed for a crash, or "".
  */
-const char *output_traceback(void);
+const char *console_traceback(void);
 
 /* Prints the end of the output for raftsim, which names a crash by it. */
-void output_pass_on(void);
+void console_forward(void);
 
 #endif

@@ -20,7 +20,7 @@ void crash_by_signal(int signal, uintptr_t fault)
 {
     uintptr_t place = fault != 0 ? loader_code_offset(fault) : 0;
     debugger_stop_at_end();
-    output_pass_on();
+    console_forward();
     watch_end(signal == SIGABRT ? "aborts"
                                 : sim_phrase("gets the signal %d (%s)", signal,
                                              strsignal(signal))
@@ -43,14 +43,14 @@ void crash_by_signal(int signal, uintptr_t fault)
 /* Go's line does not have the place, which tells one panic from another. */
 void crash_by_exit(int code)
 {
-    bool is_of_go = output_traceback()[0] != '\0';
+    bool is_of_go = console_traceback()[0] != '\0';
     bool is_by_panic =
-        is_of_go || (code == EXIT_OF_PANIC && output_first_panic() != NULL);
+        is_of_go || (code == EXIT_OF_PANIC && console_first_panic() != NULL);
     debugger_stop_at_end();
-    output_pass_on();
+    console_forward();
     watch_end(
         is_by_panic
-            ? output_panic()
+            ? console_panic()
             : sim_phrase("%sexits with code %d",
                          current->n_handlers > 0 ? "gets a signal, and " : "",
                          code)
@@ -60,7 +60,7 @@ void crash_by_exit(int code)
         is_of_go ? watch_last_places(true) : (struct places){.count = 0};
     if (places.count > 0) {
         pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
-                                             output_panic() + strlen("panics"),
+                                             console_panic() + strlen("panics"),
                                              basename(places.items->file),
                                              places.items->line));
     }

@@ -64,7 +64,7 @@ static void put_item(struct sim_json_writer *answer, const char *what,
 
 static void put_lines(struct sim_json_writer *answer)
 {
-    char *lines = output_last_lines();
+    char *lines = console_last_lines();
     if (watch.lines == NULL || strcmp(lines, watch.lines) != 0) {
         for (const char *at = lines; *at != '\0'; at = strchr(at, '\n') + 1) {
             char *line = sim_format("%.*s", (int)strcspn(at, "\n"), at);
@@ -169,9 +169,9 @@ void watch_report(struct sim_json_writer *answer)
     }
     watch.n_calls = 0;
     put_lines(answer);
-    if (output_panic_stack()->count > 0) {
-        struct places places = stacks_places(output_panic_stack());
-        put_item(answer, "panic", false, output_panic(), &places);
+    if (console_panic_stack()->count > 0) {
+        struct places places = stacks_places(console_panic_stack());
+        put_item(answer, "panic", false, console_panic(), &places);
     }
     if (!machine.is_go) { /* Its threads do not tell where goroutines wait. */
         put_waits(answer);
@@ -184,10 +184,10 @@ void watch_report(struct sim_json_writer *answer)
 struct places watch_last_places(bool is_by_panic)
 {
     if (machine.is_go) {
-        return stacks_read_go(sim_format("%s", output_traceback()));
+        return stacks_read_go(sim_format("%s", console_traceback()));
     }
-    struct call_stack stack = is_by_panic && output_panic_stack()->count > 0
-                                  ? *output_panic_stack()
+    struct call_stack stack = is_by_panic && console_panic_stack()->count > 0
+                                  ? *console_panic_stack()
                                   : stacks_of(current);
     return stacks_places(&stack);
 }
