@@ -222,13 +222,13 @@ static void probe(struct sim_kernel *kernel, struct stream_end *end)
     const struct stream_end *peer = end->peer;
     uint64_t now_us = kernel__now_us(all);
     if (wants_keepalives(end) && now_us >= next_probe_us(all, end)) {
-        bool is_answered =
+        bool gets_reply =
             all->of[peer->node].has_power &&
             (peer->node == end->node ||
              all->world.is_linked(all->world.context, end->node, peer->node));
-        if (is_answered && peer->state == END_GONE) {
+        if (gets_reply && peer->state == END_GONE) {
             fail(end, LINUX_ECONNRESET);
-        } else if (is_answered) {
+        } else if (gets_reply) {
             end->heard_us = now_us;
             end->n_probes = 0;
         } else if (++end->n_probes >

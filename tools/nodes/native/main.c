@@ -131,11 +131,11 @@ int main(int argc, char **argv)
         bool starts =
             strcmp(or_default(input_text(input, "input"), ""), "start") == 0;
         if (starts && input_member(input, "life") == NULL) {
-            declaration_put(answer_object());
+            declaration_put(output_object());
         } else if (starts) {
             run_incarnation(input, was_stopped);
         }
-        answer_send();
+        output_send();
         cJSON_Delete(input);
     }
 }

@@ -141,7 +141,7 @@ static void take_exit(int status)
 {
     if (is_on_purpose(status)) {
         incarnation.has_exited = true;
-        sim_json_put_number(answer_object(), "exited", (uint64_t)status);
+        sim_json_put_number(output_object(), "exited", (uint64_t)status);
         threads_halt();
     }
     if (incarnation.is_setup && status != 0) {

@@ -116,11 +116,11 @@ static bool begin(struct order *order, struct order wanted)
 static void take(struct order *order, struct order wanted)
 {
     if (wanted.node == 0) {
-        sim_json_put_text(answer_object(), "rejected", "never");
+        sim_json_put_text(output_object(), "rejected", "never");
     } else if (begin(order, wanted)) {
-        sim_json_put_bool(answer_object(), "accepted", true);
+        sim_json_put_bool(output_object(), "accepted", true);
     } else {
-        sim_json_put_text(answer_object(), "rejected", "later");
+        sim_json_put_text(output_object(), "rejected", "later");
     }
 }
 
@@ -156,5 +156,5 @@ void admin_take_order(const cJSON *input, const char *kind)
 
 void admin_report(void)
 {
-    answer_move_list("orders", &admin.results);
+    output_move_list("orders", &admin.results);
 }

@@ -15,10 +15,10 @@
 #include "tools/nodes/native/linux/sockets.h"
 #include "tools/nodes/native/linux/threads.h"
 
-/* A client waits so many of the longest election timeouts for an answer. */
+/* A client waits so many of the longest election timeouts for a reply. */
 #define PATIENCE_TIMEOUTS 10u
 
-/* A late answer counts, so some clients of a node wait many times as long. The
+/* A late reply counts, so some clients of a node wait many times as long. The
  * others hang up, because a correct server may need that to free its slots. */
 #define MAX_OVERDUE 32u
 #define OVERDUE_FACTOR 10u
@@ -273,7 +273,7 @@ static long read_overdue(struct connection *connection, char *part)
     return size;
 }
 
-/* Returns 0 if `reply` has the whole answer, or else an error. The `client`, if
+/* Returns 0 if `reply` has the whole reply, or else an error. The `client`, if
  * there is one, waits longer, and gets what has come also after an error. */
 static long receive_reply(struct connection *connection,
                           const struct client *client, struct sim_text *reply)
@@ -418,7 +418,7 @@ static void put_values(struct sim_json_writer *result,
 }
 
 /* Returns whether a read has got the OK of a write. */
-static bool answers_write(const struct sim_text *reply)
+static bool is_reply_to_write(const struct sim_text *reply)
 {
     size_t size = 0;
     return !is_missing(reply) && command_find(reply->bytes, &size) == NULL &&
@@ -445,11 +445,11 @@ static void put_result(struct sim_json_writer *result,
     bool is_read = call == SIM_SERVER_READ;
     bool is_refused = delivery == NOT_SENT ||
                       (error == 0 && is_refusal(request_of(call), reply));
-    bool is_answered = error == 0 && !is_refused;
+    bool has_reply = error == 0 && !is_refused;
     bool fits_ok = matches(ok_of(call), reply);
     bool is_misplaced =
-        is_read && delivery == PIPELINED && answers_write(reply);
-    if (is_answered &&
+        is_read && delivery == PIPELINED && is_reply_to_write(reply);
+    if (has_reply &&
         (fits_ok || is_misplaced || (is_read && is_missing(reply)))) {
         sim_json_put_text(result, "outcome", "ok");
         if (is_misplaced) {
@@ -466,7 +466,7 @@ static void put_result(struct sim_json_writer *result,
     sim_json_put_text(result, "outcome", is_refused ? "refused" : "unknown");
     put_reason(result, error, reply);
     sim_json_put_bool(result, "misfit", is_misfit(error, reply));
-    if (is_answered) {
+    if (has_reply) {
         put_patterns(result, call, "");
     } else if (error != 0 && reply->size > 0) {
         put_framing(result);
@@ -550,5 +550,5 @@ bool clients_take_input(const cJSON *input, const char *kind)
 
 void clients_report(void)
 {
-    answer_move_list("results", &clients.results);
+    output_move_list("results", &clients.results);
 }

@@ -24,11 +24,11 @@ void clients_call(int64_t id, enum sim_server_call call, const char *key,
 /* Begins the call that an input asks for. Returns false for any other kind. */
 bool clients_take_input(const cJSON *input, const char *kind);
 
-/* Adds the results so far to an answer. */
+/* Adds the results so far to a reply. */
 void clients_report(void);
 
 /* Sends a node a request in the form of the settings, from a thread of the kit.
- * Adds the answer to `reply`, and returns whether it is an OK. */
+ * Adds the reply to `reply`, and returns whether it is an OK. */
 bool clients_ask(uint32_t node, const struct sim_server_request *request,
                  struct sim_text *reply);
 

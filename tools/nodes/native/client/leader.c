@@ -145,18 +145,18 @@ void leader_begin(void)
     }
 }
 
-void leader_report(struct sim_json_writer *answer)
+void leader_report(struct sim_json_writer *output)
 {
     if (!leader.is_news) {
         return;
     }
     leader.is_news = false;
-    sim_json_open_object(answer, "claim");
-    sim_json_put_bool(answer, "leads", leader.claim.leads);
+    sim_json_open_object(output, "claim");
+    sim_json_put_bool(output, "leads", leader.claim.leads);
     if (leader.claim.leads) {
-        sim_json_put_number(answer, "term", leader.claim.term);
+        sim_json_put_number(output, "term", leader.claim.term);
     } else {
-        pipe_put_text(answer, "text", leader.reply.bytes);
+        pipe_put_text(output, "text", leader.reply.bytes);
     }
-    sim_json_close_object(answer);
+    sim_json_close_object(output);
 }

@@ -15,6 +15,6 @@ void leader_begin(void);
 void leader_take_output(const void *stream, const char *data, size_t size);
 
 /* Adds to an answer what the node has said since the last one. */
-void leader_report(struct sim_json_writer *answer);
+void leader_report(struct sim_json_writer *output);
 
 #endif

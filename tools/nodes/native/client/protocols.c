@@ -344,7 +344,7 @@ static size_t take_http(const struct sim_text *got, bool is_at_end,
                         struct sim_text *text)
 {
     struct head head = read_head(got, got->bytes);
-    /* An interim reply is not the answer, but after 101 no other follows. */
+    /* An interim reply is not the reply, but after 101 no other follows. */
     while (head.body != NULL && head.status / 100 == 1 && head.status != 101) {
         head = read_head(got, head.body);
     }

@@ -5,7 +5,7 @@
 #include "tools/nodes/native/linux/pipe.h"
 
 /* Returns the answer, an object that is open for more members. */
-struct sim_json_writer *answer_object(void);
+struct sim_json_writer *output_object(void);
 
 /* Adds that the user's file may be wrong `about` "commands", "writes", "reads"
  * or "snapshots". raftsim tries that part in a run without faults, and prints
@@ -14,12 +14,12 @@ __attribute__((format(printf, 2, 3))) void
 answer_doubt(const char *about, const char *format, ...);
 
 /* Sends the answer, and begins the next one. */
-void answer_send(void);
+void output_send(void);
 
 /* Drops the step's answer, and returns an empty one. */
-struct sim_json_writer *answer_anew(void);
+struct sim_json_writer *output_reset(void);
 
 /* Adds the items as a list, unless there are none, and empties them. */
-void answer_move_list(const char *name, struct sim_json_writer *items);
+void output_move_list(const char *name, struct sim_json_writer *items);
 
 #endif

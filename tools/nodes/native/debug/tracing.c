@@ -42,33 +42,33 @@ void watch_note_call(const char *what, uint32_t to, const char *path)
     }
 }
 
-static void put_item(struct sim_json_writer *answer, const char *what,
+static void put_item(struct sim_json_writer *output, const char *what,
                      uint32_t value, const char *text,
                      const struct places *places)
 {
-    sim_json_open_object(answer, NULL);
-    sim_json_put_text(answer, "what", what);
-    sim_json_put_number(answer, "value", value);
-    pipe_put_text(answer, "text", text);
-    sim_json_open_list(answer, "stack");
+    sim_json_open_object(output, NULL);
+    sim_json_put_text(output, "what", what);
+    sim_json_put_number(output, "value", value);
+    pipe_put_text(output, "text", text);
+    sim_json_open_list(output, "stack");
     for (size_t i = 0; places != NULL && i < places->count; i++) {
-        sim_json_open_object(answer, NULL);
-        sim_json_put_text(answer, "file", places->items[i].file);
-        sim_json_put_number(answer, "line", places->items[i].line);
-        pipe_put_text(answer, "function", places->items[i].function);
-        sim_json_close_object(answer);
+        sim_json_open_object(output, NULL);
+        sim_json_put_text(output, "file", places->items[i].file);
+        sim_json_put_number(output, "line", places->items[i].line);
+        pipe_put_text(output, "function", places->items[i].function);
+        sim_json_close_object(output);
     }
-    sim_json_close_list(answer);
-    sim_json_close_object(answer);
+    sim_json_close_list(output);
+    sim_json_close_object(output);
 }
 
-static void put_lines(struct sim_json_writer *answer)
+static void put_lines(struct sim_json_writer *output)
 {
     char *lines = console_last_lines();
     if (watch.lines == NULL || strcmp(lines, watch.lines) != 0) {
         for (const char *at = lines; *at != '\0'; at = strchr(at, '\n') + 1) {
             char *line = sim_format("%.*s", (int)strcspn(at, "\n"), at);
-            put_item(answer, "print", false, line, NULL);
+            put_item(output, "print", false, line, NULL);
             free(line);
         }
     }
@@ -117,7 +117,7 @@ static const char *deed_of(const struct thread *thread,
     return "";
 }
 
-static void put_holder(struct sim_json_writer *answer,
+static void put_holder(struct sim_json_writer *output,
                        const struct thread *waiter)
 {
     const struct thread *thread = threads_find(waiter->futex[OWNER_OF_MUTEX]);
@@ -125,7 +125,7 @@ static void put_holder(struct sim_json_writer *answer,
         struct call_stack stack = stacks_of(thread);
         struct places places = stacks_places(&stack);
         bool is_other = thread != waiter;
-        put_item(answer, "holds", false,
+        put_item(output, "holds", false,
                  is_other ? deed_of(thread, &stack) : "is that same thread",
                  is_other ? &places : NULL);
     }
@@ -134,7 +134,7 @@ static void put_holder(struct sim_json_writer *answer,
 /* Of threads that leak, only so many and the last one are worth unwinding. */
 #define MAX_WAITS 128u
 
-static void put_waits(struct sim_json_writer *answer)
+static void put_waits(struct sim_json_writer *output)
 {
     const struct thread *thread;
     for (size_t i = 0; (thread = threads_at(i)) != NULL; i++) {
@@ -148,35 +148,35 @@ static void put_waits(struct sim_json_writer *answer)
             continue;
         }
         bool is_at_lock = waits_for_lock(thread, &stack);
-        put_item(answer, "wait", is_at_lock, deed, &places);
+        put_item(output, "wait", is_at_lock, deed, &places);
         if (is_at_lock && stacks_is_in(&stack, "pthread_mutex_lock")) {
-            put_holder(answer, thread);
+            put_holder(output, thread);
         }
     }
 }
 
-void watch_report(struct sim_json_writer *answer)
+void watch_report(struct sim_json_writer *output)
 {
     if (!watch.is_on) {
         return;
     }
-    sim_json_open_list(answer, "watched");
+    sim_json_open_list(output, "watched");
     for (size_t i = 0; i < watch.n_calls; i++) {
         const struct watched_call *call = &watch.calls[i];
         struct places places = stacks_places(&call->stack);
-        put_item(answer, call->what, call->to, call->path, &places);
+        put_item(output, call->what, call->to, call->path, &places);
         free(call->path);
     }
     watch.n_calls = 0;
-    put_lines(answer);
+    put_lines(output);
     if (console_panic_stack()->count > 0) {
         struct places places = stacks_places(console_panic_stack());
-        put_item(answer, "panic", false, console_panic(), &places);
+        put_item(output, "panic", false, console_panic(), &places);
     }
     if (!machine.is_go) { /* Its threads do not tell where goroutines wait. */
-        put_waits(answer);
+        put_waits(output);
     }
-    sim_json_close_list(answer);
+    sim_json_close_list(output);
 }
 
 /* --- the end -------------------------------------------------------------- */
@@ -198,12 +198,12 @@ void watch_end(const char *deed, bool is_by_panic)
         return;
     }
     struct places places = watch_last_places(is_by_panic);
-    struct sim_json_writer *answer = answer_anew();
-    pipe_put_text(answer, "crashed", deed);
-    sim_json_open_list(answer, "watched");
-    put_lines(answer);
-    put_item(answer, "raise", true, deed, &places);
-    sim_json_close_list(answer);
-    answer_send();
+    struct sim_json_writer *output = output_reset();
+    pipe_put_text(output, "crashed", deed);
+    sim_json_open_list(output, "watched");
+    put_lines(output);
+    put_item(output, "raise", true, deed, &places);
+    sim_json_close_list(output);
+    output_send();
     _exit(1);
 }

@@ -14,7 +14,7 @@ void watch_take_input(const cJSON *input);
 void watch_note_call(const char *what, uint32_t to, const char *path);
 
 /* Adds "watched" to the answer if this step is watched. */
-void watch_report(struct sim_json_writer *answer);
+void watch_report(struct sim_json_writer *output);
 
 /* Returns where the program comes to its end in the current thread. */
 struct places watch_last_places(bool is_by_panic);

@@ -29,7 +29,7 @@ static struct {
     struct description *socket;
     struct thread *reader; /* This thread, if any, blocks in a read of it. */
     struct sim_text to_glue, from_glue;
-    bool is_asked; /* The glue still owes an answer. */
+    bool is_asked; /* The glue still owes a reply. */
     uint64_t from; /* The latest question began at this index. */
     bool takes_long_lines;
 
@@ -115,10 +115,10 @@ void glue_invalid(const char *format, ...)
     va_start(list, format);
     sim_text_add_list(&text, format, list);
     va_end(list);
-    sim_json_rewind(answer_object());
-    pipe_put_text(answer_object(), "invalid", text.bytes);
-    watch_report(answer_object());
-    answer_send();
+    sim_json_rewind(output_object());
+    pipe_put_text(output_object(), "invalid", text.bytes);
+    watch_report(output_object());
+    output_send();
     _Exit(2);
 }
 
@@ -157,9 +157,9 @@ static const char *given_with(const char *digits, size_t n_digits)
 /* A Raft that keeps commands in a buffer of a fixed size cuts each long one at
  * the same place. Such an entry counts as a no-op, so the Raft would seem to
  * stall. A single one may be a change that is half made. */
-static void check_entries(const char *answer)
+static void check_entries(const char *reply)
 {
-    for (const char *at = answer;
+    for (const char *at = reply;
          glue.n_given > 0 && (at = strstr(at, COMMAND_BEGINNING)) != NULL;) {
         at += strlen(COMMAND_BEGINNING);
         size_t n_digits = strspn(at, DIGITS);
@@ -168,7 +168,7 @@ static void check_entries(const char *answer)
         if (whole == NULL) {
             continue;
         }
-        const char *line = memrchr(answer, '\n', (size_t)(at - answer));
+        const char *line = memrchr(reply, '\n', (size_t)(at - reply));
         uint64_t index = line != NULL ? strtoull(line, NULL, 10) : 0;
         size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
         bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
@@ -191,7 +191,7 @@ static void check_entries(const char *answer)
 /* --- the state ------------------------------------------------------------ */
 
 /* Cuts off the line "." if the glue has written it. */
-static bool take_answer(void)
+static bool take_reply(void)
 {
     struct sim_text *text = &glue.from_glue;
     size_t size = text->size;
@@ -213,10 +213,10 @@ static bool take_answer(void)
 static char *ask(uint64_t from, size_t line_bytes)
 {
     static const char verb[] = "state ";
-    /* An answer that came late may be older than what the node has done since.
+    /* A reply that came late may be older than what the node has done since.
      */
     if (glue.socket == NULL || incarnation.has_exited ||
-        (glue.is_asked && !take_answer())) {
+        (glue.is_asked && !take_reply())) {
         return NULL;
     }
     glue.is_asked = true;
@@ -231,17 +231,17 @@ static char *ask(uint64_t from, size_t line_bytes)
         while (!threads_run()) {
         }
     }
-    return take_answer() ? glue.from_glue.bytes : NULL;
+    return take_reply() ? glue.from_glue.bytes : NULL;
 }
 
 char *glue_ask(uint64_t from)
 {
     assert(current == NULL);
-    char *answer = ask(from, 0);
-    if (answer != NULL) {
-        check_entries(answer);
+    char *reply = ask(from, 0);
+    if (reply != NULL) {
+        check_entries(reply);
     }
-    return answer;
+    return reply;
 }
 
 /* --- other lines ---------------------------------------------------------- */
@@ -251,9 +251,9 @@ char *glue_ask(uint64_t from)
 static int count_threads_for(size_t line_bytes)
 {
     int before = threads_next_id();
-    bool answers = glue.reader != NULL && glue.to_glue.size == 0 &&
+    bool replies = glue.reader != NULL && glue.to_glue.size == 0 &&
                    ask(glue.from, line_bytes) != NULL;
-    return answers ? threads_next_id() - before : -1;
+    return replies ? threads_next_id() - before : -1;
 }
 
 /* The earlier header takes the newline after a full piece for a line of its

@@ -67,43 +67,43 @@ static bool has_moved(const struct log *seen)
            seen->snapshot_term != state.log.snapshot_term;
 }
 
-static void put_nodes(struct sim_json_writer *answer, const char *key,
+static void put_nodes(struct sim_json_writer *output, const char *key,
                       uint32_t set)
 {
     for (uint32_t node = 1; node <= machine.nodes; node++) {
         if ((set >> node & 1u) != 0) {
-            sim_json_put_number(answer, key, node);
+            sim_json_put_number(output, key, node);
         }
     }
 }
 
-static void put_members(struct sim_json_writer *answer, const uint32_t *sets)
+static void put_members(struct sim_json_writer *output, const uint32_t *sets)
 {
     static const char *const keys[] = {"voters", "learners", "old_voters"};
-    put_nodes(answer, "add", sets[ADDED]);
-    put_nodes(answer, "remove", sets[REMOVED]);
+    put_nodes(output, "add", sets[ADDED]);
+    put_nodes(output, "remove", sets[REMOVED]);
     if (sets[VOTERS] != 0) {
-        sim_json_open_object(answer, "members");
+        sim_json_open_object(output, "members");
         for (unsigned set = VOTERS; set <= OLD_VOTERS; set++) {
-            sim_json_open_list(answer, keys[set]);
-            put_nodes(answer, NULL, sets[set]);
-            sim_json_close_list(answer);
+            sim_json_open_list(output, keys[set]);
+            put_nodes(output, NULL, sets[set]);
+            sim_json_close_list(output);
         }
-        sim_json_close_object(answer);
+        sim_json_close_object(output);
     }
 }
 
-/* Adds the log's change to the answer, or all of it after a new snapshot. */
+/* Adds the log's change to the output, or all of it after a new snapshot. */
 static void report_log(struct log *seen)
 {
-    struct sim_json_writer *answer = answer_object();
+    struct sim_json_writer *output = output_object();
     struct log *log = &state.log;
     bool is_new = has_moved(seen);
     if (is_new) {
-        sim_json_open_object(answer, "snapshot");
-        sim_json_put_number(answer, "index", seen->snapshot);
-        sim_json_put_number(answer, "term", seen->snapshot_term);
-        sim_json_close_object(answer);
+        sim_json_open_object(output, "snapshot");
+        sim_json_put_number(output, "index", seen->snapshot);
+        sim_json_put_number(output, "term", seen->snapshot_term);
+        sim_json_close_object(output);
         log_cut(log, 0);
         log->snapshot = seen->snapshot;
         log->snapshot_term = seen->snapshot_term;
@@ -112,27 +112,27 @@ static void report_log(struct log *seen)
     uint64_t first = first_change(seen);
     assert(first <= last_of(log) + 1);
     if (is_new || first <= last_of(log)) {
-        sim_json_put_number(answer, "truncate", first);
+        sim_json_put_number(output, "truncate", first);
     }
     log_cut(log, first - log->first);
     if (first > last_of(seen)) {
         return;
     }
-    sim_json_open_list(answer, "append");
+    sim_json_open_list(output, "append");
     for (size_t i = first - seen->first; i < seen->count; i++) {
         struct entry *entry = &seen->entries[i];
-        sim_json_open_object(answer, NULL);
-        sim_json_put_number(answer, "term", entry->term);
-        put_members(answer, entry->sets);
+        sim_json_open_object(output, NULL);
+        sim_json_put_number(output, "term", entry->term);
+        put_members(output, entry->sets);
         if (entry->command != NULL) {
-            sim_json_put_text(answer, "command", entry->command);
+            sim_json_put_text(output, "command", entry->command);
             state.has_seen_command = true;
         }
-        sim_json_close_object(answer);
+        sim_json_close_object(output);
         log_append(log, *entry);
         entry->command = NULL;
     }
-    sim_json_close_list(answer);
+    sim_json_close_list(output);
 }
 
 /* --- a look --------------------------------------------------------------- */
@@ -175,13 +175,13 @@ bool state_look(void)
 
 void state_report(void)
 {
-    struct sim_json_writer *answer = answer_object();
-    sim_json_put_text(answer, "role", state.node.role);
-    sim_json_put_number(answer, "term", state.node.term);
+    struct sim_json_writer *output = output_object();
+    sim_json_put_text(output, "role", state.node.role);
+    sim_json_put_number(output, "term", state.node.term);
     if (settings.shows_vote) {
-        sim_json_put_number(answer, "vote", state.node.vote);
+        sim_json_put_number(output, "vote", state.node.vote);
     }
-    sim_json_put_number(answer, "commit", state.node.commit);
+    sim_json_put_number(output, "commit", state.node.commit);
 }
 
 bool state_has_news(void)
@@ -234,10 +234,10 @@ void state_take_order(const cJSON *input, const char *kind)
 {
     struct sim_text line = {0};
     if (!state_leads()) {
-        sim_json_put_number(answer_object(), "rejected", 0);
+        sim_json_put_number(output_object(), "rejected", 0);
         return;
     }
-    sim_json_put_bool(answer_object(), "accepted", true);
+    sim_json_put_bool(output_object(), "accepted", true);
     if (strcmp(kind, "change") == 0) {
         add_nodes(&line, input, "voters");
         add_nodes(&line, input, "learners");

@@ -119,8 +119,8 @@ static bool has_bit(const uint64_t *set, size_t bit)
     return set != NULL && (set[bit / 64] >> bit % 64 & 1) != 0;
 }
 
-/* Counts what is ready in the sets, and leaves only that if it `answers`. */
-static long go_through_sets(const struct select_query *query, bool answers)
+/* Counts what is ready in the sets, and leaves only that if it `updates`. */
+static long go_through_sets(const struct select_query *query, bool updates)
 {
     static const unsigned counted[] = {POLLIN | POLLHUP | POLLERR,
                                        POLLOUT | POLLERR, POLLPRI};
@@ -137,7 +137,7 @@ static long go_through_sets(const struct select_query *query, bool answers)
             }
             if ((description_events(description) & counted[kind]) != 0) {
                 count++;
-            } else if (answers) {
+            } else if (updates) {
                 set[i / 64] &= ~(UINT64_C(1) << i % 64);
             }
         }
