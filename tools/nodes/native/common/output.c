@@ -6,8 +6,8 @@
 
 static struct {
     struct sim_json_writer writer;
-    const char *doubt_about; /* NULL if this step has no doubt */
-    struct sim_text doubt;
+    const char *suspect; /* NULL if this step has no suspicion */
+    struct sim_text suspicion;
 } output;
 
 struct sim_json_writer *output_object(void)
@@ -18,14 +18,14 @@ struct sim_json_writer *output_object(void)
     return &output.writer;
 }
 
-void answer_doubt(const char *about, const char *format, ...)
+void output_suspect(const char *about, const char *format, ...)
 {
-    if (output.doubt_about == NULL) {
+    if (output.suspect == NULL) {
         va_list list;
         va_start(list, format);
-        output.doubt_about = about;
-        output.doubt.size = 0;
-        sim_text_add_list(&output.doubt, format, list);
+        output.suspect = about;
+        output.suspicion.size = 0;
+        sim_text_add_list(&output.suspicion, format, list);
         va_end(list);
     }
 }
@@ -33,12 +33,12 @@ void answer_doubt(const char *about, const char *format, ...)
 void output_send(void)
 {
     struct sim_json_writer *writer = output_object();
-    if (output.doubt_about != NULL) {
+    if (output.suspect != NULL) {
         sim_json_open_object(writer, "doubt");
-        sim_json_put_text(writer, "about", output.doubt_about);
-        pipe_put_text(writer, "text", output.doubt.bytes);
+        sim_json_put_text(writer, "about", output.suspect);
+        pipe_put_text(writer, "text", output.suspicion.bytes);
         sim_json_close_object(writer);
-        output.doubt_about = NULL;
+        output.suspect = NULL;
     }
     sim_json_close_object(writer);
     pipe_send(writer);
@@ -47,7 +47,7 @@ void output_send(void)
 struct sim_json_writer *output_reset(void)
 {
     sim_json_rewind(&output.writer);
-    output.doubt_about = NULL;
+    output.suspect = NULL;
     return output_object();
 }
 

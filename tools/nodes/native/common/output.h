@@ -11,7 +11,7 @@ struct sim_json_writer *output_object(void);
  * or "snapshots". raftsim tries that part in a run without faults, and prints
  * the text only if it fails there too. The first doubt of a step counts. */
 __attribute__((format(printf, 2, 3))) void
-answer_doubt(const char *about, const char *format, ...);
+output_suspect(const char *about, const char *format, ...);
 
 /* Sends the answer, and begins the next one. */
 void output_send(void);

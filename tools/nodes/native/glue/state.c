@@ -17,7 +17,7 @@
 /* No log reaches this index, which still fits an int. */
 #define BEYOND_LOG UINT64_C(1000000000)
 
-/* The glue is doubted if the log shows no command after more than so many
+/* The glue is suspected if the log shows no command after more than so many
  * commands and election timeouts. */
 #define PATIENCE_COMMANDS 8u
 #define PATIENCE_TIMEOUTS 3u
@@ -206,12 +206,13 @@ void state_propose(const char *digits)
     if (!state.has_seen_command && state.n_proposals > PATIENCE_COMMANDS &&
         machine.now_ns >
             state.first_proposal_ns + PATIENCE_TIMEOUTS * machine.timeout_ns) {
-        answer_doubt("commands",
-                     "the glue was given %u commands on the leader, but none "
-                     "is in the %zu entries that it shows. It has to make the "
-                     "leader append the text that it is given, and show each "
-                     "entry with that text.",
-                     state.n_proposals - 1, state.log.count);
+        output_suspect(
+            "commands",
+            "the glue was given %u commands on the leader, but none "
+            "is in the %zu entries that it shows. It has to make the "
+            "leader append the text that it is given, and show each "
+            "entry with that text.",
+            state.n_proposals - 1, state.log.count);
     }
     glue_tell("propose " COMMAND_BEGINNING "%s" COMMAND_END, digits);
 }

@@ -30,7 +30,7 @@ static struct {
 static _Noreturn void refuse(const char *about, const char *line,
                              const char *advice)
 {
-    answer_doubt(about, "the glue has told \"%.100s\". %s", line, advice);
+    output_suspect(about, "the glue has told \"%.100s\". %s", line, advice);
     glue_invalid("its glue told \"%.100s\"", line);
 }
 
