@@ -88,7 +88,7 @@ void sim_fs_release(struct sim_inode *inode)
 /* --- contents ------------------------------------------------------------- */
 
 /* Returns the position at which the name is, or has to be inserted. */
-static size_t place_of(const struct sim_fs_content *content, const char *name)
+static size_t index_of(const struct sim_fs_content *content, const char *name)
 {
     size_t at;
     SIM_BISECT(at, 0, content->n_names,
@@ -99,7 +99,7 @@ static size_t place_of(const struct sim_fs_content *content, const char *name)
 struct sim_inode *fs__look_up(const struct sim_fs_content *content,
                               const char *name)
 {
-    size_t at = place_of(content, name);
+    size_t at = index_of(content, name);
     return at < content->n_names && strcmp(content->names[at].text, name) == 0
                ? content->names[at].inode
                : NULL;
@@ -118,16 +118,16 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
     assert(name[0] != '\0');
     struct sim_fs_content *content = is_live ? &folder->live : &folder->durable;
     struct sim_inode *old = fs__look_up(content, name);
-    size_t place = place_of(content, name);
+    size_t index = index_of(content, name);
     content->names = sim_grow(content->names, &content->names_capacity,
                               content->n_names + 1, sizeof *content->names);
-    struct sim_fs_name *at = &content->names[place];
+    struct sim_fs_name *at = &content->names[index];
     if (old == NULL && inode != NULL) {
-        memmove(at + 1, at, (content->n_names++ - place) * sizeof *at);
+        memmove(at + 1, at, (content->n_names++ - index) * sizeof *at);
         *at = (struct sim_fs_name){sim_strdup(name), inode};
     } else if (old != NULL && inode == NULL) {
         free(at->text);
-        memmove(at, at + 1, (--content->n_names - place) * sizeof *at);
+        memmove(at, at + 1, (--content->n_names - index) * sizeof *at);
     } else if (old != NULL) {
         at->inode = inode;
     }

@@ -64,8 +64,8 @@ bool sim_kernel_exceeds_disk(struct sim_kernel *kernel)
 
 /* --- corruption ----------------------------------------------------------- */
 
-/* Returns the place of a file's corrupted byte in words, to be freed. */
-static char *place_of_damage(const struct sim_inode *file)
+/* Returns where a file's corrupted byte is, as text, to be freed. */
+static char *describe_damage(const struct sim_inode *file)
 {
     struct sim_text path = {0};
     sim_fs_add_path(&path, file);
@@ -83,11 +83,11 @@ bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,
 {
     const struct sim_inode *file = sim_fs_corrupt(kernel->fs, record, prng);
     if (file != NULL && !kernel->all->is_alone) {
-        char *place = place_of_damage(file);
+        char *location = describe_damage(file);
         kernel__report(kernel,
                        sim_format("a bit is flipped at %s, which has %zu bytes",
-                                  place, file->live.size));
-        free(place);
+                                  location, file->live.size));
+        free(location);
     }
     return file != NULL;
 }
@@ -98,7 +98,7 @@ static void note_read(struct sim_kernel *kernel, const struct sim_inode *file,
     if (file->damaged_byte != 0 && kernel->damage_read == NULL &&
         file->damaged_at >= offset && file->damaged_at - offset < size &&
         bytes[file->damaged_at - offset] == file->damaged_byte) {
-        kernel->damage_read = place_of_damage(file);
+        kernel->damage_read = describe_damage(file);
     }
 }
 

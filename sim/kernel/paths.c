@@ -23,54 +23,55 @@ static struct path path_at(const struct sim_call_value *arguments)
                          arguments[1].size};
 }
 
-/* A place is where a path leads. */
-struct place {
+/* The result of following a path. */
+struct lookup {
     struct sim_inode *folder;
     char name[NAME_SIZE];    /* It is empty after ".", ".." or the root. */
     struct sim_inode *inode; /* It is NULL if nothing has that name. */
     bool ends_in_slash;
 };
 
-static void provide(struct sim_kernel *kernel, struct place *place)
+static void provide(struct sim_kernel *kernel, struct lookup *lookup)
 {
-    place->inode = sim_fs_create(kernel->fs, place->folder, place->name, true);
-    sim_fs_sync_at_once(kernel->fs, place->folder);
+    lookup->inode =
+        sim_fs_create(kernel->fs, lookup->folder, lookup->name, true);
+    sim_fs_sync_at_once(kernel->fs, lookup->folder);
 }
 
 /* Goes on to the next part of a path. Returns an error, or 0. */
-static int64_t enter(struct sim_kernel *kernel, struct place *place,
+static int64_t enter(struct sim_kernel *kernel, struct lookup *lookup,
                      const uint8_t *part, size_t size, bool provides)
 {
     assert(size > 0);
-    if (place->inode == NULL && provides && place->folder->n_links > 0) {
-        provide(kernel, place);
+    if (lookup->inode == NULL && provides && lookup->folder->n_links > 0) {
+        provide(kernel, lookup);
     }
-    if (place->inode == NULL || !place->inode->is_folder) {
-        return place->inode == NULL ? -LINUX_ENOENT : -LINUX_ENOTDIR;
+    if (lookup->inode == NULL || !lookup->inode->is_folder) {
+        return lookup->inode == NULL ? -LINUX_ENOENT : -LINUX_ENOTDIR;
     }
     if (size >= NAME_SIZE) {
         return -LINUX_ENAMETOOLONG;
     }
-    place->folder = place->inode;
-    memcpy(place->name, part, size);
-    place->name[size] = '\0';
-    if (size <= 2 && strspn(place->name, ".") == size) {
-        place->inode = size == 2 ? place->folder->parent : place->folder;
-        place->name[0] = '\0';
+    lookup->folder = lookup->inode;
+    memcpy(lookup->name, part, size);
+    lookup->name[size] = '\0';
+    if (size <= 2 && strspn(lookup->name, ".") == size) {
+        lookup->inode = size == 2 ? lookup->folder->parent : lookup->folder;
+        lookup->name[0] = '\0';
     } else {
-        place->inode = sim_fs_look_up(place->folder, place->name);
+        lookup->inode = sim_fs_look_up(lookup->folder, lookup->name);
     }
     return 0;
 }
 
 /* Follows a path. Returns an error, or 0. */
 static int64_t find(struct sim_kernel *kernel, struct path path, bool provides,
-                    struct place *place)
+                    struct lookup *lookup)
 {
     const uint8_t *at = path.bytes;
     const uint8_t *end = at + path.size;
     struct sim_inode *root = sim_fs_root(kernel->fs);
-    *place = (struct place){.folder = root, .inode = root};
+    *lookup = (struct lookup){.folder = root, .inode = root};
     if (at == end || memchr(at, '\0', path.size) != NULL) {
         return at == end ? -LINUX_ENOENT : -LINUX_EINVAL;
     }
@@ -79,33 +80,33 @@ static int64_t find(struct sim_kernel *kernel, struct path path, bool provides,
         if (file == NULL || file->inode == NULL) {
             return file == NULL ? -LINUX_EBADF : -LINUX_ENOTDIR;
         }
-        place->inode = file->inode;
+        lookup->inode = file->inode;
     } else if (*at != '/') {
-        enter(kernel, place, (const uint8_t *)"cwd", 3, false);
+        enter(kernel, lookup, (const uint8_t *)"cwd", 3, false);
     }
-    place->ends_in_slash = end[-1] == '/';
+    lookup->ends_in_slash = end[-1] == '/';
     while (at < end) {
         const uint8_t *slash = memchr(at, '/', (size_t)(end - at));
         size_t size = (size_t)((slash != NULL ? slash : end) - at);
         int64_t error =
-            size == 0 ? 0 : enter(kernel, place, at, size, provides);
+            size == 0 ? 0 : enter(kernel, lookup, at, size, provides);
         if (error != 0) {
             return error;
         }
         at += size + (slash != NULL);
     }
-    return place->ends_in_slash && place->inode != NULL &&
-                   !place->inode->is_folder
+    return lookup->ends_in_slash && lookup->inode != NULL &&
+                   !lookup->inode->is_folder
                ? -LINUX_ENOTDIR
                : 0;
 }
 
 /* Follows the path of something that has to exist. */
 static int64_t find_existing(struct sim_kernel *kernel, struct path path,
-                             struct place *place)
+                             struct lookup *lookup)
 {
-    int64_t error = find(kernel, path, false, place);
-    return error == 0 && place->inode == NULL ? -LINUX_ENOENT : error;
+    int64_t error = find(kernel, path, false, lookup);
+    return error == 0 && lookup->inode == NULL ? -LINUX_ENOENT : error;
 }
 
 static void set_label(struct sim_inode *inode, struct path path)
@@ -116,22 +117,23 @@ static void set_label(struct sim_inode *inode, struct path path)
                                   (path.size < 80 ? 0 : path.size - 80));
 }
 
-/* Makes a file or a folder at a place that is free. Returns an error, or 0. */
-static int64_t create(struct sim_kernel *kernel, struct place *place,
+/* Makes a file or a folder under a name that is free. Returns an error, or 0.
+ */
+static int64_t create(struct sim_kernel *kernel, struct lookup *lookup,
                       struct path path, bool is_folder)
 {
-    assert(place->inode == NULL);
-    if (place->folder->n_links == 0) {
+    assert(lookup->inode == NULL);
+    if (lookup->folder->n_links == 0) {
         return -LINUX_ENOENT;
     }
     /* A folder needs a block at once, but an empty file needs only an inode. */
     if (is_folder && files__is_full(kernel)) {
-        return files__fail(kernel, "creating a folder in", place->folder);
+        return files__fail(kernel, "creating a folder in", lookup->folder);
     }
-    place->inode =
-        sim_fs_create(kernel->fs, place->folder, place->name, is_folder);
-    place->inode->modified_us = place->folder->modified_us = kernel->call_us;
-    set_label(place->inode, path);
+    lookup->inode =
+        sim_fs_create(kernel->fs, lookup->folder, lookup->name, is_folder);
+    lookup->inode->modified_us = lookup->folder->modified_us = kernel->call_us;
+    set_label(lookup->inode, path);
     return 0;
 }
 
@@ -139,12 +141,12 @@ int64_t files__provide(struct sim_kernel *kernel,
                        const struct sim_call_value *arguments)
 {
     const struct path path = {-1, arguments[0].bytes, arguments[0].size};
-    struct place place;
-    int64_t error = find(kernel, path, true, &place);
-    if (error == 0 && place.inode == NULL) {
-        provide(kernel, &place);
+    struct lookup lookup;
+    int64_t error = find(kernel, path, true, &lookup);
+    if (error == 0 && lookup.inode == NULL) {
+        provide(kernel, &lookup);
     }
-    return error != 0 || place.inode->is_folder ? error : -LINUX_EEXIST;
+    return error != 0 || lookup.inode->is_folder ? error : -LINUX_EEXIST;
 }
 
 void files__format(struct sim_kernel *kernel)
@@ -173,24 +175,24 @@ static enum open_kind device_at(struct path path)
 }
 
 static int64_t open_inode(struct sim_kernel *kernel, struct path path,
-                          int64_t flags, struct place *place)
+                          int64_t flags, struct lookup *lookup)
 {
     bool creates = (flags & LINUX_O_CREAT) != 0;
-    int64_t error = find(kernel, path, creates, place);
+    int64_t error = find(kernel, path, creates, lookup);
     if (error != 0) {
         return error;
     }
-    if (place->inode == NULL && !creates) {
+    if (lookup->inode == NULL && !creates) {
         return -LINUX_ENOENT;
     }
-    if (place->inode == NULL) {
-        return place->ends_in_slash ? -LINUX_EISDIR
-                                    : create(kernel, place, path, false);
+    if (lookup->inode == NULL) {
+        return lookup->ends_in_slash ? -LINUX_EISDIR
+                                     : create(kernel, lookup, path, false);
     }
     if (creates && (flags & LINUX_O_EXCL) != 0) {
         return -LINUX_EEXIST;
     }
-    if (place->inode->is_folder) {
+    if (lookup->inode->is_folder) {
         return (flags & (LINUX_O_ACCMODE | LINUX_O_CREAT | LINUX_O_TRUNC)) != 0
                    ? -LINUX_EISDIR
                    : 0;
@@ -199,7 +201,7 @@ static int64_t open_inode(struct sim_kernel *kernel, struct path path,
         return -LINUX_ENOTDIR;
     }
     if ((flags & LINUX_O_TRUNC) != 0) {
-        files__resize(kernel, place->inode, 0);
+        files__resize(kernel, lookup->inode, 0);
     }
     return 0;
 }
@@ -209,16 +211,16 @@ int64_t files__open(struct sim_kernel *kernel,
 {
     const struct path path = path_at(arguments);
     int64_t flags = arguments[2].number;
-    struct place place = {.inode = NULL};
+    struct lookup lookup = {.inode = NULL};
     enum open_kind kind = device_at(path);
     int64_t error =
-        kind == OPEN_INODE ? open_inode(kernel, path, flags, &place) : 0;
+        kind == OPEN_INODE ? open_inode(kernel, path, flags, &lookup) : 0;
     if (error != 0) {
         return error;
     }
     struct open_file *file = kernel__new_file(kernel, kind);
     file->flags = flags;
-    file->inode = place.inode;
+    file->inode = lookup.inode;
     if (file->inode != NULL && files__can_write(file)) {
         file->inode->is_complete = false;
     }
@@ -236,7 +238,7 @@ int64_t files__stat(struct sim_kernel *kernel,
         [OPEN_INODE] = 0100644,     [OPEN_NULL] = 0020666,
         [OPEN_RANDOM] = 0020666,    [OPEN_STREAM] = 0140777,
         [OPEN_DATAGRAMS] = 0140777, [OPEN_PIPE] = 0010600};
-    struct place place = {.inode = NULL};
+    struct lookup lookup = {.inode = NULL};
     enum open_kind kind = device_at(path);
     if (path.size == 0 && path.dir != -1) {
         const struct open_file *file = kernel__file(kernel, path.dir);
@@ -244,15 +246,15 @@ int64_t files__stat(struct sim_kernel *kernel,
             return -LINUX_EBADF;
         }
         kind = file->kind;
-        place.inode = file->inode;
+        lookup.inode = file->inode;
     } else if (kind == OPEN_INODE) {
-        int64_t error = find_existing(kernel, path, &place);
+        int64_t error = find_existing(kernel, path, &lookup);
         if (error != 0) {
             return error;
         }
     }
     const struct sim_inode *inode =
-        place.inode != NULL ? place.inode : &(struct sim_inode){.n_links = 1};
+        lookup.inode != NULL ? lookup.inode : &(struct sim_inode){.n_links = 1};
     kernel__give_number(kernel, inode->is_folder ? 0040755 : modes[kind]);
     kernel__give_number(kernel, inode->number);
     kernel__give_number(kernel, inode->is_folder ? BLOCK_SIZE
@@ -313,20 +315,20 @@ int64_t files__mkdir(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
     const struct path path = path_at(arguments);
-    struct place place;
-    int64_t error = find(kernel, path, true, &place);
+    struct lookup lookup;
+    int64_t error = find(kernel, path, true, &lookup);
     if (error != 0) {
         return error;
     }
-    return place.inode != NULL ? -LINUX_EEXIST
-                               : create(kernel, &place, path, true);
+    return lookup.inode != NULL ? -LINUX_EEXIST
+                                : create(kernel, &lookup, path, true);
 }
 
-static int64_t set_name(struct sim_kernel *kernel, const struct place *place,
+static int64_t set_name(struct sim_kernel *kernel, const struct lookup *lookup,
                         struct sim_inode *inode)
 {
-    sim_fs_link(kernel->fs, place->folder, place->name, inode);
-    place->folder->modified_us = kernel->call_us;
+    sim_fs_link(kernel->fs, lookup->folder, lookup->name, inode);
+    lookup->folder->modified_us = kernel->call_us;
     return 0;
 }
 
@@ -334,38 +336,38 @@ int64_t files__unlink(struct sim_kernel *kernel,
                       const struct sim_call_value *arguments)
 {
     const struct path path = path_at(arguments);
-    struct place place;
-    int64_t error = find_existing(kernel, path, &place);
+    struct lookup lookup;
+    int64_t error = find_existing(kernel, path, &lookup);
     if (error != 0) {
         return error;
     }
-    return place.inode->is_folder ? -LINUX_EISDIR
-                                  : set_name(kernel, &place, NULL);
+    return lookup.inode->is_folder ? -LINUX_EISDIR
+                                   : set_name(kernel, &lookup, NULL);
 }
 
 int64_t files__rmdir(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
     const struct path path = path_at(arguments);
-    struct place place;
-    int64_t error = find_existing(kernel, path, &place);
+    struct lookup lookup;
+    int64_t error = find_existing(kernel, path, &lookup);
     if (error != 0) {
         return error;
     }
-    if (!place.inode->is_folder) {
+    if (!lookup.inode->is_folder) {
         return -LINUX_ENOTDIR;
     }
-    if (place.name[0] == '\0') {
+    if (lookup.name[0] == '\0') {
         return -LINUX_EINVAL;
     }
-    return place.inode->live.n_names > 0 ? -LINUX_ENOTEMPTY
-                                         : set_name(kernel, &place, NULL);
+    return lookup.inode->live.n_names > 0 ? -LINUX_ENOTEMPTY
+                                          : set_name(kernel, &lookup, NULL);
 }
 
 /* Follows the paths of something that exists, and of its new name. */
 static int64_t find_both(struct sim_kernel *kernel, struct path old_path,
-                         struct path new_path, struct place *from,
-                         struct place *to)
+                         struct path new_path, struct lookup *from,
+                         struct lookup *to)
 {
     int64_t error = find_existing(kernel, old_path, from);
     error = error != 0 ? error : find(kernel, new_path, false, to);
@@ -377,8 +379,8 @@ int64_t files__link(struct sim_kernel *kernel,
 {
     const struct path old_path = path_at(&arguments[0]);
     const struct path new_path = path_at(&arguments[2]);
-    struct place from;
-    struct place to;
+    struct lookup from;
+    struct lookup to;
     int64_t error = find_both(kernel, old_path, new_path, &from, &to);
     if (error != 0) {
         return error;
@@ -403,8 +405,8 @@ static bool is_within(const struct sim_inode *inner,
     return inner == outer;
 }
 
-/* Returns the error of a rename between these places, or 0. */
-static int64_t check_rename(const struct place *from, const struct place *to)
+/* Returns the error of a rename between these paths, or 0. */
+static int64_t check_rename(const struct lookup *from, const struct lookup *to)
 {
     assert(from->inode != NULL);
     bool is_folder = from->inode->is_folder;
@@ -447,8 +449,8 @@ int64_t files__rename(struct sim_kernel *kernel,
 {
     const struct path old_path = path_at(&arguments[0]);
     const struct path new_path = path_at(&arguments[2]);
-    struct place from;
-    struct place to;
+    struct lookup from;
+    struct lookup to;
     int64_t error = find_both(kernel, old_path, new_path, &from, &to);
     error = error != 0 ? error : check_rename(&from, &to);
     if (error == 0 && from.inode != to.inode) {

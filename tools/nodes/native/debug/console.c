@@ -206,7 +206,7 @@ bool console_shows_crash(void)
     return console.has_crashed || tells_of_crash(console_last_line());
 }
 
-/* Since Rust 1.73, the message has a line of its own after the place. */
+/* Since Rust 1.73, the message has a line of its own after the location. */
 const char *console_panic(void)
 {
     static struct sim_text text;

@@ -18,7 +18,7 @@
  * crash. Before any other signal, the last lines do not tell the reason. */
 void crash_by_signal(int signal, uintptr_t fault)
 {
-    uintptr_t place = fault != 0 ? loader_code_offset(fault) : 0;
+    uintptr_t location = fault != 0 ? loader_code_offset(fault) : 0;
     debugger_stop_at_end();
     console_forward();
     watch_end(signal == SIGABRT ? "aborts"
@@ -29,9 +29,9 @@ void crash_by_signal(int signal, uintptr_t fault)
     if (signal != SIGABRT) {
         struct sim_text how = {0};
         sim_text_add(&how, "%s (signal %d)", strsignal(signal), signal);
-        if (place != 0) {
+        if (location != 0) {
             sim_text_add(&how, "; 'addr2line -Cfie PROGRAM %#lx' tells where",
-                         (unsigned long)place);
+                         (unsigned long)location);
         }
         pipe_send_text("crashed", how.bytes);
     }
@@ -40,7 +40,7 @@ void crash_by_signal(int signal, uintptr_t fault)
     _exit(128 + signal);
 }
 
-/* Go's line does not have the place, which tells one panic from another. */
+/* Go's line does not have the location, which tells one panic from another. */
 void crash_by_exit(int code)
 {
     bool is_of_go = console_traceback()[0] != '\0';
@@ -56,13 +56,13 @@ void crash_by_exit(int code)
                          code)
                   .text,
         is_by_panic);
-    struct places places =
-        is_of_go ? watch_last_places(true) : (struct places){.count = 0};
-    if (places.count > 0) {
+    struct locations locations =
+        is_of_go ? watch_end_locations(true) : (struct locations){.count = 0};
+    if (locations.count > 0) {
         pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
                                              console_panic() + strlen("panics"),
-                                             basename(places.items->file),
-                                             places.items->line));
+                                             basename(locations.items->file),
+                                             locations.items->line));
     }
 }
 
@@ -70,15 +70,15 @@ void crash_dump_stack(void)
 {
     signal(SIGWINCH, SIG_IGN);
     struct call_stack stack = stacks_of(current);
-    struct places places = stacks_places(&stack);
+    struct locations locations = stacks_locate(&stack);
     dprintf(STDOUT_FILENO, "\n%s",
             machine.is_go
                 ? "A server in Go must not set GOMAXPROCS above 1, or "
                   "its runtime spins.\n"
                 : "");
-    for (size_t i = 0; i < places.count; i++) {
-        dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", places.items[i].file,
-                places.items[i].line, places.items[i].function);
+    for (size_t i = 0; i < locations.count; i++) {
+        dprintf(STDOUT_FILENO, "at %s:%lu, in %s\n", locations.items[i].file,
+                locations.items[i].line, locations.items[i].function);
     }
     _exit(2);
 }

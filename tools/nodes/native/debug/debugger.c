@@ -100,15 +100,15 @@ void debugger_stop_at_end(void)
     }
     if (!debugger.is_started) {
         struct call_stack stack = stacks_of(current);
-        struct places places = stacks_places(&stack);
+        struct locations locations = stacks_locate(&stack);
         /* The address of a caller is the last byte of its call. */
-        uintptr_t address = places.items->address;
+        uintptr_t address = locations.items->address;
         char *last = sim_format("while (unsigned long)$pc - %#lx > 1\n"
                                 "up-silently\n"
                                 "end\n"
                                 "frame\n",
                                 address);
-        start_gdb(places.count > 0 && !machine.is_go ? last : "");
+        start_gdb(locations.count > 0 && !machine.is_go ? last : "");
         free(last);
     }
     program_is_stopped();

@@ -10,8 +10,8 @@ void debugger_take_input(const cJSON *input);
 /* Stops in gdb if this step is asked for, and the program is loaded. */
 void debugger_stop_before_step(void);
 
-/* Stops in gdb if this incarnation is debugged, at the place where the program
- * ends.
+/* Stops in gdb if this incarnation is debugged, at the location where the
+ * program ends.
  */
 void debugger_stop_at_end(void);
 

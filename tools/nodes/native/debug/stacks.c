@@ -17,14 +17,14 @@
 #define INNERMOST_CALLS 5u
 
 #define MAX_OBJECTS 256u
-#define PLACES_IN_SENTENCE 3u
+#define SENTENCE_LOCATIONS 3u
 
 /* This is all that is known of one address. */
 struct site {
     uintptr_t address;
-    const char *symbol;   /* It is NULL until it was looked up. */
-    bool has_places;      /* They were looked up. */
-    struct places places; /* Inlined functions give more than one. */
+    const char *symbol;         /* It is NULL until it was looked up. */
+    bool is_resolved;           /* They were looked up. */
+    struct locations locations; /* Inlined functions give more than one. */
     struct site *next;
 };
 
@@ -264,7 +264,7 @@ bool stacks_is_in(const struct call_stack *stack, const char *text)
     return false;
 }
 
-/* --- places --------------------------------------------------------------- */
+/* --- locations ------------------------------------------------------------ */
 
 static bool is_of_system(const char *path)
 {
@@ -284,20 +284,21 @@ static bool is_of_system(const char *path)
 
 /* `where` is "FILE:LINE", and anything may follow. A function loses its
  * parameters, unless it has no name without them. */
-static void add_place(struct places *places, const char *function,
-                      const char *where, uintptr_t address)
+static void add_location(struct locations *locations, const char *function,
+                         const char *where, uintptr_t address)
 {
     const char *colon = strrchr(where, ':');
     const char *parameters = strrchr(function, '(');
     unsigned long line = colon != NULL ? strtoul(colon + 1, NULL, 10) : 0;
-    if (line > 0 && places->count < STACK_MAX_PLACES && !is_of_system(where)) {
+    if (line > 0 && locations->count < STACK_MAX_LOCATIONS &&
+        !is_of_system(where)) {
         int size = parameters != NULL && parameters > function
                        ? (int)(parameters - function)
                        : (int)strcspn(function, "\n");
         char *file = sim_format("%.*s", (int)(colon - where), where);
         char *real = realpath(file, NULL);
         free(real != NULL ? file : NULL);
-        places->items[places->count++] = (struct source_place){
+        locations->items[locations->count++] = (struct source_location){
             real != NULL ? real : file, sim_format("%.*s", size, function),
             line, address};
     }
@@ -314,8 +315,8 @@ static _Noreturn void become_addr2line(char **words, int output)
 }
 
 /* For some functions in headers, addr2line of binutils 2.40 names the file that
- * includes them. So the innermost place is libdw's, if that knows it. */
-static void correct_place(char **where, size_t *room, uintptr_t address)
+ * includes them. So the innermost location is libdw's, if that knows it. */
+static void correct_location(char **where, size_t *room, uintptr_t address)
 {
     int line = 0;
     void *row = session() != NULL ? dwfl.getsrc(session(), address) : NULL;
@@ -330,8 +331,9 @@ static void correct_place(char **where, size_t *room, uintptr_t address)
     }
 }
 
-/* addr2line prints each address, and then two lines for each of its places. */
-static void read_places(FILE *lines, const struct object *object)
+/* addr2line prints each address, and then two lines for each of its locations.
+ */
+static void read_locations(FILE *lines, const struct object *object)
 {
     struct site *site = NULL;
     char *function = NULL;
@@ -344,10 +346,10 @@ static void read_places(FILE *lines, const struct object *object)
             is_innermost = true;
         } else if (site != NULL && getline(&where, &rooms[1], lines) > 0) {
             if (is_innermost) {
-                correct_place(&where, &rooms[1], site->address);
+                correct_location(&where, &rooms[1], site->address);
             }
             is_innermost = false;
-            add_place(&site->places, function, where, site->address);
+            add_location(&site->locations, function, where, site->address);
         }
     }
     free(function);
@@ -365,8 +367,8 @@ static void look_up(const struct call_stack *stack, const struct object *object)
     int ends[2];
     for (size_t i = 0; i < stack->count; i++) {
         struct site *site = site_at(stack->addresses[i]);
-        if (!site->has_places && object_at(site->address) == object) {
-            site->has_places = true;
+        if (!site->is_resolved && object_at(site->address) == object) {
+            site->is_resolved = true;
             numbers[count] = sim_phrase("%lx", site->address - object->bias);
             words[count + 1] = numbers[count].text;
             count++;
@@ -382,32 +384,33 @@ static void look_up(const struct call_stack *stack, const struct object *object)
     close(ends[1]);
     FILE *lines = fdopen(ends[0], "r");
     if (lines != NULL) {
-        read_places(lines, object);
+        read_locations(lines, object);
         fclose(lines);
     }
     waitpid(child, NULL, 0);
 }
 
-struct places stacks_places(const struct call_stack *stack)
+struct locations stacks_locate(const struct call_stack *stack)
 {
-    struct places places = {.count = 0};
+    struct locations locations = {.count = 0};
     for (size_t i = 0; i < stack->count; i++) {
         const struct site *site = site_at(stack->addresses[i]);
-        if (!site->has_places && object_at(site->address) != NULL) {
+        if (!site->is_resolved && object_at(site->address) != NULL) {
             look_up(stack, object_at(site->address));
         }
         for (size_t k = 0;
-             k < site->places.count && places.count < STACK_MAX_PLACES; k++) {
-            places.items[places.count++] = site->places.items[k];
+             k < site->locations.count && locations.count < STACK_MAX_LOCATIONS;
+             k++) {
+            locations.items[locations.count++] = site->locations.items[k];
         }
     }
-    return places;
+    return locations;
 }
 
 /* The first goroutine has panicked. Each of its frames has two lines. */
-struct places stacks_read_go(char *traceback)
+struct locations stacks_read_go(char *traceback)
 {
-    struct places places = {.count = 0};
+    struct locations locations = {.count = 0};
     const char *function = "";
     char *rest = strstr(traceback, "goroutine ");
     for (char *line; (line = strsep(&rest, "\n")) != NULL && line[0] != '\0';
@@ -415,23 +418,23 @@ struct places stacks_read_go(char *traceback)
         if (line[0] == '\t' && strncmp(function, "runtime.", 8) != 0 &&
             strncmp(function, "panic(", 6) != 0 &&
             strncmp(function, "created by ", 11) != 0) {
-            add_place(&places, function, line + 1, 0);
+            add_location(&locations, function, line + 1, 0);
         }
     }
-    return places;
+    return locations;
 }
 
 const char *stacks_sentence(void)
 {
     struct sim_text text = {0};
     struct call_stack stack = stacks_of(current);
-    struct places places = stacks_places(&stack);
-    for (size_t i = 0; i < lesser(places.count, PLACES_IN_SENTENCE); i++) {
-        const struct source_place *place = &places.items[i];
+    struct locations locations = stacks_locate(&stack);
+    for (size_t i = 0; i < lesser(locations.count, SENTENCE_LOCATIONS); i++) {
+        const struct source_location *location = &locations.items[i];
         sim_text_add(&text, "%s %s:%lu, in %s",
-                     i == 0 ? " It is at" : ", called from", place->file,
-                     place->line, place->function);
+                     i == 0 ? " It is at" : ", called from", location->file,
+                     location->line, location->function);
     }
-    sim_text_put(&text, places.count > 0 ? "." : "");
+    sim_text_put(&text, locations.count > 0 ? "." : "");
     return text.bytes;
 }

@@ -1,15 +1,15 @@
-/* The stacks of the program's threads, and their places in its source.
+/* The stacks of the program's threads, and their locations in its source.
  *
- * libdw unwinds them, and addr2line names the places. Both are used only after
- * a failure. Without the first, a stack has one frame; without the second, or
- * without debug information, it has no place. */
+ * libdw unwinds them, and addr2line names the locations. Both are used only
+ * after a failure. Without the first, a stack has one frame; without the
+ * second, or without debug information, it has no location. */
 #ifndef NATIVE_STACKS_H
 #define NATIVE_STACKS_H
 
 #include "tools/nodes/native/linux/threads.h"
 
 #define STACK_MAX_CALLS 64u
-#define STACK_MAX_PLACES 8u
+#define STACK_MAX_LOCATIONS 8u
 
 /* Each address is within an instruction, and the innermost comes first. */
 struct call_stack {
@@ -18,14 +18,14 @@ struct call_stack {
 };
 
 /* The texts live as long as the process. */
-struct source_place {
+struct source_location {
     const char *file, *function;
     unsigned long line;
     uintptr_t address; /* It is 0 if that is not known. */
 };
 
-struct places {
-    struct source_place items[STACK_MAX_PLACES];
+struct locations {
+    struct source_location items[STACK_MAX_LOCATIONS];
     size_t count;
 };
 
@@ -42,14 +42,15 @@ const struct object *stacks_objects(void);
  * signal, this is where the signal came. */
 struct call_stack stacks_of(const struct thread *thread);
 
-/* Returns the places in the user's source, without the system's libraries. */
-struct places stacks_places(const struct call_stack *stack);
+/* Returns the locations in the user's source, without the system's libraries.
+ */
+struct locations stacks_locate(const struct call_stack *stack);
 
 /* Returns whether the name of one of the innermost functions has the text. */
 bool stacks_is_in(const struct call_stack *stack, const char *text);
 
-/* Returns the places in a traceback that Go has printed, and cuts it up. */
-struct places stacks_read_go(char *traceback);
+/* Returns the locations in a traceback that Go has printed, and cuts it up. */
+struct locations stacks_read_go(char *traceback);
 
 /* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current
  * thread, or "". */

@@ -44,18 +44,18 @@ void watch_note_call(const char *what, uint32_t to, const char *path)
 
 static void put_item(struct sim_json_writer *output, const char *what,
                      uint32_t value, const char *text,
-                     const struct places *places)
+                     const struct locations *locations)
 {
     sim_json_open_object(output, NULL);
     sim_json_put_text(output, "what", what);
     sim_json_put_number(output, "value", value);
     pipe_put_text(output, "text", text);
     sim_json_open_list(output, "stack");
-    for (size_t i = 0; places != NULL && i < places->count; i++) {
+    for (size_t i = 0; locations != NULL && i < locations->count; i++) {
         sim_json_open_object(output, NULL);
-        sim_json_put_text(output, "file", places->items[i].file);
-        sim_json_put_number(output, "line", places->items[i].line);
-        pipe_put_text(output, "function", places->items[i].function);
+        sim_json_put_text(output, "file", locations->items[i].file);
+        sim_json_put_number(output, "line", locations->items[i].line);
+        pipe_put_text(output, "function", locations->items[i].function);
         sim_json_close_object(output);
     }
     sim_json_close_list(output);
@@ -123,11 +123,11 @@ static void put_holder(struct sim_json_writer *output,
     const struct thread *thread = threads_find(waiter->futex[OWNER_OF_MUTEX]);
     if (thread != NULL) {
         struct call_stack stack = stacks_of(thread);
-        struct places places = stacks_places(&stack);
+        struct locations locations = stacks_locate(&stack);
         bool is_other = thread != waiter;
         put_item(output, "holds", false,
                  is_other ? deed_of(thread, &stack) : "is that same thread",
-                 is_other ? &places : NULL);
+                 is_other ? &locations : NULL);
     }
 }
 
@@ -142,13 +142,13 @@ static void put_waits(struct sim_json_writer *output)
             continue;
         }
         struct call_stack stack = stacks_of(thread);
-        struct places places = stacks_places(&stack);
+        struct locations locations = stacks_locate(&stack);
         const char *deed = deed_of(thread, &stack);
-        if (places.count == 0 || deed[0] == '\0') {
+        if (locations.count == 0 || deed[0] == '\0') {
             continue;
         }
         bool is_at_lock = waits_for_lock(thread, &stack);
-        put_item(output, "wait", is_at_lock, deed, &places);
+        put_item(output, "wait", is_at_lock, deed, &locations);
         if (is_at_lock && stacks_is_in(&stack, "pthread_mutex_lock")) {
             put_holder(output, thread);
         }
@@ -163,15 +163,15 @@ void watch_report(struct sim_json_writer *output)
     sim_json_open_list(output, "watched");
     for (size_t i = 0; i < watch.n_calls; i++) {
         const struct watched_call *call = &watch.calls[i];
-        struct places places = stacks_places(&call->stack);
-        put_item(output, call->what, call->to, call->path, &places);
+        struct locations locations = stacks_locate(&call->stack);
+        put_item(output, call->what, call->to, call->path, &locations);
         free(call->path);
     }
     watch.n_calls = 0;
     put_lines(output);
     if (console_panic_stack()->count > 0) {
-        struct places places = stacks_places(console_panic_stack());
-        put_item(output, "panic", false, console_panic(), &places);
+        struct locations locations = stacks_locate(console_panic_stack());
+        put_item(output, "panic", false, console_panic(), &locations);
     }
     if (!machine.is_go) { /* Its threads do not tell where goroutines wait. */
         put_waits(output);
@@ -181,7 +181,7 @@ void watch_report(struct sim_json_writer *output)
 
 /* --- the end -------------------------------------------------------------- */
 
-struct places watch_last_places(bool is_by_panic)
+struct locations watch_end_locations(bool is_by_panic)
 {
     if (machine.is_go) {
         return stacks_read_go(sim_format("%s", console_traceback()));
@@ -189,7 +189,7 @@ struct places watch_last_places(bool is_by_panic)
     struct call_stack stack = is_by_panic && console_panic_stack()->count > 0
                                   ? *console_panic_stack()
                                   : stacks_of(current);
-    return stacks_places(&stack);
+    return stacks_locate(&stack);
 }
 
 void watch_end(const char *deed, bool is_by_panic)
@@ -197,12 +197,12 @@ void watch_end(const char *deed, bool is_by_panic)
     if (!watch.is_on) {
         return;
     }
-    struct places places = watch_last_places(is_by_panic);
+    struct locations locations = watch_end_locations(is_by_panic);
     struct sim_json_writer *output = output_reset();
     pipe_put_text(output, "crashed", deed);
     sim_json_open_list(output, "watched");
     put_lines(output);
-    put_item(output, "raise", true, deed, &places);
+    put_item(output, "raise", true, deed, &locations);
     sim_json_close_list(output);
     output_send();
     _exit(1);

@@ -17,7 +17,7 @@ void watch_note_call(const char *what, uint32_t to, const char *path);
 void watch_report(struct sim_json_writer *output);
 
 /* Returns where the program comes to its end in the current thread. */
-struct places watch_last_places(bool is_by_panic);
+struct locations watch_end_locations(bool is_by_panic);
 
 /* If this step is watched, answers that the program ends, and ends this
  * process. `deed` follows "node 1", as in "exits with code 3". */

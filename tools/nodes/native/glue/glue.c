@@ -155,7 +155,7 @@ static const char *given_with(const char *digits, size_t n_digits)
 }
 
 /* A Raft that keeps commands in a buffer of a fixed size cuts each long one at
- * the same place. Such an entry counts as a no-op, so the Raft would seem to
+ * the same length. Such an entry counts as a no-op, so the Raft would seem to
  * stall. A single one may be a change that is half made. */
 static void check_entries(const char *reply)
 {

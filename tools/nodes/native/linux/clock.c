@@ -69,7 +69,7 @@ uint64_t clock_after_ms(int timeout_ms)
 
 /* --- calls ---------------------------------------------------------------- */
 
-struct timespec clock_read_in_place(int clock)
+struct timespec clock_read_no_switch(int clock)
 {
     machine.now_ns += READING_NS;
     return clock_span_of(machine.now_ns +
@@ -79,7 +79,7 @@ struct timespec clock_read_in_place(int clock)
 static struct timespec read_clock(int clock)
 {
     threads_poll();
-    return clock_read_in_place(clock);
+    return clock_read_no_switch(clock);
 }
 
 HANDLER(call_clock_gettime, int clock, struct timespec *time)

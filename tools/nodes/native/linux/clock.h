@@ -26,6 +26,6 @@ uint64_t clock_at_ns(const struct timespec *time, bool is_of_day);
 uint64_t clock_after_ms(int timeout_ms); /* negative: NEVER */
 
 /* Reads a clock without letting another thread run. */
-struct timespec clock_read_in_place(int clock);
+struct timespec clock_read_no_switch(int clock);
 
 #endif

@@ -18,9 +18,9 @@
 #define PASSED_FLAGS                                                           \
     (O_ACCMODE | O_CREAT | O_EXCL | O_TRUNC | O_APPEND | O_SYNC | O_DIRECTORY)
 
-/* A place has a path in two forms: as raftsim takes it, and as an absolute one.
+/* A path in two forms: as the kernel takes it, and as an absolute one.
  */
-struct place {
+struct resolved {
     int folder;       /* It is raftsim's descriptor, or -1. */
     const char *name; /* This path begins at that folder. */
     char whole[2 * PATH_MAX];
@@ -33,13 +33,13 @@ static struct {
     struct sim_text seen;
 } paths;
 
-/* --- places --------------------------------------------------------------- */
+/* --- paths ---------------------------------------------------------------- */
 
-static long find(int descriptor, const char *path, struct place *place)
+static long find(int descriptor, const char *path, struct resolved *resolved)
 {
     const char *from = paths.folder != NULL ? paths.folder : FIRST_FOLDER;
-    place->folder = -1;
-    place->name = paths.folder != NULL ? place->whole : path;
+    resolved->folder = -1;
+    resolved->name = paths.folder != NULL ? resolved->whole : path;
     if (path == NULL) {
         return -EFAULT; /* Rust probes for statx() in this way. */
     }
@@ -51,11 +51,11 @@ static long find(int descriptor, const char *path, struct place *place)
         if (folder == NULL || folder->type != &file_type) {
             return folder == NULL ? -EBADF : -ENOTDIR;
         }
-        place->folder = folder->number;
-        place->name = path;
+        resolved->folder = folder->number;
+        resolved->name = path;
         from = ((const struct file *)folder)->path;
     }
-    snprintf(place->whole, sizeof place->whole, "%s%s%s",
+    snprintf(resolved->whole, sizeof resolved->whole, "%s%s%s",
              path[0] != '/' ? from : "", path[0] != '/' ? "/" : "", path);
     return 0;
 }
@@ -73,9 +73,9 @@ static bool was_seen(const char *whole)
 }
 
 /* Returns whether there is a real file or folder, and its status. */
-static bool is_real(const struct place *place, struct stat *status)
+static bool is_real(const struct resolved *resolved, struct stat *status)
 {
-    char *real = paths_real(place->whole);
+    char *real = paths_real(resolved->whole);
     bool is_there = real != NULL && stat(real, status) == 0 &&
                     (S_ISREG(status->st_mode) || S_ISDIR(status->st_mode));
     free(real);
@@ -88,17 +88,17 @@ static bool is_real(const struct place *place, struct stat *status)
                                 .st_size = PAGE_BYTES,
                                 .st_blksize = PAGE_BYTES};
     }
-    if (is_there && S_ISREG(status->st_mode) && !was_seen(place->whole)) {
-        bytes_add(&paths.seen, place->whole, strlen(place->whole) + 1);
+    if (is_there && S_ISREG(status->st_mode) && !was_seen(resolved->whole)) {
+        bytes_add(&paths.seen, resolved->whole, strlen(resolved->whole) + 1);
     }
     return is_there;
 }
 
 /* The data of a real run would be on the disk of every node. */
-static void check_change(const struct place *place)
+static void check_change(const struct resolved *resolved)
 {
-    if (was_seen(place->whole)) {
-        char *real = paths_real(place->whole);
+    if (was_seen(resolved->whole)) {
+        char *real = paths_real(resolved->whole);
         kit_fail("the program has found the real file %s, and now changes it. "
                  "If it is left from a real run, remove it. Otherwise put its "
                  "text into \"files\".",
@@ -108,20 +108,20 @@ static void check_change(const struct place *place)
 
 /* Gives the node's disk a folder that exists on the real one. Returns whether
  * there is such a folder. */
-static bool provide(const struct place *place)
+static bool provide(const struct resolved *resolved)
 {
     struct stat status;
-    return is_real(place, &status) && S_ISDIR(status.st_mode) &&
-           kernel_call("provide", "s", place->whole) == 0;
+    return is_real(resolved, &status) && S_ISDIR(status.st_mode) &&
+           kernel_call("provide", "s", resolved->whole) == 0;
 }
 
 /* Libraries are looked for in many places, and raftsim need not be asked. */
-static bool is_of_system(const struct place *place)
+static bool is_of_system(const struct resolved *resolved)
 {
     static const char *const folders[] = {"/lib",       "/lib64", "/usr/lib",
                                           "/usr/lib64", "/proc",  "/sys"};
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-        if (path_is_below(place->whole, folders[i])) {
+        if (path_is_below(resolved->whole, folders[i])) {
             return true;
         }
     }
@@ -131,68 +131,70 @@ static bool is_of_system(const struct place *place)
 /* --- opening -------------------------------------------------------------- */
 
 static struct description *new_file(const struct description_type *type,
-                                    const struct place *place, int flags)
+                                    const struct resolved *resolved, int flags)
 {
     struct file *file =
         (struct file *)description_new(type, sizeof(struct file), flags);
-    file->path = sim_strdup(place->whole);
+    file->path = sim_strdup(resolved->whole);
     file->was_opened_to_append = (flags & O_APPEND) != 0;
     return &file->base;
 }
 
-static int open_made_up(const struct place *place)
+static int open_made_up(const struct resolved *resolved)
 {
     struct sim_text text = {0};
-    int real = made_up_text(place->whole, &text)
+    int real = made_up_text(resolved->whole, &text)
                    ? memfd_create("text", MFD_CLOEXEC)
                    : -1;
     if (real >= 0 && pwrite(real, text.bytes, text.size, 0) < 0) {
-        kit_fail("%s cannot be made up: %s", place->whole, strerror(errno));
+        kit_fail("%s cannot be made up: %s", resolved->whole, strerror(errno));
     }
     bytes_free(&text);
     return real;
 }
 
-static long open_real(const struct place *place, int flags)
+static long open_real(const struct resolved *resolved, int flags)
 {
     struct stat status;
-    int real = open_made_up(place);
-    if (real < 0 && !is_real(place, &status)) {
+    int real = open_made_up(resolved);
+    if (real < 0 && !is_real(resolved, &status)) {
         return -ENOENT;
     }
     if ((flags & O_ACCMODE) != O_RDONLY) {
-        check_change(place);
+        check_change(resolved);
     }
     if ((flags & (O_DIRECTORY | O_ACCMODE)) != 0) {
         close(real);
         return (flags & O_DIRECTORY) != 0 ? -ENOTDIR : -EACCES;
     }
     if (real < 0) {
-        char *path = paths_real(place->whole);
+        char *path = paths_real(resolved->whole);
         real = (int)result_of(open(path, O_RDONLY | O_CLOEXEC));
         free(path);
     }
     if (real < 0) {
         return real;
     }
-    struct description *file = new_file(&real_type, place, flags);
+    struct description *file = new_file(&real_type, resolved, flags);
     file->number = real;
     return descriptors_add(file, flags);
 }
 
-static long open_own(const struct place *place, int flags)
+static long open_own(const struct resolved *resolved, int flags)
 {
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
         memory_write_back();
     }
-    return kernel_call("open", "isi", place->folder, place->name,
+    return kernel_call("open", "isi", resolved->folder, resolved->name,
                        flags & PASSED_FLAGS);
 }
 
-static long open_stream(const struct place *place)
+static long open_stream(const struct resolved *resolved)
 {
-    int stream = strcmp(place->whole, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
-    stream = strcmp(place->whole, "/dev/stderr") == 0 ? STDERR_FILENO : stream;
+    int stream =
+        strcmp(resolved->whole, "/dev/stdout") == 0 ? STDOUT_FILENO : -1;
+    stream =
+        strcmp(resolved->whole, "/dev/stderr") == 0 ? STDERR_FILENO : stream;
     struct description *description = descriptors_get(stream);
     if (description == NULL) {
         return -ENOENT;
@@ -203,7 +205,7 @@ static long open_stream(const struct place *place)
 
 HANDLER(call_openat, int folder, const char *path, int flags)
 {
-    struct place place;
+    struct resolved resolved;
     /* pthread_setname_np() writes the name of another thread there. */
     if (path != NULL && (flags & O_ACCMODE) != O_RDONLY &&
         fnmatch("/proc/self/task/*/comm", path, FNM_PATHNAME) == 0) {
@@ -212,24 +214,24 @@ HANDLER(call_openat, int folder, const char *path, int flags)
     if ((flags & O_PATH) != 0) {
         flags &= O_PATH | O_DIRECTORY | O_CLOEXEC;
     }
-    long result = find(folder, path, &place);
+    long result = find(folder, path, &resolved);
     if (result != 0 || (flags & O_TMPFILE) == O_TMPFILE) {
         return result != 0 ? result : -EOPNOTSUPP;
     }
-    if ((result = open_stream(&place)) >= 0) {
+    if ((result = open_stream(&resolved)) >= 0) {
         return result;
     }
     if ((flags & (O_CREAT | O_TRUNC)) != 0) {
-        check_change(&place);
+        check_change(&resolved);
     }
-    result = is_of_system(&place) ? -ENOENT : open_own(&place, flags);
-    if (result == -ENOENT && provide(&place)) {
-        result = open_own(&place, flags);
+    result = is_of_system(&resolved) ? -ENOENT : open_own(&resolved, flags);
+    if (result == -ENOENT && provide(&resolved)) {
+        result = open_own(&resolved, flags);
     }
     if (result < 0) {
-        return result == -ENOENT ? open_real(&place, flags) : result;
+        return result == -ENOENT ? open_real(&resolved, flags) : result;
     }
-    struct description *file = new_file(&file_type, &place, flags);
+    struct description *file = new_file(&file_type, &resolved, flags);
     description_adopt(file, result);
     if ((flags & O_TRUNC) != 0) {
         memory_note_change(file, 0, NULL, 0);
@@ -239,33 +241,33 @@ HANDLER(call_openat, int folder, const char *path, int flags)
 
 /* --- looking -------------------------------------------------------------- */
 
-static long stat_place(const struct place *place, struct stat *status)
+static long stat_path(const struct resolved *resolved, struct stat *status)
 {
-    long error = is_of_system(place)
+    long error = is_of_system(resolved)
                      ? -ENOENT
-                     : files_stat(place->folder, place->name, status);
-    int real = error == -ENOENT ? open_made_up(place) : -1;
+                     : files_stat(resolved->folder, resolved->name, status);
+    int real = error == -ENOENT ? open_made_up(resolved) : -1;
     if (real >= 0) {
         *status = (struct stat){.st_mode = S_IFREG | 0444,
                                 .st_nlink = 1,
                                 .st_size = lseek(real, 0, SEEK_END)};
         return close(real);
     }
-    return error == -ENOENT && is_real(place, status) ? 0 : error;
+    return error == -ENOENT && is_real(resolved, status) ? 0 : error;
 }
 
 /* A real link counts as what it leads to. */
 HANDLER(call_newfstatat, int folder, const char *path, struct stat *status,
         int flags)
 {
-    struct place place;
+    struct resolved resolved;
     bool is_empty =
         path != NULL && path[0] == '\0' && (flags & AT_EMPTY_PATH) != 0;
     if (is_empty && folder != AT_FDCWD) {
         return files_fstat(folder, status);
     }
-    long error = find(folder, is_empty ? "." : path, &place);
-    return error != 0 ? error : stat_place(&place, status);
+    long error = find(folder, is_empty ? "." : path, &resolved);
+    return error != 0 ? error : stat_path(&resolved, status);
 }
 
 /* This also serves the calls that set owners, permissions and times, which are
@@ -278,15 +280,15 @@ HANDLER(call_faccessat, int folder, const char *path)
 
 HANDLER(call_readlinkat, int folder, const char *path, char *target, int room)
 {
-    struct place place;
+    struct resolved resolved;
     struct stat status;
-    long error = room <= 0 ? -EINVAL : find(folder, path, &place);
-    if (error == 0 && strcmp(place.whole, "/proc/self/exe") == 0) {
+    long error = room <= 0 ? -EINVAL : find(folder, path, &resolved);
+    if (error == 0 && strcmp(resolved.whole, "/proc/self/exe") == 0) {
         size_t size = lesser(strlen(machine.program_path), (size_t)room);
         memcpy(target, machine.program_path, size);
         return (long)size;
     }
-    error = error != 0 ? error : stat_place(&place, &status);
+    error = error != 0 ? error : stat_path(&resolved, &status);
     return error != 0 ? error : -EINVAL;
 }
 
@@ -322,16 +324,16 @@ static char *without_dots(const char *path)
 
 HANDLER(call_chdir, const char *path)
 {
-    struct place place;
+    struct resolved resolved;
     struct stat status;
-    long error = find(AT_FDCWD, path, &place);
-    error = error != 0 ? error : stat_place(&place, &status);
+    long error = find(AT_FDCWD, path, &resolved);
+    error = error != 0 ? error : stat_path(&resolved, &status);
     if (error != 0 || !S_ISDIR(status.st_mode)) {
         return error != 0 ? error : -ENOTDIR;
     }
-    provide(&place);
+    provide(&resolved);
     free(paths.folder);
-    paths.folder = without_dots(place.whole);
+    paths.folder = without_dots(resolved.whole);
     return 0;
 }
 
@@ -350,40 +352,40 @@ HANDLER(call_fchdir, int descriptor)
 
 HANDLER(call_mkdirat, int folder, const char *path)
 {
-    struct place place;
+    struct resolved resolved;
     memory_write_back();
-    long error = find(folder, path, &place);
+    long error = find(folder, path, &resolved);
     if (error != 0) {
         return error;
     }
-    return provide(&place)
+    return provide(&resolved)
                ? -EEXIST
-               : kernel_call("mkdir", "is", place.folder, place.name);
+               : kernel_call("mkdir", "is", resolved.folder, resolved.name);
 }
 
 HANDLER(call_unlinkat, int folder, const char *path, int flags)
 {
-    struct place place;
+    struct resolved resolved;
     long error =
-        (flags & ~AT_REMOVEDIR) != 0 ? -EINVAL : find(folder, path, &place);
+        (flags & ~AT_REMOVEDIR) != 0 ? -EINVAL : find(folder, path, &resolved);
     if (error != 0) {
         return error;
     }
-    check_change(&place);
+    check_change(&resolved);
     memory_write_back();
     return kernel_call((flags & AT_REMOVEDIR) != 0 ? "rmdir" : "unlink", "is",
-                       place.folder, place.name);
+                       resolved.folder, resolved.name);
 }
 
 static long give_name(const char *call, int old_folder, const char *old_path,
                       int new_folder, const char *new_path, bool replaces)
 {
-    struct place from;
-    struct place to;
+    struct resolved from;
+    struct resolved to;
     struct stat status;
     long error = find(old_folder, old_path, &from);
     error = error != 0 ? error : find(new_folder, new_path, &to);
-    if (error != 0 || (!replaces && stat_place(&to, &status) == 0)) {
+    if (error != 0 || (!replaces && stat_path(&to, &status) == 0)) {
         return error != 0 ? error : -EEXIST;
     }
     check_change(&from);

@@ -3,20 +3,21 @@
 #include "tools/nodes/native/linux/sockets.h"
 
 /* A hold lasts at most a quarter of a timeout. Holds take an eighth
- * of a long incarnation, but a new place may be so many timeouts ahead of that.
+ * of a long incarnation, but a new call site may be so many timeouts ahead of
+ * that.
  */
 #define LONGEST_DIVISOR 4u
 #define SHARE_DIVISOR 8u
 #define CREDIT_TIMEOUTS 16u
 
-/* The depth of the stack stands for the place in the program. It is aligned to
+/* The depth of the stack stands for the call site. It is aligned to
  * so many bytes. */
-#define PLACES 256u
+#define SITES 256u
 #define FRAME_BYTES 16u
 
 static struct {
     uintptr_t count_offset; /* from a thread's register FS; 0: not known */
-    uint8_t visits[PLACES];
+    uint8_t visits[SITES];
     uint64_t rested_ns; /* The holds so far have used their share until then. */
     const char *news;
 } holds;
@@ -35,7 +36,7 @@ static bool is_open(void)
 
 static void offer(uintptr_t stack_pointer, const char *words)
 {
-    uint8_t *visits = &holds.visits[stack_pointer / FRAME_BYTES % PLACES];
+    uint8_t *visits = &holds.visits[stack_pointer / FRAME_BYTES % SITES];
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
     if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
             holds.rested_ns ||

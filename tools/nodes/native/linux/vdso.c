@@ -36,7 +36,7 @@ static int read_clock(int clock, struct timespec *time)
     if (time == NULL || ++current->polls % READINGS_PER_CALL == 0) {
         return call_clock(clock, time);
     }
-    *time = clock_read_in_place(clock);
+    *time = clock_read_no_switch(clock);
     return 0;
 }
 
