@@ -40,7 +40,7 @@ struct sim_fs *sim_fs_new(bool keeps_names)
     fs->keeps_names = keeps_names;
     struct sim_inode *root = new_inode(fs, true);
     root->parent = root;
-    root->n_links = root->n_holds = 1;
+    root->n_links = root->n_references = 1;
     return fs;
 }
 
@@ -69,17 +69,17 @@ struct sim_inode *sim_fs_root(const struct sim_fs *fs)
     return fs->inodes[0];
 }
 
-void sim_fs_hold(struct sim_inode *inode)
+void sim_fs_retain(struct sim_inode *inode)
 {
     if (inode != NULL) {
-        inode->n_holds++;
+        inode->n_references++;
     }
 }
 
 void sim_fs_release(struct sim_inode *inode)
 {
-    assert(inode == NULL || inode->n_holds > 0);
-    if (inode != NULL && --inode->n_holds == 0 && !inode->is_folder) {
+    assert(inode == NULL || inode->n_references > 0);
+    if (inode != NULL && --inode->n_references == 0 && !inode->is_folder) {
         clear(&inode->live);
         clear(&inode->durable);
     }
@@ -139,7 +139,7 @@ void fs__set_name(struct sim_inode *folder, bool is_live, const char *name,
         assert(old->n_links > 0);
         old->n_links--;
     }
-    sim_fs_hold(inode);
+    sim_fs_retain(inode);
     sim_fs_release(old);
 }
 
@@ -217,8 +217,8 @@ static void make(struct sim_fs *fs, struct fs_change change, const void *bytes)
         change.bytes = memcpy(sim_calloc(change.size, 1), bytes, change.size);
     }
     change.moment = fs->moment++;
-    sim_fs_hold(change.inode);
-    sim_fs_hold(change.target);
+    sim_fs_retain(change.inode);
+    sim_fs_retain(change.target);
     fs__apply(&change, true);
     fs->changes = sim_grow(fs->changes, &fs->changes_capacity,
                            fs->n_changes + 1, sizeof *fs->changes);

@@ -80,7 +80,7 @@ struct sim_inode {
     struct sim_fs_content durable;
     struct sim_fs_extent *extents; /* The oldest comes first. */
     size_t n_extents, extents_capacity;
-    uint32_t n_holds; /* So many names, changes and descriptors hold it. */
+    uint32_t n_references; /* So many names, changes and descriptors hold it. */
     /* `live` has something that neither `durable` nor a change has. */
     bool is_stale;
     bool is_marked;
@@ -113,7 +113,7 @@ bool sim_fs_exceeds(struct sim_fs *fs, uint64_t limit_bytes);
 void sim_fs_add_path(struct sim_text *path, const struct sim_inode *folder);
 
 /* An inode keeps its content while it is held. Both accept NULL. */
-void sim_fs_hold(struct sim_inode *inode);
+void sim_fs_retain(struct sim_inode *inode);
 void sim_fs_release(struct sim_inode *inode);
 
 /* --- changes; the caller has checked that they make sense ----------------- */
@@ -151,8 +151,7 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t moment);
 
-/* --- crashes; `words` gets the words for a report, if there are any --------
- */
+/* --- crashes; `words` gets the words for a report, if there are any ------- */
 
 /* Says that the changes so far have certainly been made. */
 void sim_fs_settle(struct sim_fs *fs);

@@ -132,7 +132,7 @@ static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
                              kernel->n_syncs + 1, sizeof *kernel->syncs);
     kernel->syncs[kernel->n_syncs++] = (struct kernel_sync){
         ++kernel->last_ticket, result, inode, file, sim_fs_moment(kernel->fs)};
-    sim_fs_hold(inode);
+    sim_fs_retain(inode);
     world->begin_sync(world->context, kernel->node,
                       (uint64_t)kernel->last_ticket);
     kernel__give_number(kernel, kernel->last_ticket);

@@ -202,7 +202,7 @@ struct sim_kernel {
     uint32_t node;
     uint32_t incarnation;
     bool has_power, is_starting, is_in_step, has_failed;
-    bool holds_back; /* Nothing leaves for other machines. */
+    bool defers_sends; /* Nothing leaves for other machines. */
     struct sim_prng prng;
     uint64_t salt; /* It decides the order of a folder's names. */
     /* The time of day is so far ahead of the program's clock. */
@@ -227,7 +227,7 @@ struct sim_kernel {
 
     struct kernel_numbers ready; /* These descriptors have news. */
     struct kernel_numbers owing; /* These ends owe a packet. */
-    size_t n_owing_held; /* So many of the first wait for the step's end. */
+    size_t n_deferred; /* So many of the first wait for the step's end. */
     struct datagram *leaving, *last_leaving; /* These leave with this step. */
     uint32_t step; /* It counts on across incarnations. */
     uint64_t step_us;

@@ -49,7 +49,7 @@ int64_t kernel__hold(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
     int64_t on = arguments[0].number;
-    kernel->holds_back = on != 0;
+    kernel->defers_sends = on != 0;
     return 0;
 }
 
@@ -184,10 +184,10 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
         kernel__add_number(&kernel->void_steps, kernel->step);
     }
     kernel->step++;
-    if (is_void || lost_power || kernel->holds_back) {
+    if (is_void || lost_power || kernel->defers_sends) {
         packets__abandon(kernel, lost_power);
     }
-    kernel->holds_back = false;
+    kernel->defers_sends = false;
     end_process(kernel);
     if (lost_power) {
         kernel->has_power = false;

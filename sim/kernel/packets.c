@@ -542,8 +542,8 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
 {
     struct kernel_numbers *owing = &kernel->owing;
     bool has_sent = false;
-    bool waits = is_within_step || kernel->holds_back;
-    size_t n_left = waits ? kernel->n_owing_held : 0;
+    bool waits = is_within_step || kernel->defers_sends;
+    size_t n_left = waits ? kernel->n_deferred : 0;
     for (size_t i = n_left; i < owing->count; i++) {
         struct stream_end *end = kernel->all->ends[owing->items[i]];
         if (waits && end->peer->node != kernel->node) {
@@ -552,7 +552,7 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
             has_sent = send_segment(kernel, end) || has_sent;
         }
     }
-    owing->count = kernel->n_owing_held = n_left;
+    owing->count = kernel->n_deferred = n_left;
     if (waits) {
         return false;
     }

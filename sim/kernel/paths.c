@@ -224,7 +224,7 @@ int64_t files__open(struct sim_kernel *kernel,
     if (file->inode != NULL && files__can_write(file)) {
         file->inode->is_complete = false;
     }
-    sim_fs_hold(file->inode);
+    sim_fs_retain(file->inode);
     return kernel__add_descriptor(file);
 }
 

@@ -2,7 +2,7 @@
 
 #include "tools/nodes/native/linux/sockets.h"
 
-/* A hold lasts at most a quarter of a timeout. Holds take an eighth
+/* A preemption lasts at most a quarter of a timeout. Preemptions take an eighth
  * of a long incarnation, but a new call site may be so many timeouts ahead of
  * that.
  */
@@ -18,13 +18,14 @@
 static struct {
     uintptr_t count_offset; /* from a thread's register FS; 0: not known */
     uint8_t visits[SITES];
-    uint64_t rested_ns; /* The holds so far have used their share until then. */
+    uint64_t rested_ns; /* The preemptions so far have used their share until
+                           then. */
     const char *news;
-} holds;
+} preemptions;
 
-void holds_note_count(const int *n_held)
+void preempt_note_locks(const int *n_held)
 {
-    holds.count_offset = (uintptr_t)n_held - current->tls;
+    preemptions.count_offset = (uintptr_t)n_held - current->tls;
 }
 
 /* The threads of Go are not its goroutines, so their order means little. */
@@ -36,43 +37,44 @@ static bool is_open(void)
 
 static void offer(uintptr_t stack_pointer, const char *words)
 {
-    uint8_t *visits = &holds.visits[stack_pointer / FRAME_BYTES % SITES];
+    uint8_t *visits = &preemptions.visits[stack_pointer / FRAME_BYTES % SITES];
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
     if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
-            holds.rested_ns ||
+            preemptions.rested_ns ||
         sim_prng_below(&machine.order, 2u + *visits) != 0) {
         return;
     }
     uint64_t pause_ns = 1 + sim_prng_below(&machine.order, machine.timeout_ns /
                                                                LONGEST_DIVISOR);
-    holds.rested_ns =
-        greater(holds.rested_ns, machine.now_ns) + pause_ns * SHARE_DIVISOR;
-    holds.news = words;
+    preemptions.rested_ns = greater(preemptions.rested_ns, machine.now_ns) +
+                            pause_ns * SHARE_DIVISOR;
+    preemptions.news = words;
     threads_pause(pause_ns);
 }
 
-void holds_offer_at_call(int number, const union argument *a)
+void preempt_at_call(int number, const union argument *a)
 {
     bool sends = number == SYS_write || number == SYS_writev ||
                  number == SYS_sendto || number == SYS_sendmsg;
-    if (sends && is_open() && holds.count_offset != 0 &&
+    if (sends && is_open() && preemptions.count_offset != 0 &&
         sockets_may_reach_peer(a[0].integer) &&
-        *(const int *)pointer_to(current->tls + holds.count_offset) == 0) {
+        *(const int *)pointer_to(current->tls + preemptions.count_offset) ==
+            0) {
         offer((uintptr_t)current->context->uc_mcontext.gregs[REG_RSP],
               "a send");
     }
 }
 
-void holds_offer_at_start(uintptr_t creator)
+void preempt_at_start(uintptr_t creator)
 {
     if (is_open()) {
         offer(creator, "its start");
     }
 }
 
-const char *holds_take_news(void)
+const char *preempt_take_latest(void)
 {
-    const char *news = holds.news;
-    holds.news = NULL;
+    const char *news = preemptions.news;
+    preemptions.news = NULL;
     return news;
 }

@@ -10,14 +10,14 @@
 #include "tools/nodes/native/linux/threads.h"
 
 /* Notes where the current thread counts the locks that it holds. */
-void holds_note_count(const int *n_held);
+void preempt_note_locks(const int *n_held);
 
 /* These may hold the current thread up: before it makes this system call, or
  * before it runs. `creator` is the stack pointer at its call of clone(). */
-void holds_offer_at_call(int number, const union argument *a);
-void holds_offer_at_start(uintptr_t creator);
+void preempt_at_call(int number, const union argument *a);
+void preempt_at_start(uintptr_t creator);
 
 /* Returns the words for where a hold has begun since the last call, or NULL. */
-const char *holds_take_news(void);
+const char *preempt_take_latest(void);
 
 #endif

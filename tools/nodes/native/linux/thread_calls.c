@@ -70,7 +70,7 @@ static void enter_clone(void *argument)
 {
     mcontext_t registers = *(mcontext_t *)argument;
     free(argument);
-    holds_offer_at_start(current->creator);
+    preempt_at_start(current->creator);
     threads_enter(&registers);
 }
 
@@ -138,7 +138,7 @@ HANDLER_0(call_sched_yield)
 /* A thread that holds another lock may be in the middle of a change. */
 HANDLER(call_lock, const int *n_held)
 {
-    holds_note_count(n_held);
+    preempt_note_locks(n_held);
     if (*n_held == 0) {
         threads_poll();
         threads_offer_pause();

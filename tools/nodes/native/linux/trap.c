@@ -43,7 +43,7 @@ static void take_call(int number, ucontext_t *context)
     if (trap.owes_stack) {
         hooks.dump_stack();
     }
-    holds_offer_at_call(number, a);
+    preempt_at_call(number, a);
     trap.number = number;
     long result = 0;
     if (!netlink_take_call(number, a, &result)) {
