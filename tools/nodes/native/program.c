@@ -165,7 +165,7 @@ static void note_io(const char *what, uint32_t to, const char *path)
     if (to != 0) {
         glue_note_send();
     }
-    watch_note_call(what, to, path);
+    tracing_note_io(what, to, path);
 }
 
 /* --- the start ------------------------------------------------------------ */

@@ -21,11 +21,11 @@ void crash_by_signal(int signal, uintptr_t fault)
     uintptr_t location = fault != 0 ? loader_code_offset(fault) : 0;
     debugger_stop_at_end();
     console_forward();
-    watch_end(signal == SIGABRT ? "aborts"
-                                : sim_phrase("gets the signal %d (%s)", signal,
-                                             strsignal(signal))
-                                      .text,
-              false);
+    tracing_end(signal == SIGABRT ? "aborts"
+                                  : sim_phrase("gets the signal %d (%s)",
+                                               signal, strsignal(signal))
+                                        .text,
+                false);
     if (signal != SIGABRT) {
         struct sim_text how = {0};
         sim_text_add(&how, "%s (signal %d)", strsignal(signal), signal);
@@ -48,7 +48,7 @@ void crash_by_exit(int code)
         is_of_go || (code == EXIT_OF_PANIC && console_first_panic() != NULL);
     debugger_stop_at_end();
     console_forward();
-    watch_end(
+    tracing_end(
         is_by_panic
             ? console_panic()
             : sim_phrase("%sexits with code %d",
@@ -57,7 +57,7 @@ void crash_by_exit(int code)
                   .text,
         is_by_panic);
     struct locations locations =
-        is_of_go ? watch_end_locations(true) : (struct locations){.count = 0};
+        is_of_go ? tracing_end_locations(true) : (struct locations){.count = 0};
     if (locations.count > 0) {
         pipe_send_text("crashed", sim_format("panic%.120s at %s:%lu",
                                              console_panic() + strlen("panics"),

@@ -17,7 +17,7 @@
 #define MAX_CALLS 64u
 
 static struct {
-    struct watched_call {
+    struct traced_io {
         const char *what;
         uint32_t to;
         char *path;
@@ -27,18 +27,18 @@ static struct {
     bool is_on;
     char *lines; /* These were reported last. */
 
-} watch;
+} tracing;
 
-void watch_take_input(const cJSON *input)
+void tracing_take_input(const cJSON *input)
 {
-    watch.is_on = input_member(input, "watch") != NULL;
+    tracing.is_on = input_member(input, "watch") != NULL;
 }
 
-void watch_note_call(const char *what, uint32_t to, const char *path)
+void tracing_note_io(const char *what, uint32_t to, const char *path)
 {
-    if (watch.is_on && settings.state && watch.n_calls < MAX_CALLS) {
-        watch.calls[watch.n_calls++] = (struct watched_call){
-            what, to, sim_strdup(path), stacks_of(current)};
+    if (tracing.is_on && settings.state && tracing.n_calls < MAX_CALLS) {
+        tracing.calls[tracing.n_calls++] =
+            (struct traced_io){what, to, sim_strdup(path), stacks_of(current)};
     }
 }
 
@@ -65,15 +65,15 @@ static void put_item(struct sim_json_writer *output, const char *what,
 static void put_lines(struct sim_json_writer *output)
 {
     char *lines = console_last_lines();
-    if (watch.lines == NULL || strcmp(lines, watch.lines) != 0) {
+    if (tracing.lines == NULL || strcmp(lines, tracing.lines) != 0) {
         for (const char *at = lines; *at != '\0'; at = strchr(at, '\n') + 1) {
             char *line = sim_format("%.*s", (int)strcspn(at, "\n"), at);
             put_item(output, "print", false, line, NULL);
             free(line);
         }
     }
-    free(watch.lines);
-    watch.lines = lines;
+    free(tracing.lines);
+    tracing.lines = lines;
 }
 
 /* --- threads -------------------------------------------------------------- */
@@ -155,19 +155,19 @@ static void put_waits(struct sim_json_writer *output)
     }
 }
 
-void watch_report(struct sim_json_writer *output)
+void tracing_report(struct sim_json_writer *output)
 {
-    if (!watch.is_on) {
+    if (!tracing.is_on) {
         return;
     }
     sim_json_open_list(output, "watched");
-    for (size_t i = 0; i < watch.n_calls; i++) {
-        const struct watched_call *call = &watch.calls[i];
+    for (size_t i = 0; i < tracing.n_calls; i++) {
+        const struct traced_io *call = &tracing.calls[i];
         struct locations locations = stacks_locate(&call->stack);
         put_item(output, call->what, call->to, call->path, &locations);
         free(call->path);
     }
-    watch.n_calls = 0;
+    tracing.n_calls = 0;
     put_lines(output);
     if (console_panic_stack()->count > 0) {
         struct locations locations = stacks_locate(console_panic_stack());
@@ -181,7 +181,7 @@ void watch_report(struct sim_json_writer *output)
 
 /* --- the end -------------------------------------------------------------- */
 
-struct locations watch_end_locations(bool is_by_panic)
+struct locations tracing_end_locations(bool is_by_panic)
 {
     if (machine.is_go) {
         return stacks_read_go(sim_format("%s", console_traceback()));
@@ -192,12 +192,12 @@ struct locations watch_end_locations(bool is_by_panic)
     return stacks_locate(&stack);
 }
 
-void watch_end(const char *deed, bool is_by_panic)
+void tracing_end(const char *deed, bool is_by_panic)
 {
-    if (!watch.is_on) {
+    if (!tracing.is_on) {
         return;
     }
-    struct locations locations = watch_end_locations(is_by_panic);
+    struct locations locations = tracing_end_locations(is_by_panic);
     struct sim_json_writer *output = output_reset();
     pipe_put_text(output, "crashed", deed);
     sim_json_open_list(output, "watched");

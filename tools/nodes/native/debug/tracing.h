@@ -8,19 +8,19 @@
 #include "sim/base/json_write.h"
 #include "tools/nodes/native/debug/stacks.h"
 
-void watch_take_input(const cJSON *input);
+void tracing_take_input(const cJSON *input);
 
 /* Notes a "send" to the node `to`, or a "write" or "read" of a file. */
-void watch_note_call(const char *what, uint32_t to, const char *path);
+void tracing_note_io(const char *what, uint32_t to, const char *path);
 
 /* Adds "watched" to the answer if this step is watched. */
-void watch_report(struct sim_json_writer *output);
+void tracing_report(struct sim_json_writer *output);
 
 /* Returns where the program comes to its end in the current thread. */
-struct locations watch_end_locations(bool is_by_panic);
+struct locations tracing_end_locations(bool is_by_panic);
 
 /* If this step is watched, answers that the program ends, and ends this
  * process. `deed` follows "node 1", as in "exits with code 3". */
-void watch_end(const char *deed, bool is_by_panic);
+void tracing_end(const char *deed, bool is_by_panic);
 
 #endif

@@ -117,7 +117,7 @@ void glue_invalid(const char *format, ...)
     va_end(list);
     sim_json_rewind(output_object());
     pipe_put_text(output_object(), "invalid", text.bytes);
-    watch_report(output_object());
+    tracing_report(output_object());
     output_send();
     _Exit(2);
 }
