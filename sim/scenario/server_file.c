@@ -381,7 +381,7 @@ static const struct sim_key leader_keys[] = {
 };
 
 /* The keys without a text mean what they do in any request. */
-static const struct sim_key order_keys[] = {
+static const struct sim_key admin_request_keys[] = {
     {"request", &string, OF_ADMIN(main.request), OF_ADMIN(main.is_given),
      .required = true},
     {"headers", &strings, .at = OF_ADMIN(main.headers)},
@@ -397,16 +397,16 @@ static const struct sim_key order_keys[] = {
 };
 
 static const struct sim_key admin_keys[] = {
-    {"snapshot", OBJECT(order_keys), OF_FILE(admin.snapshot),
+    {"snapshot", OBJECT(admin_request_keys), OF_FILE(admin.snapshot),
      .text = "With `leader`: the request that makes a node take a snapshot. It "
              "turns the topic `snapshots` on."},
-    {"transfer", OBJECT(order_keys), OF_FILE(admin.transfer),
+    {"transfer", OBJECT(admin_request_keys), OF_FILE(admin.transfer),
      .text = "The request that makes the leader transfer its leadership to "
              "`{node}`, for the topic `transfers`."},
-    {"add", OBJECT(order_keys), OF_FILE(admin.add),
+    {"add", OBJECT(admin_request_keys), OF_FILE(admin.add),
      .text = "The request that adds the removed `{node}` again, which `remove` "
              "needs. raftsim then restarts that node."},
-    {"remove", OBJECT(order_keys), OF_FILE(admin.remove),
+    {"remove", OBJECT(admin_request_keys), OF_FILE(admin.remove),
      .text = "The request that makes the leader remove the member `{node}`, "
              "for the topic `members`. Its `ok` has to mean that the change is "
              "committed. That node may exit until it is back."},
@@ -651,13 +651,13 @@ static void check_leader(struct scenario_reader *reader,
     }
 }
 
-static void check_order(struct scenario_reader *reader,
-                        const struct sim_json_value *order)
+static void check_admin_request(struct scenario_reader *reader,
+                                const struct sim_json_value *item)
 {
-    const struct sim_json_value *find = get(reader, order, "find");
+    const struct sim_json_value *find = get(reader, item, "find");
     const struct sim_json_value *found = get(reader, find, "ok");
-    if (needs_ok(reader) && lacks(reader, order, order_keys, "ok")) {
-        sim_json_refuse(&reader->json, order, "this protocol needs \"ok\"");
+    if (needs_ok(reader) && lacks(reader, item, admin_request_keys, "ok")) {
+        sim_json_refuse(&reader->json, item, "this protocol needs \"ok\"");
     }
     if (lacks(reader, find, request_keys, "request") ||
         lacks(reader, find, request_keys, "ok") ||
@@ -684,9 +684,9 @@ static void check_admin(struct scenario_reader *reader,
                             "this needs \"leader\", so that raftsim knows "
                             "which node to ask");
     }
-    const struct sim_json_value *order = sim_json_first(&reader->json, admin);
-    for (; order != NULL; order = sim_json_next(&reader->json, order)) {
-        check_order(reader, order);
+    const struct sim_json_value *item = sim_json_first(&reader->json, admin);
+    for (; item != NULL; item = sim_json_next(&reader->json, item)) {
+        check_admin_request(reader, item);
     }
     if ((scenario__has(reader, admin, "add") ||
          scenario__has(reader, admin, "remove") ||

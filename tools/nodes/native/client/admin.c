@@ -16,15 +16,15 @@
 #define LETTERS_OF_WORD                                                        \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 
-/* A node carries out one order of each sort at a time. */
-struct order {
+/* A node carries out one admin request of each sort at a time. */
+struct admin_request {
     const char *key; /* It is NULL while there is none. */
     const struct sim_server_admin_request *form;
     uint32_t node;
 };
 
 static struct {
-    struct order snapshot, transfer, change;
+    struct admin_request snapshot, transfer, change;
     struct sim_json_writer results; /* It holds the items of a list. */
 } admin;
 
@@ -55,13 +55,13 @@ const char *admin_join_command(void)
     return settings.admin.join;
 }
 
-/* --- an order ------------------------------------------------------------- */
+/* --- an admin request ----------------------------------------------------- */
 
 /* Returns the word that the reply has in the place of {found}, or NULL. */
 static char *find_word(const struct sim_server_request *find, uint32_t node,
                        struct sim_text *reply)
 {
-    clients_order(find, node, NULL, reply);
+    clients_ask_admin(find, node, NULL, reply);
     char *pattern =
         template_expand_with(
             find->ok, &(struct placeholders){.node = node, .found = FOUND})
@@ -73,51 +73,52 @@ static char *find_word(const struct sim_server_request *find, uint32_t node,
 
 static void carry_out(void *argument)
 {
-    struct order *order = argument;
-    const struct sim_server_request *find = &order->form->find;
+    struct admin_request *request = argument;
+    const struct sim_server_request *find = &request->form->find;
     struct sim_text reply = {0};
     enum sim_outcome outcome = SIM_OUTCOME_REFUSED;
-    char *word = find->is_given ? find_word(find, order->node, &reply) : NULL;
+    char *word = find->is_given ? find_word(find, request->node, &reply) : NULL;
     bool is_lost = find->is_given && word == NULL;
     if (!is_lost) {
         reply.size = 0;
-        outcome = clients_order(&order->form->main, order->node, word, &reply);
+        outcome = clients_ask_admin(&request->form->main, request->node, word,
+                                    &reply);
     }
-    char *reason = sim_format("/admin/%s%s got: %.200s", order->key,
+    char *reason = sim_format("/admin/%s%s got: %.200s", request->key,
                               is_lost ? "/find" : "", reply.bytes);
     sim_json_open_object(&admin.results, NULL);
     sim_json_put_text(&admin.results, "about",
-                      order == &admin.snapshot ? "snapshots" : order->key);
+                      request == &admin.snapshot ? "snapshots" : request->key);
     sim_json_put_text(&admin.results, "outcome", sim_outcome_name(outcome));
-    sim_json_put_number(&admin.results, "node", order->node);
+    sim_json_put_number(&admin.results, "node", request->node);
     pipe_put_text(&admin.results, "reason", reason);
     sim_json_close_object(&admin.results);
     free(reason);
     free(word);
     bytes_free(&reply);
-    /* raftsim would repeat these orders faster than any operator does. */
-    if (outcome != SIM_OUTCOME_OK || order == &admin.snapshot) {
+    /* raftsim would repeat these requests faster than any operator does. */
+    if (outcome != SIM_OUTCOME_OK || request == &admin.snapshot) {
         threads_wait(SLEEPS, machine.now_ns + machine.timeout_ns);
     }
-    order->key = NULL;
+    request->key = NULL;
 }
 
-/* Returns false if the last order of that sort is still under way. */
-static bool begin(struct order *order, struct order wanted)
+/* Returns false if the last request of that sort is still under way. */
+static bool begin(struct admin_request *request, struct admin_request wanted)
 {
-    if (order->key != NULL) {
+    if (request->key != NULL) {
         return false;
     }
-    *order = wanted;
-    threads_start(carry_out, order);
+    *request = wanted;
+    threads_start(carry_out, request);
     return true;
 }
 
-static void take(struct order *order, struct order wanted)
+static void take(struct admin_request *request, struct admin_request wanted)
 {
     if (wanted.node == 0) {
         sim_json_put_text(output_object(), "rejected", "never");
-    } else if (begin(order, wanted)) {
+    } else if (begin(request, wanted)) {
         sim_json_put_bool(output_object(), "accepted", true);
     } else {
         sim_json_put_text(output_object(), "rejected", "later");
@@ -131,26 +132,28 @@ static uint32_t successor(uint32_t wanted)
         return wanted != machine.node ? wanted : 0;
     }
     uint32_t skipped =
-        (uint32_t)sim_prng_below(&machine.order, machine.nodes - 1);
+        (uint32_t)sim_prng_below(&machine.schedule, machine.nodes - 1);
     return (machine.node + skipped) % machine.nodes + 1;
 }
 
-void admin_take_order(const cJSON *input, const char *kind)
+void admin_take_request(const cJSON *input, const char *kind)
 {
     if (strcmp(kind, "snapshot") == 0) {
-        begin(
-            &admin.snapshot,
-            (struct order){"snapshot", &settings.admin.snapshot, machine.node});
+        begin(&admin.snapshot,
+              (struct admin_request){"snapshot", &settings.admin.snapshot,
+                                     machine.node});
     } else if (strcmp(kind, "transfer") == 0) {
         take(&admin.transfer,
-             (struct order){"transfer", &settings.admin.transfer,
-                            successor((uint32_t)input_number(input, "to"))});
+             (struct admin_request){
+                 "transfer", &settings.admin.transfer,
+                 successor((uint32_t)input_number(input, "to"))});
     } else if (strcmp(kind, "change") == 0) {
         uint32_t node = (uint32_t)input_number(input, "node");
         bool stays = (input_nodes(input, "voters") >> node & 1u) != 0;
         take(&admin.change,
-             stays ? (struct order){"add", &settings.admin.add, node}
-                   : (struct order){"remove", &settings.admin.remove, node});
+             stays ? (struct admin_request){"add", &settings.admin.add, node}
+                   : (struct admin_request){"remove", &settings.admin.remove,
+                                            node});
     }
 }
 

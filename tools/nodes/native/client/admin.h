@@ -13,7 +13,7 @@ const char *admin_features(void);
 const char *admin_join_command(void);
 
 /* Accepts or rejects the input, if it is an order. */
-void admin_take_order(const cJSON *input, const char *kind);
+void admin_take_request(const cJSON *input, const char *kind);
 
 /* Adds the results so far to an answer. */
 void admin_report(void);

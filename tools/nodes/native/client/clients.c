@@ -192,7 +192,7 @@ static struct connection *connection_to(uint32_t node, long *error)
     assert(node <= machine.nodes);
     struct connection *busy = clients.busy;
     if (node == machine.node && busy != NULL && busy->error == 0 &&
-        sim_prng_below(&machine.order, 2) == 0) {
+        sim_prng_below(&machine.schedule, 2) == 0) {
         busy->is_shared = true;
         return busy;
     }
@@ -481,9 +481,9 @@ static uint64_t new_id(void)
     return clients.last_us * 10 + machine.node;
 }
 
-enum sim_outcome clients_order(const struct sim_server_request *request,
-                               uint32_t node, const char *found,
-                               struct sim_text *reply)
+enum sim_outcome clients_ask_admin(const struct sim_server_request *request,
+                                   uint32_t node, const char *found,
+                                   struct sim_text *reply)
 {
     enum delivery delivery = NOT_SENT;
     long error = make_request(

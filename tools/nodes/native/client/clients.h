@@ -34,8 +34,8 @@ bool clients_ask(uint32_t node, const struct sim_server_request *request,
 
 /* Sends this node a request that is about `node`, in the same way. `found` may
  * be NULL. */
-enum sim_outcome clients_order(const struct sim_server_request *request,
-                               uint32_t node, const char *found,
-                               struct sim_text *reply);
+enum sim_outcome clients_ask_admin(const struct sim_server_request *request,
+                                   uint32_t node, const char *found,
+                                   struct sim_text *reply);
 
 #endif

@@ -231,7 +231,7 @@ static void add_nodes(struct sim_text *line, const cJSON *input,
     }
 }
 
-void state_take_order(const cJSON *input, const char *kind)
+void state_take_admin_request(const cJSON *input, const char *kind)
 {
     struct sim_text line = {0};
     if (!state_leads()) {

@@ -24,6 +24,6 @@ bool state_leads(void);
 void state_propose(const char *digits);
 
 /* Rejects the input "change" or "transfer", or passes it on to the glue. */
-void state_take_order(const cJSON *input, const char *kind);
+void state_take_admin_request(const cJSON *input, const char *kind);
 
 #endif

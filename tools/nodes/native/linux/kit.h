@@ -35,7 +35,7 @@ struct machine {
     uint64_t
         preempts_until_ns;  /* End of the time in which preemption.h applies. */
     struct sim_prng random; /* Source of the program's random bytes. */
-    struct sim_prng order;  /* Source of the scheduler's choices. */
+    struct sim_prng schedule; /* Source of the scheduler's choices. */
     const char *program_path, *inside_path; /* Real paths; see inside.h. */
 };
 

@@ -41,11 +41,12 @@ static void offer(uintptr_t stack_pointer, const char *words)
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
     if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
             preemptions.rested_ns ||
-        sim_prng_below(&machine.order, 2u + *visits) != 0) {
+        sim_prng_below(&machine.schedule, 2u + *visits) != 0) {
         return;
     }
-    uint64_t pause_ns = 1 + sim_prng_below(&machine.order, machine.timeout_ns /
-                                                               LONGEST_DIVISOR);
+    uint64_t pause_ns =
+        1 +
+        sim_prng_below(&machine.schedule, machine.timeout_ns / LONGEST_DIVISOR);
     preemptions.rested_ns = greater(preemptions.rested_ns, machine.now_ns) +
                             pause_ns * SHARE_DIVISOR;
     preemptions.news = words;

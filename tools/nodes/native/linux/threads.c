@@ -150,8 +150,8 @@ void threads_begin(void)
     static const uint32_t pause_ppm[] = {0, 20000, 100000, 100000};
     assert(threads.count == 0 && machine.timeout_ns > 0);
     threads.next_id = machine.process;
-    threads.switch_ppm = switch_ppm[sim_prng_below(&machine.order, 3)];
-    threads.pause_ppm = pause_ppm[sim_prng_below(&machine.order, 4)];
+    threads.switch_ppm = switch_ppm[sim_prng_below(&machine.schedule, 3)];
+    threads.pause_ppm = pause_ppm[sim_prng_below(&machine.schedule, 4)];
 }
 
 /* --- the scheduler -------------------------------------------------------- */
@@ -188,7 +188,8 @@ static struct thread *pick(void)
     for (size_t i = 0; i < threads.count; i++) {
         n_able += can_run(threads.all[i]) ? 1 : 0;
     }
-    uint64_t skipped = n_able > 1 ? sim_prng_below(&machine.order, n_able) : 0;
+    uint64_t skipped =
+        n_able > 1 ? sim_prng_below(&machine.schedule, n_able) : 0;
     for (size_t i = 0; i < threads.count && n_able > 0; i++) {
         if (can_run(threads.all[i]) && skipped-- == 0) {
             return threads.all[i];
@@ -336,7 +337,8 @@ void threads_poll(void)
 /* Go has one processor, so only one of its threads has goroutines to run. */
 void threads_offer_switch(void)
 {
-    if (!machine.is_go && sim_prng_chance(&machine.order, threads.switch_ppm)) {
+    if (!machine.is_go &&
+        sim_prng_chance(&machine.schedule, threads.switch_ppm)) {
         threads_yield();
     }
 }
@@ -344,13 +346,13 @@ void threads_offer_switch(void)
 void threads_offer_pause(void)
 {
     if (machine.is_starting || machine.now_ns < current->no_pause_until_ns ||
-        !sim_prng_chance(&machine.order, threads.pause_ppm)) {
+        !sim_prng_chance(&machine.schedule, threads.pause_ppm)) {
         return;
     }
     uint64_t most_ns = machine.timeout_ns / LONGEST_PAUSE_DIVISOR;
     uint64_t pause_ns =
-        1 + sim_prng_below(&machine.order,
-                           1 + sim_prng_below(&machine.order, most_ns));
+        1 + sim_prng_below(&machine.schedule,
+                           1 + sim_prng_below(&machine.schedule, most_ns));
     current->no_pause_until_ns =
         machine.now_ns + pause_ns * PAUSED_SHARE_DIVISOR;
     threads_pause(pause_ns);
@@ -386,7 +388,7 @@ long threads_wake_futex(const int *futex, int most, unsigned bits)
 {
     assert(threads.count > 0);
     long n_woken = 0;
-    size_t first = (size_t)sim_prng_below(&machine.order, threads.count);
+    size_t first = (size_t)sim_prng_below(&machine.schedule, threads.count);
     for (size_t i = 0; i < threads.count && n_woken < most; i++) {
         struct thread *thread = threads.all[(first + i) % threads.count];
         if (thread->wait == WAITS_FOR_FUTEX && thread->futex == futex &&
