@@ -28,7 +28,7 @@
 
 static char own_stack[1 << 16];
 
-static void tell(const char *name, long result)
+static void print_result(const char *name, long result)
 {
     printf("%s: %s\n", name, result < 0 ? strerror(errno) : "works");
 }
@@ -38,12 +38,13 @@ static void use_sparse_file(void)
     struct stat status;
     char byte = 1;
     int file = open("sparse", O_RDWR | O_CREAT | O_TRUNC, 0600);
-    tell("truncate", ftruncate(file, 64 * MIB));
-    tell("write", pwrite(file, "x", 1, PAGE));
-    tell("allocate", fallocate(file, 0, 64 * MIB, PAGE));
-    tell("reserve", fallocate(file, FALLOC_FL_KEEP_SIZE, 64 * MIB, MIB));
-    tell("sync", fsync(file));
-    tell("read", pread(file, &byte, 1, 32 * MIB));
+    print_result("truncate", ftruncate(file, 64 * MIB));
+    print_result("write", pwrite(file, "x", 1, PAGE));
+    print_result("allocate", fallocate(file, 0, 64 * MIB, PAGE));
+    print_result("reserve",
+                 fallocate(file, FALLOC_FL_KEEP_SIZE, 64 * MIB, MIB));
+    print_result("sync", fsync(file));
+    print_result("read", pread(file, &byte, 1, 32 * MIB));
     fstat(file, &status);
     printf("a hole has %d, and the file %ld bytes\n", byte, status.st_size);
 }
@@ -52,21 +53,21 @@ static void use_large_map(void)
 {
     char byte = 0;
     int file = open("mapped", O_RDWR | O_CREAT | O_TRUNC, 0600);
-    tell("write", write(file, "a", 1));
+    print_result("write", write(file, "a", 1));
     char *map = mmap(NULL, (size_t)(10240 * MIB), PROT_READ | PROT_WRITE,
                      MAP_SHARED | MAP_POPULATE, file, 0);
-    tell("map", map == MAP_FAILED ? -1 : 0);
-    tell("grow", ftruncate(file, 16 * MIB));
-    tell("write", pwrite(file, "b", 1, PAGE));
+    print_result("map", map == MAP_FAILED ? -1 : 0);
+    print_result("grow", ftruncate(file, 16 * MIB));
+    print_result("write", pwrite(file, "b", 1, PAGE));
     map[MIB] = 'c';
-    tell("read", pread(file, &byte, 1, MIB));
+    print_result("read", pread(file, &byte, 1, MIB));
     printf("the map has %c, %c and %d, and the file %c\n", map[0], map[PAGE],
            map[8 * MIB], byte);
-    tell("unmap", munmap(map, (size_t)(10240 * MIB)));
+    print_result("unmap", munmap(map, (size_t)(10240 * MIB)));
 }
 
 /* Go checks that a handler runs on the stack that it is told of. */
-static void tell_of_stack(int signal)
+static void print_stack(int signal)
 {
     stack_t now;
     sigaltstack(NULL, &now);
@@ -78,16 +79,16 @@ static void tell_of_stack(int signal)
 
 static void use_signal_stack(void)
 {
-    const struct sigaction action = {.sa_handler = tell_of_stack,
+    const struct sigaction action = {.sa_handler = print_stack,
                                      .sa_flags = SA_ONSTACK};
     sigaction(SIGPIPE, &action, NULL);
     raise(SIGPIPE);
-    tell("small stack", sigaltstack(&(stack_t){own_stack, 0, 1}, NULL));
+    print_result("small stack", sigaltstack(&(stack_t){own_stack, 0, 1}, NULL));
     sigaltstack(&(stack_t){own_stack, 0, sizeof own_stack}, NULL);
     raise(SIGPIPE);
-    tell_of_stack(0);
+    print_stack(0);
     sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
-    tell_of_stack(0);
+    print_stack(0);
 }
 
 static void *sleep_on(void *unused)
@@ -124,16 +125,17 @@ static void pass_bad_buffers(void)
     char *gone = mmap(NULL, PAGE, 0, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     int file = open("mapped", O_RDWR);
     int ends[2];
-    tell("pipe", pipe(ends));
-    tell("write to a file", write(file, gone, 1));
-    tell("read from a file", read(file, gone, 1));
-    tell("write to a pipe", write(ends[1], gone, 1));
+    print_result("pipe", pipe(ends));
+    print_result("write to a file", write(file, gone, 1));
+    print_result("read from a file", read(file, gone, 1));
+    print_result("write to a pipe", write(ends[1], gone, 1));
 }
 
 static void bind_without_name(void)
 {
     const struct sockaddr none = {.sa_family = AF_UNIX};
-    tell("bind", bind(socket(AF_UNIX, SOCK_DGRAM, 0), &none, sizeof(short)));
+    print_result("bind",
+                 bind(socket(AF_UNIX, SOCK_DGRAM, 0), &none, sizeof(short)));
 }
 
 static void print_facts(void)
@@ -145,7 +147,8 @@ static void print_facts(void)
         "/proc/meminfo",   "/sys/../proc/uptime"};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         uint64_t start[4] = {0};
-        tell(paths[i], read(open(paths[i], O_RDONLY), start, sizeof start));
+        print_result(paths[i],
+                     read(open(paths[i], O_RDONLY), start, sizeof start));
         printf("%lx\n", start[0] ^ start[1] ^ start[2] ^ start[3]);
     }
     for (clockid_t clock = 0; clock <= CLOCK_TAI; clock++) {

@@ -99,7 +99,7 @@ static void break_pipe()
     }
 }
 
-static void tell(const char *name, long result)
+static void print_result(const char *name, long result)
 {
     std::cout << name << ": " << (result < 0 ? strerror(errno) : "works")
               << std::endl;
@@ -109,11 +109,11 @@ static void make_rare_calls()
 {
     epoll_event event;
     timespec span = {0, 1000000};
-    tell("epoll_pwait2", syscall(SYS_epoll_pwait2, epoll_create1(0), &event, 1,
-                                 &span, nullptr, 0));
-    tell("error queue", recv(connect_to(SOCK_DGRAM, 7001), &event, sizeof event,
-                             MSG_ERRQUEUE));
-    tell("no path", syscall(SYS_newfstatat, 0, nullptr, nullptr, 0));
+    print_result("epoll_pwait2", syscall(SYS_epoll_pwait2, epoll_create1(0),
+                                         &event, 1, &span, nullptr, 0));
+    print_result("error queue", recv(connect_to(SOCK_DGRAM, 7001), &event,
+                                     sizeof event, MSG_ERRQUEUE));
+    print_result("no path", syscall(SYS_newfstatat, 0, nullptr, nullptr, 0));
 }
 
 static long submit(aio_context_t context, iocb request)
@@ -128,7 +128,7 @@ static void collect(aio_context_t context, long least)
     timespec span = {0, 1000000};
     long count = syscall(SYS_io_getevents, context, least, 4, events,
                          least > 0 ? nullptr : &span);
-    tell("events", count);
+    print_result("events", count);
     for (long i = 0; i < count; i++) {
         std::cout << "event " << events[i].data << ": " << events[i].res
                   << "\n";
@@ -143,8 +143,8 @@ static void use_aio()
     iovec parts[] = {{text + 4, 2}, {text, 1}};
     eventfd_t count = 0;
     iocb request = {};
-    tell("no room", syscall(SYS_io_setup, 0, &context));
-    tell("setup", syscall(SYS_io_setup, 4, &context));
+    print_result("no room", syscall(SYS_io_setup, 0, &context));
+    print_result("setup", syscall(SYS_io_setup, 4, &context));
     request.aio_data = 7;
     request.aio_fildes = 999;
     request.aio_lio_opcode = IOCB_CMD_PWRITEV;
@@ -153,22 +153,22 @@ static void use_aio()
     request.aio_offset = 1;
     request.aio_flags = IOCB_FLAG_RESFD;
     request.aio_resfd = unsigned(eventfd(0, 0));
-    tell("no file", submit(context, request));
+    print_result("no file", submit(context, request));
     collect(context, 0);
     request.aio_fildes = unsigned(open("data", O_RDWR | O_CREAT, 0600));
     request.aio_rw_flags = RWF_DSYNC;
-    tell("write", submit(context, request));
+    print_result("write", submit(context, request));
     collect(context, 1);
     request.aio_lio_opcode = IOCB_CMD_PREAD;
     request.aio_buf = uintptr_t(text);
     request.aio_nbytes = 5;
     request.aio_rw_flags = 0;
-    tell("read", submit(context, request));
+    print_result("read", submit(context, request));
     collect(context, 1);
     eventfd_read(int(request.aio_resfd), &count);
     std::cout << text << ": " << count << " signals\n";
-    tell("destroy", syscall(SYS_io_destroy, context));
-    tell("no context", submit(context, request));
+    print_result("destroy", syscall(SYS_io_destroy, context));
+    print_result("no context", submit(context, request));
 }
 
 static void connect_under_lock()
@@ -233,10 +233,10 @@ static void listen_twice()
     sockaddr_in own = {AF_INET, htons(7100), {}, {}};
     sockaddr_in6 own_six = {AF_INET6, htons(7100), 0, {}, 0};
     setsockopt(six, IPPROTO_IPV6, IPV6_V6ONLY, &on, sizeof on);
-    tell("IPv6 only", bind(six, (sockaddr *)&own_six, sizeof own_six));
+    print_result("IPv6 only", bind(six, (sockaddr *)&own_six, sizeof own_six));
     for (int i = 0; i < 2; i++) {
-        tell("IPv4", bind(socket(AF_INET, SOCK_STREAM, 0), (sockaddr *)&own,
-                          sizeof own));
+        print_result("IPv4", bind(socket(AF_INET, SOCK_STREAM, 0),
+                                  (sockaddr *)&own, sizeof own));
     }
 }
 

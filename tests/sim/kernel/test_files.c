@@ -298,7 +298,7 @@ Test(kernel_files, a_sync_after_a_failed_one_succeeds_without_its_data)
 }
 
 /* Otherwise a thread would promise data that another's fsync has lost. */
-Test(kernel_files, a_failed_sync_is_told_once_to_each_opening_of_the_file)
+Test(kernel_files, a_failed_sync_is_reported_once_to_each_open_file)
 {
     struct pair *pair = pair_new(1);
     int log = durable(pair, "log", "a");

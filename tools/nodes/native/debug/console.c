@@ -46,7 +46,7 @@ static void show(const char *text, size_t size)
 }
 
 /* These runtimes end a crash with an exit code that servers use too. */
-static bool tells_of_crash(const char *text)
+static bool shows_crash(const char *text)
 {
     static const char *const beginnings[] = {
         "panic: ",                           /* Go */
@@ -85,7 +85,7 @@ static void look_for_panic(const char *added)
         process_warn(words);
         console.panic_stack = stacks_of(current);
     }
-    if (panic != NULL || tells_of_crash(added)) {
+    if (panic != NULL || shows_crash(added)) {
         console.has_crashed = true;
         console.panic.size = 0;
     }
@@ -203,7 +203,7 @@ const struct call_stack *console_panic_stack(void)
 
 bool console_shows_crash(void)
 {
-    return console.has_crashed || tells_of_crash(console_last_line());
+    return console.has_crashed || shows_crash(console_last_line());
 }
 
 /* Since Rust 1.73, the message has a line of its own after the location. */

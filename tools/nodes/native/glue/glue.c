@@ -275,7 +275,7 @@ static void check_long_line(const char *line)
     glue.takes_long_lines = for_long >= 0;
 }
 
-void glue_tell(const char *format, ...)
+void glue_send(const char *format, ...)
 {
     struct sim_text line = {0};
     va_list list;

@@ -11,7 +11,7 @@ bool glue_connect(struct description *socket, uint16_t port);
 bool glue_is_connected(void);
 
 /* Sends a line of any length. Ends the command if the glue would cut it. */
-__attribute__((format(printf, 1, 2))) void glue_tell(const char *format, ...);
+__attribute__((format(printf, 1, 2))) void glue_send(const char *format, ...);
 
 /* Asks for the state, with the entries from an index on. Returns the answer,
  * without its last line, and valid until the next call; or NULL if the glue is

@@ -23,7 +23,7 @@
 #define PATIENCE_TIMEOUTS 3u
 
 static struct {
-    /* These are what raftsim was told last. */
+    /* The state and log that were reported last. */
     struct glue_state node;
     struct log log;
 
@@ -214,7 +214,7 @@ void state_propose(const char *digits)
             "entry with that text.",
             state.n_proposals - 1, state.log.count);
     }
-    glue_tell("propose " COMMAND_BEGINNING "%s" COMMAND_END, digits);
+    glue_send("propose " COMMAND_BEGINNING "%s" COMMAND_END, digits);
 }
 
 /* Adds the nodes of a list of the input "change", as in " 1,2,4", or " -". */
@@ -245,6 +245,6 @@ void state_take_admin_request(const cJSON *input, const char *kind)
     } else {
         sim_text_add(&line, " %u", (unsigned)input_number(input, "to"));
     }
-    glue_tell("%s%s", kind, line.bytes);
+    glue_send("%s%s", kind, line.bytes);
     bytes_free(&line);
 }

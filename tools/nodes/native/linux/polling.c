@@ -14,15 +14,15 @@
 #include "tools/nodes/native/linux/process.h"
 #include "tools/nodes/native/linux/threads.h"
 
-#define ALWAYS_TOLD (POLLERR | POLLHUP)
+#define ALWAYS_REPORTED (POLLERR | POLLHUP)
 #define US_PER_S 1000000
 
 struct interest {
     struct description *description;
     int descriptor;
     struct epoll_event event;
-    uint64_t edges_told; /* of the description, with EPOLLET */
-    bool is_spent;       /* with EPOLLONESHOT */
+    uint64_t edges_reported; /* of the description, with EPOLLET */
+    bool is_spent;           /* with EPOLLONESHOT */
 };
 
 struct epoll {
@@ -42,7 +42,7 @@ static unsigned events_for(const struct description *description,
     unsigned events = description_events(description);
     events |= ((events & POLLIN) != 0 ? POLLRDNORM : 0u) |
               ((events & POLLOUT) != 0 ? POLLWRNORM : 0u);
-    return events & (wanted | ALWAYS_TOLD);
+    return events & (wanted | ALWAYS_REPORTED);
 }
 
 /* Looks until something is ready, or the time has come. */
@@ -191,7 +191,7 @@ static unsigned news_of(const struct interest *interest)
 {
     return interest->is_spent ||
                    ((interest->event.events & EPOLLET) != 0 &&
-                    interest->edges_told == interest->description->edges)
+                    interest->edges_reported == interest->description->edges)
                ? 0
                : events_for(interest->description, interest->event.events);
 }
@@ -318,10 +318,11 @@ HANDLER(call_epoll_ctl, int descriptor, int operation, int watched,
     epoll->count += i == epoll->count ? 1 : 0;
     epoll->interests = sim_grow(epoll->interests, &epoll->capacity,
                                 epoll->count, sizeof *epoll->interests);
-    epoll->interests[i] = (struct interest){.description = target,
-                                            .descriptor = watched,
-                                            .event = *event,
-                                            .edges_told = target->edges - 1};
+    epoll->interests[i] =
+        (struct interest){.description = target,
+                          .descriptor = watched,
+                          .event = *event,
+                          .edges_reported = target->edges - 1};
     description_notify(base);
     return 0;
 }
@@ -345,7 +346,7 @@ static long look_at_epoll(const void *argument)
         if (events != 0) {
             query->events[count++] =
                 (struct epoll_event){events, interest->event.data};
-            interest->edges_told = interest->description->edges;
+            interest->edges_reported = interest->description->edges;
             interest->is_spent = (interest->event.events & EPOLLONESHOT) != 0;
             epoll->first = first + i + 1;
         }
