@@ -1,4 +1,4 @@
-/* This file keeps the descriptors and the news about them, and has the calls
+/* This file keeps the descriptors and their pending events, and has the calls
  * that take a descriptor of any kind. */
 #include <stdlib.h>
 #include <string.h>
@@ -104,7 +104,7 @@ struct sim_census sim_kernel_census(const struct sim_kernel *kernel)
     return census;
 }
 
-/* --- news ----------------------------------------------------------------- */
+/* --- pending events ------------------------------------------------------- */
 
 static void add_ready(struct sim_kernel *kernel, int64_t descriptor)
 {
@@ -168,7 +168,7 @@ bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
     return true;
 }
 
-bool sim_kernel_has_news(const struct sim_kernel *kernel)
+bool sim_kernel_has_events(const struct sim_kernel *kernel)
 {
     return kernel->ready.count > 0 || kernel->n_done > 0;
 }

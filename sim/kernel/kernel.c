@@ -112,7 +112,7 @@ bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen)
     return packets__flush(kernel, false);
 }
 
-/* Closes all descriptors, and forgets all news. */
+/* Closes all descriptors, and forgets all pending events. */
 static void end_process(struct sim_kernel *kernel)
 {
     for (size_t i = 0; i < kernel->n_files; i++) {

@@ -73,7 +73,7 @@ bool sim_kernel_next_ready(struct sim_kernel *kernel, int64_t *descriptor,
 bool sim_kernel_next_done(struct sim_kernel *kernel, int64_t *ticket,
                           int64_t *result);
 
-bool sim_kernel_has_news(const struct sim_kernel *kernel);
+bool sim_kernel_has_events(const struct sim_kernel *kernel);
 
 /* Returns by how much the time of day is ahead of the program's clock. */
 uint64_t sim_kernel_day_us(const struct sim_kernel *kernel);

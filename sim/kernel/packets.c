@@ -124,7 +124,7 @@ static void plan_retry(struct sim_kernels *all, struct stream_end *end)
 }
 
 /* Returns whether the end's next packet would change anything at its peer. */
-static bool has_news_for_peer(const struct stream_end *end)
+static bool has_update_for_peer(const struct stream_end *end)
 {
     const struct stream_end *peer = end->peer;
     switch (end->state) {
@@ -152,7 +152,7 @@ static void give_up(struct sim_kernels *all, struct stream_end *end)
     if (end->state != END_GONE) {
         fail(end, LINUX_ETIMEDOUT);
     }
-    if (has_news_for_peer(peer)) {
+    if (has_update_for_peer(peer)) {
         plan_retry(all, peer);
     }
     if (peer->state == END_CONNECTING) {
@@ -168,7 +168,7 @@ static void retry(struct sim_kernel *kernel, struct stream_end *end)
         return;
     }
     end->awaits_retry = false;
-    if (!has_news_for_peer(end)) {
+    if (!has_update_for_peer(end)) {
         end->n_retries = 0;
     } else if (kernel__now_us(kernel->all) - end->lost_since_us <=
                patience_s * kernel->all->world.second_us) {
@@ -276,12 +276,12 @@ void packets__abandon(struct sim_kernel *kernel, bool is_silent)
         end->state = END_GONE;
         end->is_abandoned = true;
         end->owes_packet = end->awaits_retry = false;
-        if (peer->node == kernel->node || !has_news_for_peer(end)) {
+        if (peer->node == kernel->node || !has_update_for_peer(end)) {
             continue;
         }
         if (!is_silent) {
             packets__owe(kernel, end);
-        } else if (has_news_for_peer(peer)) {
+        } else if (has_update_for_peer(peer)) {
             plan_retry(kernel->all, peer);
         }
     }
@@ -453,9 +453,10 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                                              .to_port = header.from_port},
                      &(struct sim_call_value){.size = 0});
     }
-    /* If there is news, a step follows, and sends what is owed with its data.
+    /* If there are pending events, a step follows, and sends what is owed with
+     * its data.
      */
-    if (!sim_kernel_has_news(kernel)) {
+    if (!sim_kernel_has_events(kernel)) {
         packets__flush(kernel, false);
     }
 }

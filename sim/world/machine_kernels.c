@@ -161,14 +161,14 @@ bool cluster__deliver_to_kernel(struct sim_cluster *cluster,
     const struct sim_machine *machine = &cluster->machines[packet->to];
     sim_kernels_deliver(world_of(cluster)->kernels, packet->from, packet->to,
                         packet->bytes, packet->size);
-    return sim_kernel_has_news(machine->kernel);
+    return sim_kernel_has_events(machine->kernel);
 }
 
 void cluster__kernel_event(struct sim_cluster *cluster,
                            const struct sim_event *event)
 {
     sim_kernels_ring(world_of(cluster)->kernels, event->b);
-    if (sim_kernel_has_news(cluster->machines[event->a].kernel)) {
+    if (sim_kernel_has_events(cluster->machines[event->a].kernel)) {
         cluster__step(cluster, event->a,
                       &(struct sim_input){.kind = SIM_INPUT_TIMER});
     }
@@ -188,7 +188,7 @@ bool cluster__end_kernel_sync(struct sim_cluster *cluster, uint32_t node,
 void cluster__report_kernel_syncs(struct sim_cluster *cluster, uint32_t node)
 {
     const struct sim_kernel *kernel = cluster->machines[node].kernel;
-    if (kernel != NULL && sim_kernel_has_news(kernel)) {
+    if (kernel != NULL && sim_kernel_has_events(kernel)) {
         struct sim_input input = {.kind = SIM_INPUT_WRITTEN};
         input.written.write_id = world_of(cluster)->last_ticket;
         cluster__step(cluster, node, &input);

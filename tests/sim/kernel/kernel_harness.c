@@ -149,12 +149,12 @@ bool gave(const struct pair *pair, const char *text)
            memcmp(value->bytes, text, value->size) == 0;
 }
 
-/* Steps a node without a call, if it has news. */
+/* Steps a node without a call, if it has pending events. */
 static void wake(struct pair *pair, uint32_t node)
 {
     struct sim_kernel *kernel = kernel_of(pair, node);
     int64_t number;
-    if (sim_kernel_has_news(kernel)) {
+    if (sim_kernel_has_events(kernel)) {
         pair->n_wakings[node]++;
         sim_kernel_begin_step(kernel);
         while (sim_kernel_next_ready(kernel, &number, &number)) {

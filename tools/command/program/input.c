@@ -254,7 +254,7 @@ void program__put_input(struct program_node *node,
     if (input->kind == SIM_INPUT_START) {
         return; /* program__put_start() has written it. */
     }
-    if (node->kernel != NULL && sim_kernel_has_news(node->kernel)) {
+    if (node->kernel != NULL && sim_kernel_has_events(node->kernel)) {
         open_input(&node->line, "ready");
         put_now(node, input->now_us);
         program__put_events(node);

@@ -28,7 +28,7 @@ struct line {
 static struct {
     struct line lines[2];
     struct claim claim;
-    bool is_news;
+    bool is_unreported;
     struct sim_text reply; /* The last status request got it. */
 } leader;
 
@@ -74,7 +74,7 @@ static void end_line(struct line *line)
     if (text->size > 0 && !line->is_garbled) {
         struct claim claim = claim_in(text->bytes);
         leader.claim = claim.leads ? claim : leader.claim;
-        leader.is_news = leader.is_news || claim.leads;
+        leader.is_unreported = leader.is_unreported || claim.leads;
     }
     text->size = 0;
     line->is_garbled = false;
@@ -133,7 +133,7 @@ static void poll_status(void *argument)
         if (!claim.leads || (!is_same(claim, leader.claim) &&
                              (claim.term == 0 || is_same(claim, ask())))) {
             leader.claim = claim;
-            leader.is_news = true;
+            leader.is_unreported = true;
         }
     }
 }
@@ -147,10 +147,10 @@ void leader_begin(void)
 
 void leader_report(struct sim_json_writer *output)
 {
-    if (!leader.is_news) {
+    if (!leader.is_unreported) {
         return;
     }
-    leader.is_news = false;
+    leader.is_unreported = false;
     sim_json_open_object(output, "claim");
     sim_json_put_bool(output, "leads", leader.claim.leads);
     if (leader.claim.leads) {

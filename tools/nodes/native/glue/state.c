@@ -184,7 +184,7 @@ void state_report(void)
     sim_json_put_number(output, "commit", state.node.commit);
 }
 
-bool state_has_news(void)
+bool state_has_changed(void)
 {
     static struct log none;
     struct glue_state now;

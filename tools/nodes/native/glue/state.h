@@ -15,7 +15,7 @@ bool state_look(void);
 void state_report(void);
 
 /* Returns whether the role, term or vote has changed since the last look. */
-bool state_has_news(void);
+bool state_has_changed(void);
 
 bool state_leads(void);
 

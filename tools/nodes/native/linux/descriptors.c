@@ -15,7 +15,7 @@
 
 #define SETTABLE_FLAGS (O_NONBLOCK | O_APPEND | O_DIRECT)
 
-/* A remote is one of raftsim's descriptors. Its first news comes before a
+/* A remote is one of raftsim's descriptors. Its first events come before a
  * description adopts it. */
 struct remote {
     struct description *description;

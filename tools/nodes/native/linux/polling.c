@@ -187,7 +187,7 @@ HANDLER(call_select, int n_bits, void *reads, void *writes, void *exceptions,
 
 /* --- epoll ---------------------------------------------------------------- */
 
-static unsigned news_of(const struct interest *interest)
+static unsigned ready_events(const struct interest *interest)
 {
     return interest->is_spent ||
                    ((interest->event.events & EPOLLET) != 0 &&
@@ -200,7 +200,7 @@ static unsigned events_of_epoll(const struct description *base)
 {
     const struct epoll *epoll = (const struct epoll *)base;
     for (size_t i = 0; i < epoll->count; i++) {
-        if (news_of(&epoll->interests[i]) != 0) {
+        if (ready_events(&epoll->interests[i]) != 0) {
             return POLLIN;
         }
     }
@@ -342,7 +342,7 @@ static long look_at_epoll(const void *argument)
     for (size_t i = 0; i < epoll->count && count < query->most; i++) {
         struct interest *interest =
             &epoll->interests[(first + i) % epoll->count];
-        unsigned events = news_of(interest);
+        unsigned events = ready_events(interest);
         if (events != 0) {
             query->events[count++] =
                 (struct epoll_event){events, interest->event.data};

@@ -20,7 +20,7 @@ static struct {
     uint8_t visits[SITES];
     uint64_t rested_ns; /* The preemptions so far have used their share until
                            then. */
-    const char *news;
+    const char *latest;
 } preemptions;
 
 void preempt_note_locks(const int *n_held)
@@ -49,7 +49,7 @@ static void offer(uintptr_t stack_pointer, const char *words)
         sim_prng_below(&machine.schedule, machine.timeout_ns / LONGEST_DIVISOR);
     preemptions.rested_ns = greater(preemptions.rested_ns, machine.now_ns) +
                             pause_ns * SHARE_DIVISOR;
-    preemptions.news = words;
+    preemptions.latest = words;
     threads_pause(pause_ns);
 }
 
@@ -75,7 +75,7 @@ void preempt_at_start(uintptr_t creator)
 
 const char *preempt_take_latest(void)
 {
-    const char *news = preemptions.news;
-    preemptions.news = NULL;
-    return news;
+    const char *latest = preemptions.latest;
+    preemptions.latest = NULL;
+    return latest;
 }
