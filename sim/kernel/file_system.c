@@ -216,7 +216,7 @@ static void make(struct sim_fs *fs, struct fs_change change, const void *bytes)
     if (bytes != NULL) {
         change.bytes = memcpy(sim_calloc(change.size, 1), bytes, change.size);
     }
-    change.moment = fs->moment++;
+    change.sequence = fs->sequence++;
     sim_fs_retain(change.inode);
     sim_fs_retain(change.target);
     fs__apply(&change, true);
@@ -316,9 +316,9 @@ void fs__make_chosen_durable(struct sim_fs *fs)
 
 /* --- syncs ---------------------------------------------------------------- */
 
-uint64_t sim_fs_moment(const struct sim_fs *fs)
+uint64_t sim_fs_sequence(const struct sim_fs *fs)
 {
-    return fs->moment;
+    return fs->sequence;
 }
 
 /* Marks the folders that share a rename with a marked one. Returns whether
@@ -342,13 +342,13 @@ static bool mark_partners(const struct sim_fs *fs, size_t count)
     return has_marked;
 }
 
-/* Makes the inode's changes before the moment durable, and drops the syncs that
- * it covers. */
+/* Makes the inode's changes before that number durable, and drops the syncs
+ * that it covers. */
 static void write_back(struct sim_fs *fs, struct sim_inode *inode,
-                       uint64_t moment)
+                       uint64_t sequence)
 {
     size_t count = 0;
-    for (; count < fs->n_changes && fs->changes[count].moment < moment;
+    for (; count < fs->n_changes && fs->changes[count].sequence < sequence;
          count++) {
         struct sim_inode *changed = fs->changes[count].inode;
         if (changed != NULL) {
@@ -375,29 +375,29 @@ static void write_back(struct sim_fs *fs, struct sim_inode *inode,
 void sim_fs_settle(struct sim_fs *fs)
 {
     size_t i = fs->n_changes;
-    while (i > 0 && fs->changes[i - 1].moment >= fs->settled) {
+    while (i > 0 && fs->changes[i - 1].sequence >= fs->settled) {
         i--;
     }
-    fs->settled = fs->moment;
+    fs->settled = fs->sequence;
     while (i < fs->n_changes) {
         struct fs_change change = fs->changes[i];
         size_t n_after = fs->n_changes - i - 1;
         if (change.kind == FS_SYNC) {
-            write_back(fs, change.inode, change.moment + 1);
+            write_back(fs, change.inode, change.sequence + 1);
         }
         i = fs->n_changes - n_after;
     }
     while (fs->n_changes > MAX_WAITING || fs->n_bytes > MAX_WAITING_BYTES) {
         const struct fs_change *last = &fs->changes[fs->n_changes / 2];
-        write_back(fs, NULL, last->moment + 1 + last->is_joined);
+        write_back(fs, NULL, last->sequence + 1 + last->is_joined);
     }
 }
 
-void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t moment)
+void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence)
 {
-    assert(moment <= fs->moment);
+    assert(sequence <= fs->sequence);
     sim_fs_settle(fs);
-    write_back(fs, inode, moment);
+    write_back(fs, inode, sequence);
 }
 
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode)
@@ -406,14 +406,14 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode)
 }
 
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
-                      uint64_t moment)
+                      uint64_t sequence)
 {
-    assert(moment <= fs->moment);
+    assert(sequence <= fs->sequence);
     sim_fs_settle(fs);
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct fs_change *change = &fs->changes[i];
         change->is_chosen = change->kind == FS_WRITE &&
-                            change->moment < moment &&
+                            change->sequence < sequence &&
                             (inode == NULL || change->inode == inode);
         if (change->is_chosen) {
             change->inode->is_stale = true;

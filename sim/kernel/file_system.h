@@ -133,15 +133,15 @@ void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
 
 /* Ties each change since that moment to the one before it, so that a kill
  * cannot fall between them. A power failure still can. */
-void sim_fs_continue(struct sim_fs *fs, uint64_t moment);
+void sim_fs_continue(struct sim_fs *fs, uint64_t sequence);
 
 /* --- syncs; an inode of NULL stands for all ------------------------------- */
 
 /* Returns the number of changes so far, which names what a sync covers. */
-uint64_t sim_fs_moment(const struct sim_fs *fs);
+uint64_t sim_fs_sequence(const struct sim_fs *fs);
 
 /* Makes the inode's changes before that moment durable. */
-void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t moment);
+void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence);
 
 /* Does the same for all its changes, as a change that can be taken back. */
 void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
@@ -149,7 +149,7 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 /* Lets a sync fail. Like Linux, it never tries those writes again. They can be
  * read until the process ends. Changes of names and sizes go on waiting. */
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
-                      uint64_t moment);
+                      uint64_t sequence);
 
 /* --- crashes; `words` gets the words for a report, if there are any ------- */
 

@@ -36,10 +36,10 @@ static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
     }
 }
 
-void sim_fs_continue(struct sim_fs *fs, uint64_t moment)
+void sim_fs_continue(struct sim_fs *fs, uint64_t sequence)
 {
-    for (size_t i = fs->n_changes; i > 0 && fs->changes[i - 1].moment >= moment;
-         i--) {
+    for (size_t i = fs->n_changes;
+         i > 0 && fs->changes[i - 1].sequence >= sequence; i--) {
         fs->changes[i - 1].continues = true;
     }
 }
@@ -48,7 +48,7 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
                       struct sim_text *words)
 {
     size_t first = fs->n_changes;
-    while (first > 0 && fs->changes[first - 1].moment >= fs->settled) {
+    while (first > 0 && fs->changes[first - 1].sequence >= fs->settled) {
         first--;
     }
     size_t cut = first;

@@ -26,7 +26,7 @@ struct fs_change {
     bool is_own_name; /* It creates or renames its target. */
     bool continues;   /* No kill falls just before it. */
     bool is_chosen;   /* It is about to leave the list. */
-    uint64_t moment;
+    uint64_t sequence;
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
     /* FS_NAME names it, or removes the name for NULL. */
     struct sim_inode *target;
@@ -43,7 +43,7 @@ struct sim_fs {
     size_t n_bytes; /* The changes hold so many bytes. */
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
-    uint64_t moment;
+    uint64_t sequence;
     uint64_t settled; /* No change before this moment can be taken back. */
     bool keeps_names;
     uint64_t n_syncs;

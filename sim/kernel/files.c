@@ -130,8 +130,9 @@ static int64_t begin_sync(struct sim_kernel *kernel, struct open_file *file,
     }
     kernel->syncs = sim_grow(kernel->syncs, &kernel->syncs_capacity,
                              kernel->n_syncs + 1, sizeof *kernel->syncs);
-    kernel->syncs[kernel->n_syncs++] = (struct kernel_sync){
-        ++kernel->last_ticket, result, inode, file, sim_fs_moment(kernel->fs)};
+    kernel->syncs[kernel->n_syncs++] =
+        (struct kernel_sync){++kernel->last_ticket, result, inode, file,
+                             sim_fs_sequence(kernel->fs)};
     sim_fs_retain(inode);
     world->begin_sync(world->context, kernel->node,
                       (uint64_t)kernel->last_ticket);
@@ -157,11 +158,11 @@ void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed)
     struct kernel_sync *sync = &kernel->syncs[kernel->n_done++];
     /* sync() has no way to report an error, so it does not fail. */
     if (has_failed && sync->inode != NULL) {
-        sim_fs_fail_sync(kernel->fs, sync->inode, sync->moment);
+        sim_fs_fail_sync(kernel->fs, sync->inode, sync->sequence);
         sync->result = files__fail(kernel, "the fsync of", sync->inode);
         spread_error(kernel, sync);
     } else {
-        sim_fs_sync(kernel->fs, sync->inode, sync->moment);
+        sim_fs_sync(kernel->fs, sync->inode, sync->sequence);
     }
     if (sync->file != NULL && sync->file->sync_error != 0) {
         sync->result = sync->file->sync_error;
@@ -334,7 +335,7 @@ int64_t files__pwrite(struct sim_kernel *kernel,
 int64_t files__store(struct sim_kernel *kernel,
                      const struct sim_call_value *arguments)
 {
-    uint64_t moment = sim_fs_moment(kernel->fs);
+    uint64_t sequence = sim_fs_sequence(kernel->fs);
     bool joins = arguments[3].number != 0;
     /* A map is changed in place, even if its file was opened for appending. */
     struct open_file *file = kernel__file_of(kernel, arguments);
@@ -343,7 +344,7 @@ int64_t files__store(struct sim_kernel *kernel,
     int64_t result = files__pwrite(kernel, arguments);
     file->flags = flags;
     if (joins) {
-        sim_fs_continue(kernel->fs, moment);
+        sim_fs_continue(kernel->fs, sequence);
     }
     return result;
 }

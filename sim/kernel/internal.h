@@ -189,7 +189,7 @@ struct kernel_sync {
     int64_t result; /* Its call returns this, or else its error. */
     struct sim_inode *inode;
     struct open_file *file; /* It is NULL after close(), and for sync(). */
-    uint64_t moment;
+    uint64_t sequence;
 };
 
 struct kernel_numbers {

@@ -156,7 +156,7 @@ void files__format(struct sim_kernel *kernel)
     struct sim_inode *root = sim_fs_root(kernel->fs);
     sim_fs_create(kernel->fs, root, "cwd", true);
     sim_fs_create(kernel->fs, root, "tmp", true);
-    sim_fs_sync(kernel->fs, NULL, sim_fs_moment(kernel->fs));
+    sim_fs_sync(kernel->fs, NULL, sim_fs_sequence(kernel->fs));
 }
 
 /* --- opening -------------------------------------------------------------- */

@@ -252,7 +252,7 @@ Test(kernel_files, each_manner_of_a_power_failure_has_its_outcomes)
 }
 
 /* Programs rely on this for a header that they overwrite in place. */
-Test(kernel_files, a_sector_is_always_as_it_was_at_some_moment)
+Test(kernel_files, a_sector_is_always_one_of_its_versions)
 {
     uint8_t bytes[4 * SECTOR];
     unsigned n_mixed = 0;

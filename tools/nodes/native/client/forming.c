@@ -25,7 +25,7 @@
 #define TURN_TIMEOUTS 4u
 #define ATTEMPTS_PER_TURN 8u
 
-#define MOMENT_US 50000u
+#define POLL_US 50000u
 
 #define PART_BYTES ((long)1 << 20)
 
@@ -236,9 +236,9 @@ static void write_scenario(const char *path)
 /* Forming may take longer than raftsim waits for a line, so this makes a call
  * that has no effect. The run that forms has that limit for each of its steps.
  */
-static void wait_a_moment(void)
+static void wait_briefly(void)
 {
-    usleep(MOMENT_US);
+    usleep(POLL_US);
     kernel_call("close", "i", -1);
 }
 
@@ -271,7 +271,7 @@ static void form(const char *folder, const char *mark)
     }
     pid_t ended = child;
     while (child > 0 && (ended = waitpid(child, &status, WNOHANG)) == 0) {
-        wait_a_moment();
+        wait_briefly();
     }
     if (ended < 0 || status != 0 || access(last, F_OK) != 0) {
         read_real(&text, output);
@@ -326,7 +326,7 @@ char *forming_disks(const char *fingerprint)
             kit_fail("%s: %s. Set XDG_CACHE_HOME to another folder.", folder,
                      strerror(errno));
         }
-        wait_a_moment();
+        wait_briefly();
     }
     if (access(mark, F_OK) != 0) {
         form(folder, mark);
