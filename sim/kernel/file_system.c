@@ -372,13 +372,13 @@ static void write_back(struct sim_fs *fs, struct sim_inode *inode,
     fs__make_chosen_durable(fs);
 }
 
-void sim_fs_settle(struct sim_fs *fs)
+void sim_fs_confirm(struct sim_fs *fs)
 {
     size_t i = fs->n_changes;
-    while (i > 0 && fs->changes[i - 1].sequence >= fs->settled) {
+    while (i > 0 && fs->changes[i - 1].sequence >= fs->n_confirmed) {
         i--;
     }
-    fs->settled = fs->sequence;
+    fs->n_confirmed = fs->sequence;
     while (i < fs->n_changes) {
         struct fs_change change = fs->changes[i];
         size_t n_after = fs->n_changes - i - 1;
@@ -396,7 +396,7 @@ void sim_fs_settle(struct sim_fs *fs)
 void sim_fs_sync(struct sim_fs *fs, struct sim_inode *inode, uint64_t sequence)
 {
     assert(sequence <= fs->sequence);
-    sim_fs_settle(fs);
+    sim_fs_confirm(fs);
     write_back(fs, inode, sequence);
 }
 
@@ -409,7 +409,7 @@ void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t sequence)
 {
     assert(sequence <= fs->sequence);
-    sim_fs_settle(fs);
+    sim_fs_confirm(fs);
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct fs_change *change = &fs->changes[i];
         change->is_chosen = change->kind == FS_WRITE &&

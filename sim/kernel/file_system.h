@@ -154,13 +154,13 @@ void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
 /* --- crashes; `words` gets the words for a report, if there are any ------- */
 
 /* Says that the changes so far have certainly been made. */
-void sim_fs_settle(struct sim_fs *fs);
+void sim_fs_confirm(struct sim_fs *fs);
 
 /* Takes back the changes since then, from one on that `prng` picks, or all for
  * NULL: the process has ended before it made them. Returns whether there was
  * one to take back. sim_fs_restart() has to follow. */
-bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
-                      struct sim_text *words);
+bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
+                 struct sim_text *words);
 
 /* Returns a folder with a name that is durable only through `keeps_names`, and
  * that later syncs have left so, or NULL. */

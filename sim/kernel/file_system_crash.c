@@ -44,11 +44,11 @@ void sim_fs_continue(struct sim_fs *fs, uint64_t sequence)
     }
 }
 
-bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
-                      struct sim_text *words)
+bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
+                 struct sim_text *words)
 {
     size_t first = fs->n_changes;
-    while (first > 0 && fs->changes[first - 1].sequence >= fs->settled) {
+    while (first > 0 && fs->changes[first - 1].sequence >= fs->n_confirmed) {
         first--;
     }
     size_t cut = first;
@@ -60,8 +60,8 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
             cut++;
         }
     }
-    bool takes_back = cut < fs->n_changes;
-    if (takes_back && cut > first) {
+    bool undoes = cut < fs->n_changes;
+    if (undoes && cut > first) {
         sim_text_put(words, "after it ");
         add_change(words, fs, cut - 1);
         sim_text_put(words, ", and before it ");
@@ -74,8 +74,8 @@ bool sim_fs_take_back(struct sim_fs *fs, struct sim_prng *prng,
         }
     }
     fs__drop_chosen(fs);
-    sim_fs_settle(fs);
-    return takes_back;
+    sim_fs_confirm(fs);
+    return undoes;
 }
 
 /* --- a power failure ------------------------------------------------------ */
@@ -253,7 +253,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
     }
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct sim_inode *inode = fs->changes[i].inode;
-        assert(fs->changes[i].kind != FS_SYNC); /* All syncs are settled. */
+        assert(fs->changes[i].kind != FS_SYNC); /* All syncs are confirmed. */
         inode->n_waiting = inode->is_stale ? inode->n_waiting + 1 : 1;
         inode->n_seen = 0;
         inode->is_stale = true;
@@ -304,7 +304,7 @@ static void copy_durable(struct sim_inode *inode)
 
 void sim_fs_restart(struct sim_fs *fs)
 {
-    sim_fs_settle(fs);
+    sim_fs_confirm(fs);
     for (size_t i = 0; i < fs->n_inodes; i++) {
         if (fs->inodes[i]->is_stale) {
             copy_durable(fs->inodes[i]);

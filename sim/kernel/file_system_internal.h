@@ -44,7 +44,7 @@ struct sim_fs {
     /* The stored bytes at the last count, plus what writes have added since. */
     uint64_t stored_estimate;
     uint64_t sequence;
-    uint64_t settled; /* No change before this moment can be taken back. */
+    uint64_t n_confirmed; /* No change before this moment can be taken back. */
     bool keeps_names;
     uint64_t n_syncs;
     uint64_t n_batches; /* Changes have become durable so often. */

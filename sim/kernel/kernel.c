@@ -80,7 +80,7 @@ bool sim_kernel_has_power(const struct sim_kernel *kernel)
 void sim_kernel_begin_step(struct sim_kernel *kernel)
 {
     assert(kernel->incarnation > 0);
-    sim_fs_settle(kernel->fs);
+    sim_fs_confirm(kernel->fs);
     kernel->is_in_step = true;
     kernel->step++;
     kernel->step_us = kernel__now_us(kernel->all);
@@ -106,7 +106,7 @@ void sim_kernel_start(struct sim_kernel *kernel, uint64_t seed)
 bool sim_kernel_end_step(struct sim_kernel *kernel, bool is_seen)
 {
     if (is_seen || (kernel->is_starting && kernel->incarnation == 1)) {
-        sim_fs_settle(kernel->fs);
+        sim_fs_confirm(kernel->fs);
     }
     kernel->is_starting = kernel->is_in_step = false;
     return packets__flush(kernel, false);
@@ -176,8 +176,8 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
     bool is_void = kernel->is_in_step;
     if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&
                     kernel->step_us == kernel__now_us(kernel->all))) {
-        is_void = sim_fs_take_back(kernel->fs, is_void ? NULL : prng, &words) ||
-                  is_void;
+        is_void =
+            sim_fs_undo(kernel->fs, is_void ? NULL : prng, &words) || is_void;
         report(kernel, "the crash came ", &words);
     }
     if (is_void) {

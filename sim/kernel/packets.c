@@ -440,7 +440,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
         return;
     }
     if (header.step == sender->step) {
-        sim_fs_settle(sender->fs);
+        sim_fs_confirm(sender->fs);
     }
     if (header.kind < PACKET_DATAGRAM) {
         take_segment(kernel, &header);

@@ -31,10 +31,10 @@ let saved = fs.existsSync("state")
 save(saved); // the last process may have ended before its sync
 const raft = new Raft(id, nodes, JSON.parse(saved));
 const socket = dgram.createSocket("udp4");
-let timer = setTimeout(settle);
+let timer = setTimeout(advance);
 
 /** No message leaves before the state that it depends on is durable. */
-function settle() {
+function advance() {
   raft.tick();
   const stored = raft.stored();
   if (stored !== saved) save((saved = stored));
@@ -42,12 +42,12 @@ function settle() {
     socket.send(JSON.stringify(message), 7000 + message.to, "127.0.0.1", () => {}); // an error is a loss
   }
   clearTimeout(timer);
-  timer = setTimeout(settle, Math.ceil(raft.deadline - performance.now()));
+  timer = setTimeout(advance, Math.ceil(raft.deadline - performance.now()));
 }
 
 socket.on("message", (/** @type {Uint8Array} */ bytes) => {
   raft.receive(JSON.parse(bytes.toString()));
-  settle();
+  advance();
 });
 socket.bind(7000 + id, "127.0.0.1");
 glue.serve(raft);
