@@ -162,7 +162,7 @@ static void give_up(struct sim_kernels *all, struct stream_end *end)
 
 static void retry(struct sim_kernel *kernel, struct stream_end *end)
 {
-    uint64_t patience_s =
+    uint64_t timeout_s =
         end->state == END_OPEN ? SILENCE_TIMEOUT_S : CONNECT_TIMEOUT_S;
     if (!end->awaits_retry) {
         return;
@@ -171,7 +171,7 @@ static void retry(struct sim_kernel *kernel, struct stream_end *end)
     if (!has_update_for_peer(end)) {
         end->n_retries = 0;
     } else if (kernel__now_us(kernel->all) - end->lost_since_us <=
-               patience_s * kernel->all->world.second_us) {
+               timeout_s * kernel->all->world.second_us) {
         end->sent = end->arrived;
         packets__owe(kernel, end);
     } else {

@@ -16,7 +16,7 @@
 #include "tools/nodes/native/linux/threads.h"
 
 /* A client waits so many of the longest election timeouts for a reply. */
-#define PATIENCE_TIMEOUTS 10u
+#define REPLY_TIMEOUTS 10u
 
 /* A late reply counts, so some clients of a node wait many times as long. The
  * others hang up, because a correct server may need that to free its slots. */
@@ -205,7 +205,7 @@ static struct connection *connection_to(uint32_t node, long *error)
     }
     struct description *socket =
         sockets_dial(node, port_of(node),
-                     PATIENCE_TIMEOUTS * settings_longest_timeout_ns(), error);
+                     REPLY_TIMEOUTS * settings_longest_timeout_ns(), error);
     if (socket == NULL) {
         return NULL;
     }

@@ -19,8 +19,8 @@
 
 /* The glue is suspected if the log shows no command after more than so many
  * commands and election timeouts. */
-#define PATIENCE_COMMANDS 8u
-#define PATIENCE_TIMEOUTS 3u
+#define MAX_UNSEEN_COMMANDS 8u
+#define MAX_UNSEEN_TIMEOUTS 3u
 
 static struct {
     /* The state and log that were reported last. */
@@ -203,9 +203,9 @@ void state_propose(const char *digits)
     if (state.n_proposals++ == 0) {
         state.first_proposal_ns = machine.now_ns;
     }
-    if (!state.has_seen_command && state.n_proposals > PATIENCE_COMMANDS &&
-        machine.now_ns >
-            state.first_proposal_ns + PATIENCE_TIMEOUTS * machine.timeout_ns) {
+    if (!state.has_seen_command && state.n_proposals > MAX_UNSEEN_COMMANDS &&
+        machine.now_ns > state.first_proposal_ns +
+                             MAX_UNSEEN_TIMEOUTS * machine.timeout_ns) {
         output_suspect(
             "commands",
             "the glue was given %u commands on the leader, but none "
