@@ -91,8 +91,9 @@ struct outage {
 #define PART_TEAR (UINT64_MAX - 1)
 
 /* Returns a number below `bound`, which is always the same for one part. */
-static uint64_t fate(const struct outage *outage, const struct sim_inode *inode,
-                     uint64_t part, uint64_t bound)
+static uint64_t draw_for(const struct outage *outage,
+                         const struct sim_inode *inode, uint64_t part,
+                         uint64_t bound)
 {
     assert(bound > 0);
     struct sim_prng prng =
@@ -104,16 +105,16 @@ static uint64_t fate(const struct outage *outage, const struct sim_inode *inode,
 static bool is_written(const struct outage *outage,
                        const struct sim_inode *inode, uint64_t part)
 {
-    return inode->n_seen < fate(outage, inode, part, inode->n_waiting + 1);
+    return inode->n_seen < draw_for(outage, inode, part, inode->n_waiting + 1);
 }
 
 static void tear(const struct outage *outage, struct fs_change change)
 {
     const struct sim_inode *file = change.inode;
-    uint64_t last = fate(outage, file, PART_SIZE, file->n_waiting);
+    uint64_t last = draw_for(outage, file, PART_SIZE, file->n_waiting);
     if (file->n_seen == last && change.kind == FS_WRITE) {
-        size_t end =
-            change.offset + (size_t)fate(outage, file, PART_TEAR, change.size);
+        size_t end = change.offset +
+                     (size_t)draw_for(outage, file, PART_TEAR, change.size);
         if (end < file->durable.size || end < SIM_FS_SECTOR_SIZE) {
             end -= end % SIM_FS_SECTOR_SIZE;
         }
@@ -175,7 +176,8 @@ static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
     if (at > 0 && change[-1].is_joined) {
         return change[-1].is_chosen;
     }
-    return fate(outage, change->inode, at, 2) == 0 && !follows_loss(fs, at) &&
+    return draw_for(outage, change->inode, at, 2) == 0 &&
+           !follows_loss(fs, at) &&
            !(change->is_joined && follows_loss(fs, at + 1));
 }
 

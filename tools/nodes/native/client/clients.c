@@ -426,7 +426,7 @@ static bool is_reply_to_write(const struct sim_text *reply)
 }
 
 /* Returns whether the server is not there, or does not know the request. */
-static bool is_misfit(long error, const struct sim_text *reply)
+static bool suggests_wrong_settings(long error, const struct sim_text *reply)
 {
     static const char *const patterns[] = {
         "40[045] *", "415 *", "-ERR unknown*command*", "-ERR wrong number*"};
@@ -465,7 +465,7 @@ static void put_result(struct sim_json_writer *result,
     }
     sim_json_put_text(result, "outcome", is_refused ? "refused" : "unknown");
     put_reason(result, error, reply);
-    sim_json_put_bool(result, "misfit", is_misfit(error, reply));
+    sim_json_put_bool(result, "misfit", suggests_wrong_settings(error, reply));
     if (has_reply) {
         put_patterns(result, call, "");
     } else if (error != 0 && reply->size > 0) {
