@@ -49,19 +49,19 @@ const struct sim_call_type *sim_call_type_named(const char *name, size_t size)
 
 /* Returns the error if the first argument is not the descriptor that it should
  * be, or else 0. */
-static int64_t check_descriptor(const struct open_file *file, char letter)
+static int64_t check_descriptor(const struct open_file *file, char code)
 {
-    if (letter != 'd' && letter != 'f' && letter != 'k') {
+    if (code != 'd' && code != 'f' && code != 'k') {
         return 0;
     }
     if (file == NULL) {
         return -LINUX_EBADF;
     }
-    if (letter == 'f' && file->kind >= OPEN_STREAM) {
+    if (code == 'f' && file->kind >= OPEN_STREAM) {
         return -LINUX_ESPIPE;
     }
     bool is_socket = file->kind == OPEN_STREAM || file->kind == OPEN_DATAGRAMS;
-    return letter == 'k' && !is_socket ? -LINUX_ENOTSOCK : 0;
+    return code == 'k' && !is_socket ? -LINUX_ENOTSOCK : 0;
 }
 
 struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,

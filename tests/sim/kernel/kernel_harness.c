@@ -120,11 +120,11 @@ static int64_t make(struct pair *pair, uint32_t node, const char *name,
 int64_t call(struct pair *pair, uint32_t node, const char *name, ...)
 {
     struct sim_call_value values[SIM_CALL_MAX_ARGUMENTS] = {{0}};
-    const char *letters = sim_call_type_named(name, strlen(name))->arguments;
+    const char *codes = sim_call_type_named(name, strlen(name))->arguments;
     va_list list;
     va_start(list, name);
-    for (size_t i = 0; letters[i] != '\0'; i++) {
-        if (letters[i] == 's') {
+    for (size_t i = 0; codes[i] != '\0'; i++) {
+        if (codes[i] == 's') {
             values[i].bytes = (const uint8_t *)va_arg(list, const char *);
             values[i].size = strlen((const char *)values[i].bytes);
         } else {

@@ -13,7 +13,7 @@
 #include "tools/nodes/native/linux/threads.h"
 
 #define FOUND "{found}"
-#define LETTERS_OF_WORD                                                        \
+#define ID_CHARACTERS                                                          \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 
 /* A node carries out one admin request of each sort at a time. */
@@ -66,7 +66,7 @@ static char *find_word(const struct sim_server_request *find, uint32_t node,
         template_expand_with(
             find->ok, &(struct placeholders){.node = node, .found = FOUND})
             .bytes;
-    char *word = captures_match(pattern, FOUND, LETTERS_OF_WORD, reply->bytes);
+    char *word = captures_match(pattern, FOUND, ID_CHARACTERS, reply->bytes);
     free(pattern);
     return word;
 }

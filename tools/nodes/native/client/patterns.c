@@ -16,7 +16,7 @@ bool matches_any(const struct sim_server_strings *patterns, const char *text)
     return i < patterns->n_items;
 }
 
-char *captures_match(const char *pattern, const char *gap, const char *letters,
+char *captures_match(const char *pattern, const char *gap, const char *alphabet,
                      const char *text)
 {
     const char *at = strstr(pattern, gap);
@@ -27,7 +27,7 @@ char *captures_match(const char *pattern, const char *gap, const char *letters,
     char *head = sim_strdup(text);
     char *found = NULL;
     for (size_t i = 0; text[i] != '\0'; i++) {
-        size_t size = strspn(text + i, letters);
+        size_t size = strspn(text + i, alphabet);
         head[i] = '\0';
         bool fits = size > 0 &&
                     fnmatch(at + strlen(gap), text + i + size, 0) == 0 &&

@@ -10,7 +10,7 @@
 #include "tools/nodes/native/common/incarnation.h"
 #include "tools/nodes/native/linux/kit.h"
 
-#define LETTERS "abcdefghijklmnopqrstuvwxyz"
+#define LOWER_CASE "abcdefghijklmnopqrstuvwxyz"
 #define DIGITS "0123456789"
 
 static bool skip(const char **at, const char *word)
@@ -116,9 +116,9 @@ static const char *put_one(struct sim_text *result, const char *at,
         sim_text_add(result, "%llu", (unsigned long long)values->id);
         return at;
     }
-    int size = (int)strspn(at + 1, LETTERS DIGITS "+-*_");
+    int size = (int)strspn(at + 1, LOWER_CASE DIGITS "+-*_");
     if (*at == '{' && at[size + 1] == '}' &&
-        (int)strcspn(at + 1, LETTERS) < size && !is_foreign(result)) {
+        (int)strcspn(at + 1, LOWER_CASE) < size && !is_foreign(result)) {
         kit_fail("there is no placeholder %.*s here. There are sums such as "
                  "{node}, {nodes} and {7000+node}, {all(,)TEXT}, "
                  "{peers(,)TEXT}, and in a request {key}, {value} and {id}. "
@@ -147,7 +147,7 @@ static const char *closing_brace(const char *at)
 static const char *put_converted(struct sim_text *result, const char *at,
                                  const struct placeholders *values)
 {
-    size_t size = *at == '{' ? strspn(at + 1, LETTERS DIGITS) : 0;
+    size_t size = *at == '{' ? strspn(at + 1, LOWER_CASE DIGITS) : 0;
     const struct encoding *encoding = encoding_named(at + 1, size);
     /* In a raw request, a '%' or a '$' before this may be a byte of a number.
      */
