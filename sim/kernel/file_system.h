@@ -151,7 +151,7 @@ void sim_fs_sync_at_once(struct sim_fs *fs, struct sim_inode *inode);
 void sim_fs_fail_sync(struct sim_fs *fs, struct sim_inode *inode,
                       uint64_t sequence);
 
-/* --- crashes; `words` gets the words for a report, if there are any ------- */
+/* --- crashes; `text` gets the words for a report, if there are any -------- */
 
 /* Says that the changes so far have certainly been made. */
 void sim_fs_confirm(struct sim_fs *fs);
@@ -160,7 +160,7 @@ void sim_fs_confirm(struct sim_fs *fs);
  * NULL: the process has ended before it made them. Returns whether there was
  * one to take back. sim_fs_restart() has to follow. */
 bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
-                 struct sim_text *words);
+                 struct sim_text *text);
 
 /* Returns a folder with a name that is durable only through `keeps_names`, and
  * that later syncs have left so, or NULL. */
@@ -168,7 +168,7 @@ const struct sim_inode *sim_fs_unsynced_folder(const struct sim_fs *fs);
 
 /* Lets the power fail. sim_fs_restart() has to follow. */
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
-                       struct sim_prng *prng, struct sim_text *words);
+                       struct sim_prng *prng, struct sim_text *text);
 
 /* Makes the live state what the next process finds. */
 void sim_fs_restart(struct sim_fs *fs);

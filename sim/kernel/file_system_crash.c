@@ -45,7 +45,7 @@ void sim_fs_continue(struct sim_fs *fs, uint64_t sequence)
 }
 
 bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
-                 struct sim_text *words)
+                 struct sim_text *text)
 {
     size_t first = fs->n_changes;
     while (first > 0 && fs->changes[first - 1].sequence >= fs->n_confirmed) {
@@ -62,10 +62,10 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
     }
     bool undoes = cut < fs->n_changes;
     if (undoes && cut > first) {
-        sim_text_put(words, "after it ");
-        add_change(words, fs, cut - 1);
-        sim_text_put(words, ", and before it ");
-        add_change(words, fs, cut);
+        sim_text_put(text, "after it ");
+        add_change(text, fs, cut - 1);
+        sim_text_put(text, ", and before it ");
+        add_change(text, fs, cut);
     }
     for (size_t i = cut; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;
@@ -181,29 +181,29 @@ static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
            !(change->is_joined && follows_loss(fs, at + 1));
 }
 
-static void add_loss(struct sim_text *words, uint32_t *count, const char *what,
+static void add_loss(struct sim_text *text, uint32_t *count, const char *what,
                      const char *name)
 {
     if (++*count <= MAX_LOSSES) {
-        sim_text_add(words, "%s%s %s", *count > 1 ? ", " : "", what, name);
+        sim_text_add(text, "%s%s %s", *count > 1 ? ", " : "", what, name);
     } else if (*count == MAX_LOSSES + 1) {
-        sim_text_put(words, " and more");
+        sim_text_put(text, " and more");
     }
 }
 
-static void add_lost_names(struct sim_text *words, uint32_t *count,
+static void add_lost_names(struct sim_text *text, uint32_t *count,
                            const struct sim_inode *folder)
 {
     for (size_t i = 0; i < folder->live.n_names; i++) {
         const struct sim_fs_name *name = &folder->live.names[i];
         if (fs__look_up(&folder->durable, name->text) != name->inode) {
-            add_loss(words, count, "the folder's entry for", name->text);
+            add_loss(text, count, "the folder's entry for", name->text);
         }
     }
     for (size_t i = 0; i < folder->durable.n_names; i++) {
         const char *name = folder->durable.names[i].text;
         if (sim_fs_look_up(folder, name) == NULL) {
-            add_loss(words, count, "the removal of", name);
+            add_loss(text, count, "the removal of", name);
         }
     }
 }
@@ -224,7 +224,7 @@ static bool are_equal(const struct sim_fs_content *one,
     return one->size == other->size;
 }
 
-static void add_losses(struct sim_text *words, const struct sim_fs *fs)
+static void add_losses(struct sim_text *text, const struct sim_fs *fs)
 {
     uint32_t count = 0;
     for (size_t i = 0; i < fs->n_inodes; i++) {
@@ -233,15 +233,15 @@ static void add_losses(struct sim_text *words, const struct sim_fs *fs)
             continue;
         }
         if (inode->is_folder) {
-            add_lost_names(words, &count, inode);
+            add_lost_names(text, &count, inode);
         } else if (!are_equal(&inode->live, &inode->durable)) {
-            add_loss(words, &count, "data in", label_of(inode));
+            add_loss(text, &count, "data in", label_of(inode));
         }
     }
 }
 
 void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
-                       struct sim_prng *prng, struct sim_text *words)
+                       struct sim_prng *prng, struct sim_text *text)
 {
     sim_fs_restart(fs);
     struct outage outage = {
@@ -277,7 +277,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
         change->inode->n_seen++;
     }
     fs__make_chosen_durable(fs);
-    add_losses(words, fs);
+    add_losses(text, fs);
     for (size_t i = 0; i < fs->n_changes; i++) {
         fs->changes[i].is_chosen = true;
     }

@@ -70,12 +70,12 @@ static char *describe_damage(const struct sim_inode *file)
     struct sim_text path = {0};
     sim_fs_add_path(&path, file);
     size_t skipped = strncmp(path.bytes, "/cwd/", 5) == 0 ? 5 : 0;
-    char *words =
+    char *text =
         sim_format("offset %zu of %s", file->damaged_at,
                    path.bytes + (path.size > 80 ? path.size - 70 : skipped));
     free(path.bytes);
-    kernel__make_plain(words);
-    return words;
+    kernel__make_plain(text);
+    return text;
 }
 
 bool sim_kernel_corrupt(struct sim_kernel *kernel, enum sim_record record,

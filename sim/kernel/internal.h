@@ -297,10 +297,10 @@ void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 void kernel__notice(struct open_file *file, bool is_new);
 
 /* Replaces the bytes of a text that cannot be printed. */
-void kernel__make_plain(char *words);
+void kernel__make_plain(char *text);
 
 /* Reports words that may contain any name of a file, and frees them. */
-void kernel__report(const struct sim_kernel *kernel, char *words);
+void kernel__report(const struct sim_kernel *kernel, char *text);
 
 /* These two add a value to the result of the current call. */
 void kernel__give_number(struct sim_kernel *kernel, int64_t number);

@@ -127,31 +127,31 @@ static void end_process(struct sim_kernel *kernel)
     kernel->has_failed = false;
 }
 
-void kernel__make_plain(char *words)
+void kernel__make_plain(char *text)
 {
-    for (char *at = words; *at != '\0'; at++) {
+    for (char *at = text; *at != '\0'; at++) {
         if ((uint8_t)*at < ' ' || *at == 0x7f) {
             *at = '?';
         }
     }
-    sim_utf8_clean(words);
+    sim_utf8_clean(text);
 }
 
-void kernel__report(const struct sim_kernel *kernel, char *words)
+void kernel__report(const struct sim_kernel *kernel, char *text)
 {
     const struct sim_kernel_world *world = &kernel->all->world;
-    kernel__make_plain(words);
-    world->report(world->context, kernel->node, words);
-    free(words);
+    kernel__make_plain(text);
+    world->report(world->context, kernel->node, text);
+    free(text);
 }
 
 static void report(const struct sim_kernel *kernel, const char *before,
-                   struct sim_text *words)
+                   struct sim_text *text)
 {
-    if (words->size > 0 && !kernel->all->is_alone) {
-        kernel__report(kernel, sim_format("%s%s", before, words->bytes));
+    if (text->size > 0 && !kernel->all->is_alone) {
+        kernel__report(kernel, sim_format("%s%s", before, text->bytes));
     }
-    words->size = 0;
+    text->size = 0;
 }
 
 static void note_unsynced_folder(const struct sim_kernel *kernel)
@@ -172,13 +172,13 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
                      enum sim_unfinished unfinished, struct sim_prng *prng)
 {
     assert(kernel->incarnation > 0);
-    struct sim_text words = {0};
+    struct sim_text text = {0};
     bool is_void = kernel->is_in_step;
     if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&
                     kernel->step_us == kernel__now_us(kernel->all))) {
         is_void =
-            sim_fs_undo(kernel->fs, is_void ? NULL : prng, &words) || is_void;
-        report(kernel, "the crash came ", &words);
+            sim_fs_undo(kernel->fs, is_void ? NULL : prng, &text) || is_void;
+        report(kernel, "the crash came ", &text);
     }
     if (is_void) {
         kernel__add_number(&kernel->void_steps, kernel->step);
@@ -192,12 +192,12 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
     if (lost_power) {
         kernel->has_power = false;
         note_unsynced_folder(kernel);
-        sim_fs_lose_power(kernel->fs, unfinished, prng, &words);
-        report(kernel, "the power failure loses what was not synced: ", &words);
+        sim_fs_lose_power(kernel->fs, unfinished, prng, &text);
+        report(kernel, "the power failure loses what was not synced: ", &text);
     }
     packets__flush(kernel, false);
     sim_fs_restart(kernel->fs);
-    free(words.bytes);
+    free(text.bytes);
 }
 
 /* --- all of them ---------------------------------------------------------- */

@@ -127,7 +127,7 @@ struct sim_kernel_world {
     void (*begin_sync)(void *context, uint32_t node, uint64_t ticket);
     bool (*is_disk_full)(void *context, uint32_t node);
     /* Tells what has happened to a node's files. */
-    void (*report)(void *context, uint32_t node, const char *words);
+    void (*report)(void *context, uint32_t node, const char *text);
 };
 
 /* Returns `n` machines without power. With a `world` of NULL, each is alone:

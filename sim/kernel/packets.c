@@ -571,7 +571,7 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
     return has_sent;
 }
 
-/* --- words ---------------------------------------------------------------- */
+/* --- descriptions --------------------------------------------------------- */
 
 bool sim_kernel_is_packet(const uint8_t *bytes, size_t size)
 {

@@ -44,15 +44,15 @@ static void hash_file(struct sim_hash *hash, const char *path)
 /* Adds a command's program and files, and returns the program's name. */
 static const char *hash_command(struct sim_hash *hash, const char *command)
 {
-    char **words = template_arguments(command);
-    char *program = loader_find(words[0], settings.package);
+    char **arguments = template_arguments(command);
+    char *program = loader_find(arguments[0], settings.package);
     sanitizers_refuse(program);
     hash_file(hash, program);
-    for (char **word = words + 1; *word != NULL; word++) {
+    for (char **word = arguments + 1; *word != NULL; word++) {
         hash_file(hash, *word);
     }
     free(program);
-    return basename(words[0]);
+    return basename(arguments[0]);
 }
 
 const char *declaration_fingerprint(void)
@@ -83,13 +83,13 @@ static void put_name(struct sim_json_writer *line)
 }
 
 /* Adds a list of the words that are separated by spaces. */
-static void put_words(struct sim_json_writer *line, const char *name,
-                      const char *words)
+static void put_names(struct sim_json_writer *line, const char *name,
+                      const char *names)
 {
     sim_json_open_list(line, name);
-    for (int size; (size = (int)strcspn(words, " ")) > 0;
-         words += size + (words[size] == ' ')) {
-        sim_json_put_text(line, NULL, sim_phrase("%.*s", size, words).text);
+    for (int size; (size = (int)strcspn(names, " ")) > 0;
+         names += size + (names[size] == ' ')) {
+        sim_json_put_text(line, NULL, sim_phrase("%.*s", size, names).text);
     }
     sim_json_close_list(line);
 }
@@ -113,15 +113,15 @@ void declaration_put(struct sim_json_writer *line)
     sim_json_put_text(line, "storage", "files");
     sim_json_put_bool(line, "opaque_messages", true);
     sim_json_put_bool(line, "shows_variables", shows);
-    put_words(line, "assumes",
+    put_names(line, "assumes",
               sim_phrase("%sticks late_messages%s",
                          settings.features.members_at_commit
                              ? "members_at_commit "
                              : "",
                          settings.leases ? " steady_clocks" : "")
                   .text);
-    put_words(line, "offers", "snapshots reads members joint transfer");
-    put_words(line, "features",
+    put_names(line, "offers", "snapshots reads members joint transfer");
+    put_names(line, "features",
               settings.state
                   ? sim_phrase("%s%s%s%s",
                                settings.features.members ? "members " : "",
@@ -131,12 +131,12 @@ void declaration_put(struct sim_json_writer *line)
                         .text
                   : admin_features());
     sim_json_put_bool(line, "learners", settings.features.learners);
-    put_words(line, "service",
+    put_names(line, "service",
               settings.client.is_given && !forms ? clients_calls() : "");
     sim_json_put_bool(line, "stale_reads",
                       !forms && settings.client.stale_reads);
-    put_words(line, "shows", shows ? shown : "");
-    put_words(line, "claims", leader_claims());
+    put_names(line, "shows", shows ? shown : "");
+    put_names(line, "claims", leader_claims());
     sim_json_open_list(line, "election_timeout_us");
     sim_json_put_number(line, NULL, settings.election_timeout_ms[0] * 1000);
     sim_json_put_number(line, NULL, settings.election_timeout_ms[1] * 1000);

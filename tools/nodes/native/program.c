@@ -93,9 +93,9 @@ static char **environment(void)
 
 static _Noreturn void run_command(const char *command)
 {
-    char **words = template_arguments(command);
-    char *path = loader_find(words[0], settings.package);
-    loader_run(path, words, environment());
+    char **arguments = template_arguments(command);
+    char *path = loader_find(arguments[0], settings.package);
+    loader_run(path, arguments, environment());
 }
 
 static void run_setup(void *argument)

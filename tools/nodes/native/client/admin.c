@@ -33,13 +33,13 @@ const char *admin_features(void)
     if (leader_claims()[0] == '\0') {
         return "";
     }
-    static struct sim_text words;
-    words.size = 0;
-    sim_text_add(&words, "%s%s%s",
+    static struct sim_text names;
+    names.size = 0;
+    sim_text_add(&names, "%s%s%s",
                  settings.admin.snapshot.main.is_given ? "snapshots " : "",
                  settings.admin.transfer.main.is_given ? "transfer " : "",
                  settings.admin.add.main.is_given ? "members" : "");
-    return words.bytes;
+    return names.bytes;
 }
 
 const char *admin_join_command(void)
@@ -58,17 +58,17 @@ const char *admin_join_command(void)
 /* --- an admin request ----------------------------------------------------- */
 
 /* Returns the word that the reply has in the place of {found}, or NULL. */
-static char *find_word(const struct sim_server_request *find, uint32_t node,
-                       struct sim_text *reply)
+static char *find_id(const struct sim_server_request *find, uint32_t node,
+                     struct sim_text *reply)
 {
     clients_ask_admin(find, node, NULL, reply);
     char *pattern =
         template_expand_with(
             find->ok, &(struct placeholders){.node = node, .found = FOUND})
             .bytes;
-    char *word = captures_match(pattern, FOUND, ID_CHARACTERS, reply->bytes);
+    char *id = captures_match(pattern, FOUND, ID_CHARACTERS, reply->bytes);
     free(pattern);
-    return word;
+    return id;
 }
 
 static void carry_out(void *argument)
@@ -77,12 +77,12 @@ static void carry_out(void *argument)
     const struct sim_server_request *find = &request->form->find;
     struct sim_text reply = {0};
     enum sim_outcome outcome = SIM_OUTCOME_REFUSED;
-    char *word = find->is_given ? find_word(find, request->node, &reply) : NULL;
-    bool is_lost = find->is_given && word == NULL;
+    char *id = find->is_given ? find_id(find, request->node, &reply) : NULL;
+    bool is_lost = find->is_given && id == NULL;
     if (!is_lost) {
         reply.size = 0;
-        outcome = clients_ask_admin(&request->form->main, request->node, word,
-                                    &reply);
+        outcome =
+            clients_ask_admin(&request->form->main, request->node, id, &reply);
     }
     char *reason = sim_format("/admin/%s%s got: %.200s", request->key,
                               is_lost ? "/find" : "", reply.bytes);
@@ -94,7 +94,7 @@ static void carry_out(void *argument)
     pipe_put_text(&admin.results, "reason", reason);
     sim_json_close_object(&admin.results);
     free(reason);
-    free(word);
+    free(id);
     bytes_free(&reply);
     /* raftsim would repeat these requests faster than any operator does. */
     if (outcome != SIM_OUTCOME_OK || request == &admin.snapshot) {

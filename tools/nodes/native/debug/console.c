@@ -77,12 +77,12 @@ static void look_for_panic(const char *added)
 {
     const char *panic = strstr(added, RUST_PANIC);
     if (panic != NULL) {
-        char *words =
+        char *warning =
             sim_format("a thread %.*s", (int)strcspn(panic, "\n"), panic);
         if (console.first_panic == NULL) {
-            console.first_panic = sim_format("%s", words);
+            console.first_panic = sim_format("%s", warning);
         }
-        process_warn(words);
+        process_warn(warning);
         console.panic_stack = stacks_of(current);
     }
     if (panic != NULL || shows_crash(added)) {

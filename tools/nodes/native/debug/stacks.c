@@ -304,13 +304,13 @@ static void add_location(struct locations *locations, const char *function,
     }
 }
 
-static _Noreturn void become_addr2line(char **words, int output)
+static _Noreturn void become_addr2line(char **arguments, int output)
 {
     dup2(output, STDOUT_FILENO);
     dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
     prctl(PR_SET_TSC, PR_TSC_ENABLE);
     unsetenv("DEBUGINFOD_URLS");
-    execvp(words[0], words);
+    execvp(arguments[0], arguments);
     _exit(1);
 }
 
@@ -361,8 +361,8 @@ static void look_up(const struct call_stack *stack, const struct object *object)
 {
     struct sim_phrase numbers[STACK_MAX_CALLS + 2] = {sim_phrase("addr2line"),
                                                       sim_phrase("-aCfie")};
-    char *words[STACK_MAX_CALLS + 4] = {numbers[0].text, numbers[1].text,
-                                        object->path};
+    char *arguments[STACK_MAX_CALLS + 4] = {numbers[0].text, numbers[1].text,
+                                            object->path};
     size_t count = 2;
     int ends[2];
     for (size_t i = 0; i < stack->count; i++) {
@@ -370,7 +370,7 @@ static void look_up(const struct call_stack *stack, const struct object *object)
         if (!site->is_resolved && object_at(site->address) == object) {
             site->is_resolved = true;
             numbers[count] = sim_phrase("%lx", site->address - object->bias);
-            words[count + 1] = numbers[count].text;
+            arguments[count + 1] = numbers[count].text;
             count++;
         }
     }
@@ -379,7 +379,7 @@ static void look_up(const struct call_stack *stack, const struct object *object)
     }
     pid_t child = fork();
     if (child == 0) {
-        become_addr2line(words, ends[1]);
+        become_addr2line(arguments, ends[1]);
     }
     close(ends[1]);
     FILE *lines = fdopen(ends[0], "r");

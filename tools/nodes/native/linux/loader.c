@@ -19,7 +19,7 @@
 
 /* The arguments and variables get this much, whatever their size, so that no
  * address depends on them. */
-#define WORDS_BYTES ((size_t)128 << 10)
+#define ARGUMENTS_BYTES ((size_t)128 << 10)
 
 struct image {
     int file;
@@ -82,13 +82,13 @@ static void read_image(const char *path, struct image *image)
     }
 }
 
-static char *search(const char *word, const char *package)
+static char *search(const char *name, const char *package)
 {
     const char *folders = getenv("PATH");
     while (folders != NULL && *folders != '\0') {
         struct stat status;
         int size = (int)strcspn(folders, ":");
-        char *path = sim_format("%.*s/%s", size, folders, word);
+        char *path = sim_format("%.*s/%s", size, folders, name);
         if (access(path, X_OK) == 0 && stat(path, &status) == 0 &&
             S_ISREG(status.st_mode)) {
             return path;
@@ -98,21 +98,21 @@ static char *search(const char *word, const char *package)
     }
 
     if (package != NULL) {
-        kit_fail("there is no program %s on the PATH. Install %s.", word,
+        kit_fail("there is no program %s on the PATH. Install %s.", name,
                  package);
     }
     kit_fail("there is no program %s on the PATH. For one beside this file, "
              "write ./%s.",
-             word, word);
+             name, name);
 }
 
-char *loader_find(const char *word, const char *package)
+char *loader_find(const char *name, const char *package)
 {
     struct image image;
-    char *found = strchr(word, '/') == NULL ? search(word, package) : NULL;
-    char *path = realpath(found != NULL ? found : word, NULL);
+    char *found = strchr(name, '/') == NULL ? search(name, package) : NULL;
+    char *path = realpath(found != NULL ? found : name, NULL);
     if (path == NULL) {
-        kit_fail("%s: %s. A path counts from the folder of this file.", word,
+        kit_fail("%s: %s. A path counts from the folder of this file.", name,
                  strerror(errno));
     }
     read_image(path, &image);
@@ -220,7 +220,7 @@ static uintptr_t put_bytes(struct stack *stack, const void *bytes, size_t size)
 {
     if ((size_t)(stack->texts - (char *)stack->vector) < size + PAGE_BYTES) {
         kit_fail("the command and its environment have over %zu KiB",
-                 WORDS_BYTES >> 10);
+                 ARGUMENTS_BYTES >> 10);
     }
     stack->texts -= size;
     return (uintptr_t)memcpy(stack->texts, bytes, size);
@@ -270,10 +270,10 @@ void loader_run(const char *path, char *const *arguments,
     }
     map(LOADER_STACK_END - PROCESS_STACK_BYTES, LOADER_STACK_END,
         PROT_READ | PROT_WRITE, -1, 0);
-    char *words = pointer_to(LOADER_STACK_END - WORDS_BYTES);
-    __asm__("" : "+r"(words)); /* the compiler knows of no object there */
-    struct stack stack = {(void *)words,
-                          words + WORDS_BYTES - sizeof(uintptr_t)};
+    char *area = pointer_to(LOADER_STACK_END - ARGUMENTS_BYTES);
+    __asm__("" : "+r"(area)); /* the compiler knows of no object there */
+    struct stack stack = {(void *)area,
+                          area + ARGUMENTS_BYTES - sizeof(uintptr_t)};
     process_draw(random, sizeof random);
     uintptr_t random_address = put_bytes(&stack, random, sizeof random);
     uintptr_t platform = put_text(&stack, "x86_64");
@@ -302,7 +302,7 @@ void loader_run(const char *path, char *const *arguments,
     };
     memcpy(stack.vector, facts, sizeof facts);
     mcontext_t registers = {.fpregs = NULL};
-    registers.gregs[REG_RSP] = (greg_t)(LOADER_STACK_END - WORDS_BYTES);
+    registers.gregs[REG_RSP] = (greg_t)(LOADER_STACK_END - ARGUMENTS_BYTES);
     uintptr_t entry = first->base + first->header.e_entry;
     registers.gregs[REG_RIP] = (greg_t)entry;
     threads_enter(&registers);

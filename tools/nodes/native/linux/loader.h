@@ -11,7 +11,7 @@
 /* Returns the path of the program that a command begins with, to be freed.
  * Fails if there is none, or if the kit cannot run it. The error names
  * the `package` to install, unless that is NULL. */
-char *loader_find(const char *word, const char *package);
+char *loader_find(const char *name, const char *package);
 
 /* Fails if the program is built with a sanitizer that needs the kit's
  * addresses. (sanitizers.c) */

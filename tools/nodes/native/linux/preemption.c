@@ -35,7 +35,7 @@ static bool is_open(void)
            !machine.is_go && current->n_handlers == 0;
 }
 
-static void offer(uintptr_t stack_pointer, const char *words)
+static void offer(uintptr_t stack_pointer, const char *where)
 {
     uint8_t *visits = &preemptions.visits[stack_pointer / FRAME_BYTES % SITES];
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
@@ -49,7 +49,7 @@ static void offer(uintptr_t stack_pointer, const char *words)
         sim_prng_below(&machine.schedule, machine.timeout_ns / LONGEST_DIVISOR);
     preemptions.rested_ns = greater(preemptions.rested_ns, machine.now_ns) +
                             pause_ns * SHARE_DIVISOR;
-    preemptions.latest = words;
+    preemptions.latest = where;
     threads_pause(pause_ns);
 }
 

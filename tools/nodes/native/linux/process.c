@@ -28,12 +28,12 @@ static struct {
 
 /* --- warnings ------------------------------------------------------------- */
 
-void process_warn(char *words)
+void process_warn(char *warning)
 {
     if (process.warning == NULL) {
-        process.warning = words;
+        process.warning = warning;
     } else {
-        free(words);
+        free(warning);
     }
 }
 

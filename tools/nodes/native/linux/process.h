@@ -13,7 +13,7 @@ void process_begin(void);
 void process_draw(void *bytes, size_t size);
 
 /* Takes over the words. Only the first warning of a step is reported. */
-void process_warn(char *words);
+void process_warn(char *warning);
 
 /* Returns minus the error, for a call that needs something that the machine
  * lacks. The first such call gets a warning. */
