@@ -79,7 +79,7 @@ struct sim_call_result sim_kernel_call(struct sim_kernel *kernel,
     if (result == 0) {
         result = type->make(kernel, arguments);
         packets__flush(kernel, true);
-        kernel__notice(kernel__file(kernel, first), false);
+        kernel__update_events(kernel__file(kernel, first), false);
     }
     /* The only error with a value is the one that gives a ticket. */
     assert(result >= 0 || result == -LINUX_EINPROGRESS ||

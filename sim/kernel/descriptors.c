@@ -52,7 +52,7 @@ static int64_t put_descriptor(struct open_file *file, size_t descriptor)
     if (file->n_descriptors++ == 0) {
         file->descriptor = (int64_t)descriptor;
     }
-    kernel__notice(file, true);
+    kernel__update_events(file, true);
     return (int64_t)descriptor;
 }
 
@@ -116,7 +116,7 @@ static void add_ready(struct sim_kernel *kernel, int64_t descriptor)
     kernel__add_number(&kernel->ready, descriptor);
 }
 
-void kernel__notice(struct open_file *file, bool is_new)
+void kernel__update_events(struct open_file *file, bool is_new)
 {
     if (file == NULL || file->kind < OPEN_STREAM || file->n_descriptors == 0) {
         return;

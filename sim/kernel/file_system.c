@@ -227,12 +227,13 @@ static void make(struct sim_fs *fs, struct fs_change change, const void *bytes)
 }
 
 static void make_name(struct sim_fs *fs, struct sim_inode *folder,
-                      const char *name, struct sim_inode *inode, bool is_joined)
+                      const char *name, struct sim_inode *inode,
+                      bool begins_rename)
 {
     make(fs,
          (struct fs_change){.kind = FS_NAME,
-                            .is_joined = is_joined,
-                            .is_own_name = is_joined,
+                            .begins_rename = begins_rename,
+                            .is_own_name = begins_rename,
                             .inode = folder,
                             .target = inode,
                             .size = strlen(name) + 1},
@@ -329,7 +330,7 @@ static bool mark_partners(const struct sim_fs *fs, size_t count)
     for (size_t i = 0; i + 1 < count; i++) {
         struct sim_inode *one = fs->changes[i].inode;
         struct sim_inode *other = fs->changes[i + 1].inode;
-        if (!fs->changes[i].is_joined) {
+        if (!fs->changes[i].begins_rename) {
             continue;
         }
         /* These are the two folders of a rename. */
@@ -389,7 +390,7 @@ void sim_fs_confirm(struct sim_fs *fs)
     }
     while (fs->n_changes > MAX_WAITING || fs->n_bytes > MAX_WAITING_BYTES) {
         const struct fs_change *last = &fs->changes[fs->n_changes / 2];
-        write_back(fs, NULL, last->sequence + 1 + last->is_joined);
+        write_back(fs, NULL, last->sequence + 1 + last->begins_rename);
     }
 }
 

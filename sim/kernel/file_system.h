@@ -133,7 +133,7 @@ void sim_fs_resize(struct sim_fs *fs, struct sim_inode *file, size_t size);
 
 /* Ties each change since that moment to the one before it, so that a kill
  * cannot fall between them. A power failure still can. */
-void sim_fs_continue(struct sim_fs *fs, uint64_t sequence);
+void sim_fs_join(struct sim_fs *fs, uint64_t sequence);
 
 /* --- syncs; an inode of NULL stands for all ------------------------------- */
 

@@ -18,10 +18,10 @@ static const char *label_of(const struct sim_inode *inode)
 
 static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
 {
-    bool is_second_half = i > 0 && fs->changes[i - 1].is_joined;
+    bool is_second_half = i > 0 && fs->changes[i - 1].begins_rename;
     const struct fs_change *change = &fs->changes[i - is_second_half];
     const char *name = (const char *)change->bytes;
-    if (change->is_joined) {
+    if (change->begins_rename) {
         sim_text_add(text, "renamed %s to %s", (const char *)change[1].bytes,
                      name);
     } else if (change->kind == FS_NAME) {
@@ -36,11 +36,11 @@ static void add_change(struct sim_text *text, const struct sim_fs *fs, size_t i)
     }
 }
 
-void sim_fs_continue(struct sim_fs *fs, uint64_t sequence)
+void sim_fs_join(struct sim_fs *fs, uint64_t sequence)
 {
     for (size_t i = fs->n_changes;
          i > 0 && fs->changes[i - 1].sequence >= sequence; i--) {
-        fs->changes[i - 1].continues = true;
+        fs->changes[i - 1].follows_atomically = true;
     }
 }
 
@@ -54,9 +54,9 @@ bool sim_fs_undo(struct sim_fs *fs, struct sim_prng *prng,
     size_t cut = first;
     if (prng != NULL && first < fs->n_changes) {
         cut += (size_t)sim_prng_below(prng, fs->n_changes - first + 1);
-        cut += cut > first && fs->changes[cut - 1].is_joined;
+        cut += cut > first && fs->changes[cut - 1].begins_rename;
         while (cut > first && cut < fs->n_changes &&
-               fs->changes[cut].continues) {
+               fs->changes[cut].follows_atomically) {
             cut++;
         }
     }
@@ -173,12 +173,12 @@ static bool keeps_name(const struct sim_fs *fs, const struct outage *outage,
                        size_t at)
 {
     const struct fs_change *change = &fs->changes[at];
-    if (at > 0 && change[-1].is_joined) {
+    if (at > 0 && change[-1].begins_rename) {
         return change[-1].is_chosen;
     }
     return draw_for(outage, change->inode, at, 2) == 0 &&
            !follows_loss(fs, at) &&
-           !(change->is_joined && follows_loss(fs, at + 1));
+           !(change->begins_rename && follows_loss(fs, at + 1));
 }
 
 static void add_loss(struct sim_text *text, uint32_t *count, const char *what,
@@ -251,7 +251,7 @@ void sim_fs_lose_power(struct sim_fs *fs, enum sim_unfinished unfinished,
         outage.salt = sim_prng_below(prng, UINT32_MAX);
         outage.n_kept = (size_t)sim_prng_below(prng, fs->n_changes + 1);
         outage.n_kept +=
-            outage.n_kept > 0 && fs->changes[outage.n_kept - 1].is_joined;
+            outage.n_kept > 0 && fs->changes[outage.n_kept - 1].begins_rename;
     }
     for (size_t i = 0; i < fs->n_changes; i++) {
         struct sim_inode *inode = fs->changes[i].inode;

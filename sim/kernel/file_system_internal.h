@@ -22,10 +22,10 @@ enum fs_change_kind {
 /* A change waits until it is durable, and holds its inodes meanwhile. */
 struct fs_change {
     enum fs_change_kind kind;
-    bool is_joined;   /* It is the first half of a rename. */
-    bool is_own_name; /* It creates or renames its target. */
-    bool continues;   /* No kill falls just before it. */
-    bool is_chosen;   /* It is about to leave the list. */
+    bool begins_rename;      /* It is the first half of a rename. */
+    bool is_own_name;        /* It creates or renames its target. */
+    bool follows_atomically; /* No kill falls just before it. */
+    bool is_chosen;          /* It is about to leave the list. */
     uint64_t sequence;
     struct sim_inode *inode; /* For FS_SYNC, NULL stands for all. */
     /* FS_NAME names it, or removes the name for NULL. */

@@ -54,9 +54,9 @@ void fs__choose_implied(struct sim_fs *fs, const struct sim_inode *inode,
         }
         imply(fs, change);
         /* A rename is atomic. */
-        if (change->is_joined) {
+        if (change->begins_rename) {
             imply(fs, change + 1);
-        } else if (i > 0 && change[-1].is_joined) {
+        } else if (i > 0 && change[-1].begins_rename) {
             imply(fs, change - 1);
         }
     }

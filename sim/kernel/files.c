@@ -74,7 +74,7 @@ static char *describe_damage(const struct sim_inode *file)
         sim_format("offset %zu of %s", file->damaged_at,
                    path.bytes + (path.size > 80 ? path.size - 70 : skipped));
     free(path.bytes);
-    kernel__make_plain(text);
+    kernel__make_printable(text);
     return text;
 }
 
@@ -344,7 +344,7 @@ int64_t files__store(struct sim_kernel *kernel,
     int64_t result = files__pwrite(kernel, arguments);
     file->flags = flags;
     if (joins) {
-        sim_fs_continue(kernel->fs, sequence);
+        sim_fs_join(kernel->fs, sequence);
     }
     return result;
 }

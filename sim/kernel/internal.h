@@ -90,7 +90,7 @@ enum linux_option {
 /* --- streams -------------------------------------------------------------- */
 
 enum end_state {
-    END_UNBORN,     /* The request to connect has not reached a listener. */
+    END_UNREACHED,  /* The request to connect has not reached a listener. */
     END_CONNECTING, /* It waits for the listener's answer. */
     END_ACCEPTING,  /* It has answered, and waits for the first packet. */
     END_OPEN,
@@ -120,7 +120,7 @@ struct stream_end {
     uint32_t last_posted; /* post() returned this for its last new data. */
 
     bool is_abandoned; /* Its reset brings no data. */
-    bool owes_packet;
+    bool has_packet_due;
     bool awaits_retry;
     /* They count from when the peer was last reached. */
     uint32_t n_retries, n_probes;
@@ -167,7 +167,8 @@ struct open_file {
     bool is_bound; /* bind() or a listener has given it the port. */
     /* A socket for datagrams is connected there. */
     uint32_t peer_node, peer_port;
-    struct open_file *twin; /* It is the other one of a pair for datagrams. */
+    struct open_file
+        *pair_peer; /* It is the other one of a pair for datagrams. */
     struct stream_end *end;
     uint32_t dialed_node, dialed_port; /* Its last connect() named these. */
     bool is_connect_pending; /* connect() has not reported the outcome. */
@@ -181,7 +182,7 @@ struct open_file {
     size_t n_queued_bytes;
     struct socket_option *options;
     size_t n_options, options_capacity;
-    int64_t events; /* kernel__notice() saw these last. */
+    int64_t events; /* kernel__update_events() saw these last. */
 };
 
 struct kernel_sync {
@@ -225,13 +226,13 @@ struct sim_kernel {
     int64_t last_ticket;
     int64_t last_written; /* "write" last got this descriptor of a file. */
 
-    struct kernel_numbers ready; /* These descriptors have news. */
-    struct kernel_numbers owing; /* These ends owe a packet. */
+    struct kernel_numbers ready;    /* These descriptors have news. */
+    struct kernel_numbers due_ends; /* These ends owe a packet. */
     size_t n_deferred; /* So many of the first wait for the step's end. */
-    struct datagram *leaving, *last_leaving; /* These leave with this step. */
+    struct datagram *outgoing, *last_outgoing; /* These leave with this step. */
     uint32_t step; /* It counts on across incarnations. */
     uint64_t step_us;
-    struct kernel_numbers void_steps; /* Their packets never arrive. */
+    struct kernel_numbers undone_steps; /* Their packets never arrive. */
 
     struct sim_call_value *values; /* The current call gives these. */
     size_t n_values, values_capacity;
@@ -294,10 +295,10 @@ void kernel__close_descriptor(struct sim_kernel *kernel, size_t descriptor);
 
 /* Adds the file, which may be NULL, to the news if its events have changed or
  * if `is_new` says that more has arrived. */
-void kernel__notice(struct open_file *file, bool is_new);
+void kernel__update_events(struct open_file *file, bool is_new);
 
 /* Replaces the bytes of a text that cannot be printed. */
-void kernel__make_plain(char *text);
+void kernel__make_printable(char *text);
 
 /* Reports words that may contain any name of a file, and frees them. */
 void kernel__report(const struct sim_kernel *kernel, char *text);
@@ -369,7 +370,7 @@ struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
                                        uint32_t peer_node, uint32_t peer_port);
 
 /* Lets the end send a packet with the next packets__flush(). */
-void packets__owe(struct sim_kernel *kernel, struct stream_end *end);
+void packets__schedule(struct sim_kernel *kernel, struct stream_end *end);
 
 /* Ends a connection at this end, and tells the peer. */
 void packets__reset(struct sim_kernel *kernel, struct stream_end *end);
@@ -389,6 +390,6 @@ void packets__send_datagram(struct open_file *file, uint32_t node,
 bool packets__flush(struct sim_kernel *kernel, bool is_within_step);
 
 /* Forgets the datagrams of the current step. */
-void packets__drop_leaving(struct sim_kernel *kernel);
+void packets__drop_outgoing(struct sim_kernel *kernel);
 
 #endif

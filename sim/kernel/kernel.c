@@ -121,13 +121,13 @@ static void end_process(struct sim_kernel *kernel)
     for (size_t i = kernel->n_done; i < kernel->n_syncs; i++) {
         sim_fs_release(kernel->syncs[i].inode);
     }
-    packets__drop_leaving(kernel);
+    packets__drop_outgoing(kernel);
     kernel->n_files = kernel->n_syncs = kernel->n_done = 0;
     kernel->ready.count = 0;
     kernel->has_failed = false;
 }
 
-void kernel__make_plain(char *text)
+void kernel__make_printable(char *text)
 {
     for (char *at = text; *at != '\0'; at++) {
         if ((uint8_t)*at < ' ' || *at == 0x7f) {
@@ -140,7 +140,7 @@ void kernel__make_plain(char *text)
 void kernel__report(const struct sim_kernel *kernel, char *text)
 {
     const struct sim_kernel_world *world = &kernel->all->world;
-    kernel__make_plain(text);
+    kernel__make_printable(text);
     world->report(world->context, kernel->node, text);
     free(text);
 }
@@ -173,18 +173,18 @@ void sim_kernel_stop(struct sim_kernel *kernel, bool lost_power,
 {
     assert(kernel->incarnation > 0);
     struct sim_text text = {0};
-    bool is_void = kernel->is_in_step;
-    if (is_void || (unfinished != SIM_UNFINISHED_KEPT &&
-                    kernel->step_us == kernel__now_us(kernel->all))) {
-        is_void =
-            sim_fs_undo(kernel->fs, is_void ? NULL : prng, &text) || is_void;
+    bool is_undone = kernel->is_in_step;
+    if (is_undone || (unfinished != SIM_UNFINISHED_KEPT &&
+                      kernel->step_us == kernel__now_us(kernel->all))) {
+        is_undone = sim_fs_undo(kernel->fs, is_undone ? NULL : prng, &text) ||
+                    is_undone;
         report(kernel, "the crash came ", &text);
     }
-    if (is_void) {
-        kernel__add_number(&kernel->void_steps, kernel->step);
+    if (is_undone) {
+        kernel__add_number(&kernel->undone_steps, kernel->step);
     }
     kernel->step++;
-    if (is_void || lost_power || kernel->defers_sends) {
+    if (is_undone || lost_power || kernel->defers_sends) {
         packets__abandon(kernel, lost_power);
     }
     kernel->defers_sends = false;
@@ -238,8 +238,8 @@ void sim_kernels_free(struct sim_kernels *kernels)
         free(kernel->damage_read);
         free(kernel->syncs);
         free(kernel->ready.items);
-        free(kernel->owing.items);
-        free(kernel->void_steps.items);
+        free(kernel->due_ends.items);
+        free(kernel->undone_steps.items);
         free(kernel->values);
     }
     for (size_t i = 0; i < kernels->n_ends; i += 2) {

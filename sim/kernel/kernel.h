@@ -102,7 +102,7 @@ struct sim_kernel_packet {
     const uint8_t *bytes;
     size_t size;
     bool is_new;     /* It has data that the current step has written. */
-    bool is_again;   /* It repeats data of an earlier packet. */
+    bool is_resent;  /* It repeats data of an earlier packet. */
     uint32_t number; /* post() has returned this for that packet. */
 };
 
@@ -120,7 +120,7 @@ struct sim_kernel_world {
     uint32_t (*post)(void *context, const struct sim_kernel_packet *packet);
     /* Returns whether packets can pass between two machines, in both ways. */
     bool (*is_linked)(void *context, uint32_t one, uint32_t other);
-    /* Asks for a call of sim_kernels_ring() at that time. */
+    /* Asks for a call of sim_kernels_fire_alarm() at that time. */
     void (*set_alarm)(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm);
     /* Asks for a call of sim_kernel_end_sync() when the disk has worked. */
@@ -196,7 +196,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
                          uint32_t to, const uint8_t *bytes, size_t size);
 void sim_kernels_lose(struct sim_kernels *kernels, const uint8_t *bytes);
 
-void sim_kernels_ring(struct sim_kernels *kernels, uint64_t alarm);
+void sim_kernels_fire_alarm(struct sim_kernels *kernels, uint64_t alarm);
 
 /* Ends the oldest sync that was begun, with or without an error. */
 void sim_kernel_end_sync(struct sim_kernel *kernel, bool has_failed);

@@ -69,11 +69,11 @@ struct stream_end *packets__new_stream(struct sim_kernel *kernel, uint32_t port,
     return &ends[0];
 }
 
-void packets__owe(struct sim_kernel *kernel, struct stream_end *end)
+void packets__schedule(struct sim_kernel *kernel, struct stream_end *end)
 {
-    if (!end->owes_packet) {
-        end->owes_packet = true;
-        kernel__add_number(&kernel->owing, end->number);
+    if (!end->has_packet_due) {
+        end->has_packet_due = true;
+        kernel__add_number(&kernel->due_ends, end->number);
     }
 }
 
@@ -81,7 +81,7 @@ void packets__reset(struct sim_kernel *kernel, struct stream_end *end)
 {
     if (end->state != END_GONE) {
         end->state = END_GONE;
-        packets__owe(kernel, end);
+        packets__schedule(kernel, end);
     }
 }
 
@@ -89,11 +89,11 @@ void packets__reset(struct sim_kernel *kernel, struct stream_end *end)
 static void fail(struct stream_end *end, enum linux_error error)
 {
     end->state = END_GONE;
-    end->owes_packet = end->awaits_retry = false;
+    end->has_packet_due = end->awaits_retry = false;
     if (end->file != NULL) {
         end->file->error = error;
     }
-    kernel__notice(end->file, true);
+    kernel__update_events(end->file, true);
 }
 
 /* --- alarms --------------------------------------------------------------- */
@@ -137,8 +137,8 @@ static bool has_update_for_peer(const struct stream_end *end)
                (end->is_full && peer->state == END_GONE) ||
                (peer->is_full && sockets__has_room(peer));
     case END_GONE:
-        return peer->state != END_GONE && peer->state != END_UNBORN;
-    case END_UNBORN:
+        return peer->state != END_GONE && peer->state != END_UNREACHED;
+    case END_UNREACHED:
         break;
     }
     return false;
@@ -173,7 +173,7 @@ static void retry(struct sim_kernel *kernel, struct stream_end *end)
     } else if (kernel__now_us(kernel->all) - end->lost_since_us <=
                timeout_s * kernel->all->world.second_us) {
         end->sent = end->arrived;
-        packets__owe(kernel, end);
+        packets__schedule(kernel, end);
     } else {
         give_up(kernel->all, end);
     }
@@ -239,7 +239,7 @@ static void probe(struct sim_kernel *kernel, struct stream_end *end)
     packets__keep_alive(kernel, end);
 }
 
-void sim_kernels_ring(struct sim_kernels *kernels, uint64_t alarm)
+void sim_kernels_fire_alarm(struct sim_kernels *kernels, uint64_t alarm)
 {
     struct stream_end *end = kernels->ends[alarm / 2];
     struct sim_kernel *kernel = &kernels->of[end->node];
@@ -269,18 +269,18 @@ void packets__abandon(struct sim_kernel *kernel, bool is_silent)
     for (size_t i = 0; i < kernel->all->n_ends; i++) {
         struct stream_end *end = kernel->all->ends[i];
         struct stream_end *peer = end->peer;
-        if (end->node != kernel->node || end->state == END_UNBORN ||
+        if (end->node != kernel->node || end->state == END_UNREACHED ||
             (!is_silent && (end->has_ended || end->is_abandoned))) {
             continue;
         }
         end->state = END_GONE;
         end->is_abandoned = true;
-        end->owes_packet = end->awaits_retry = false;
+        end->has_packet_due = end->awaits_retry = false;
         if (peer->node == kernel->node || !has_update_for_peer(end)) {
             continue;
         }
         if (!is_silent) {
-            packets__owe(kernel, end);
+            packets__schedule(kernel, end);
         } else if (has_update_for_peer(peer)) {
             plan_retry(kernel->all, peer);
         }
@@ -304,7 +304,7 @@ static void take_connect(struct sim_kernel *kernel, struct stream_end *end)
         return;
     }
     end->state = listener != NULL ? END_ACCEPTING : END_GONE;
-    packets__owe(kernel, end);
+    packets__schedule(kernel, end);
 }
 
 /* Takes the peer's bytes up to the packet's offset. Returns whether there were
@@ -337,13 +337,13 @@ static void take_data(struct sim_kernel *kernel, struct stream_end *end,
         (end->file == NULL ||
          (end->is_shut && end->file->reads_nothing && !end->is_local))) {
         fail(end, LINUX_ECONNRESET);
-        packets__owe(kernel, end);
+        packets__schedule(kernel, end);
         return;
     }
     bool is_new = take_bytes(end, header);
     end->peer->has_ended = end->peer->has_ended || header->is_last;
     end->is_full = end->is_full && !sockets__has_room(end);
-    kernel__notice(end->file, is_new);
+    kernel__update_events(end->file, is_new);
 }
 
 static void take_reset(struct stream_end *end,
@@ -364,7 +364,7 @@ static void take_segment(struct sim_kernel *kernel,
     struct stream_end *end = kernel->all->ends[header->end]->peer;
     if (end->state == END_GONE) {
         if (header->kind != PACKET_RESET) {
-            packets__owe(kernel, end);
+            packets__schedule(kernel, end);
         }
         return;
     }
@@ -372,12 +372,12 @@ static void take_segment(struct sim_kernel *kernel,
     end->n_probes = 0;
     if (header->kind == PACKET_RESET) {
         take_reset(end, header);
-    } else if (header->kind == PACKET_CONNECT && end->state == END_UNBORN) {
+    } else if (header->kind == PACKET_CONNECT && end->state == END_UNREACHED) {
         take_connect(kernel, end);
     } else if (header->kind == PACKET_ACCEPT && end->state == END_CONNECTING) {
         end->state = END_OPEN;
-        packets__owe(kernel, end);
-        kernel__notice(end->file, true);
+        packets__schedule(kernel, end);
+        kernel__update_events(end->file, true);
     } else if (header->kind == PACKET_DATA) {
         take_data(kernel, end, header);
     }
@@ -398,9 +398,9 @@ static void queue_packet(struct sim_kernel *kernel, uint32_t node,
     if (data->size > 0) {
         memcpy(packet->bytes + sizeof *header, data->bytes, data->size);
     }
-    *(kernel->leaving == NULL ? &kernel->leaving
-                              : &kernel->last_leaving->next) = packet;
-    kernel->last_leaving = packet;
+    *(kernel->outgoing == NULL ? &kernel->outgoing
+                               : &kernel->last_outgoing->next) = packet;
+    kernel->last_outgoing = packet;
 }
 
 /* Returns false if no socket takes it. */
@@ -414,15 +414,15 @@ static bool take_datagram(struct sim_kernel *kernel, uint32_t from,
         sockets__take_datagram(file, from, header->from_port, bytes, size);
     } else if (file != NULL && file->peer_port != 0) {
         file->error = LINUX_ECONNREFUSED;
-        kernel__notice(file, true);
+        kernel__update_events(file, true);
     }
     return file != NULL;
 }
 
-static bool is_void(const struct sim_kernel *sender, uint32_t step)
+static bool is_undone(const struct sim_kernel *sender, uint32_t step)
 {
-    for (size_t i = 0; i < sender->void_steps.count; i++) {
-        if (sender->void_steps.items[i] == step) {
+    for (size_t i = 0; i < sender->undone_steps.count; i++) {
+        if (sender->undone_steps.items[i] == step) {
             return true;
         }
     }
@@ -435,7 +435,7 @@ void sim_kernels_deliver(struct sim_kernels *kernels, uint32_t from,
     struct packet_header header = header_of(bytes);
     struct sim_kernel *sender = &kernels->of[from];
     struct sim_kernel *kernel = &kernels->of[to];
-    if (is_void(sender, header.step)) {
+    if (is_undone(sender, header.step)) {
         sim_kernels_lose(kernels, bytes);
         return;
     }
@@ -506,7 +506,7 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
                                          .offset = last};
     size_t size = last > first ? (size_t)(last - first) : 0;
     end->sent = end->written;
-    end->owes_packet = false;
+    end->has_packet_due = false;
     if (end->peer->node == kernel->node) {
         take_segment(kernel, &header);
         return false;
@@ -521,7 +521,7 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
                                              .bytes = bytes,
                                              .size = sizeof header + size,
                                              .is_new = last > end->posted,
-                                             .is_again = end->arrived < last,
+                                             .is_resent = end->arrived < last,
                                              .number = end->last_posted};
     end->posted = end->written;
     uint32_t number = post(kernel->all, &packet);
@@ -530,34 +530,34 @@ static bool send_segment(struct sim_kernel *kernel, struct stream_end *end)
     return packet.is_new || header.kind == PACKET_CONNECT;
 }
 
-void packets__drop_leaving(struct sim_kernel *kernel)
+void packets__drop_outgoing(struct sim_kernel *kernel)
 {
-    while (kernel->leaving != NULL) {
-        struct datagram *packet = kernel->leaving;
-        kernel->leaving = packet->next;
+    while (kernel->outgoing != NULL) {
+        struct datagram *packet = kernel->outgoing;
+        kernel->outgoing = packet->next;
         free(packet);
     }
 }
 
 bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
 {
-    struct kernel_numbers *owing = &kernel->owing;
+    struct kernel_numbers *due_ends = &kernel->due_ends;
     bool has_sent = false;
     bool waits = is_within_step || kernel->defers_sends;
     size_t n_left = waits ? kernel->n_deferred : 0;
-    for (size_t i = n_left; i < owing->count; i++) {
-        struct stream_end *end = kernel->all->ends[owing->items[i]];
+    for (size_t i = n_left; i < due_ends->count; i++) {
+        struct stream_end *end = kernel->all->ends[due_ends->items[i]];
         if (waits && end->peer->node != kernel->node) {
-            owing->items[n_left++] = end->number;
-        } else if (end->owes_packet) {
+            due_ends->items[n_left++] = end->number;
+        } else if (end->has_packet_due) {
             has_sent = send_segment(kernel, end) || has_sent;
         }
     }
-    owing->count = kernel->n_deferred = n_left;
+    due_ends->count = kernel->n_deferred = n_left;
     if (waits) {
         return false;
     }
-    for (const struct datagram *each = kernel->leaving; each != NULL;
+    for (const struct datagram *each = kernel->outgoing; each != NULL;
          each = each->next) {
         bool is_new = header_of(each->bytes).kind == PACKET_DATAGRAM;
         post(kernel->all, &(struct sim_kernel_packet){.from = kernel->node,
@@ -567,7 +567,7 @@ bool packets__flush(struct sim_kernel *kernel, bool is_within_step)
                                                       .is_new = is_new});
         has_sent = has_sent || is_new;
     }
-    packets__drop_leaving(kernel);
+    packets__drop_outgoing(kernel);
     return has_sent;
 }
 

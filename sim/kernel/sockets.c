@@ -151,8 +151,8 @@ static int64_t join(struct open_file *one, struct open_file *other)
     assert(one->kernel == other->kernel);
     struct sim_kernel *kernel = one->kernel;
     if (one->kind == OPEN_DATAGRAMS) {
-        one->twin = other;
-        other->twin = one;
+        one->pair_peer = other;
+        other->pair_peer = one;
         one->peer_node = other->peer_node = kernel->node;
     } else {
         one->end = packets__new_stream(kernel, 0, kernel->node, 0);
@@ -336,7 +336,7 @@ void sockets__queue(struct open_file *listener, struct stream_end *end)
         sim_grow(listener->waiting, &listener->waiting_capacity,
                  listener->n_waiting + 1, sizeof(struct open_file *));
     listener->waiting[listener->n_waiting++] = file;
-    kernel__notice(listener, true);
+    kernel__update_events(listener, true);
 }
 
 int64_t sockets__accept(struct sim_kernel *kernel,
@@ -405,7 +405,7 @@ int64_t sockets__connect(struct sim_kernel *kernel,
         file->end->state = END_GONE;
         file->error = LINUX_ECONNREFUSED;
     } else {
-        packets__owe(kernel, file->end);
+        packets__schedule(kernel, file->end);
     }
     return -LINUX_EINPROGRESS;
 }
@@ -418,7 +418,7 @@ static void shut(struct sim_kernel *kernel, struct stream_end *end)
         end->is_shut = true;
         end->lingers = !end->peer->has_ended;
         end->closed_us = kernel__now_us(kernel->all);
-        packets__owe(kernel, end);
+        packets__schedule(kernel, end);
     }
 }
 
@@ -478,8 +478,8 @@ void sockets__close(struct open_file *file)
     while (file->datagrams != NULL) {
         sockets__drop_datagram(file);
     }
-    if (file->twin != NULL) {
-        file->twin->twin = NULL;
+    if (file->pair_peer != NULL) {
+        file->pair_peer->pair_peer = NULL;
     }
     if (end != NULL) {
         assert(end->file == file);
@@ -493,7 +493,7 @@ void sockets__close(struct open_file *file)
         } else {
             shut(file->kernel, end);
         }
-        kernel__notice(end->is_local ? end->peer->file : NULL, false);
+        kernel__update_events(end->is_local ? end->peer->file : NULL, false);
     }
     free(file->waiting);
     free(file->options);

@@ -94,7 +94,7 @@ void sockets__take_datagram(struct open_file *file, uint32_t node,
         datagram;
     file->last_datagram = datagram;
     file->n_queued_bytes += size + DATAGRAM_OVERHEAD;
-    kernel__notice(file, true);
+    kernel__update_events(file, true);
 }
 
 void sockets__drop_datagram(struct open_file *file)
@@ -206,12 +206,12 @@ static int64_t read_stream(struct open_file *file, size_t size, bool peeks)
               peer->node, peer->port);
     peer->read += peeks ? 0 : size;
     if (peer->is_full && end->state == END_OPEN && sockets__has_room(peer)) {
-        packets__owe(kernel, end);
+        packets__schedule(kernel, end);
     }
     /* A kit may take a short read for the end of the data, as epoll(7) allows.
      */
-    kernel__notice(file,
-                   !peeks && size < wanted && sockets__unread_of(end) > 0);
+    kernel__update_events(file, !peeks && size < wanted &&
+                                    sockets__unread_of(end) > 0);
     return (int64_t)size;
 }
 
@@ -268,12 +268,12 @@ static int64_t write_datagram(struct open_file *file,
     if (data->size > DATAGRAM_SIZE || file->writes_nothing) {
         return file->writes_nothing ? -LINUX_EPIPE : -LINUX_EMSGSIZE;
     }
-    if (file->error != 0 || (is_pair && file->twin == NULL)) {
+    if (file->error != 0 || (is_pair && file->pair_peer == NULL)) {
         return file->error != 0 ? -sockets__take_error(file)
                                 : -LINUX_ECONNREFUSED;
     }
     if (is_pair) {
-        sockets__take_datagram(file->twin, 0, 0, data->bytes, data->size);
+        sockets__take_datagram(file->pair_peer, 0, 0, data->bytes, data->size);
     } else {
         sockets__take_port(file);
         packets__send_datagram(file, port != 0 ? node : file->peer_node,
@@ -324,7 +324,7 @@ static int64_t write_stream(struct open_file *file,
         return -LINUX_EAGAIN;
     }
     append(end, data->bytes, size);
-    packets__owe(file->kernel, end);
+    packets__schedule(file->kernel, end);
     return (int64_t)size;
 }
 

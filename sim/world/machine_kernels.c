@@ -27,7 +27,7 @@ static uint32_t post(void *context, const struct sim_kernel_packet *given)
         sim_packets_put(cluster->packets, given->from, given->to, given->bytes,
                         given->size, 1));
     packet->given_term = cluster->machines[given->from].view.hard_state.term;
-    packet->recorded = given->is_again ? given->number : REC_NONE;
+    packet->recorded = given->is_resent ? given->number : REC_NONE;
     if (given->is_new) {
         cluster->machines[given->from].starting_until_us = 0;
         observers__send(cluster, packet);
@@ -167,7 +167,7 @@ bool cluster__deliver_to_kernel(struct sim_cluster *cluster,
 void cluster__kernel_event(struct sim_cluster *cluster,
                            const struct sim_event *event)
 {
-    sim_kernels_ring(world_of(cluster)->kernels, event->b);
+    sim_kernels_fire_alarm(world_of(cluster)->kernels, event->b);
     if (sim_kernel_has_events(cluster->machines[event->a].kernel)) {
         cluster__step(cluster, event->a,
                       &(struct sim_input){.kind = SIM_INPUT_TIMER});

@@ -6,11 +6,11 @@
 
 #include "sim/base/memory.h"
 
-static void add(struct pair *pair, struct pending pending)
+static void add(struct pair *pair, struct in_flight in_flight)
 {
-    pair->pending = sim_grow(pair->pending, &pair->capacity,
-                             pair->n_pending + 1, sizeof pending);
-    pair->pending[pair->n_pending++] = pending;
+    pair->in_flight = sim_grow(pair->in_flight, &pair->capacity,
+                               pair->n_in_flight + 1, sizeof in_flight);
+    pair->in_flight[pair->n_in_flight++] = in_flight;
 }
 
 static uint64_t now_us(void *context)
@@ -24,13 +24,13 @@ static uint32_t post(void *context, const struct sim_kernel_packet *packet)
     for (int copies = sim_prng_chance(&pair->prng, pair->loss_ppm) ? 2 : 1;
          copies > 0; copies--) {
         add(pair,
-            (struct pending){.at_us = pair->now_us +
-                                      sim_prng_between(&pair->prng, 1, 5000),
-                             .from = packet->from,
-                             .to = packet->to,
-                             .bytes = memcpy(sim_calloc(packet->size, 1),
-                                             packet->bytes, packet->size),
-                             .size = packet->size});
+            (struct in_flight){.at_us = pair->now_us +
+                                        sim_prng_between(&pair->prng, 1, 5000),
+                               .from = packet->from,
+                               .to = packet->to,
+                               .bytes = memcpy(sim_calloc(packet->size, 1),
+                                               packet->bytes, packet->size),
+                               .size = packet->size});
     }
     return 0;
 }
@@ -43,7 +43,8 @@ static bool is_linked(void *context, uint32_t one, uint32_t other)
 static void set_alarm(void *context, uint32_t node, uint64_t at_us,
                       uint64_t alarm)
 {
-    add(context, (struct pending){.at_us = at_us, .to = node, .alarm = alarm});
+    add(context,
+        (struct in_flight){.at_us = at_us, .to = node, .alarm = alarm});
 }
 
 static void begin_sync(void *context, uint32_t node, uint64_t ticket)
@@ -91,17 +92,17 @@ struct pair *pair_with_names(uint64_t seed, bool fsync_keeps_names)
                                       .report = report});
     restart(pair, 1);
     restart(pair, 2);
-    pass(pair, 1);
+    advance(pair, 1);
     return pair;
 }
 
 void pair_free(struct pair *pair)
 {
     sim_kernels_free(pair->kernels);
-    for (size_t i = 0; i < pair->n_pending; i++) {
-        free(pair->pending[i].bytes);
+    for (size_t i = 0; i < pair->n_in_flight; i++) {
+        free(pair->in_flight[i].bytes);
     }
-    free(pair->pending);
+    free(pair->in_flight);
     free(pair);
 }
 
@@ -142,7 +143,7 @@ int64_t write_bytes(struct pair *pair, uint32_t node, int fd,
                 (struct sim_call_value[]){{.number = fd}, {0, bytes, size}});
 }
 
-bool gave(const struct pair *pair, const char *text)
+bool returned_text(const struct pair *pair, const char *text)
 {
     const struct sim_call_value *value = pair->reply.values;
     return pair->reply.n_values > 0 && value->size == strlen(text) &&
@@ -163,12 +164,12 @@ static void wake(struct pair *pair, uint32_t node)
     }
 }
 
-static void handle(struct pair *pair, struct pending next)
+static void handle(struct pair *pair, struct in_flight next)
 {
     pair->now_us = next.at_us;
     if (next.from == 0) {
-        sim_kernels_ring(pair->kernels, next.alarm);
-    } else if (pair->is_cut || next.from == pair->mute ||
+        sim_kernels_fire_alarm(pair->kernels, next.alarm);
+    } else if (pair->is_cut || next.from == pair->muted_node ||
                !sim_kernel_has_power(kernel_of(pair, next.to)) ||
                sim_prng_chance(&pair->prng, pair->loss_ppm)) {
         sim_kernels_lose(pair->kernels, next.bytes);
@@ -180,22 +181,23 @@ static void handle(struct pair *pair, struct pending next)
     wake(pair, next.to);
 }
 
-void pass(struct pair *pair, uint64_t us)
+void advance(struct pair *pair, uint64_t us)
 {
     uint64_t until_us = pair->now_us + us;
     sim_kernel_end_step(kernel_of(pair, 1), false);
     sim_kernel_end_step(kernel_of(pair, 2), false);
-    while (pair->n_pending > 0) {
-        struct pending *first = pair->pending;
-        for (size_t i = 1; i < pair->n_pending; i++) {
-            first = pair->pending[i].at_us < first->at_us ? &pair->pending[i]
-                                                          : first;
+    while (pair->n_in_flight > 0) {
+        struct in_flight *first = pair->in_flight;
+        for (size_t i = 1; i < pair->n_in_flight; i++) {
+            first = pair->in_flight[i].at_us < first->at_us
+                        ? &pair->in_flight[i]
+                        : first;
         }
         if (first->at_us > until_us) {
             break;
         }
-        struct pending next = *first;
-        *first = pair->pending[--pair->n_pending];
+        struct in_flight next = *first;
+        *first = pair->in_flight[--pair->n_in_flight];
         handle(pair, next);
     }
     pair->now_us = until_us;

@@ -20,7 +20,7 @@ enum { CREATE = 0102, TRUNCATE = 01102 };
 
 #define SECOND_US UINT64_C(1000000)
 
-struct pending {
+struct in_flight {
     uint64_t at_us;
     uint32_t from, to; /* `from` is 0 for an alarm */
     uint64_t alarm;
@@ -34,9 +34,9 @@ struct pair {
     uint64_t now_us;
     uint32_t loss_ppm; /* as many packets are doubled */
     bool is_cut, is_full;
-    uint32_t mute; /* the node whose packets are all lost, or 0 */
-    struct pending *pending;
-    size_t n_pending, capacity;
+    uint32_t muted_node; /* the node whose packets are all lost, or 0 */
+    struct in_flight *in_flight;
+    size_t n_in_flight, capacity;
     uint64_t n_wakings[3];
     char reported[512];           /* the latest words */
     struct sim_call_result reply; /* of the latest call */
@@ -55,10 +55,10 @@ int64_t write_bytes(struct pair *pair, uint32_t node, int fd,
                     const uint8_t *bytes, size_t size);
 
 /* Returns whether the first value of the latest call is this text. */
-bool gave(const struct pair *pair, const char *text);
+bool returned_text(const struct pair *pair, const char *text);
 
 /* Ends both steps, lets the time pass, and begins the next ones. */
-void pass(struct pair *pair, uint64_t us);
+void advance(struct pair *pair, uint64_t us);
 
 /* Syncs a descriptor of node 1, and returns the result. */
 int64_t sync_file(struct pair *pair, int fd, bool fails);

@@ -42,12 +42,12 @@ static int64_t read_file(struct pair *pair, const char *path)
 
 static bool holds(struct pair *pair, const char *path, const char *text)
 {
-    return read_file(pair, path) >= 0 && gave(pair, text);
+    return read_file(pair, path) >= 0 && returned_text(pair, text);
 }
 
 static void cut_power(struct pair *pair, enum sim_unfinished unfinished)
 {
-    pass(pair, 1);
+    advance(pair, 1);
     crash(pair, 1, true, unfinished);
     restart(pair, 1);
 }
@@ -98,7 +98,7 @@ Test(kernel_files, a_killed_process_leaves_its_writes_unsynced)
 {
     struct pair *pair = pair_new(1);
     call(pair, 1, "write", durable(pair, "log", "a"), "b");
-    pass(pair, 1);
+    advance(pair, 1);
     crash(pair, 1, false, SIM_UNFINISHED_LOST);
     restart(pair, 1);
     cr_expect(holds(pair, "log", "ab"));
@@ -133,7 +133,7 @@ Test(kernel_files, a_file_that_is_replaced_with_care_is_old_or_new)
             is_start ? call(pair, 1, "fsync", fd) : sync_file(pair, fd, false);
         }
         if (n_calls > 3) {
-            pass(pair, 1);
+            advance(pair, 1);
         }
         crash(pair, 1, true, manners[seed % 4]);
         restart(pair, 1);
@@ -345,7 +345,7 @@ Test(kernel_files, old_changes_are_written_back_by_themselves)
     int log = durable(pair, "log", "");
     for (int i = 0; i < 20000; i++) {
         call(pair, 1, "write", log, "a");
-        pass(pair, 1);
+        advance(pair, 1);
     }
     cut_power(pair, SIM_UNFINISHED_LOST);
     int64_t size = read_file(pair, "log");

@@ -50,7 +50,7 @@ static struct pair *after_power_failure(const char *const *steps,
     for (; *steps != NULL; steps++) {
         take_step(pair, *steps);
     }
-    pass(pair, 1);
+    advance(pair, 1);
     crash(pair, 1, true, SIM_UNFINISHED_LOST);
     restart(pair, 1);
     return pair;

@@ -31,7 +31,7 @@ static struct pair *connected(uint64_t seed, uint32_t loss_ppm)
     pair->loss_ppm = loss_ppm;
     listen_at(pair, 2);
     dial(pair);
-    pass(pair, 10 * SECOND_US);
+    advance(pair, 10 * SECOND_US);
     cr_assert_eq(call(pair, 1, "connect", CLIENT, 2, PORT), 0);
     cr_assert_eq(call(pair, 2, "accept", LISTENER), SERVER);
     return pair;
@@ -74,13 +74,13 @@ Test(kernel_streams, every_byte_arrives_once_and_in_order)
             cr_assert(taken > 0 || taken == AGAIN);
             n_full += taken == AGAIN;
             written += taken > 0 ? (uint64_t)taken : 0;
-            pass(pair, sim_prng_below(&pair->prng, 30000));
+            advance(pair, sim_prng_below(&pair->prng, 30000));
             int64_t unread = call(pair, 2, "unread", SERVER);
             int64_t got = turn % 3 == 0 ? read_on(pair, &read, 100000) : AGAIN;
             n_split += got > 0 && got < unread;
         }
         call(pair, 1, "close", CLIENT);
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         while (read_on(pair, &read, 100000) > 0) {
         }
         cr_assert_eq(pair->reply.result, 0);
@@ -97,8 +97,9 @@ Test(kernel_streams, only_data_wakes_a_program)
     pair->n_wakings[1] = pair->n_wakings[2] = 0;
     call(pair, 1, "write", CLIENT, "a");
     call(pair, 1, "write", CLIENT, "b");
-    pass(pair, 10 * SECOND_US);
-    cr_expect(call(pair, 2, "read", SERVER, 9) == 2 && gave(pair, "ab"));
+    advance(pair, 10 * SECOND_US);
+    cr_expect(call(pair, 2, "read", SERVER, 9) == 2 &&
+              returned_text(pair, "ab"));
     cr_expect_eq(pair->n_wakings[1], 0);
     cr_expect_eq(pair->n_wakings[2], 1);
     pair_free(pair);
@@ -110,14 +111,14 @@ Test(kernel_streams, a_killed_process_closes_resets_and_refuses)
         struct pair *pair = connected(seed, 300000);
         bool has_unread = seed % 2 == 0;
         call(pair, 1, "write", CLIENT, has_unread ? "a" : "");
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         crash(pair, 2, false, SIM_UNFINISHED_RANDOM);
         int second = dial(pair);
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         cr_expect_eq(call(pair, 1, "read", CLIENT, 9), has_unread ? RESET : 0);
         cr_expect_eq(call(pair, 1, "connect", second, 2, PORT), REFUSED);
         call(pair, 1, "write", CLIENT, "b");
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         cr_expect_eq(call(pair, 1, "write", CLIENT, "c"), BROKEN_PIPE);
         pair_free(pair);
     }
@@ -129,15 +130,15 @@ Test(kernel_streams, a_machine_without_power_is_silent_until_it_is_asked_again)
         struct pair *pair = connected(seed, 300000);
         crash(pair, 2, true, SIM_UNFINISHED_RANDOM);
         int second = dial(pair);
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         cr_expect_eq(call(pair, 1, "write", second, "a"), AGAIN);
         restart(pair, 2);
         listen_at(pair, 2);
-        pass(pair, 600 * SECOND_US);
+        advance(pair, 600 * SECOND_US);
         cr_expect_eq(call(pair, 1, "connect", second, 2, PORT), 0);
         cr_expect_eq(call(pair, 1, "read", CLIENT, 9), AGAIN);
         call(pair, 1, "write", CLIENT, "a");
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         cr_expect_eq(call(pair, 1, "read", CLIENT, 9), RESET);
         pair_free(pair);
     }
@@ -148,12 +149,12 @@ Test(kernel_streams, a_writer_with_a_full_buffer_finds_a_peer_that_restarted)
     static const uint8_t bytes[400000];
     struct pair *pair = connected(1, 0);
     write_bytes(pair, 1, CLIENT, bytes, sizeof bytes);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     crash(pair, 2, true, SIM_UNFINISHED_RANDOM);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     cr_expect_eq(call(pair, 1, "write", CLIENT, "a"), AGAIN);
     restart(pair, 2);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     cr_expect_eq(call(pair, 1, "write", CLIENT, "a"), RESET);
     pair_free(pair);
 }
@@ -181,11 +182,11 @@ Test(kernel_streams, keep_alives_find_a_peer_that_has_restarted)
 {
     struct pair *pair = connected(1, 0);
     keep_alive(pair);
-    pass(pair, 1000 * SECOND_US);
+    advance(pair, 1000 * SECOND_US);
     cr_expect_eq(call(pair, 1, "read", CLIENT, 9), AGAIN);
     crash(pair, 2, true, SIM_UNFINISHED_RANDOM);
     restart(pair, 2);
-    pass(pair, 15 * SECOND_US);
+    advance(pair, 15 * SECOND_US);
     cr_expect_eq(call(pair, 1, "read", CLIENT, 9), RESET);
     pair_free(pair);
 }
@@ -207,9 +208,9 @@ Test(kernel_streams, silence_ends_in_the_timeouts_of_linux)
         } else {
             call(pair, 1, "write", fd, "a");
         }
-        pass(pair, rows[i].before_s * SECOND_US);
+        advance(pair, rows[i].before_s * SECOND_US);
         cr_expect_eq(call(pair, 1, "read", fd, 9), AGAIN, "row %zu", i);
-        pass(pair, (rows[i].after_s - rows[i].before_s) * SECOND_US);
+        advance(pair, (rows[i].after_s - rows[i].before_s) * SECOND_US);
         cr_expect_eq(call(pair, 1, "read", fd, 9), TIMED_OUT, "row %zu", i);
         pair_free(pair);
     }
@@ -222,10 +223,10 @@ Test(kernel_streams, a_request_that_is_never_answered_times_out)
     struct pair *pair = pair_new(1);
     listen_at(pair, 2);
     int fd = dial(pair);
-    pair->mute = 2;
-    pass(pair, 126 * SECOND_US);
+    pair->muted_node = 2;
+    advance(pair, 126 * SECOND_US);
     cr_expect_eq(call(pair, 1, "read", fd, 9), AGAIN);
-    pass(pair, 2 * SECOND_US);
+    advance(pair, 2 * SECOND_US);
     cr_expect_eq(call(pair, 1, "read", fd, 9), TIMED_OUT);
     pair_free(pair);
 }
@@ -238,18 +239,18 @@ Test(kernel_streams, a_writer_learns_that_its_peer_has_given_up)
         if (row == 0) { /* its resets are lost */
             crash(pair, 1, true, SIM_UNFINISHED_RANDOM);
             restart(pair, 1);
-            pair->mute = 1;
+            pair->muted_node = 1;
             call(pair, 2, "write", SERVER, "a");
         } else { /* its keep-alives are lost, while the buffer is full */
             keep_alive(pair);
             write_bytes(pair, 2, SERVER, bytes, sizeof bytes);
-            pass(pair, SECOND_US);
+            advance(pair, SECOND_US);
             pair->is_cut = true;
         }
-        pass(pair, 200 * SECOND_US);
-        pair->mute = 0;
+        advance(pair, 200 * SECOND_US);
+        pair->muted_node = 0;
         pair->is_cut = false;
-        pass(pair, SECOND_US);
+        advance(pair, SECOND_US);
         cr_expect_eq(call(pair, 2, "read", SERVER, 9), RESET, "row %d", row);
         pair_free(pair);
     }
@@ -263,7 +264,7 @@ Test(kernel_streams, an_answer_never_outlives_the_write_before_it)
     for (uint64_t seed = 1; seed <= effort(400); seed++) {
         struct pair *pair = connected(seed, 300000);
         int fd = (int)call(pair, 2, "open", -1, "vote", CREATE);
-        pass(pair, 1);
+        advance(pair, 1);
         call(pair, 2, "write", fd, "1");
         call(pair, 2, "write", SERVER, "granted");
         if (seed % 2 == 0) {
@@ -271,7 +272,7 @@ Test(kernel_streams, an_answer_never_outlives_the_write_before_it)
         }
         crash(pair, 2, false, SIM_UNFINISHED_RANDOM);
         restart(pair, 2);
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         fd = (int)call(pair, 2, "open", -1, "vote", CREATE);
         bool is_written = call(pair, 2, "read", fd, 9) == 1;
         cr_assert_eq(call(pair, 1, "read", CLIENT, 9), is_written ? 7 : RESET);
@@ -290,7 +291,7 @@ Test(kernel_streams, a_step_stays_once_its_packet_has_arrived_without_delay)
              "1");
         call(pair, 2, "write", SERVER, "granted");
         sim_kernel_end_step(sim_kernel_of(pair->kernels, 2), false);
-        const struct pending *sent = &pair->pending[pair->n_pending - 1];
+        const struct in_flight *sent = &pair->in_flight[pair->n_in_flight - 1];
         sim_kernels_deliver(pair->kernels, 2, 1, sent->bytes, sent->size);
         cr_assert_eq(call(pair, 1, "read", CLIENT, 9), 7);
         crash(pair, 2, false, SIM_UNFINISHED_RANDOM);
@@ -348,7 +349,7 @@ Test(kernel_streams, any_calls_and_crashes_leave_machines_that_work)
                           SIM_UNFINISHED_TORN));
                 restart(pair, node);
             } else if (turn % 10 == 0) {
-                pass(pair, 3000);
+                advance(pair, 3000);
             }
         }
         crash(pair, 2, false, SIM_UNFINISHED_KEPT);
@@ -356,7 +357,7 @@ Test(kernel_streams, any_calls_and_crashes_leave_machines_that_work)
         listen_at(pair, 2);
         call(pair, 1, "hold", 0);
         int fd = dial(pair);
-        pass(pair, 10 * SECOND_US);
+        advance(pair, 10 * SECOND_US);
         cr_assert_eq(call(pair, 1, "write", fd, "a"), 1);
         pair_free(pair);
     }
@@ -368,14 +369,14 @@ Test(kernel_streams, what_is_held_back_leaves_later_or_is_lost_in_a_crash)
         struct pair *pair = connected(1, 0);
         call(pair, 1, "hold", 1);
         cr_assert_eq(call(pair, 1, "write", CLIENT, "a"), 1);
-        pass(pair, SECOND_US);
+        advance(pair, SECOND_US);
         cr_assert_eq(call(pair, 2, "unread", SERVER), 0);
         if (crashes != 0) {
             crash(pair, 1, false, SIM_UNFINISHED_KEPT);
         } else {
             call(pair, 1, "hold", 0);
         }
-        pass(pair, SECOND_US);
+        advance(pair, SECOND_US);
         cr_assert_eq(call(pair, 2, "read", SERVER, 9),
                      crashes != 0 ? RESET : 1);
         pair_free(pair);
@@ -387,11 +388,11 @@ Test(kernel_streams, data_after_a_full_shutdown_resets_the_connection)
     enum { SHUT_BOTH = 2 };
     struct pair *pair = connected(1, 0);
     cr_assert_eq(call(pair, 1, "shutdown", CLIENT, SHUT_BOTH), 0);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     cr_assert_eq(call(pair, 2, "write", SERVER, "a"), 1);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     cr_assert_eq(call(pair, 1, "read", CLIENT, 9), RESET);
-    pass(pair, SECOND_US);
+    advance(pair, SECOND_US);
     cr_assert_eq(call(pair, 2, "write", SERVER, "b"), BROKEN_PIPE);
     pair_free(pair);
 }

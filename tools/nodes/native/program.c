@@ -127,7 +127,7 @@ static void run_program(void *disks)
 
 /* A first start that fails shows a mistake in the command. In any start, glue
  * has to show what the node has recovered. */
-static bool is_on_purpose(int code)
+static bool is_allowed_exit(int code)
 {
     bool is_listed = incarnation.is_removed;
     for (uint32_t i = 0; i < settings.n_restart_on_exit; i++) {
@@ -139,7 +139,7 @@ static bool is_on_purpose(int code)
 
 static void take_exit(int status)
 {
-    if (is_on_purpose(status)) {
+    if (is_allowed_exit(status)) {
         incarnation.has_exited = true;
         sim_json_put_number(output_object(), "exited", (uint64_t)status);
         threads_halt();
@@ -193,7 +193,7 @@ static void add_address(uint32_t node, char *text)
 void program_start(char *disks)
 {
     hooks = (struct hooks){take_exit, crash_by_signal, glue_connect,
-                           note_io,   stacks_sentence, crash_dump_stack};
+                           note_io,   stacks_describe, crash_dump_stack};
     for (uint32_t node = 1; node <= machine.nodes; node++) {
         for (uint32_t i = 0; i < settings.addresses.n_items; i++) {
             char *text = template_expand(settings.addresses.items[i], node);

@@ -66,7 +66,7 @@ static char *find_id(const struct sim_server_request *find, uint32_t node,
         template_expand_with(
             find->ok, &(struct placeholders){.node = node, .found = FOUND})
             .bytes;
-    char *id = captures_match(pattern, FOUND, ID_CHARACTERS, reply->bytes);
+    char *id = pattern_capture(pattern, FOUND, ID_CHARACTERS, reply->bytes);
     free(pattern);
     return id;
 }

@@ -38,10 +38,10 @@ struct client {
 struct connection {
     struct description *socket;
     uint32_t node;
-    uint64_t n_sent, n_done; /* These count requests. */
-    struct sim_text got;     /* These bytes are not taken yet. */
-    long error;              /* This error has ended it, unless it is 0. */
-    bool is_shared;          /* It has had two requests at once. */
+    uint64_t n_sent, n_done;  /* These count requests. */
+    struct sim_text received; /* These bytes are not taken yet. */
+    long error;               /* This error has ended it, unless it is 0. */
+    bool is_shared;           /* It has had two requests at once. */
 };
 
 enum delivery { NOT_SENT, ALONE, PIPELINED };
@@ -166,12 +166,12 @@ static void put_framing(struct sim_json_writer *result)
 /* A client that waits longer would report this only after the run has stalled.
  */
 static void report_incomplete(const struct client *client,
-                              const struct sim_text *got)
+                              const struct sim_text *received)
 {
-    if (client->id != 0 && got->size > 0) {
+    if (client->id != 0 && received->size > 0) {
         sim_json_open_object(&clients.results, NULL);
         sim_json_put_number(&clients.results, "id", (uint64_t)client->id);
-        put_reason(&clients.results, -ETIMEDOUT, got);
+        put_reason(&clients.results, -ETIMEDOUT, received);
         put_framing(&clients.results);
         sim_json_close_object(&clients.results);
     }
@@ -182,7 +182,7 @@ static void report_incomplete(const struct client *client,
 static void hang_up(struct connection *connection)
 {
     description_release(connection->socket);
-    bytes_free(&connection->got);
+    bytes_free(&connection->received);
     free(connection);
 }
 
@@ -211,7 +211,7 @@ static struct connection *connection_to(uint32_t node, long *error)
     }
     struct connection *connection = sim_calloc(1, sizeof *connection);
     *connection = (struct connection){.socket = socket, .node = node};
-    sim_text_put(&connection->got, "");
+    sim_text_put(&connection->received, "");
     return connection;
 }
 
@@ -224,7 +224,7 @@ static void leave(struct connection *connection)
         return;
     }
     clients.busy = clients.busy != connection ? clients.busy : NULL;
-    if (connection->error == 0 && connection->got.size == 0 &&
+    if (connection->error == 0 && connection->received.size == 0 &&
         protocol()->keeps_connections && connection->node == machine.node &&
         clients.n_idle < MAX_IDLE) {
         clients.idle[clients.n_idle++] = connection;
@@ -278,31 +278,31 @@ static long read_overdue(struct connection *connection, char *part)
 static long receive_reply(struct connection *connection,
                           const struct client *client, struct sim_text *reply)
 {
-    struct sim_text *got = &connection->got;
+    struct sim_text *received = &connection->received;
     assert(reply->size == 0);
-    size_t taken = protocol()->take_reply(got, false, reply);
+    size_t taken = protocol()->take_reply(received, false, reply);
     while (taken == 0 && connection->error == 0) {
         char part[READ_BYTES];
         long size = description_read(connection->socket, part, sizeof part);
         if (size == -EAGAIN && client != NULL &&
             clients.n_overdue < MAX_OVERDUE) {
-            report_incomplete(client, got);
+            report_incomplete(client, received);
             size = read_overdue(connection, part);
         }
-        bytes_add(got, part, size > 0 ? (size_t)size : 0);
-        taken = protocol()->take_reply(got, size == 0, reply);
-        if (size <= 0 || got->size >= MAX_REPLY_BYTES) {
+        bytes_add(received, part, size > 0 ? (size_t)size : 0);
+        taken = protocol()->take_reply(received, size == 0, reply);
+        if (size <= 0 || received->size >= MAX_REPLY_BYTES) {
             connection->error = size > 0 ? -EMSGSIZE : error_of(size);
         }
     }
-    assert(taken <= got->size);
-    bytes_drop(got, taken);
+    assert(taken <= received->size);
+    bytes_drop(received, taken);
     for (size_t i = 0; i < reply->size; i++) {
         reply->bytes[i] =
             (char)(reply->bytes[i] == '\0' ? ' ' : reply->bytes[i]);
     }
     if (taken == 0 && client != NULL) {
-        bytes_add(reply, got->bytes, got->size);
+        bytes_add(reply, received->bytes, received->size);
     }
     return taken > 0 ? 0 : connection->error;
 }

@@ -191,7 +191,7 @@ static void ask_until_ok(uint32_t node, const char *key,
     bytes_free(&reply);
 }
 
-static void guide(void *argument)
+static void run_turn(void *argument)
 {
     (void)argument;
     wait_for_turn(machine.node);
@@ -204,7 +204,7 @@ static void guide(void *argument)
 const char *forming_take_turn(void)
 {
     const char *command = own_turn()->command;
-    threads_start(guide, NULL);
+    threads_start(run_turn, NULL);
     if (command != NULL) {
         wait_for_turn(machine.node);
     }

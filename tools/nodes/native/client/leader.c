@@ -51,7 +51,7 @@ const char *leader_claims(void)
 
 static struct claim claim_in(const char *text)
 {
-    char *digits = captures_match(pattern(), TERM, "0123456789", text);
+    char *digits = pattern_capture(pattern(), TERM, "0123456789", text);
     struct claim claim = {.leads = digits != NULL};
     if (claim.leads && strlen(digits) > MAX_TERM_DIGITS) {
         kit_fail("/leader: " TERM " matches %.40s, which is too large for a "

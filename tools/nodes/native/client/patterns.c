@@ -16,10 +16,10 @@ bool matches_any(const struct sim_server_strings *patterns, const char *text)
     return i < patterns->n_items;
 }
 
-char *captures_match(const char *pattern, const char *gap, const char *alphabet,
-                     const char *text)
+char *pattern_capture(const char *pattern, const char *marker,
+                      const char *alphabet, const char *text)
 {
-    const char *at = strstr(pattern, gap);
+    const char *at = strstr(pattern, marker);
     if (at == NULL) {
         return fnmatch(pattern, text, 0) == 0 ? sim_strdup("") : NULL;
     }
@@ -30,7 +30,7 @@ char *captures_match(const char *pattern, const char *gap, const char *alphabet,
         size_t size = strspn(text + i, alphabet);
         head[i] = '\0';
         bool fits = size > 0 &&
-                    fnmatch(at + strlen(gap), text + i + size, 0) == 0 &&
+                    fnmatch(at + strlen(marker), text + i + size, 0) == 0 &&
                     fnmatch(before, head, 0) == 0;
         head[i] = text[i];
         if (fits) {

@@ -11,7 +11,7 @@ bool matches_any(const struct sim_server_strings *patterns, const char *text);
 /* Returns NULL unless the pattern matches the whole text. Otherwise returns
  * what stands in the gap, to be freed: the last run of these `alphabet` that
  * fits, or "" if the pattern does not have the gap. */
-char *captures_match(const char *pattern, const char *gap, const char *alphabet,
-                     const char *text);
+char *pattern_capture(const char *pattern, const char *marker,
+                      const char *alphabet, const char *text);
 
 #endif

@@ -10,18 +10,20 @@
 #include "tools/nodes/native/linux/kit.h"
 
 /* Returns what follows the next end of a line, or NULL. */
-static const char *next_line(const struct sim_text *got, const char *at)
+static const char *next_line(const struct sim_text *received, const char *at)
 {
-    assert(at >= got->bytes);
-    assert(at <= got->bytes + got->size);
-    const char *end = memchr(at, '\n', (size_t)(got->bytes + got->size - at));
+    assert(at >= received->bytes);
+    assert(at <= received->bytes + received->size);
+    const char *end =
+        memchr(at, '\n', (size_t)(received->bytes + received->size - at));
     return end != NULL ? end + 1 : NULL;
 }
 
-static bool has_bytes(const struct sim_text *got, const char *at, long count)
+static bool has_bytes(const struct sim_text *received, const char *at,
+                      long count)
 {
     assert(count >= 0);
-    return at != NULL && count <= got->bytes + got->size - at;
+    return at != NULL && count <= received->bytes + received->size - at;
 }
 
 /* Returns the number that the text begins with, or -1 if there is none. One
@@ -37,10 +39,11 @@ static long size_at(const char *at, int base)
 }
 
 /* Returns what follows so many bytes and the end of their line, or NULL. */
-static const char *after_block(const struct sim_text *got, const char *at,
+static const char *after_block(const struct sim_text *received, const char *at,
                                long size)
 {
-    return has_bytes(got, at, size) ? next_line(got, at + size) : NULL;
+    return has_bytes(received, at, size) ? next_line(received, at + size)
+                                         : NULL;
 }
 
 /* --- lines: one in each direction ----------------------------------------- */
@@ -54,13 +57,14 @@ static void put_line(struct sim_text *bytes, const struct sim_text *line,
     sim_text_add(bytes, "%s\n", line->bytes);
 }
 
-static size_t take_line(const struct sim_text *got, bool is_at_end,
+static size_t take_line(const struct sim_text *received, bool is_at_end,
                         struct sim_text *text)
 {
-    bool is_whole =
-        next_line(got, got->bytes) != NULL || (is_at_end && got->size > 0);
-    bytes_add(text, got->bytes, is_whole ? strcspn(got->bytes, "\r\n") : 0);
-    return is_whole ? got->size : 0;
+    bool is_whole = next_line(received, received->bytes) != NULL ||
+                    (is_at_end && received->size > 0);
+    bytes_add(text, received->bytes,
+              is_whole ? strcspn(received->bytes, "\r\n") : 0);
+    return is_whole ? received->size : 0;
 }
 
 /* --- raw: any bytes, with a reply that a length or a pattern ends --------- */
@@ -74,7 +78,7 @@ static void put_raw(struct sim_text *bytes, const struct sim_text *line,
     bytes_add(bytes, line->bytes, line->size);
 }
 
-static size_t take_raw(const struct sim_text *got, bool is_at_end,
+static size_t take_raw(const struct sim_text *received, bool is_at_end,
                        struct sim_text *text)
 {
     const struct sim_server_strings *until = &settings.client.until;
@@ -84,17 +88,19 @@ static size_t take_raw(const struct sim_text *got, bool is_at_end,
     bool is_whole = false;
     sim_text_put(&all, "");
     if (frame->length == NULL) {
-        for (; taken < got->size; taken++) {
+        for (; taken < received->size; taken++) {
             bytes_add(&all,
-                      got->bytes[taken] != '\0' ? got->bytes + taken : " ", 1);
+                      received->bytes[taken] != '\0' ? received->bytes + taken
+                                                     : " ",
+                      1);
         }
         is_whole =
             until->n_items > 0 ? matches_any(until, all.bytes) : is_at_end;
     }
     for (size_t size = 1; frame->length != NULL && size > 0 && !is_whole;
          taken += size) {
-        size = binary_take_frame(frame, got->bytes + taken, got->size - taken,
-                                 &all);
+        size = binary_take_frame(frame, received->bytes + taken,
+                                 received->size - taken, &all);
         is_whole =
             size > 0 && (until->n_items == 0 || matches_any(until, all.bytes));
     }
@@ -125,15 +131,15 @@ static void put_command(struct sim_text *bytes, const struct sim_text *line,
 }
 
 /* Returns what follows a value with all its parts, or NULL until then. */
-static const char *after_value(const struct sim_text *got, const char *at)
+static const char *after_value(const struct sim_text *received, const char *at)
 {
     for (long n_left = 1; n_left > 0 && at != NULL; n_left--) {
-        const char *next = next_line(got, at);
+        const char *next = next_line(received, at);
         long size = next != NULL ? size_at(at + 1, 10) : -1;
         if (size < 0) {
             at = next;
         } else if (*at == '$' || *at == '!' || *at == '=') {
-            at = after_block(got, next, size);
+            at = after_block(received, next, size);
         } else {
             n_left += *at == '*' || *at == '~' || *at == '>' ? size : 0;
             n_left += *at == '%' || *at == '|' ? 2 * size : 0;
@@ -143,16 +149,16 @@ static const char *after_value(const struct sim_text *got, const char *at)
     return at;
 }
 
-static size_t take_value(const struct sim_text *got, bool is_at_end,
+static size_t take_value(const struct sim_text *received, bool is_at_end,
                          struct sim_text *text)
 {
-    const char *at = got->bytes;
-    const char *end = after_value(got, at);
+    const char *at = received->bytes;
+    const char *end = after_value(received, at);
     (void)is_at_end;
     /* Pushes and attributes come before a reply, and are not one. */
     while (end != NULL && (*at == '>' || *at == '|')) {
         at = end;
-        end = after_value(got, at);
+        end = after_value(received, at);
     }
     if (end == NULL) {
         return 0;
@@ -160,7 +166,7 @@ static size_t take_value(const struct sim_text *got, bool is_at_end,
     for (; at + 1 < end; at++) {
         bytes_add(text, *at == '\n' ? " " : at, *at == '\r' ? 0 : 1);
     }
-    return (size_t)(end - got->bytes);
+    return (size_t)(end - received->bytes);
 }
 
 /* --- HTTP/1.1 (RFC 9112) -------------------------------------------------- */
@@ -271,11 +277,11 @@ static void read_header(struct head *head, const char *line, const char *end)
 
 /* A line may end with a bare LF (2.2), and a header may go on in lines that
  * begin with a space (5.2). */
-static struct head read_head(const struct sim_text *got, const char *at)
+static struct head read_head(const struct sim_text *received, const char *at)
 {
     struct head head = {.length = -1};
     at += strspn(at, "\r\n");
-    const char *line = next_line(got, at);
+    const char *line = next_line(received, at);
     if (line == NULL) {
         return head;
     }
@@ -284,15 +290,16 @@ static struct head read_head(const struct sim_text *got, const char *at)
     if (head.status < 100 || head.status > 999) {
         head.malformed = at;
     }
-    for (const char *end; (end = next_line(got, line)) != NULL; line = end) {
+    for (const char *end; (end = next_line(received, line)) != NULL;
+         line = end) {
         if (line + strspn(line, "\r") + 1 == end) {
             head.body = end;
             break;
         }
         while (end != NULL && (*end == ' ' || *end == '\t')) {
-            end = next_line(got, end);
+            end = next_line(received, end);
         }
-        if (end == NULL || end == got->bytes + got->size) {
+        if (end == NULL || end == received->bytes + received->size) {
             break;
         }
         read_header(&head, line, end);
@@ -300,17 +307,18 @@ static struct head read_head(const struct sim_text *got, const char *at)
     return head;
 }
 
-static bool take_chunks(const struct sim_text *got, struct head *head,
+static bool take_chunks(const struct sim_text *received, struct head *head,
                         struct sim_text *body)
 {
     const char *data;
-    for (const char *at = head->body; (data = next_line(got, at)) != NULL;) {
+    for (const char *at = head->body;
+         (data = next_line(received, at)) != NULL;) {
         long size = size_at(at + strspn(at, " \t"), 16);
         if (size <= 0) {
             head->malformed = size < 0 ? at : NULL;
             return size == 0;
         }
-        at = after_block(got, data, size);
+        at = after_block(received, data, size);
         if (at == NULL) {
             break;
         }
@@ -320,16 +328,16 @@ static bool take_chunks(const struct sim_text *got, struct head *head,
 }
 
 /* Adds the body as 6.3 delimits it, and returns whether it is whole. */
-static bool take_body(const struct sim_text *got, bool is_at_end,
+static bool take_body(const struct sim_text *received, bool is_at_end,
                       struct head *head, struct sim_text *body)
 {
     assert(head->body != NULL);
-    long size = got->bytes + got->size - head->body;
+    long size = received->bytes + received->size - head->body;
     if (head->status < 200 || head->status == 204 || head->status == 304) {
         return true;
     }
     if (head->is_chunked) {
-        return take_chunks(got, head, body);
+        return take_chunks(received, head, body);
     }
     if (head->length >= 0 ? size < head->length : !is_at_end) {
         return false;
@@ -340,17 +348,17 @@ static bool take_body(const struct sim_text *got, bool is_at_end,
 }
 
 /* The text is the status and the body, as in "200 done". */
-static size_t take_http(const struct sim_text *got, bool is_at_end,
+static size_t take_http(const struct sim_text *received, bool is_at_end,
                         struct sim_text *text)
 {
-    struct head head = read_head(got, got->bytes);
+    struct head head = read_head(received, received->bytes);
     /* An interim reply is not the reply, but after 101 no other follows. */
     while (head.body != NULL && head.status / 100 == 1 && head.status != 101) {
-        head = read_head(got, head.body);
+        head = read_head(received, head.body);
     }
     struct sim_text body = {0};
     bool is_whole = head.malformed == NULL && head.body != NULL &&
-                    take_body(got, is_at_end, &head, &body);
+                    take_body(received, is_at_end, &head, &body);
     while (body.size > 0 && strchr("\r\n", body.bytes[body.size - 1]) != NULL) {
         body.size--;
     }
@@ -362,7 +370,7 @@ static size_t take_http(const struct sim_text *got, bool is_at_end,
         bytes_add(text, body.bytes, body.size);
     }
     bytes_free(&body);
-    return is_whole || head.malformed != NULL ? got->size : 0;
+    return is_whole || head.malformed != NULL ? received->size : 0;
 }
 
 /* --- all of them ---------------------------------------------------------- */

@@ -19,9 +19,9 @@ struct protocol {
                         const struct sim_server_request *request,
                         const struct placeholders *values);
 
-    /* If `got` begins with a whole reply, adds its text and returns its size.
-     * Otherwise returns 0. `got` has data, if only its final NUL. */
-    size_t (*take_reply)(const struct sim_text *got, bool is_at_end,
+    /* If `received` begins with a whole reply, adds its text and returns its
+     * size. Otherwise returns 0. `received` has data, if only its final NUL. */
+    size_t (*take_reply)(const struct sim_text *received, bool is_at_end,
                          struct sim_text *text);
 };
 

@@ -424,7 +424,7 @@ struct locations stacks_read_go(char *traceback)
     return locations;
 }
 
-const char *stacks_sentence(void)
+const char *stacks_describe(void)
 {
     struct sim_text text = {0};
     struct call_stack stack = stacks_of(current);

@@ -54,6 +54,6 @@ struct locations stacks_read_go(char *traceback);
 
 /* Returns " It is at FILE:LINE, in FUNCTION, called from ..." for the current
  * thread, or "". */
-const char *stacks_sentence(void);
+const char *stacks_describe(void);
 
 #endif

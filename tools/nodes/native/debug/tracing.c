@@ -93,8 +93,8 @@ static bool waits_for_lock(const struct thread *thread,
     return is_lock;
 }
 
-static const char *deed_of(const struct thread *thread,
-                           const struct call_stack *stack)
+static const char *action_of(const struct thread *thread,
+                             const struct call_stack *stack)
 {
     switch (thread->wait) {
     case SLEEPS:
@@ -126,7 +126,7 @@ static void put_holder(struct sim_json_writer *output,
         struct locations locations = stacks_locate(&stack);
         bool is_other = thread != waiter;
         put_item(output, "holds", false,
-                 is_other ? deed_of(thread, &stack) : "is that same thread",
+                 is_other ? action_of(thread, &stack) : "is that same thread",
                  is_other ? &locations : NULL);
     }
 }
@@ -143,12 +143,12 @@ static void put_waits(struct sim_json_writer *output)
         }
         struct call_stack stack = stacks_of(thread);
         struct locations locations = stacks_locate(&stack);
-        const char *deed = deed_of(thread, &stack);
-        if (locations.count == 0 || deed[0] == '\0') {
+        const char *action = action_of(thread, &stack);
+        if (locations.count == 0 || action[0] == '\0') {
             continue;
         }
         bool is_at_lock = waits_for_lock(thread, &stack);
-        put_item(output, "wait", is_at_lock, deed, &locations);
+        put_item(output, "wait", is_at_lock, action, &locations);
         if (is_at_lock && stacks_is_in(&stack, "pthread_mutex_lock")) {
             put_holder(output, thread);
         }
@@ -192,17 +192,17 @@ struct locations tracing_end_locations(bool is_by_panic)
     return stacks_locate(&stack);
 }
 
-void tracing_end(const char *deed, bool is_by_panic)
+void tracing_end(const char *action, bool is_by_panic)
 {
     if (!tracing.is_on) {
         return;
     }
     struct locations locations = tracing_end_locations(is_by_panic);
     struct sim_json_writer *output = output_reset();
-    pipe_put_text(output, "crashed", deed);
+    pipe_put_text(output, "crashed", action);
     sim_json_open_list(output, "watched");
     put_lines(output);
-    put_item(output, "raise", true, deed, &locations);
+    put_item(output, "raise", true, action, &locations);
     sim_json_close_list(output);
     output_send();
     _exit(1);

@@ -20,7 +20,7 @@ void tracing_report(struct sim_json_writer *output);
 struct locations tracing_end_locations(bool is_by_panic);
 
 /* If this step is watched, answers that the program ends, and ends this
- * process. `deed` follows "node 1", as in "exits with code 3". */
-void tracing_end(const char *deed, bool is_by_panic);
+ * process. `action` follows "node 1", as in "exits with code 3". */
+void tracing_end(const char *action, bool is_by_panic);
 
 #endif

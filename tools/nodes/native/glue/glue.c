@@ -108,7 +108,7 @@ bool glue_is_connected(void)
     return glue.socket != NULL;
 }
 
-void glue_invalid(const char *format, ...)
+void glue_end_invalid(const char *format, ...)
 {
     struct sim_text text = {0};
     va_list list;
@@ -173,9 +173,10 @@ static void check_entries(const char *reply)
         size_t kept = strlen(COMMAND_BEGINNING) + n_digits;
         bool is_cut = n_digits == glue.cut_digits && index != glue.cut_index;
         if (is_cut && settings.max_command_length > 0) {
-            glue_invalid("it was given a command of %zu characters, but its "
-                         "entry has only the first %zu",
-                         length_of_word(strlen(whole)), kept);
+            glue_end_invalid(
+                "it was given a command of %zu characters, but its "
+                "entry has only the first %zu",
+                length_of_word(strlen(whole)), kept);
         }
         if (is_cut) {
             kit_fail("the glue was given a command of %zu characters, but its "

@@ -25,6 +25,6 @@ void glue_note_send(void);
 
 /* Ends the run for a state that no answer can show, which is a finding. */
 __attribute__((format(printf, 1, 2))) _Noreturn void
-glue_invalid(const char *format, ...);
+glue_end_invalid(const char *format, ...);
 
 #endif

@@ -27,7 +27,7 @@ static struct {
     struct glue_state node;
     struct log log;
 
-    uint32_t n_looks, n_proposals;
+    uint32_t n_polls, n_proposals;
     uint64_t first_proposal_ns;
     bool has_seen_command;
 } state = {.node.role = "follower", .log.first = 1};
@@ -150,12 +150,12 @@ static uint64_t first_to_compare(const struct log *log)
     return index;
 }
 
-bool state_look(void)
+bool state_poll(void)
 {
     static struct log seen;
     struct glue_state node;
     uint64_t from = first_to_compare(&state.log);
-    if (++state.n_looks % STEPS_PER_WHOLE_LOG == 0 || from <= state.log.first) {
+    if (++state.n_polls % STEPS_PER_WHOLE_LOG == 0 || from <= state.log.first) {
         from = 1;
     }
     if (!glue_state_ask(from, &node, &seen)) {

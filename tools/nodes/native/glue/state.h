@@ -9,7 +9,7 @@
 
 /* Asks the glue, and adds the changes of the log to the answer. Returns false
  * if the state cannot be seen now. */
-bool state_look(void);
+bool state_poll(void);
 
 /* Adds the role, term, vote and commit index that were seen last. */
 void state_report(void);

@@ -31,7 +31,7 @@ static _Noreturn void refuse(const char *about, const char *line,
                              const char *advice)
 {
     output_suspect(about, "the glue has told \"%.100s\". %s", line, advice);
-    glue_invalid("its glue told \"%.100s\"", line);
+    glue_end_invalid("its glue told \"%.100s\"", line);
 }
 
 static bool read_number(const char **at, uint64_t *number)
@@ -225,7 +225,7 @@ bool glue_state_ask(uint64_t from, struct glue_state *node, struct log *log)
         if (strncmp(line, "snapshot", strlen("snapshot")) == 0) {
             read_snapshot(line, log);
         } else if (!read_entry(line, log)) {
-            if (threads_are_unfinished()) {
+            if (threads_are_mid_change()) {
                 return false; /* A compaction may be half made. */
             }
             refuse("snapshots", line,

@@ -27,7 +27,7 @@ bool clock_is_of_day(int clock)
            clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
-bool clock_is_wrong(const struct timespec *time)
+bool clock_is_invalid(const struct timespec *time)
 {
     return time != NULL &&
            (time->tv_sec < 0 || (uint64_t)time->tv_nsec >= NS_PER_S);
@@ -145,7 +145,7 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
     if (time == NULL) {
         return -EFAULT;
     }
-    if (clock_is_wrong(time)) {
+    if (clock_is_invalid(time)) {
         return -EINVAL;
     }
     threads_wait(SLEEPS, (flags & TIMER_ABSTIME) != 0
@@ -157,9 +157,9 @@ HANDLER(call_clock_nanosleep, int clock, int flags, const struct timespec *time)
 /* Go sleeps so briefly only in its runtime, or in C code that it links. */
 HANDLER(call_nanosleep, const struct timespec *span)
 {
-    if (machine.is_go && !clock_is_wrong(span) &&
+    if (machine.is_go && !clock_is_invalid(span) &&
         clock_ns_of(span) < NS_PER_MS) {
-        threads_nap(clock_after_ns(span));
+        threads_idle_sleep(clock_after_ns(span));
         return 0;
     }
     return call_clock_nanosleep(CLOCK_MONOTONIC, 0, span);

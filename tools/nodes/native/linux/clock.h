@@ -14,7 +14,7 @@ uint64_t clock_read_ns(void);
 bool clock_is_of_day(int clock);
 
 /* Linux answers such a time with EINVAL. NULL is not wrong. */
-bool clock_is_wrong(const struct timespec *time);
+bool clock_is_invalid(const struct timespec *time);
 
 /* Converts a duration. One of over a century is NEVER, and so is NULL. */
 uint64_t clock_ns_of(const struct timespec *span);

@@ -167,8 +167,8 @@ HANDLER(call_timerfd_settime, int descriptor, int flags,
         return -EFAULT;
     }
     const struct itimerspec wanted = *setting; /* Both may be the same. */
-    if (clock_is_wrong(&wanted.it_value) ||
-        clock_is_wrong(&wanted.it_interval)) {
+    if (clock_is_invalid(&wanted.it_value) ||
+        clock_is_invalid(&wanted.it_interval)) {
         return -EINVAL;
     }
     long error = call_timerfd_gettime(descriptor, old_setting);

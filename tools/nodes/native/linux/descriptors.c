@@ -15,9 +15,9 @@
 
 #define SETTABLE_FLAGS (O_NONBLOCK | O_APPEND | O_DIRECT)
 
-/* A remote is one of raftsim's descriptors. Its first events come before a
- * description adopts it. */
-struct remote {
+/* A slot stands for one of the kernel's descriptors. Its first events come
+ * before a description adopts it. */
+struct kernel_slot {
     struct description *description;
     unsigned events;
 };
@@ -25,8 +25,8 @@ struct remote {
 static struct {
     struct description *open[PROCESS_MAX_DESCRIPTORS];
     bool closes_on_exec[PROCESS_MAX_DESCRIPTORS];
-    struct remote *remotes;
-    size_t n_remotes, capacity;
+    struct kernel_slot *slots;
+    size_t n_slots, capacity;
 } table;
 
 /* --- descriptions --------------------------------------------------------- */
@@ -43,25 +43,26 @@ struct description *description_new(const struct description_type *type,
     return description;
 }
 
-static struct remote *remote_at(size_t number)
+static struct kernel_slot *slot_at(size_t number)
 {
-    table.remotes = sim_grow(table.remotes, &table.capacity, number + 1,
-                             sizeof *table.remotes);
-    while (table.n_remotes <= number) {
-        table.remotes[table.n_remotes++] = (struct remote){.description = NULL};
+    table.slots =
+        sim_grow(table.slots, &table.capacity, number + 1, sizeof *table.slots);
+    while (table.n_slots <= number) {
+        table.slots[table.n_slots++] =
+            (struct kernel_slot){.description = NULL};
     }
-    return &table.remotes[number];
+    return &table.slots[number];
 }
 
-void description_adopt(struct description *description, long number)
+void description_bind(struct description *description, long number)
 {
     assert(number >= 0);
     assert(description->number == -1);
-    struct remote *remote = remote_at((size_t)number);
-    assert(remote->description == NULL);
-    remote->description = description;
+    struct kernel_slot *slot = slot_at((size_t)number);
+    assert(slot->description == NULL);
+    slot->description = description;
     description->number = (int)number;
-    description->events = remote->events;
+    description->events = slot->events;
 }
 
 void description_release(struct description *description)
@@ -75,7 +76,7 @@ void description_release(struct description *description)
         description->type->close(description);
     }
     if (description->number >= 0) {
-        *remote_at((size_t)description->number) = (struct remote){NULL, 0};
+        *slot_at((size_t)description->number) = (struct kernel_slot){NULL, 0};
         kernel_call("close", "i", description->number);
     }
     free(description);
@@ -99,13 +100,13 @@ void description_notify(struct description *description)
 void descriptors_take_events(int number, unsigned events)
 {
     assert(number >= 0);
-    struct remote *remote = remote_at((size_t)number);
-    bool is_new = events == remote->events || (events & ~remote->events) != 0;
-    remote->events = events;
-    if (remote->description != NULL) {
-        remote->description->events = events;
+    struct kernel_slot *slot = slot_at((size_t)number);
+    bool is_new = events == slot->events || (events & ~slot->events) != 0;
+    slot->events = events;
+    if (slot->description != NULL) {
+        slot->description->events = events;
         if (is_new) {
-            description_notify(remote->description);
+            description_notify(slot->description);
         }
     }
 }
@@ -325,8 +326,8 @@ HANDLER(call_fcntl, int descriptor, int command, size_t argument)
         return 0;
     default:
         /* Linux gives this for a command that it does not know. */
-        return process_lack(sim_phrase("command %d of fcntl()", command).text,
-                            EINVAL);
+        return process_unsupported(
+            sim_phrase("command %d of fcntl()", command).text, EINVAL);
     }
 }
 

@@ -42,7 +42,7 @@ struct description *description_new(const struct description_type *type,
 
 /* Lets the description stand for a descriptor of raftsim's, which is closed
  * with the last reference. */
-void description_adopt(struct description *description, long number);
+void description_bind(struct description *description, long number);
 
 void description_release(struct description *description);
 

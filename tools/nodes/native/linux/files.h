@@ -45,7 +45,7 @@ long files_statfs(struct statfs *status);
 char *paths_real(const char *path);
 
 /* Adds the text of a file that is made up. Returns false for any other. */
-bool made_up_text(const char *path, struct sim_text *text);
+bool synthetic_file_text(const char *path, struct sim_text *text);
 
 /* Returns whether the path is that of the folder, or of something in it. */
 bool path_is_below(const char *path, const char *folder);

@@ -274,7 +274,7 @@ void loader_run(const char *path, char *const *arguments,
     __asm__("" : "+r"(area)); /* the compiler knows of no object there */
     struct stack stack = {(void *)area,
                           area + ARGUMENTS_BYTES - sizeof(uintptr_t)};
-    process_draw(random, sizeof random);
+    process_random_bytes(random, sizeof random);
     uintptr_t random_address = put_bytes(&stack, random, sizeof random);
     uintptr_t platform = put_text(&stack, "x86_64");
     uintptr_t name = put_text(&stack, arguments[0]);

@@ -140,10 +140,10 @@ static struct description *new_file(const struct description_type *type,
     return &file->base;
 }
 
-static int open_made_up(const struct resolved *resolved)
+static int open_synthetic(const struct resolved *resolved)
 {
     struct sim_text text = {0};
-    int real = made_up_text(resolved->whole, &text)
+    int real = synthetic_file_text(resolved->whole, &text)
                    ? memfd_create("text", MFD_CLOEXEC)
                    : -1;
     if (real >= 0 && pwrite(real, text.bytes, text.size, 0) < 0) {
@@ -156,7 +156,7 @@ static int open_made_up(const struct resolved *resolved)
 static long open_real(const struct resolved *resolved, int flags)
 {
     struct stat status;
-    int real = open_made_up(resolved);
+    int real = open_synthetic(resolved);
     if (real < 0 && !is_real(resolved, &status)) {
         return -ENOENT;
     }
@@ -232,7 +232,7 @@ HANDLER(call_openat, int folder, const char *path, int flags)
         return result == -ENOENT ? open_real(&resolved, flags) : result;
     }
     struct description *file = new_file(&file_type, &resolved, flags);
-    description_adopt(file, result);
+    description_bind(file, result);
     if ((flags & O_TRUNC) != 0) {
         memory_note_change(file, 0, NULL, 0);
     }
@@ -246,7 +246,7 @@ static long stat_path(const struct resolved *resolved, struct stat *status)
     long error = is_of_system(resolved)
                      ? -ENOENT
                      : files_stat(resolved->folder, resolved->name, status);
-    int real = error == -ENOENT ? open_made_up(resolved) : -1;
+    int real = error == -ENOENT ? open_synthetic(resolved) : -1;
     if (real >= 0) {
         *status = (struct stat){.st_mode = S_IFREG | 0444,
                                 .st_nlink = 1,
@@ -421,7 +421,7 @@ HANDLER(call_linkat, int old_folder, const char *old_path, int new_folder,
 /* A file system without symbolic links gives this error. */
 HANDLER_0(call_symlink)
 {
-    return process_lack("symbolic links", EPERM);
+    return process_unsupported("symbolic links", EPERM);
 }
 
 /* --- older calls, without a folder ---------------------------------------- */

@@ -102,7 +102,7 @@ HANDLER(call_poll, struct pollfd *list, unsigned count, int timeout_ms)
 HANDLER(call_ppoll, struct pollfd *list, unsigned count,
         const struct timespec *timeout)
 {
-    return clock_is_wrong(timeout)
+    return clock_is_invalid(timeout)
                ? -EINVAL
                : wait_for_list(&(struct poll_query){list, count},
                                clock_after_ns(timeout));
@@ -153,7 +153,7 @@ static long look_at_sets(const void *query)
 HANDLER(call_pselect6, int n_bits, void *reads, void *writes, void *exceptions,
         struct timespec *timeout)
 {
-    if (n_bits < 0 || clock_is_wrong(timeout)) {
+    if (n_bits < 0 || clock_is_invalid(timeout)) {
         return -EINVAL;
     }
     const struct select_query query = {
@@ -378,9 +378,9 @@ HANDLER(call_epoll_wait, int descriptor, struct epoll_event *events, int most,
 HANDLER(call_epoll_pwait2, int descriptor, struct epoll_event *events, int most,
         const struct timespec *timeout)
 {
-    return clock_is_wrong(timeout) ? -EINVAL
-                                   : wait_for_epoll(descriptor, events, most,
-                                                    clock_after_ns(timeout));
+    return clock_is_invalid(timeout) ? -EINVAL
+                                     : wait_for_epoll(descriptor, events, most,
+                                                      clock_after_ns(timeout));
 }
 
 const struct call polling_calls[] = {

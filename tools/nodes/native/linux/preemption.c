@@ -18,7 +18,7 @@
 static struct {
     uintptr_t count_offset; /* from a thread's register FS; 0: not known */
     uint8_t visits[SITES];
-    uint64_t rested_ns; /* The preemptions so far have used their share until
+    uint64_t budget_ns; /* The preemptions so far have used their share until
                            then. */
     const char *latest;
 } preemptions;
@@ -40,14 +40,14 @@ static void offer(uintptr_t stack_pointer, const char *where)
     uint8_t *visits = &preemptions.visits[stack_pointer / FRAME_BYTES % SITES];
     *visits = (uint8_t)lesser(*visits + 1u, UINT8_MAX);
     if (machine.now_ns + CREDIT_TIMEOUTS * machine.timeout_ns / *visits <
-            preemptions.rested_ns ||
+            preemptions.budget_ns ||
         sim_prng_below(&machine.schedule, 2u + *visits) != 0) {
         return;
     }
     uint64_t pause_ns =
         1 +
         sim_prng_below(&machine.schedule, machine.timeout_ns / LONGEST_DIVISOR);
-    preemptions.rested_ns = greater(preemptions.rested_ns, machine.now_ns) +
+    preemptions.budget_ns = greater(preemptions.budget_ns, machine.now_ns) +
                             pause_ns * SHARE_DIVISOR;
     preemptions.latest = where;
     threads_pause(pause_ns);

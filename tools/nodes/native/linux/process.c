@@ -20,8 +20,8 @@
 
 static struct {
     char *warning;
-    struct sim_text lacks; /* These have been reported. */
-    unsigned mask;         /* umask() sets it. */
+    struct sim_text unsupported; /* These have been reported. */
+    unsigned mask;               /* umask() sets it. */
     /* The limits are reported, but not enforced. */
     struct rlimit limits[RLIM_NLIMITS];
 } process = {.mask = 022};
@@ -48,10 +48,11 @@ void process_begin(void)
         (struct rlimit){PROCESS_STACK_BYTES, PROCESS_STACK_BYTES};
 }
 
-long process_lack(const char *what, int error)
+long process_unsupported(const char *what, int error)
 {
-    if (process.lacks.size == 0 || strstr(process.lacks.bytes, what) == NULL) {
-        sim_text_add(&process.lacks, "%s,", what);
+    if (process.unsupported.size == 0 ||
+        strstr(process.unsupported.bytes, what) == NULL) {
+        sim_text_add(&process.unsupported, "%s,", what);
         process_warn(
             sim_format("the simulated machine has no %s, so a call got \"%s\"",
                        what, strerror(error)));
@@ -74,7 +75,7 @@ HANDLER(call_exit_group, int status)
 
 /* --- facts ---------------------------------------------------------------- */
 
-void process_draw(void *bytes, size_t size)
+void process_random_bytes(void *bytes, size_t size)
 {
     for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
         uint64_t word = sim_prng_next(&machine.random);
@@ -88,7 +89,7 @@ HANDLER(call_getrandom, void *bytes, size_t size, unsigned flags)
         0) {
         return -EINVAL;
     }
-    process_draw(bytes, size);
+    process_random_bytes(bytes, size);
     return (long)size;
 }
 

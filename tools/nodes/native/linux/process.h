@@ -10,14 +10,14 @@
 
 void process_begin(void);
 
-void process_draw(void *bytes, size_t size);
+void process_random_bytes(void *bytes, size_t size);
 
 /* Takes over the words. Only the first warning of a step is reported. */
 void process_warn(char *warning);
 
 /* Returns minus the error, for a call that needs something that the machine
  * lacks. The first such call gets a warning. */
-long process_lack(const char *what, int error);
+long process_unsupported(const char *what, int error);
 
 /* Returns the first panic or lack since the last call, or NULL. The caller
  * frees it. */

@@ -33,13 +33,13 @@ static const char *const fixed[][2] = {
 static void put_uuid(struct sim_text *text)
 {
     uint16_t parts[8];
-    process_draw(parts, sizeof parts);
+    process_random_bytes(parts, sizeof parts);
     sim_text_add(text, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", parts[0],
                  parts[1], parts[2], parts[3] & 0xfffu,
                  (parts[4] & 0x3fffu) | 0x8000u, parts[5], parts[6], parts[7]);
 }
 
-bool made_up_text(const char *path, struct sim_text *text)
+bool synthetic_file_text(const char *path, struct sim_text *text)
 {
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
         if (strcmp(path, fixed[i][0]) == 0) {

@@ -193,7 +193,7 @@ HANDLER_0(call_pause)
 HANDLER(call_rt_sigtimedwait, const uint64_t *set, siginfo_t *info,
         const struct timespec *timeout)
 {
-    if (clock_is_wrong(timeout)) {
+    if (clock_is_invalid(timeout)) {
         return -EINVAL;
     }
     int signal = take_pending(*set);

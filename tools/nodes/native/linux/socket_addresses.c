@@ -102,10 +102,10 @@ struct address socket_address_of(uint32_t node, long port)
 uint32_t socket_route(struct address address)
 {
     uint32_t node = addresses_node_at(address);
-    traffic.is_begun = traffic.is_begun || is_remote(node);
+    traffic.is_active = traffic.is_active || is_remote(node);
     if (!is_remote(node)) {
-        traffic.astray.size = 0;
-        sim_text_add(&traffic.astray, "%s:%u",
+        traffic.unrouted.size = 0;
+        sim_text_add(&traffic.unrouted, "%s:%u",
                      inet_ntoa((struct in_addr){htonl(address.host)}),
                      address.port);
     }

@@ -86,7 +86,7 @@ static long try_send(struct description *base, void *argument)
                       ? kernel_call("send", "ibii", base->number, data, size,
                                     (int)transfer->node, (int)transfer->port)
                       : kernel_call("write", "ib", base->number, data, size);
-    if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_quiet &&
+    if (result == -EPIPE && socket->type != SOCK_DGRAM && !socket->is_of_kit &&
         (transfer->flags & MSG_NOSIGNAL) == 0 && transfer->done == 0) {
         signals_raise(SIGPIPE);
     }
@@ -95,8 +95,8 @@ static long try_send(struct description *base, void *argument)
     }
     assert((size_t)result <= size);
     transfer->done += (size_t)result;
-    if (is_remote(to) && !socket->is_quiet) {
-        traffic.is_begun = true;
+    if (is_remote(to) && !socket->is_of_kit) {
+        traffic.is_active = true;
         sim_set_add(&traffic.sent_to, to);
         hooks.note_io("send", to, "");
     }

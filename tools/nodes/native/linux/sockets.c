@@ -16,7 +16,7 @@ static struct socket *new_socket(long number, int family, int type, int flags)
         &socket_type, sizeof(struct socket), flags);
     socket->family = family;
     socket->type = type;
-    description_adopt(&socket->base, number);
+    description_bind(&socket->base, number);
     return socket;
 }
 
@@ -202,7 +202,7 @@ HANDLER(call_bind, int descriptor, const struct sockaddr *bytes, int size)
     kernel_call("names", "i", socket->base.number);
     socket->bound_port = is_spare ? address.port : (uint16_t)kernel_next_int();
     if (address.port != 0) {
-        traffic.is_begun = true;
+        traffic.is_active = true;
         sim_text_add(&traffic.ports, "%s%u", traffic.ports.size > 0 ? ", " : "",
                      address.port);
     }
@@ -281,7 +281,7 @@ static long connect_to(struct socket *socket, uint32_t node, uint16_t port)
         socket->peer = node;
         socket->is_connected = true;
     }
-    if (error == -EINPROGRESS && is_remote(node) && !socket->is_quiet) {
+    if (error == -EINPROGRESS && is_remote(node) && !socket->is_of_kit) {
         traffic.has_dialed = true;
     }
     if ((error != -EINPROGRESS && error != -EALREADY) ||
@@ -326,7 +326,7 @@ struct description *sockets_dial(uint32_t node, uint16_t port,
 {
     struct socket *socket = new_socket(kernel_call("socket", "i", SOCK_STREAM),
                                        AF_INET, SOCK_STREAM, O_RDWR);
-    socket->is_quiet = true;
+    socket->is_of_kit = true;
     socket->base.read_timeout_ns = socket->base.write_timeout_ns = timeout_ns;
     *error = connect_to(socket, node, port);
     if (*error != 0) {

@@ -21,7 +21,7 @@ struct socket {
     int family, type; /* Both are 0 for a pipe. */
     bool listens, is_six_only, is_connected;
     /* The kit's own sockets raise no SIGPIPE, and do not count as traffic. */
-    bool is_quiet;
+    bool is_of_kit;
     uint32_t own_host, peer_host;
     uint32_t peer; /* This is the peer's node, or 0. */
 

@@ -36,7 +36,7 @@ HANDLER(call_futex, const int *futex, int flags, int value,
     bool waits = operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET;
     long n_woken = 0;
     (void)second_futex;
-    if (waits && clock_is_wrong(timeout)) {
+    if (waits && clock_is_invalid(timeout)) {
         return -EINVAL;
     }
     switch (operation) {
@@ -77,7 +77,7 @@ static void enter_clone(void *argument)
 HANDLER_0(call_fork)
 {
     if (machine.is_go) { /* Its libraries ask such programs as getconf. */
-        return process_lack("child processes", EAGAIN);
+        return process_unsupported("child processes", EAGAIN);
     }
     kit_refuse("child processes. Start the server itself, in the foreground");
 }
@@ -97,7 +97,7 @@ HANDLER(call_clone, size_t flags, long stack, int *id_for_parent,
     thread->tls = (flags & CLONE_SETTLS) != 0 ? tls : current->tls;
     thread->creator = (uintptr_t)current->context->uc_mcontext.gregs[REG_RSP];
     thread->blocked_signals = current->blocked_signals;
-    thread->cleared_at_end =
+    thread->clear_tid =
         (flags & CLONE_CHILD_CLEARTID) != 0 ? id_for_child : NULL;
     if ((flags & CLONE_PARENT_SETTID) != 0) {
         *id_for_parent = id;
@@ -108,9 +108,9 @@ HANDLER(call_clone, size_t flags, long stack, int *id_for_parent,
 
 HANDLER_0(call_exit)
 {
-    if (current->cleared_at_end != NULL) {
-        *current->cleared_at_end = 0;
-        threads_wake_futex(current->cleared_at_end, 1, UINT_MAX);
+    if (current->clear_tid != NULL) {
+        *current->clear_tid = 0;
+        threads_wake_futex(current->clear_tid, 1, UINT_MAX);
     }
     current->wait = HAS_ENDED;
     threads_yield();
@@ -122,9 +122,9 @@ HANDLER_0(call_gettid)
     return current->id;
 }
 
-HANDLER(call_set_tid_address, int *cleared_at_end)
+HANDLER(call_set_tid_address, int *clear_tid)
 {
-    current->cleared_at_end = cleared_at_end;
+    current->clear_tid = clear_tid;
     return current->id;
 }
 

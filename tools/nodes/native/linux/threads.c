@@ -128,7 +128,7 @@ struct thread *threads_start(void (*function)(void *argument), void *argument)
     return thread;
 }
 
-static void bury(struct thread *thread)
+static void free_thread(struct thread *thread)
 {
     assert(thread != threads.interrupted);
     size_t i = 0;
@@ -178,7 +178,7 @@ static void resume(struct thread *thread)
     threads__switch(&threads.stack_pointer, thread->stack_pointer);
     current = NULL;
     if (thread->wait == HAS_ENDED) {
-        bury(thread);
+        free_thread(thread);
     }
 }
 
@@ -232,7 +232,7 @@ uint64_t threads_next_ns(uint64_t *call_ns)
     return next_ns;
 }
 
-bool threads_are_unfinished(void)
+bool threads_are_mid_change(void)
 {
     for (size_t i = 0; i < threads.count; i++) {
         enum wait wait = threads.all[i]->wait;
@@ -305,7 +305,7 @@ bool threads_wait(enum wait wait, uint64_t until_ns)
     return machine.now_ns < until_ns;
 }
 
-void threads_nap(uint64_t until_ns)
+void threads_idle_sleep(uint64_t until_ns)
 {
     threads_wait(SLEEPS, until_ns);
     if (++threads.n_naps > USEFUL_NAPS) {

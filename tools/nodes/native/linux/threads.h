@@ -14,7 +14,7 @@
 enum wait {
     RUNS,
     SLEEPS,
-    IDLES,           /* until another thread runs; see threads_nap() */
+    IDLES,           /* until another thread runs; see threads_idle_sleep() */
     WAITS_FOR_EVENT, /* of any descriptor; it then looks again */
     WAITS_FOR_FUTEX,
     WAITS_FOR_DISK,
@@ -33,7 +33,7 @@ struct thread {
     stack_t
         signal_stack; /* The program has asked for it, unless its size is 0. */
     char name[16];
-    int *cleared_at_end;
+    int *clear_tid;
 
     /* The rest is for threads.c. */
     void *stack, *stack_pointer;
@@ -75,14 +75,14 @@ struct thread *threads_start(void (*function)(void *argument), void *argument);
 /* Lets the current thread go on in the program, with these registers. */
 _Noreturn void threads_enter(const mcontext_t *registers);
 
-/* --- for a thread --- */
+/* --- for a thread --------------------------------------------------------- */
 
 /* Blocks until it is woken. Returns false if the time has come. */
 bool threads_wait(enum wait wait, uint64_t until_ns);
 
 /* Sleeps for a runtime that only watches its other threads. If none of them has
  * run for several naps, this one lasts until one does, or up to 10 ms more. */
-void threads_nap(uint64_t until_ns);
+void threads_idle_sleep(uint64_t until_ns);
 
 /* Wakes all that wait for this. */
 void threads_wake(enum wait wait);
@@ -109,7 +109,7 @@ void threads_halt(void);
 /* Makes threads_run() return. Its next call goes on with this thread. */
 void threads_interrupt(void);
 
-/* --- for the scheduler --- */
+/* --- for the scheduler ---------------------------------------------------- */
 
 /* Runs threads until all wait. Returns false if one has interrupted that. */
 bool threads_run(void);
@@ -123,7 +123,7 @@ uint64_t threads_next_ns(uint64_t *call_ns);
 
 /* Returns whether a thread may be in the middle of a change: it waits for the
  * disk, is paused or stopped in a busy loop, or has not yet had its turn. */
-bool threads_are_unfinished(void);
+bool threads_are_mid_change(void);
 
 /* Returns the longest sleep or timeout so far. */
 uint64_t threads_longest_wait_ns(void);
