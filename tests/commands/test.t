@@ -130,8 +130,8 @@ The report has the reason, so that `merge` prints it too.
 
   $ raftsim test --node "$python three.py" --runs 14 --json three.json >/dev/null 2>&1
   [1]
-  $ pick -o '"second-vote: [a-z_]+"' <three.json
-  "second-vote: cluster_size"
+  $ members second-vote <three.json
+  "second-vote":"cluster_size"
   $ raftsim merge three.json -v | unwrap | pick -o 'passed [0-9]+ runs? \(without[^)]*\)' | sed -n 1p
   passed * (without a scenario for another size of cluster) (glob)
   [1]

@@ -71,7 +71,7 @@ What a verdict of `raftsim test` rests on, and when it is printed.
   raftsim run test/single-node --seed 1 --node ./alone-without-a-vote.so --rules --portable
   $ raftsim test --node ./logged-twice.so --runs 1 --json r.json --no-shrink >/dev/null
   [1]
-  $ sed 's/"scenario":"churn","place":0,/"scenario":"swarm","place":999,/' r.json | raftsim merge - | pick ^Repeat
+  $ sed 's/"topics":{"churn":1},"scenario":"churn"/"topics":{"swarms":1},"scenario":"swarm"/' r.json | raftsim merge - | pick ^Repeat
   Repeat: raftsim run swarm --seed 1 --node ./logged-twice.so --portable
   [1]
 

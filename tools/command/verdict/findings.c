@@ -25,8 +25,11 @@ static int compare_numbers(uint64_t a, uint64_t b)
 static int compare_examples(const struct test_example *a,
                             const struct test_example *b)
 {
-    if (a->place != b->place) {
-        return compare_numbers(a->place, b->place);
+    if (a->topic != b->topic) {
+        return compare_numbers(a->topic, b->topic);
+    }
+    if (a->position != b->position) {
+        return compare_numbers(a->position, b->position);
     }
     if (a->run.steps != b->run.steps) {
         return compare_numbers(a->run.steps, b->run.steps);
@@ -113,7 +116,7 @@ void test_verdict_clear(struct test_verdict *verdict)
     strvec_free(&verdict->guesses);
     strvec_free(&verdict->set);
     strvec_free(&verdict->left_out);
-    strvec_free(&verdict->omitted);
+    free(verdict->omitted);
     free(verdict->findings);
     lines_clear(&verdict->lines);
     free(verdict->node);

@@ -9,7 +9,6 @@
 
 #include "sim/base/memory.h"
 #include "tools/command/cli/atomic_file.h"
-#include "tools/command/program/program.h"
 #include "tools/command/verdict/attacks.h"
 #include "tools/command/verdict/stage.h"
 
@@ -25,8 +24,8 @@
 
 /* A run that broke the rule, from which attacks begin. */
 struct attack_origin {
-    uint64_t place, seed;
-    char name[64]; /* its scenario's */
+    struct test_source source;
+    uint64_t seed;
     struct run_breach violation;
 };
 
@@ -59,15 +58,12 @@ static void add_origin(struct attack_origin *origins, uint32_t *count,
                        uint32_t room, const struct test_source *source,
                        uint64_t seed, const struct run_breach *violation)
 {
-    struct attack_origin origin = {source->place, seed,
-                                   .violation = *violation};
-    bool is_new = snprintf(origin.name, sizeof origin.name, "%s",
-                           source->name) < (int)sizeof origin.name;
+    bool is_new = true;
     for (uint32_t i = 0; i < *count; i++) {
-        is_new = is_new && strcmp(origins[i].name, origin.name) != 0;
+        is_new = is_new && strcmp(origins[i].source.name, source->name) != 0;
     }
     if (is_new && *count < room) {
-        origins[(*count)++] = origin;
+        origins[(*count)++] = (struct attack_origin){*source, seed, *violation};
     }
 }
 
@@ -149,8 +145,8 @@ void test_note_broken_rules(struct test *test, const struct test_source *source,
             struct test_broken_rule *broken =
                 broken_rule_of(test, violation->rule, failure->id.rule);
             add_origin(broken->origins, &broken->n_origins,
-                       program_is_type(test->type) ? MAX_ORIGINS_OF_PROGRAM
-                                                   : MAX_ORIGINS,
+                       test->plan.target.is_program ? MAX_ORIGINS_OF_PROGRAM
+                                                    : MAX_ORIGINS,
                        source, outcome->seed, violation);
         }
     }
@@ -192,7 +188,7 @@ const char *test_write_scratch(struct test *test, const char *name,
     return atomic_file_write(path, text, strlen(text)) ? path : NULL;
 }
 
-void test_end_follow_ups(struct test *test)
+void test_clear(struct test *test)
 {
     for (size_t i = 0; i < test->scratch_files.count; i++) {
         unlink(test->scratch_files.items[i]);
@@ -203,6 +199,8 @@ void test_end_follow_ups(struct test *test)
     strvec_free(&test->scratch_files);
     free(test->scratch);
     free(test->broken_rules);
+    test_plan_clear(&test->plan);
+    test_verdict_clear(&test->verdict);
 }
 
 char *test_read_adapted(const struct test *test,
@@ -228,7 +226,7 @@ static bool add_grafts_of(struct attack_series *series,
                           const struct test_attack *attack)
 {
     struct test *test = series->stage.test;
-    struct test_source source = {test_first_place(TEST_FOLLOW_UP),
+    struct test_source source = {test_topic_of(TOPIC_FOLLOW_UP),
                                  .name = attack->name};
     char *plan = test_read_adapted(test, &source, origin->seed, false);
     bool good = plan != NULL;
@@ -253,8 +251,7 @@ static void add_grafts(struct attack_series *series,
                        const struct attack_origin *origin)
 {
     struct test *test = series->stage.test;
-    const struct test_source source = {origin->place, .name = origin->name};
-    char *base = test_read_adapted(test, &source, origin->seed, true);
+    char *base = test_read_adapted(test, &origin->source, origin->seed, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
@@ -269,20 +266,19 @@ static void add_grafts(struct attack_series *series,
 
 static void add_staged(struct attack_series *series)
 {
-    uint64_t max_nodes = program_limits(series->stage.test->type).max_nodes;
+    uint32_t topic = test_topic_of(TOPIC_FOLLOW_UP);
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
-        const struct test_scenario scenario = {
-            attack->name, attack->needs, .min_nodes = attack->stage_nodes};
+        const struct test_entry entry = {
+            {attack->name, attack->needs, .min_nodes = attack->stage_nodes},
+            .topic = topic};
         if (attack->stage_nodes > 0 &&
-            (attack->needs & ~series->stage.test->type->features) == 0 &&
-            (max_nodes == 0 || attack->stage_nodes <= max_nodes) &&
             test_attack_is_for(attack, series->rule) &&
-            test_settings_fit(series->stage.test,
-                              test_first_place(TEST_FOLLOW_UP), &scenario)) {
-            const struct test_source source = {test_first_place(TEST_FOLLOW_UP),
-                                               .name = attack->name};
-            test_stage_add(&series->stage, source, 1, STAGED_SEEDS);
+            test_plan_check(&series->stage.test->plan, &entry) ==
+                TEST_NOT_OMITTED) {
+            test_stage_add(&series->stage,
+                           (struct test_source){topic, .name = attack->name}, 1,
+                           STAGED_SEEDS);
         }
     }
 }
@@ -327,7 +323,7 @@ static bool attack(struct test *test, struct attack_series *series,
     series->stage = test_stage_new(test, true);
     series->stage.take = take_attack;
     /* An origin may be a long run of a swarm. */
-    series->stage.plan.silence_us = test->plan.silence_us;
+    series->stage.plan.silence_us = test->workers.silence_us;
     if (origins == NULL) {
         add_staged(series);
     }

@@ -30,7 +30,6 @@ const struct field test_verdict_fields[] = {
     {"guesses", FIELD_WORDS, AT(guesses), FIELD_IF_SET, .merge = FIELD_GUESSES},
     {"set", FIELD_WORDS, AT(set)},
     {"left_out", FIELD_WORDS, AT(left_out), FIELD_IF_SET},
-    {"omitted", FIELD_WORDS, AT(omitted), FIELD_IF_SET},
     {"lacks", FIELD_FEATURES, AT(lacks), .misfit = test_other_node},
     {"unchecked", FIELD_PROPERTIES, AT(unchecked)},
     {"election_timeout_us", FIELD_NUMBER, AT(election_timeout_us), FIELD_IF_SET,
@@ -51,7 +50,7 @@ static const struct field finding_fields[] = {
     {"first_rule", FIELD_CHARS, FINDING_AT(first_rule), FIELD_IF_SET},
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
-    {"place", FIELD_NUMBER, FINDING_AT(example.place), FIELD_REQUIRED},
+    {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
     {"staged", FIELD_FLAG, FINDING_AT(example.is_staged), FIELD_IF_SET},
     {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
     {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
@@ -100,6 +99,17 @@ static void put_topic(struct sim_json_writer *json,
         }
     }
     json_put_if_any(json, "reason", reason.bytes);
+    json_put_if_any(json, "skipped",
+                    test_omission_texts[verdict->skipped[topic]].name);
+    sim_json_open_object(json, "omitted");
+    for (size_t i = 0; i < verdict->n_omitted; i++) {
+        const struct test_omitted *omitted = &verdict->omitted[i];
+        if (omitted->topic == topic) {
+            sim_json_put_text(json, omitted->scenario.text,
+                              test_omission_texts[omitted->reason].name);
+        }
+    }
+    sim_json_close_object(json);
     sim_json_close_object(json);
     free(reason.bytes);
 }
@@ -194,21 +204,6 @@ char *test_verdict_json(const struct test_verdict *verdict)
 
 /* --- reading -------------------------------------------------------------- */
 
-/* Returns the example's place in the plan of this release. The plans of earlier
- * ones had fewer places before those of the follow-up and the swarms. */
-static uint64_t place_of(const struct test_example *example)
-{
-    const char *name = example->scenario != NULL ? example->scenario : "";
-    bool is_attack = strncmp(name, "attacks/", strlen("attacks/")) == 0 ||
-                     (example->rule != NULL &&
-                      strcmp(example->rule, RULE_FOLDER_SYNCED) == 0);
-    bool is_swarm = strncmp(name, "swarm", strlen("swarm")) == 0;
-    uint64_t least = is_attack  ? test_first_place(TEST_FOLLOW_UP)
-                     : is_swarm ? test_first_place(TEST_SWARMS)
-                                : 0;
-    return example->place > least ? example->place : least;
-}
-
 /* Adds the finding even if it is damaged, so that the verdict frees it. */
 static bool read_finding(struct test_verdict *verdict, const cJSON *item)
 {
@@ -223,11 +218,12 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&
                 finding.id.type != FAILURE_NONE;
-    example->place = place_of(example);
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+    /* The example is from the first topic that has the finding. */
+    for (uint32_t topic = test_n_topics; topic-- > 0;) {
         json_number(
             json_member(json_member(item, "topics"), test_topics[topic].name),
             &finding.runs[topic]);
+        example->topic = finding.runs[topic] > 0 ? topic : example->topic;
     }
     example->run.stall =
         sim_stall_kind_read(json_text(item, "stall"), example->run.headline);
@@ -242,21 +238,48 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     return good;
 }
 
+/* Returns the omission of this name. An earlier release wrote only its clause.
+ */
+static enum test_omission read_omission(const char *name, const char *clause)
+{
+    enum test_omission omission = TEST_OMISSIONS - 1;
+    for (; omission > TEST_NOT_OMITTED; omission--) {
+        const struct test_omission_text *text = &test_omission_texts[omission];
+        if (name != NULL
+                ? strcmp(name, text->name) == 0
+                : strncmp(clause, text->clause, strlen(text->clause)) == 0) {
+            break;
+        }
+    }
+    return omission;
+}
+
 /* Reads a topic. A report of an earlier release lacks the later ones. */
 static bool read_topic(struct test_verdict *verdict, const cJSON *item)
 {
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        if (strcmp(json_text_or_empty(item, "name"), test_topics[topic].name) ==
-            0) {
-            json_number(json_member(item, "floor"), &verdict->required[topic]);
-            for (size_t i = 0; i < RUN_COUNTS; i++) {
-                verdict->counts[i][topic] = run_counts_read(item, i);
-            }
-            return json_number(json_member(item, "runs"),
-                               &verdict->runs[topic]);
+    const char *name = json_text_or_empty(item, "name");
+    const cJSON *omitted;
+    uint32_t topic = 0;
+    while (strcmp(name, test_topics[topic].name) != 0) {
+        if (++topic == test_n_topics) {
+            return false;
         }
     }
-    return false;
+    json_number(json_member(item, "floor"), &verdict->required[topic]);
+    for (size_t i = 0; i < RUN_COUNTS; i++) {
+        verdict->counts[i][topic] = run_counts_read(item, i);
+    }
+    verdict->skipped[topic] = read_omission(json_text(item, "skipped"),
+                                            json_text_or_empty(item, "reason"));
+    cJSON_ArrayForEach(omitted, json_member(item, "omitted"))
+    {
+        enum test_omission reason =
+            read_omission(cJSON_GetStringValue(omitted), "");
+        if (omitted->string != NULL && reason != TEST_NOT_OMITTED) {
+            test_verdict_omit(verdict, topic, omitted->string, reason);
+        }
+    }
+    return json_number(json_member(item, "runs"), &verdict->runs[topic]);
 }
 
 static bool read_verdict(struct test_verdict *verdict, const cJSON *object)

@@ -12,30 +12,29 @@
 
 struct posix_stage {
     struct test_stage stage;
-    const struct test_reliance *reliance;
+    const struct test_unsynced_run *run;
     bool has_failed;
 };
 
-void test_note_reliance(struct test *test, const struct test_source *source,
+void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome)
 {
     if (outcome->unsynced_folder[0] == '\0' || source->file != NULL ||
-        test->n_reliances == TEST_MAX_RELIANCES) {
+        test->n_unsynced_runs == TEST_MAX_UNSYNCED_RUNS) {
         return;
     }
     uint32_t n_alike = 0;
-    for (uint32_t i = 0; i < test->n_reliances; i++) {
-        n_alike +=
-            strcmp(test->reliances[i].folder, outcome->unsynced_folder) == 0;
+    for (uint32_t i = 0; i < test->n_unsynced_runs; i++) {
+        n_alike += strcmp(test->unsynced_runs[i].folder,
+                          outcome->unsynced_folder) == 0;
     }
     if (n_alike == TRIES_PER_FOLDER) {
         return;
     }
-    struct test_reliance *reliance = &test->reliances[test->n_reliances++];
-    *reliance = (struct test_reliance){source->place, .seed = outcome->seed};
-    snprintf(reliance->name, sizeof reliance->name, "%s", source->name);
-    snprintf(reliance->folder, sizeof reliance->folder, "%s",
-             outcome->unsynced_folder);
+    struct test_unsynced_run *run =
+        &test->unsynced_runs[test->n_unsynced_runs++];
+    *run = (struct test_unsynced_run){*source, .seed = outcome->seed};
+    snprintf(run->folder, sizeof run->folder, "%s", outcome->unsynced_folder);
 }
 
 static bool take(struct test_stage *self, const struct test_source *source,
@@ -47,13 +46,13 @@ static bool take(struct test_stage *self, const struct test_source *source,
         test_take_run(test, source, outcome);
         return true;
     }
-    test->verdict.runs[TEST_FOLLOW_UP]++;
+    test->verdict.runs[source->topic]++;
     struct test_finding finding = {
         .result = TEST_DEVIATES,
         .follow_up.is_over = true,
         .example = {
             .run = failed_run_copy(outcome->failure),
-            .place = source->place,
+            .topic = source->topic,
             .scenario = sim_strdup(source->name),
             .rule = sim_strdup(RULE_FOLDER_SYNCED),
             .file = source->file,
@@ -62,17 +61,17 @@ static bool take(struct test_stage *self, const struct test_source *source,
                 "folder itself. ext4, XFS and btrfs keep the name anyway. With "
                 "only what POSIX promises, the same scenario and seed fail: "
                 "%s.",
-                posix->reliance->folder,
+                posix->run->folder,
                 outcome->failure->headline[0] != '\0'
                     ? outcome->failure->headline
                     : outcome->failure->problem)}};
     failed_run_set(
         &finding.example.run.headline,
-        sim_format("The folder %s is not synced", posix->reliance->folder));
+        sim_format("The folder %s is not synced", posix->run->folder));
     failure_read(&finding.id, "expectation", "", "/expect/keeps_rules",
                  RULE_FOLDER_SYNCED);
     finding.is_allowed = failure_is_allowed(&finding.id, &test->request.allow);
-    finding.runs[TEST_FOLLOW_UP] = 1;
+    finding.runs[source->topic] = 1;
     test->progress.n_failed += test_finding_fails(&test->verdict, &finding);
     test_verdict_add(&test->verdict, finding);
     posix->has_failed = true;
@@ -102,24 +101,25 @@ static const char *write_scenario(struct test *test,
 
 void test_try_posix(struct test *test)
 {
-    while (test->n_reliances_tried < test->n_reliances &&
+    while (test->n_unsynced_retried < test->n_unsynced_runs &&
            test->end == DRIVER_DONE) {
-        const struct test_reliance *reliance =
-            &test->reliances[test->n_reliances_tried++];
-        struct test_source source = {reliance->place, .name = reliance->name};
-        source.file = write_scenario(test, &source, reliance->seed);
+        const struct test_unsynced_run *run =
+            &test->unsynced_runs[test->n_unsynced_retried++];
+        struct test_source source = run->source;
+        source.file = write_scenario(test, &source, run->seed);
         if (source.file == NULL) {
             test->end = DRIVER_GIVEN_UP;
             return;
         }
-        source.place = test_first_place(TEST_FOLLOW_UP);
-        struct posix_stage posix = {test_stage_new(test, true), reliance,
-                                    false};
+        source.topic = test_topic_of(TOPIC_FOLLOW_UP);
+        source.entry = 0;
+        struct posix_stage posix = {test_stage_new(test, true), run, false};
         posix.stage.take = take;
-        test_stage_add(&posix.stage, source, reliance->seed, 1);
+        test_stage_add(&posix.stage, source, run->seed, 1);
         test_stage_run(&posix.stage);
         if (posix.has_failed) { /* One example is enough. */
-            test->n_reliances = test->n_reliances_tried = TEST_MAX_RELIANCES;
+            test->n_unsynced_runs = test->n_unsynced_retried =
+                TEST_MAX_UNSYNCED_RUNS;
         }
     }
 }

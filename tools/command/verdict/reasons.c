@@ -2,82 +2,53 @@
 
 #include <inttypes.h>
 
-#include "sim/faults/asks.h"
 #include "sim/node/traits.h"
-#include "tools/command/program/program.h"
 #include "tools/command/report/features.h"
 
-/* Returns whether the list has a scenario of the topic, with this suffix. */
-static bool lists(const struct strvec *list, uint32_t topic, const char *suffix)
-{
-    for (uint32_t i = 0; topic < TEST_FOLLOW_UP && i < TEST_MAX_SCENARIOS;
-         i++) {
-        const char *name = test_scenario_at(test_first_place(topic) + i).name;
-        if (name != NULL &&
-            strvec_has(list, sim_phrase("%s%s", name, suffix).text)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool test_has_misfit(const struct test_verdict *verdict, uint32_t topic)
-{
-    return lists(&verdict->left_out, topic, "");
-}
-
-bool test_omits_size(const struct test_verdict *verdict, uint32_t topic)
-{
-    return lists(&verdict->omitted, topic, ": " TEST_FOR_CLUSTER_SIZE);
-}
-
-/* Returns whether the topic is one that the node has not opted into. */
-bool test_is_not_opted(const struct test_verdict *verdict, uint32_t topic)
-{
-    return (test_topics[topic].needs & TEST_OPT_INS) != 0 &&
-           verdict->required[topic] == 0 && !test_has_misfit(verdict, topic);
-}
+const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
+    [OMITTED_FOR_COMPOSED] = {"composed", "composed runs replace it"},
+    [OMITTED_FOR_SHOWN_STATE] = {"shown_state", "it is for a " SIM_OPAQUE_NOUN},
+    [OMITTED_FOR_HIDDEN_STATE] = {"hidden_state",
+                                  "it needs state that a " SIM_OPAQUE_NOUN
+                                  " hides"},
+    [OMITTED_FOR_WIPES] = {"wipes", "the node must not lose its disk"},
+    [OMITTED_FOR_VALUE_SIZE] = {"value_size", "the kit stops at large values"},
+    [OMITTED_FOR_FEATURE] = {"feature", "the node does not declare "},
+    [OMITTED_FOR_OWN_LEASES] =
+        {"own_leases", "a scenario cannot control the node's own leases"},
+    [OMITTED_FOR_CLUSTER_SIZE] =
+        {"cluster_size", "the node does not run in a cluster of that size"},
+    [OMITTED_FOR_UPGRADE] = {"upgrade", "the node has no new version"},
+    [OMITTED_FOR_CORRUPTION] =
+        {"corruption",
+         "the node is not a program that declares detects_damage"},
+    [OMITTED_FOR_SET] = {"set", "--set does not fit its scenarios"},
+};
 
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
                      uint32_t topic)
 {
-    uint32_t lacks = test_topics[topic].needs & verdict->lacks;
-    bool is_by_answers = !scope_tests_state(&verdict->scope);
-    bool can_declare = verdict->scope.claims_lead && lacks != 0 &&
-                       (lacks & ~PROGRAM_ADMIN_FEATURES) == 0;
-    if (verdict->required[topic] == 0 && test_has_misfit(verdict, topic)) {
-        sim_text_put(text, "--set does not fit its scenarios");
-    } else if (test_is_not_opted(verdict, topic)) {
-        sim_text_put(
-            text,
-            test_topics[topic].needs == SIM_FEATURE_UPGRADE
-                ? "the node has no new version"
-                : "the node is not a program that declares detects_damage");
-    } else if (is_by_answers && !can_declare && topic < TEST_FOLLOW_UP &&
-               (lacks & SIM_FEATURE_FILES) == 0 &&
-               verdict->required[topic] == 0 &&
-               !test_omits_size(verdict, topic)) {
-        sim_text_put(text, "it needs state that a " SIM_OPAQUE_NOUN " hides");
-    } else if (lacks != scope_missing(&verdict->scope, lacks)) {
-        sim_text_put(text, "a scenario cannot control the node's own leases");
-    } else if (lacks != 0) {
-        sim_text_put(text, "the node does not declare ");
-        features_add(text, lacks);
+    enum test_omission skipped = verdict->skipped[topic];
+    bool is_swarms = test_topics[topic].kind == TOPIC_SWARMS;
+    if (skipped != TEST_NOT_OMITTED) {
+        sim_text_put(text, test_omission_texts[skipped].clause);
+        if (skipped == OMITTED_FOR_FEATURE) {
+            features_add(text, test_topics[topic].needs & verdict->lacks);
+        }
     } else if (verdict->runs[topic] > 0) {
-        sim_text_put(text, is_by_answers
+        sim_text_put(text, !scope_tests_state(&verdict->scope)
                                ? "no fault could stay, or no write was "
                                  "served in time, in any of its "
                                : "no fault could stay in any of its ");
         sim_text_put(text, sim_count(verdict->runs[topic], "run").text);
-    } else if (topic == TEST_FOLLOW_UP) {
+    } else if (test_topics[topic].kind == TOPIC_FOLLOW_UP) {
         sim_text_put(text, "no attack was made");
-    } else if (test_sum(verdict->required) == 0) {
-        sim_text_put(text, "the report has no run of it");
-    } else if (topic != TEST_SWARMS && verdict->required[topic] == 0) {
-        sim_text_put(text, "the node does not run in a cluster of that size");
+    } else if ((is_swarms ? test_sum(verdict->required)
+                          : verdict->required[topic]) == 0) {
+        sim_text_put(text, "the report has no run of it"); /* An old one. */
     } else if (verdict->shards.count > 1) {
         sim_text_put(text, "this shard made no run of it");
-    } else if (topic == TEST_SWARMS) {
+    } else if (is_swarms) {
         sim_text_put(text, "no budget was left for them");
     } else {
         sim_text_put(text, "the test ended before any of its runs did");

@@ -5,9 +5,10 @@
 
 #include "tools/command/verdict/verdict.h"
 
-bool test_has_misfit(const struct test_verdict *verdict, uint32_t topic);
-bool test_omits_size(const struct test_verdict *verdict, uint32_t topic);
-bool test_is_not_opted(const struct test_verdict *verdict, uint32_t topic);
+/* Each omission has a name in reports, and a clause about a whole topic. */
+extern const struct test_omission_text {
+    const char *name, *clause;
+} test_omission_texts[TEST_OMISSIONS];
 
 /* Appends why a topic has no runs. */
 void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,

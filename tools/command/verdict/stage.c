@@ -1,6 +1,5 @@
 #include "tools/command/verdict/stage.h"
 
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +9,6 @@
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/implementation.h"
-#include "tools/command/runner/smoke.h"
 
 /* A run of a topic takes milliseconds, unless the nodes are programs. */
 #define TOPIC_SILENCE_US UINT64_C(5000000)
@@ -23,17 +21,13 @@
 /* A cause is shown ahead of the verdict if the search has this long to go. */
 #define PREVIEW_US UINT64_C(10000000)
 
-/* So many known failures in a row wear a scenario out. */
-#define MAX_REPEATS 3u
-
 struct plan_item test_item(const struct test *test,
                            const struct test_source *source)
 {
-    uint32_t topic = test_topic_at(source->place);
     struct plan_item item = {test->request, test->type, .path = NULL};
     item.request.brief = true;
     item.request.lines = true;
-    item.request.double_check = test_topics[topic].twice ? 1 : 0;
+    item.request.double_check = test_topics[source->topic].runs_twice ? 1 : 0;
     /* A failure that --allow waives is a finding too. */
     item.request.allow = (struct strvec){0};
     item.request.failures = NULL;
@@ -45,8 +39,7 @@ struct plan_item test_item(const struct test *test,
         item.request.set = (struct strvec){0};
         return item;
     }
-    item.path = sim_format("%s/%s%s.json", test->folder,
-                           topic == TEST_SWARMS ? "" : "test/", source->name);
+    item.path = test_plan_path(&test->plan, source->topic, source->name);
     item.request.portable = true;
     item.request.election_timeout_us = test->verdict.election_timeout_us;
     return item;
@@ -99,7 +92,7 @@ static uint64_t hash_of(const char *name, const struct outcome *outcome)
 static char *take_composed(struct test *test, const struct outcome *outcome)
 {
     struct composition composition =
-        composition_new(smoke_compose_support(test->type), outcome->seed);
+        composition_new(test->plan.target.compose_support, outcome->seed);
     test_pairs_add_run(&test->verdict.pairs, &composition, outcome->struck);
     char *faults = outcome->failure != NULL
                        ? compose_name_faults(&composition, outcome->struck)
@@ -112,29 +105,30 @@ void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome)
 {
     struct test_verdict *verdict = &test->verdict;
-    uint32_t topic = test_topic_at(source->place);
+    uint32_t topic = source->topic;
+    enum test_topic_kind kind = test_topics[topic].kind;
     verdict->runs[topic]++;
     verdict->scope.rules_off |= outcome->rules_off;
     implementation_join_guesses(&verdict->guesses, &outcome->guesses);
-    if (topic != TEST_FOLLOW_UP) {
+    if (kind != TOPIC_FOLLOW_UP) {
         verdict->digest += hash_of(source->name, outcome);
         property_counts_add(&verdict->properties, &outcome->properties);
         lines_add(&verdict->lines, &outcome->lines);
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             /* A composed run tests much besides the fault that may stay. */
             bool needs_no_fault =
-                i == RUN_COUNT_EXCUSED && topic == TEST_COMPOSING;
+                i == RUN_COUNT_EXCUSED && kind == TOPIC_COMPOSED;
             verdict->counts[i][topic] +=
                 needs_no_fault ? outcome->was_idle : outcome->counts[i];
         }
     }
-    assert(source->place < sizeof test->repeats / sizeof *test->repeats);
-    uint32_t *repeats = &test->repeats[source->place];
-    char *faults =
-        topic == TEST_COMPOSING ? take_composed(test, outcome) : NULL;
+    uint32_t *repeats = kind == TOPIC_FOLLOW_UP
+                            ? &(uint32_t){0} /* Attacks are not in the plan. */
+                            : &test->plan.entries[source->entry].repeats;
+    char *faults = kind == TOPIC_COMPOSED ? take_composed(test, outcome) : NULL;
     if (outcome->failure == NULL) {
         *repeats = 0;
-        test_note_reliance(test, source, outcome);
+        test_note_unsynced(test, source, outcome);
         return;
     }
     const struct failure *id = &outcome->failure->id;
@@ -143,14 +137,15 @@ void test_take_run(struct test *test, const struct test_source *source,
         .result = test_result_of(id),
         .is_allowed = failure_is_allowed(id, &test->request.allow),
         .example = {.run = failed_run_copy(outcome->failure),
-                    .place = source->place,
+                    .topic = topic,
+                    .position = source->entry,
                     .scenario = sim_strdup(source->name),
                     .text = sentence_of(outcome),
                     .faults = faults,
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
                     .file = source->file,
                     .is_staged =
-                        topic == TEST_FOLLOW_UP && source->file == NULL}};
+                        kind == TOPIC_FOLLOW_UP && source->file == NULL}};
     if (finding.result == TEST_UNDECIDED) {
         failed_run_set(&finding.example.run.headline,
                        sim_strdup("A flood of messages stopped a run"));
@@ -180,16 +175,6 @@ void test_take_run(struct test *test, const struct test_source *source,
     }
 }
 
-bool test_is_worn_out(const struct test *test, uint64_t place)
-{
-    bool is_endless = test_topic_at(place) == TEST_COMPOSING ||
-                      (place < test_first_place(TEST_FOLLOW_UP) &&
-                       test_scenario_at(place).rank == TEST_DENSE);
-    /* --runs promises the same runs for any number of workers and shards. */
-    return test->runs == 0 && !is_endless &&
-           test->repeats[place] >= MAX_REPEATS;
-}
-
 static bool has_enough(const struct test *test)
 {
     return test->stop_after > 0 && test->progress.n_failed >= test->stop_after;
@@ -204,7 +189,7 @@ static bool is_preview_due(const struct test *test)
         test_left_us(test) < PREVIEW_US) {
         return false;
     }
-    if (test->runs == 0) {
+    if (test->budget.runs == 0) {
         return true;
     }
     uint64_t gone_us = wall_clock_us() - test->bar.started_us;
@@ -233,7 +218,9 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
             return;
         }
     }
-    if (!stage->is_required && test_is_worn_out(stage->test, source->place)) {
+    if (!stage->is_required &&
+        test_only_repeats(&stage->test->plan.entries[source->entry],
+                          stage->test->budget)) {
         stage->items[batch->item].request.seeds.range.last = batch->seeds.last;
     }
     stage->n_seeds_done[batch->item] =
@@ -244,7 +231,7 @@ static void take_batch(struct plan *self, const struct plan_batch *batch,
     }
     /* An explanation needs a pause, or the workers that wait meanwhile would be
      * taken for hung. --runs promises the same runs in the same order. */
-    if (stage->test->runs == 0 || stage->keeps_order) {
+    if (stage->test->budget.runs == 0 || stage->can_pause) {
         stage->is_paused = true;
         driver_stop(driver);
     } else {
@@ -308,10 +295,10 @@ static void take_turn(struct plan *self, struct driver *driver)
 
 struct test_stage test_stage_new(struct test *test, bool is_required)
 {
-    struct test_stage stage = {.plan = test->plan,
+    struct test_stage stage = {.plan = test->workers,
                                .test = test,
                                .is_required = is_required,
-                               .keeps_order = true};
+                               .can_pause = true};
     stage.plan.take = take_batch;
     stage.plan.turn = take_turn;
     stage.plan.hang_ends_batch = true;
@@ -333,7 +320,7 @@ struct plan_item *test_stage_add(struct test_stage *stage,
     stage->sources = sim_grow(stage->sources, &stage->sources_capacity,
                               number + 1, sizeof *stage->sources);
     stage->sources[number] = source;
-    stage->keeps_order = stage->keeps_order && count == 1;
+    stage->can_pause = stage->can_pause && count == 1;
     struct plan_item *item = &stage->items[number];
     *item = test_item(stage->test, &source);
     item->request.seeds.range = (struct seeds){

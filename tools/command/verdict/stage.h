@@ -1,43 +1,31 @@
-/* A stage of `raftsim test`: some runs, and when the time ends them. Each is a
- * plan (jobs/plan.h), so outcomes come in the same order for any number
- * of workers. */
+/* A stage is a set of runs that a test hands to its workers together, and that
+ * the time may cut short. Outcomes come in the same order for any number of
+ * workers (jobs/plan.h). This header also has what all kinds of stage share. */
 #ifndef TOOLS_TEST_STAGE_H
 #define TOOLS_TEST_STAGE_H
 
 #include "tools/command/verdict/test.h"
-
-/* A source says where the runs of an item come from. */
-struct test_source {
-    uint64_t place;   /* topics.h explains places. */
-    const char *name; /* The scenario has this name. */
-    /* An attack wrote this file. It is NULL for a shipped scenario. */
-    const char *file;
-};
 
 /* A caller that needs more context makes this the first member of its struct.
  */
 struct test_stage {
     struct plan plan;
     struct test *test;
-    /* No pass is given without it. While nothing has failed, it gets all of
+    /* Whether a pass needs it. While nothing has failed, it then gets all of
      * --time, and without a budget as much as it needs. */
     bool is_required;
-    bool is_late; /* The time limit has ended the stage. */
-    /* This callback gets each outcome, and returns false to end the stage. If
-     * it is NULL, test_take_run() gets them. */
+    bool is_late; /* Whether the time limit has ended it. */
+    /* Callback for each outcome, which returns false to end the stage. The
+     * default is test_take_run(). */
     bool (*take)(struct test_stage *self, const struct test_source *source,
                  const struct outcome *outcome);
 
     struct plan_item *items;
-    /* Each item has a source, whose texts belong to the caller. */
-    struct test_source *sources;
-    /* Each item's seeds, counted from its first, that were run or passed over.
-     */
-    uint64_t *n_seeds_done;
+    struct test_source *sources; /* One for each item. */
+    uint64_t *n_seeds_done; /* For each item, the seeds run or passed over. */
     size_t items_capacity, sources_capacity;
-    /* Each item has one seed, so a pause does not change their order. */
-    bool keeps_order;
-    bool is_paused; /* The stage was stopped to show the first cause. */
+    bool can_pause; /* Whether a pause leaves the order of the runs as it is. */
+    bool is_paused; /* Whether it was stopped to show the first cause. */
 };
 
 /* Returns a stage without runs. All of its runs are made by this shard. */
@@ -62,17 +50,14 @@ struct plan_item test_item(const struct test *test,
 void test_take_run(struct test *test, const struct test_source *source,
                    const struct outcome *outcome);
 
-/* Returns whether a scenario only repeats known failures, so that a budget of
- * time is better spent on the others. */
-bool test_is_worn_out(const struct test *test, uint64_t place);
-
 /* Notes the rules that a run has broken, for test_follow_up(). Its failure is a
  * deviation, and is in the verdict. */
 void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome);
 
-/* Notes a run that passed while it relied on names that POSIX does not keep. */
-void test_note_reliance(struct test *test, const struct test_source *source,
+/* Notes a run that passed, if it left a folder unsynced, for test_try_posix().
+ */
+void test_note_unsynced(struct test *test, const struct test_source *source,
                         const struct outcome *outcome);
 
 /* Returns the text of a scenario as the test runs it with this seed, to be

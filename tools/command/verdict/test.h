@@ -1,96 +1,78 @@
-/* `raftsim test` while it runs: it searches for failures, follows up on broken
- * rules, and then prepares the evidence of each cause. */
+/* The state of `raftsim test` while it runs. It searches for failures, and
+ * attacks the runs that broke a rule, to see whether that can do harm. */
 #ifndef TOOLS_TEST_H
 #define TOOLS_TEST_H
 
-#include "tools/command/jobs/plan.h"
 #include "tools/command/jobs/progress.h"
-#include "tools/command/verdict/verdict.h"
+#include "tools/command/verdict/schedule.h"
 
-#define TEST_MAX_RELIANCES 12u
+#define TEST_MAX_UNSYNCED_RUNS 12u
 
-/* This run passed while a name in the folder was not synced (posix.c). */
-struct test_reliance {
-    uint64_t place, seed;
-    char name[64], folder[64];
+/* The scenario of a run. Its texts are not owned, and outlive the search. */
+struct test_source {
+    uint32_t topic;
+    size_t entry;     /* Index into the plan; 0 for an attack. */
+    const char *name; /* Name of the shipped scenario. */
+    const char *file; /* Path of a changed copy that is run instead, or NULL. */
+};
+
+/* A run that passed while a file's folder was not synced (posix.c). */
+struct test_unsynced_run {
+    struct test_source source;
+    uint64_t seed;
+    char folder[64];
 };
 
 struct test {
     /* The options. */
-    struct run_request request; /* with a node and a directory of failures */
-    struct plan plan;           /* workers, their limits, and the shard */
-    uint64_t time_us;           /* for all of it; 0: no limit */
-    uint64_t runs;              /* for all shards; 0: no limit */
-    struct option_number start; /* the first seed of the swarms */
-    uint64_t stop_after;        /* this many runs that fail; 0: never */
+    struct run_request request; /* With a node and a folder for failures. */
+    struct plan workers;        /* Their number and limits, and the shard. */
+    struct test_budget budget;
+    uint64_t time_us;           /* Wall-clock limit, or 0. */
+    struct option_number start; /* --start-from */
+    uint64_t stop_after;        /* Failed runs that end the search, or 0. */
     bool no_shrink, verbose;
     struct report_files files;
-    const char *pages; /* a directory; NULL: none are made */
+    const char *pages; /* Folder of --html, or NULL. */
 
-    const char *program; /* as this command was called */
+    const char *program; /* Name of this command, as it was typed. */
     const struct sim_node_type *type;
     /* Callback that shows the first failure while a long search goes on. With
      * `explains`, no run is under way, so it may start workers. */
     void (*preview)(struct test *test, bool explains);
-    bool has_budget;    /* --time or --runs was given */
-    bool has_previewed; /* a cause was shown ahead of the verdict */
-    char *folder;       /* where the shipped scenarios are */
-    char *scratch;      /* a folder for the scenarios of attacks; or NULL */
-    struct strvec scratch_files;
-    struct test_broken_rule *broken_rules; /* see follow_up.c */
+    bool has_previewed;
+    bool has_budget; /* Whether --time or --runs was given. */
+    struct test_plan plan;
+    char *scratch;                         /* Temporary folder, or NULL. */
+    struct strvec scratch_files;           /* Paths of all files in it. */
+    struct test_broken_rule *broken_rules; /* See follow_up.c. */
     size_t n_broken_rules, broken_rules_capacity;
-    struct test_reliance reliances[TEST_MAX_RELIANCES];
-    uint32_t n_reliances, n_reliances_tried;
+    struct test_unsynced_run unsynced_runs[TEST_MAX_UNSYNCED_RUNS];
+    uint32_t n_unsynced_runs, n_unsynced_retried;
     struct progress progress;
-    struct progress_bar bar; /* started with the test */
-    enum driver_end end;
-    uint64_t n_dealt; /* runs that were divided among the shards so far */
-    /* For each place, the latest runs in a row that failed a known check. */
-    uint32_t repeats[2 * TEST_MAX_TOPICS * TEST_MAX_SCENARIOS];
+    struct progress_bar bar; /* Its start is that of the test's time. */
+    enum driver_end end;     /* DRIVER_DONE while the test may go on. */
     struct test_verdict verdict;
 };
 
-/* --- search.c ------------------------------------------------------------- */
-
-/* Runs the probe, the floor, and rounds of the topics and the swarms. Returns
- * false, after printing why, if --set allows no test. */
+/* Makes the plan, and its runs as far as the budget goes. Returns false, after
+ * printing why, if --set allows no test (search.c). */
 bool test_search(struct test *test);
 
-/* --- fit.c ---------------------------------------------------------------- */
-
-/* Returns whether the settings leave a scenario valid, on a cluster of its
- * size, and with the features that it is about. */
-bool test_settings_fit(const struct test *test, uint64_t place,
-                       const struct test_scenario *scenario);
-
-/* Notes in the verdict which scenarios the settings do not fit. Returns false,
- * after printing why, if that is most of them, or if a setting is refused. */
-bool test_leave_out_misfits(struct test *test);
-void test_note_omissions(struct test *test); /* It fills in `omitted`. */
-
-/* Returns whether the scenario at a place before the follow-up's is run. */
-bool test_can_run(const struct test *test, uint64_t place);
-
-/* --- probe.c -------------------------------------------------------------- */
-
-/* Returns the node's own election timeout; 0 if it follows the one that it is
- * given, or if that cannot be found out. Every machine finds the same. */
+/* Measures the Raft's own election timeout. Returns 0 if it obeys the one that
+ * it is given, or if that cannot be found out (probe.c). */
 uint64_t test_find_timeout_us(struct test *test);
 
-/* --- follow_up.c ---------------------------------------------------------- */
-
-/* Returns whether a run that broke a rule has not been attacked yet. */
+/* Returns whether a run that broke a rule is still to be attacked. */
 bool test_has_attacks(const struct test *test);
 
-/* Makes these attacks. */
+/* Makes these attacks (follow_up.c). */
 void test_follow_up(struct test *test);
 
-/* Frees what this has kept, and removes the scenarios that it has written. */
-void test_end_follow_ups(struct test *test);
-
-/* --- posix.c -------------------------------------------------------------- */
-
-/* Repeats the runs that relied on more than POSIX promises, without that. */
+/* Repeats the unsynced runs with only what POSIX promises (posix.c). */
 void test_try_posix(struct test *test);
+
+/* Frees what the test owns, and removes its temporary folder. */
+void test_clear(struct test *test);
 
 #endif

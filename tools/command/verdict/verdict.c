@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/base/memory.h"
+
 const struct test_look test_looks[TEST_RESULTS] = {
     [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
     [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
@@ -21,6 +23,28 @@ const struct test_look test_property_looks[TEST_PROPERTY_RESULTS] = {
     [TEST_HELD_PARTLY] = {"held_partly", "partly tested", TERMINAL_CAUTION},
     [TEST_VIOLATED] = {"violated", "violated", TERMINAL_BAD},
 };
+
+void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
+                       const char *scenario, enum test_omission reason)
+{
+    verdict->omitted =
+        sim_grow(verdict->omitted, &verdict->omitted_capacity,
+                 verdict->n_omitted + 1, sizeof *verdict->omitted);
+    verdict->omitted[verdict->n_omitted++] =
+        (struct test_omitted){topic, sim_phrase("%s", scenario), reason};
+}
+
+bool test_omits(const struct test_verdict *verdict, uint32_t topic,
+                enum test_omission reason)
+{
+    for (size_t i = 0; i < verdict->n_omitted; i++) {
+        const struct test_omitted *omitted = &verdict->omitted[i];
+        if (omitted->topic == topic && omitted->reason == reason) {
+            return true;
+        }
+    }
+    return false;
+}
 
 enum test_result test_result_of(const struct failure *failure)
 {
@@ -52,9 +76,10 @@ const struct test_finding *test_cause_of(const struct test_verdict *verdict,
 
 static bool owns(const struct test_topic *topic, const struct failure *failure)
 {
-    for (size_t i = 0; i < TEST_MAX_OWNED && topic->owns[i] != NULL; i++) {
-        if (strcmp(topic->owns[i], failure->check) == 0 ||
-            strcmp(topic->owns[i], failure->what) == 0) {
+    for (size_t i = 0;
+         i < TEST_MAX_OWNED_CHECKS && topic->owned_checks[i] != NULL; i++) {
+        if (strcmp(topic->owned_checks[i], failure->check) == 0 ||
+            strcmp(topic->owned_checks[i], failure->what) == 0) {
             return true;
         }
     }
@@ -68,7 +93,9 @@ static uint32_t blamed(const struct failure *failure, uint32_t topic)
         if (owns(&test_topics[owner], failure)) {
             bool is_about_it =
                 (test_topics[owner].needs & ~test_topics[topic].needs) == 0;
-            return is_about_it || topic >= TEST_FOLLOW_UP ? topic : owner;
+            /* Attacks and swarms are about all features. */
+            return is_about_it || test_topics[topic].scenarios == NULL ? topic
+                                                                       : owner;
         }
     }
     return topic;
@@ -143,7 +170,8 @@ uint64_t test_sum(const uint64_t runs[TEST_MAX_TOPICS])
 
 uint64_t test_verdict_runs(const struct test_verdict *verdict)
 {
-    return test_sum(verdict->runs) - verdict->runs[TEST_FOLLOW_UP];
+    return test_sum(verdict->runs) -
+           verdict->runs[test_topic_of(TOPIC_FOLLOW_UP)];
 }
 
 uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards)

@@ -60,7 +60,8 @@ struct test_shrinking {
  * easiest scenario. It owns its texts, which are NULL if they are unknown. */
 struct test_example {
     struct failed_run run;
-    uint64_t place; /* The scenario has this position in the plan. */
+    uint32_t topic;
+    uint64_t position; /* Rank of its scenario; the lower is the easier. */
     char *scenario;
     char *text;          /* This sentence says what failed. */
     char *faults;        /* This line names the faults of a composed run. */
@@ -93,16 +94,41 @@ struct test_finding {
     size_t cause; /* The first finding with the same cause has this index. */
 };
 
-#define TEST_FOR_CLUSTER_SIZE "cluster_size" /* A reason in `omitted`. */
+/* Why the plan leaves a scenario out. A topic that loses all of its scenarios
+ * reports the one of their reasons that comes last here. */
+enum test_omission {
+    TEST_NOT_OMITTED,
+    OMITTED_FOR_COMPOSED,     /* Composed runs replace it. */
+    OMITTED_FOR_SHOWN_STATE,  /* It is for nodes that hide their state. */
+    OMITTED_FOR_HIDDEN_STATE, /* The node hides state that it needs. */
+    OMITTED_FOR_WIPES,        /* The node must not lose its disk. */
+    OMITTED_FOR_VALUE_SIZE,
+    OMITTED_FOR_FEATURE,
+    OMITTED_FOR_OWN_LEASES, /* No scenario can switch the node's leases. */
+    OMITTED_FOR_CLUSTER_SIZE,
+    OMITTED_FOR_UPGRADE, /* The node has not opted into this, or the next. */
+    OMITTED_FOR_CORRUPTION,
+    OMITTED_FOR_SET,
+    TEST_OMISSIONS
+};
+
+struct test_omitted {
+    uint32_t topic;
+    struct sim_phrase scenario;
+    enum test_omission reason;
+};
 
 /* A verdict that is all zero is empty. */
 struct test_verdict {
     char *node;
-    struct strvec substituted; /* implementation.h explains this list. */
-    struct strvec guesses;     /* The same for this one. */
-    struct strvec set;         /* These are the values of --set. */
-    struct strvec left_out;    /* --set does not fit these scenarios. */
-    struct strvec omitted;     /* "SCENARIO: REASON" for all that is not run. */
+    struct strvec substituted;    /* implementation.h explains this list. */
+    struct strvec guesses;        /* The same for this one. */
+    struct strvec set;            /* These are the values of --set. */
+    struct strvec left_out;       /* --set does not fit these scenarios. */
+    struct test_omitted *omitted; /* Each scenario that is not run. */
+    size_t n_omitted, omitted_capacity;
+    /* For each topic, why none of its scenarios is run, if that is so. */
+    enum test_omission skipped[TEST_MAX_TOPICS];
     struct scope scope;
     /* Topics need these SIM_FEATURE_..., which the node lacks. */
     uint32_t lacks;
@@ -144,6 +170,9 @@ extern const struct test_look {
 /* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
 
+void test_verdict_omit(struct test_verdict *verdict, uint32_t topic,
+                       const char *scenario, enum test_omission reason);
+
 /* Takes over a finding. If there is one like it already, they are joined. */
 void test_verdict_add(struct test_verdict *verdict,
                       struct test_finding finding);
@@ -161,6 +190,10 @@ bool test_verdict_merge(struct test_verdict *verdict,
 void test_verdict_clear(struct test_verdict *verdict);
 
 /* --- questions ------------------------------------------------------------ */
+
+/* Returns whether a scenario of the topic was left out for this reason. */
+bool test_omits(const struct test_verdict *verdict, uint32_t topic,
+                enum test_omission reason);
 
 bool test_finding_fails(const struct test_verdict *verdict,
                         const struct test_finding *finding);

@@ -6,9 +6,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/faults/asks.h"
 #include "sim/node/node_type.h"
-#include "sim/node/traits.h"
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
@@ -40,12 +38,12 @@ static const struct option_row options[] = {
     {.name = "runs",
      .value = "N",
      .type = &option_count,
-     .offset = offsetof(struct test, runs),
+     .offset = offsetof(struct test, budget.runs),
      .max = OPTION_JSON_MAX,
      .help = "Make N runs, in all shards together, and the attacks on broken "
              "rules besides. Without --time, the result "
              "is the same for any -j and on any machine."},
-    {.group = jobs_option, .offset = offsetof(struct test, plan.n_workers)},
+    {.group = jobs_option, .offset = offsetof(struct test, workers.n_workers)},
     {.name = "start-from",
      .value = "git|SEED",
      .type = &start_from_type,
@@ -55,7 +53,7 @@ static const struct option_row options[] = {
          "After the floor, begin the swarms and churn at this seed, and the "
          "composed runs at one that follows from it; 'git' derives it from the "
          "hash of the checked-out commit. The other topics keep their seeds."},
-    {.group = plan_rows, .offset = offsetof(struct test, plan)},
+    {.group = plan_rows, .offset = offsetof(struct test, workers)},
     {.name = "stop-after",
      .value = "N",
      .type = &option_count,
@@ -110,14 +108,13 @@ static const struct option_row options[] = {
 
 static bool has_scenarios(const struct test *test)
 {
-    const struct test_source first = {.name = test_scenario_at(0).name};
-    char *path = (char *)test_item(test, &first).path;
+    char *path = test_plan_path(&test->plan, 0, test_topics[0].scenarios->name);
     bool has = access(path, R_OK) == 0;
     if (!has) {
         fprintf(stderr,
                 "raftsim: the shipped scenarios are not in %s; install raftsim "
                 "again, or use the command in its build folder\n",
-                test->folder);
+                test->plan.folder);
     }
     free(path);
     return has;
@@ -157,7 +154,7 @@ static bool check(const struct test *test, const struct command_line *line)
     return has_scenarios(test) && artifact_probe(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
            (test->pages == NULL || can_write_pages(test)) &&
-           driver_can_afford(test->plan.n_workers);
+           driver_can_afford(test->workers.n_workers);
 }
 
 /* A job that lacks --node passes whatever its own Raft does. */
@@ -179,8 +176,8 @@ static uint64_t hash_settings(const struct test *test)
 {
     const struct strvec *allow = &test->request.allow;
     struct sim_hash hash = {0};
-    sim_hash_word(&hash, test->runs);
-    sim_hash_word(&hash, test->start.given ? test->start.value : 1);
+    sim_hash_word(&hash, test->budget.runs);
+    sim_hash_word(&hash, test->budget.first_seed);
     sim_hash_word(&hash, test->request.rules);
     for (size_t i = 0; i < test->request.set.count; i++) {
         const char *word = test->request.set.items[i];
@@ -217,7 +214,7 @@ static uint32_t hidden_properties(const struct sim_node_type *type)
 static void begin(struct test *test)
 {
     struct test_verdict *verdict = &test->verdict;
-    test->has_budget = test->time_us > 0 || test->runs > 0;
+    test->has_budget = test->time_us > 0 || test->budget.runs > 0;
     if (!test->has_budget) {
         test->time_us = USUAL_TIME_US;
     }
@@ -225,21 +222,14 @@ static void begin(struct test *test)
     strvec_add_all(&verdict->substituted, program_substituted(test->type));
     strvec_add_all(&verdict->set, &test->request.set);
     verdict->scope = scope_of_test(test->type);
-    bool has_files = sim_traits_of(test->type).has_files;
-    uint32_t features =
-        test->type->features | (has_files ? SIM_FEATURE_FILES : 0u);
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        verdict->lacks |= test_topics[topic].needs & ~features;
-    }
-    verdict->lacks &= ~TEST_OPT_INS;
     verdict->unchecked = hidden_properties(test->type);
     verdict->rules = test->request.rules;
-    verdict->settings = hash_settings(test);
-    verdict->shards = shards_one(test->plan.shard, test->plan.shards);
-    test->progress = (struct progress){
-        .n_runs = test_share(test->runs, test->plan.shard, test->plan.shards),
-        .time_us = test->time_us,
-        .has_lines = true};
+    verdict->shards = shards_one(test->workers.shard, test->workers.shards);
+    test->budget.first_seed = test->start.given ? test->start.value : 1;
+    test->budget.shard = test->workers.shard;
+    test->budget.shards = test->workers.shards;
+    test->progress =
+        (struct progress){.time_us = test->time_us, .has_lines = true};
 }
 
 /* Prints what would let the floor fit into --time, if that has ended it. */
@@ -293,6 +283,7 @@ static enum exit_code go(struct test *test)
     if (!has_searched || may_come_of_limit(test)) {
         return EXIT_BAD_INPUT;
     }
+    verdict->settings = hash_settings(test);
     bool good = test_explain_findings(test) && test->end != DRIVER_GIVEN_UP;
     FILE *out = report_files_out(&test->files);
     progress_bar_clear(&test->bar);
@@ -306,7 +297,8 @@ static enum exit_code go(struct test *test)
     }
     test_shrink_and_draw(test);
     if (test->verbose && !test->request.quiet) {
-        progress_print_total(&test->progress, &test->bar, test->plan.n_workers);
+        progress_print_total(&test->progress, &test->bar,
+                             test->workers.n_workers);
     }
     advise_on_time(test);
     if (test->verbose) {
@@ -336,9 +328,10 @@ static enum exit_code cmd_test(const struct command_line *line)
     char *path = self_path(line->program);
     test->program = line->program;
     test->preview = test_preview;
-    test->plan.executable = path;
+    test->workers.executable = path;
     progress_bar_start(&test->bar); /* Loading a program takes time too. */
-    test->folder = shipped_folder();
+    test->plan.folder = shipped_folder();
+    test->plan.swarms = shipped_swarms();
     enum exit_code code = EXIT_BAD_INPUT;
     if (check(test, line)) {
         warn_of_missing_node(test);
@@ -350,9 +343,7 @@ static enum exit_code cmd_test(const struct command_line *line)
     if (code == EXIT_AS_EXPECTED) {
         code = go(test);
     }
-    test_verdict_clear(&test->verdict);
-    test_end_follow_ups(test);
-    free(test->folder);
+    test_clear(test);
     free(path);
     return code;
 }

@@ -85,10 +85,10 @@ static bool save(struct test *test, struct test_finding *finding,
 {
     struct test_example *example = &finding->example;
     struct failed_run *run = &example->run;
-    const struct test_source source = {example->place, example->scenario,
-                                       example->file};
+    const struct test_source source = {
+        example->topic, .name = example->scenario, .file = example->file};
     struct plan_item item = test_item(test, &source);
-    struct saver saver = {test->plan, test, run};
+    struct saver saver = {test->workers, test, run};
     struct input_text text;
     item.request.seeds =
         (struct option_seeds){.given = true, .range = {run->seed, run->seed}};
@@ -171,10 +171,10 @@ static void check_rate_deadline(struct plan *self, struct driver *driver)
 static void measure_rate(struct test *test, const char *saved, uint64_t runs,
                          uint64_t time_us)
 {
-    struct rate_plan plan = {test->plan, test,
+    struct rate_plan plan = {test->workers, test,
                              .end_us = wall_clock_us() + time_us};
     struct artifact *artifact = &plan.artifact;
-    struct test_source source = {test_first_place(TEST_FOLLOW_UP), NULL, NULL};
+    struct test_source source = {.topic = test_topic_of(TOPIC_FOLLOW_UP)};
     if (time_us >= MIN_SHRINK_US && artifact_read(saved, artifact) &&
         artifact->seed < UINT64_MAX - runs) {
         source.file =
@@ -217,13 +217,13 @@ static void measure_rates(struct test *test)
     uint64_t runs = test_verdict_runs(verdict);
     uint64_t began_us = wall_clock_us();
     uint64_t all_us = test_left_us(test) / 2;
-    bool is_capped = test->no_shrink || test->runs > 0;
+    bool is_capped = test->no_shrink || test->budget.runs > 0;
     runs = is_capped && runs < RATE_MAX_RUNS ? runs : RATE_MAX_RUNS;
     for (size_t i = 0; i < verdict->n_findings && runs >= RATE_MIN_FAILED;
          i++) {
         const struct test_finding *finding = &verdict->findings[i];
         if (finding->example.run.saved != NULL && !runner_is_interrupted() &&
-            (test->runs == 0 || is_saved_cause(test, finding)) &&
+            (test->budget.runs == 0 || is_saved_cause(test, finding)) &&
             verdict->election_timeout_us == 0 &&
             !failure_is_hang(&finding->id) &&
             finding->id.type != FAILURE_NOT_REPEATABLE) {
@@ -282,7 +282,7 @@ static char *run_subcommand(struct test *test, const char *const *argv_start,
     uint64_t timeout_us = node_run_timeout_us(test->type) + HUNG_US;
     struct evidence_command command = {
         {.client.turn = show_subcommand,
-         .plan = &test->plan,
+         .plan = &test->workers,
          .silence_us = limit_us < timeout_us ? limit_us : timeout_us},
         test,
         .activity = activity};
@@ -372,7 +372,7 @@ static void shrink(struct test *test, struct test_example *example,
                                                  : SHRINK_RUNS_OF_LIBRARY);
     const char *by_runs = test->time_us == 0 ? runs.text : NULL;
     const struct sim_quantity time = sim_duration(time_us);
-    snprintf(jobs, sizeof jobs, "%" PRIu32, test->plan.n_workers);
+    snprintf(jobs, sizeof jobs, "%" PRIu32, test->workers.n_workers);
     example->shrinking.is_out_of_time = time_us < MIN_SHRINK_US;
     if (time_us >= MIN_SHRINK_US &&
         (mkdir(folder, 0777) == 0 || errno == EEXIST)) {

@@ -151,12 +151,10 @@ const struct help_section test_page[] = {
 
 /* --- tables for the manual ------------------------------------------------ */
 
-static void add_scenario(struct sim_text *text, uint64_t place)
+static void add_scenario(struct sim_text *text, struct test_scenario scenario)
 {
-    struct test_scenario scenario = test_scenario_at(place);
-    uint32_t more = scenario.needs & ~test_topics[test_topic_at(place)].needs;
-    uint32_t seeds = test_own_seeds(&scenario, true);
-    if (scenario.name == NULL || seeds == 0) {
+    uint32_t seeds = test_required_seeds(&scenario, true);
+    if (seeds == 0) {
         return;
     }
     sim_text_add(text, "%s`%s`", text->size > 0 ? ", " : "", scenario.name);
@@ -172,13 +170,14 @@ static void add_scenario(struct sim_text *text, uint64_t place)
         sim_text_add(text, " (on %u nodes or more)",
                      (unsigned)scenario.min_nodes);
     }
-    if (scenario.sight != TEST_ANY_NODE) {
-        sim_text_put(text, scenario.sight == TEST_BY_ANSWERS ? " (black box)"
-                                                             : " (with state)");
+    if (scenario.visibility != TEST_ANY_NODE) {
+        sim_text_put(text, scenario.visibility == TEST_WITHOUT_STATE
+                               ? " (black box)"
+                               : " (with state)");
     }
-    if (more != 0) {
+    if (scenario.needs != 0) {
         sim_text_put(text, " (with ");
-        features_add(text, more);
+        features_add(text, scenario.needs);
         sim_text_put(text, ")");
     }
 }
@@ -186,10 +185,14 @@ static void add_scenario(struct sim_text *text, uint64_t place)
 static void print_required(FILE *out)
 {
     fputs("| topic | scenarios | needs |\n|---|---|---|\n", out);
-    for (uint32_t topic = 0; topic < TEST_FOLLOW_UP; topic++) {
+    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
+        const struct test_scenario *scenario = test_topics[topic].scenarios;
         struct sim_text row = {0};
-        for (uint32_t i = 0; i < TEST_MAX_SCENARIOS; i++) {
-            add_scenario(&row, test_first_place(topic) + i);
+        if (scenario == NULL) {
+            continue;
+        }
+        for (; scenario->name != NULL; scenario++) {
+            add_scenario(&row, *scenario);
         }
         sim_text_put(&row, " | ");
         features_add(&row, test_topics[topic].needs);

@@ -50,8 +50,8 @@ char *test_repeat_command(const struct test_verdict *verdict,
 {
     const struct test_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
-    uint32_t topic = test_topic_at(example->place);
-    if (topic == TEST_FOLLOW_UP && !example->is_staged) {
+    uint32_t topic = example->topic;
+    if (test_topics[topic].kind == TOPIC_FOLLOW_UP && !example->is_staged) {
         return example->run.saved != NULL
                    ? run_request_command(&request, program, "replay",
                                          example->run.saved)
@@ -63,8 +63,8 @@ char *test_repeat_command(const struct test_verdict *verdict,
     request.rules = finding->result == TEST_DEVIATES;
     request.portable = true;
     request.election_timeout_us = verdict->election_timeout_us;
-    char *name = sim_format("%s%s", topic == TEST_SWARMS ? "" : "test/",
-                            example->scenario);
+    char *name =
+        sim_format("%s%s", test_topic_folder(topic), example->scenario);
     char *command = run_request_command(&request, program, "run", name);
     free(name);
     return command;

@@ -204,7 +204,7 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
     /* The faults of a composed run may leave no time for any write. */
     const uint64_t *untaken = verdict->counts[RUN_COUNT_NO_LARGE_VALUE];
     if (verdict->cuts_commands || verdict->limits_values ||
-        test_sum(untaken) > untaken[TEST_COMPOSING]) {
+        test_sum(untaken) > untaken[test_topic_of(TOPIC_COMPOSED)]) {
         strvec_add(gaps, "large values");
     }
     if (test_sum(verdict->counts[RUN_COUNT_TOO_FEW]) > 0) {

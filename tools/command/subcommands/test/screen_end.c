@@ -76,16 +76,18 @@ static void add_waived(struct test_end *end, const struct test_verdict *verdict)
 static void add_gaps(struct test_end *end, const struct test_verdict *verdict)
 {
     size_t unreached = 0;
-    for (uint32_t topic = 0; topic < test_n_topics; topic++) {
-        unreached += verdict->runs[topic] == 0 && verdict->shards.count == 1 &&
-                     verdict->required[topic] > 0;
+    bool lacks_tolerance = false;
+    for (uint32_t topic = 0;
+         topic < test_n_topics && verdict->shards.count == 1; topic++) {
+        bool has_runs = verdict->runs[topic] > 0;
+        unreached += !has_runs && verdict->required[topic] > 0;
+        lacks_tolerance |=
+            test_topics[topic].proves_tolerance &&
+            (has_runs || verdict->skipped[topic] != TEST_NOT_OMITTED) &&
+            test_topic_result(verdict, topic) == TEST_NOT_TESTED;
     }
     add_counted(end, unreached, "topic", "not reached");
-    if ((verdict->runs[TEST_MINORITY_DOWN] > 0 ||
-         (verdict->required[TEST_MINORITY_DOWN] == 0 &&
-          verdict->left_out.count > 0)) &&
-        verdict->shards.count == 1 &&
-        test_topic_result(verdict, TEST_MINORITY_DOWN) == TEST_NOT_TESTED) {
+    if (lacks_tolerance) {
         add_remark(end, "fault tolerance was not tested");
     }
     add_counted(end, verdict->left_out.count, "scenario", "left out by --set");

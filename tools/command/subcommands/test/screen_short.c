@@ -267,7 +267,7 @@ static void print_failed(const struct screen *screen, FILE *out)
 static bool has_held(const struct test_verdict *verdict, uint32_t topic)
 {
     enum test_result result = test_topic_result(verdict, topic);
-    return topic != TEST_FOLLOW_UP &&
+    return test_topics[topic].kind != TOPIC_FOLLOW_UP &&
            (result == TEST_PASSED || result == TEST_DEVIATES);
 }
 

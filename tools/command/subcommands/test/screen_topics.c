@@ -3,10 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/faults/asks.h"
-#include "sim/node/traits.h"
-#include "tools/command/program/program.h"
-#include "tools/command/report/features.h"
 #include "tools/command/subcommands/test/screen.h"
 
 #define NAME_WIDTH 18
@@ -18,10 +14,10 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 {
     const char *before = ": ";
     test_add_count(text, verdict->runs[topic], "run");
-    if (test_omits_size(verdict, topic)) {
+    if (test_omits(verdict, topic, OMITTED_FOR_CLUSTER_SIZE)) {
         sim_text_put(text, " (without a scenario for another size of cluster)");
     }
-    if (test_has_misfit(verdict, topic)) {
+    if (test_omits(verdict, topic, OMITTED_FOR_SET)) {
         sim_text_put(text, " (without a scenario that --set does not fit)");
     }
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -54,7 +50,9 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
 bool test_is_listed(const struct test_verdict *verdict, uint32_t topic)
 {
     return test_topic_result(verdict, topic) != TEST_NOT_TESTED ||
-           (topic != TEST_FOLLOW_UP && !test_is_not_opted(verdict, topic) &&
+           (test_topics[topic].kind != TOPIC_FOLLOW_UP &&
+            verdict->skipped[topic] != OMITTED_FOR_UPGRADE &&
+            verdict->skipped[topic] != OMITTED_FOR_CORRUPTION &&
             (test_topics[topic].needs & verdict->lacks) == 0);
 }
 

@@ -1,0 +1,62 @@
+/* The plan of a test says which scenarios run on the Raft under test, how many
+ * seeds of each a pass requires, and why each other scenario is left out. Only
+ * plan.c decides that; the verdict records it, and all output only prints it.
+ */
+#ifndef TOOLS_TEST_PLAN_H
+#define TOOLS_TEST_PLAN_H
+
+#include "tools/command/verdict/verdict.h"
+
+/* All that the plan needs to know about the Raft under test. */
+struct test_target {
+    uint32_t features;             /* SIM_FEATURE_... */
+    uint64_t min_nodes, max_nodes; /* Sizes that it supports; 0 means any. */
+    struct scope scope;            /* What it hides from the checks. */
+    uint64_t compose_support;      /* See compose_support(). */
+    bool is_program;               /* Whether its nodes are processes. */
+    bool cuts_large_values;        /* Whether its kit would truncate them. */
+    bool permits_wipes; /* Whether a node may return with an empty disk. */
+};
+
+/* One scenario of a topic, or a swarm. */
+struct test_entry {
+    struct test_scenario scenario; /* Its `needs` include the topic's. */
+    uint32_t topic;
+    enum test_omission omission;
+    uint32_t required_seeds; /* A pass needs the seeds from 1 to this. */
+    /* Number of its latest runs in a row that only repeated a known failure. */
+    uint32_t repeats;
+};
+
+struct test_plan {
+    /* The caller sets these four. */
+    struct test_target target;
+    const struct strvec *set; /* Values of --set. */
+    char *folder;             /* Owned path of the shipped scenarios. */
+    struct strvec swarms;     /* Names of the swarms there. */
+
+    struct test_entry *entries; /* In the order of the topics. */
+    size_t count, capacity;
+    uint64_t required_runs; /* Sum of all required seeds. */
+};
+
+/* Makes the entries, and records in the verdict what each topic requires and
+ * what it leaves out. */
+void test_plan_make(struct test_plan *plan, struct test_verdict *verdict);
+
+/* Returns why a scenario cannot be run, if there is a reason. */
+enum test_omission test_plan_check(const struct test_plan *plan,
+                                   const struct test_entry *entry);
+
+/* Returns the path of a topic's scenario, to be freed. */
+char *test_plan_path(const struct test_plan *plan, uint32_t topic,
+                     const char *name);
+
+void test_plan_clear(struct test_plan *plan);
+
+/* Returns whether --set leaves a scenario valid, on a cluster of its size, and
+ * with the features that it is about (fit.c). */
+bool test_settings_fit(const struct test_plan *plan,
+                       const struct test_entry *entry);
+
+#endif

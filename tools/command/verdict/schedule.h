@@ -1,0 +1,46 @@
+/* Turns a plan and a budget into the runs of one shard. The required runs come
+ * first. Rounds follow, in which the scenarios take turns with further seeds.
+ * Runs are dealt to the shards like cards, so no two differ by more than one.
+ */
+#ifndef TOOLS_TEST_SCHEDULE_H
+#define TOOLS_TEST_SCHEDULE_H
+
+#include "tools/command/jobs/plan.h"
+#include "tools/command/verdict/plan.h"
+
+struct test_budget {
+    uint64_t runs;          /* For all shards together; 0 means no limit. */
+    uint64_t first_seed;    /* Value of --start-from, or 1. */
+    uint32_t shard, shards; /* This shard, counted from 1, and their number. */
+};
+
+/* Consecutive seeds of one scenario. */
+struct test_slice {
+    size_t entry; /* Index into the plan. */
+    uint64_t first_seed, n_seeds;
+    uint32_t batch_size;     /* Number of seeds in one turn. */
+    struct plan_turns turns; /* Rounds in which it has a turn. */
+};
+
+struct test_schedule {
+    struct test_slice *slices; /* The caller frees them. */
+    size_t count, capacity;
+    /* Budget that tries each pair of faults (pairs.h); 0 if none does. */
+    uint64_t runs_for_pairs;
+};
+
+/* Returns the required runs in their order, one seed in each slice. */
+struct test_schedule test_schedule_required(const struct test_plan *plan,
+                                            struct test_budget budget);
+
+/* Returns the rounds; a slice may be empty. Seeds without a limit cannot be
+ * dealt, so each shard then gets all slices, and has to skip batches. */
+struct test_schedule test_schedule_rounds(const struct test_plan *plan,
+                                          struct test_budget budget);
+
+/* Returns whether a scenario only repeats known failures, so that a budget of
+ * time is better spent on the others. */
+bool test_only_repeats(const struct test_entry *entry,
+                       struct test_budget budget);
+
+#endif
