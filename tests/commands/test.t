@@ -118,6 +118,15 @@ The lines of causes, without the numbers that depend on the swarms.
   $ check --node $tick $(unwrap <out | pick -o -e '--runs [0-9]+') | tail -n 1
   PASSED: 45 runs
 
+## --runs required makes the runs that a pass needs, also in shards
+
+  $ raftsim test -q --node $tick --runs required --json required.json
+  PASSED: 45 runs (--node ../build/tests/tick.so)
+  $ raftsim test -q --node $tick --runs required --shard 1/2 --json 1.json
+  SHARD PASSED: 23 runs (--node ../build/tests/tick.so)
+  $ raftsim test -q --node $tick --runs 45 --shard 2/2 --json 2.json >/dev/null
+  $ raftsim merge 1.json 2.json --json all.json >/dev/null; cmp all.json required.json
+
 ## The floor has only the sizes of cluster that a program supports (all)
 
   $ sed 's/"stays_alive": True/&, "min_nodes": 3, "max_nodes": 3/' ../tools/nodes/template.py >three.py
@@ -657,7 +666,7 @@ That finds a stall which does not repeat.
   $ refused raftsim test swarm
   raftsim: test takes no file; name your Raft with --node, or run a scenario with 'raftsim sweep'
   $ refused raftsim test --runs 0
-  raftsim: --runs '0': expected a number from 1 to 9007199254740991, decimal or 0x hexadecimal
+  raftsim: --runs '0': expected required, or a number from 1 to 9007199254740991
   $ scenario >mine.json; refused raftsim test --json mine.json
   raftsim: --json mine.json would overwrite a file that is not a report of 'raftsim test'; choose another name, or remove the file first
   $ refused raftsim test --failures mine.json

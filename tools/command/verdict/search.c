@@ -153,6 +153,9 @@ bool test_search(struct test *test)
     if (test->request.set.count > 0 && !check_settings(test)) {
         return false;
     }
+    if (budget->runs == TEST_REQUIRED_RUNS) {
+        budget->runs = test->plan.required_runs;
+    }
     test->progress.n_runs =
         test_share(budget->runs, budget->shard, budget->shards);
     run_required(test);

@@ -8,6 +8,9 @@
 
 #define TEST_MAX_UNSYNCED_RUNS 12u
 
+/* Value of `budget.runs` that stands for the plan's number of required runs. */
+#define TEST_REQUIRED_RUNS UINT64_MAX
+
 /* The scenario of a run. Its texts are not owned, and outlive the search. */
 struct test_source {
     uint32_t topic;

@@ -1,5 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -25,6 +26,25 @@
 
 #define USUAL_TIME_US UINT64_C(60000000)
 
+static const char *const runs_choices[] = {"required", NULL};
+
+static bool read_runs(const struct option_row *row, const char *text,
+                      void *field)
+{
+    uint64_t *runs = field;
+    if (strcmp(text, runs_choices[0]) == 0) {
+        *runs = TEST_REQUIRED_RUNS;
+        return true;
+    }
+    return (options_number(text, runs) && *runs > 0 &&
+            *runs <= OPTION_JSON_MAX) ||
+           options_refuse(row->name, text,
+                          "expected required, or a number from 1 to %" PRIu64,
+                          OPTION_JSON_MAX);
+}
+
+static const struct option_type runs_type = {.read = read_runs};
+
 static const struct option_row options[] = {
     {.group = run_request_rows, .offset = offsetof(struct test, request)},
     {.name = "time",
@@ -36,13 +56,15 @@ static const struct option_row options[] = {
              "as long as the floor needs; with --runs, no limit). The few "
              "replays that explain a failure are made even if the time is up."},
     {.name = "runs",
-     .value = "N",
-     .type = &option_count,
+     .value = "N|required",
+     .type = &runs_type,
      .offset = offsetof(struct test, budget.runs),
-     .max = OPTION_JSON_MAX,
+     .choices = runs_choices,
      .help = "Make N runs, in all shards together, and the attacks on broken "
-             "rules besides. Without --time, the result "
-             "is the same for any -j and on any machine."},
+             "rules besides. 'required' makes exactly the runs that a pass "
+             "needs, whose number depends on the Raft and on the release. "
+             "Without --time, the result is the same for any -j and on any "
+             "machine."},
     {.group = jobs_option, .offset = offsetof(struct test, workers.n_workers)},
     {.name = "start-from",
      .value = "git|SEED",

@@ -29,7 +29,8 @@ static const struct help_line description[] = {
      "A pass needs the floor: a fixed set of runs with most topics on 3, 4 "
      "and 5 nodes. 'raftsim help --table test floor' lists it. Without --time "
      "and --runs, the test takes as long as the floor needs, unless it has "
-     "failed already. If a budget ends first, the verdict is UNDECIDED."},
+     "failed already. If a budget ends first, the verdict is UNDECIDED. "
+     "--runs required makes the floor and no more."},
     {NULL,
      "If a step breaks a rule about safety and nothing comes of it, the test "
      "follows it up: it attacks the cluster from that step on, to turn the "
@@ -132,7 +133,7 @@ static const struct help_line examples[] = {
 static const struct help_line usual[] = {
     {"node", "the Raft to test (default: raftsim's own)"},
     {"time", "search for this long (default: about a minute)"},
-    {"runs", "make N runs, the same on any machine"},
+    {"runs", "make N runs, or only those that a pass needs"},
     {"start-from", "try other seeds; 'git' takes them from the commit"},
     {"junit", "write a report for CI"},
     {"html", "write the verdict as a web page"},
