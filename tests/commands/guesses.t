@@ -34,7 +34,7 @@ The template declares one guess, and makes another with a value of the run as it
   $ raftsim sweep calm.json --seeds 1..2 -j 1 --node "$node" --json sweep.json 2>/dev/null | pick '^Remark'
   Remark: <b> is a log
   Remark: a vote is enough: term 1
-  $ raftsim merge sweep.json | pick '^Remark'
+  $ raftsim merge sweep.json --junit sweep.xml | pick '^Remark'
   Remark: <b> is a log
   Remark: a vote is enough: term 1
   $ for shard in 1 2; do
@@ -45,7 +45,7 @@ The template declares one guess, and makes another with a value of the run as it
   Remark: <b> is a log
   Remark: a vote is enough: term 1
   [1]
-  $ raftsim merge 1.json 2.json --json both.json -v | pick '^Remark'
+  $ raftsim merge 1.json 2.json --json both.json --junit test.xml -v | pick '^Remark'
   Remark: <b> is a log
   Remark: a vote is enough: term 1
   [1]
@@ -53,6 +53,11 @@ The template declares one guess, and makes another with a value of the run as it
   "guesses":["<b>isalog","avoteisenough:term1"]
   $ pick -o 'Remark: .* log' <page/index.html
   Remark: &#60;b&#62; is a log
+  $ cat sweep.xml test.xml | pick -o 'name="guess" value="[^"]*"'
+  name="guess" value="&lt;b&gt; is a log"
+  name="guess" value="a vote is enough: term 1"
+  name="guess" value="&lt;b&gt; is a log"
+  name="guess" value="a vote is enough: term 1"
 
 ## A guess is a string
 

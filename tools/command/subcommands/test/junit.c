@@ -98,6 +98,9 @@ char *test_verdict_junit(const struct test_verdict *verdict,
 {
     struct junit_suite suite = {.name = "test"};
     add_properties(&suite, verdict);
+    for (size_t i = 0; i < verdict->guesses.count; i++) {
+        junit_add_property(&suite, "guess", verdict->guesses.items[i]);
+    }
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         junit_add(&suite, case_of_topic(verdict, topic, program));
     }
