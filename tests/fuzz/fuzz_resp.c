@@ -63,34 +63,34 @@ static struct reading read_all(struct slice bytes, size_t piece)
 }
 
 /* Skips one line and its string. Returns how many elements it announces. */
-static size_t pass_element(struct slice *answers)
+static size_t pass_element(struct slice *replies)
 {
-    const uint8_t *end = memmem(answers->bytes, answers->size, "\r\n", 2);
-    assert(end != NULL && end > answers->bytes);
-    size_t size = (size_t)(end - answers->bytes);
-    uint8_t kind = answers->bytes[0];
+    const uint8_t *end = memmem(replies->bytes, replies->size, "\r\n", 2);
+    assert(end != NULL && end > replies->bytes);
+    size_t size = (size_t)(end - replies->bytes);
+    uint8_t kind = replies->bytes[0];
     int64_t number = 0;
-    assert(memchr(answers->bytes, '\n', size) == NULL);
+    assert(memchr(replies->bytes, '\n', size) == NULL);
     if (kind != '+' && kind != '-' && kind != '_') {
         assert(kind != 0 && strchr(":$=*%", kind) != NULL);
         assert(
-            resp_number((struct slice){answers->bytes + 1, size - 1}, &number));
+            resp_number((struct slice){replies->bytes + 1, size - 1}, &number));
     }
     size +=
         (kind == '$' || kind == '=') && number >= 0 ? (size_t)number + 4 : 2;
-    assert(size <= answers->size);
-    assert(memcmp(answers->bytes + size - 2, "\r\n", 2) == 0);
-    answers->bytes += size;
-    answers->size -= size;
+    assert(size <= replies->size);
+    assert(memcmp(replies->bytes + size - 2, "\r\n", 2) == 0);
+    replies->bytes += size;
+    replies->size -= size;
     return kind == '*' ? (size_t)number : kind == '%' ? 2 * (size_t)number : 0;
 }
 
-static size_t count_answers(struct slice answers)
+static size_t count_answers(struct slice replies)
 {
     size_t count = 0;
-    for (; answers.size > 0; count++) {
+    for (; replies.size > 0; count++) {
         for (size_t open = 1; open > 0; open--) {
-            open += pass_element(&answers);
+            open += pass_element(&replies);
         }
     }
     return count;
@@ -105,21 +105,21 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct reading reading = read_all(bytes, size);
     assert(read_all(bytes, 1 + size / 64).sum == reading.sum);
 
-    struct buffer answers = {0};
+    struct buffer replies = {0};
     struct server *server = bare_server_new();
     int socket = bare_server_connect(server);
-    bare_server_talk(server, socket, (struct slice){data, size / 2}, &answers);
+    bare_server_talk(server, socket, (struct slice){data, size / 2}, &replies);
     bare_server_talk(server, socket,
                      (struct slice){data + size / 2, size - size / 2},
-                     &answers);
+                     &replies);
     shutdown(socket, SHUT_WR);
-    bare_server_talk(server, socket, (struct slice){0}, &answers);
-    size_t count = count_answers(buffer_slice(&answers));
+    bare_server_talk(server, socket, (struct slice){0}, &replies);
+    size_t count = count_answers(buffer_slice(&replies));
     assert(reading.may_end ? count <= reading.n_answers
                            : count == reading.n_answers);
     assert(server->clients.count == 0);
     close(socket);
     bare_server_free(server);
-    buffer_free(&answers);
+    buffer_free(&replies);
     return 0;
 }

@@ -115,7 +115,7 @@ int bare_server_connect(struct server *server)
 }
 
 void bare_server_talk(struct server *server, int socket, struct slice bytes,
-                      struct buffer *answers)
+                      struct buffer *replies)
 {
     uint8_t room[16384];
     /* A connection is watched from one round on, and read in the next. */
@@ -131,7 +131,7 @@ void bare_server_talk(struct server *server, int socket, struct slice bytes,
         settle(server);
         for (size = recv(socket, room, sizeof room, 0); size > 0;
              size = recv(socket, room, sizeof room, 0)) {
-            buffer_add(answers, room, (size_t)size);
+            buffer_add(replies, room, (size_t)size);
             quiet = 0;
         }
     }

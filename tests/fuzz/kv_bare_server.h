@@ -13,9 +13,9 @@ struct server *bare_server_new(void);
 int bare_server_connect(struct server *server);
 
 /* Runs the server until it has nothing to do, and adds what it answers at this
- * socket to `answers`. Meanwhile `bytes` are sent, as far as it reads them. */
+ * socket to `replies`. Meanwhile `bytes` are sent, as far as it reads them. */
 void bare_server_talk(struct server *server, int socket, struct slice bytes,
-                      struct buffer *answers);
+                      struct buffer *replies);
 
 /* Checks that an image of its state gives the same state, and that clients
  * leave no weight behind. */

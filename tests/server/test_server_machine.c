@@ -47,14 +47,14 @@ static void check(struct machine *machine, enum raft_verdict verdict,
         .data = commands.bytes,
         .size = (uint32_t)commands.size,
     };
-    struct slice answers = machine_apply(machine, 9, &entry);
-    struct byte_reader reader = {.at = answers.bytes, .left = answers.size};
-    struct slice answer = read_slice(&reader);
+    struct slice replies = machine_apply(machine, 9, &entry);
+    struct byte_reader reader = {.at = replies.bytes, .left = replies.size};
+    struct slice reply = read_slice(&reader);
     cr_assert_eq(reader.left, 0);
-    cr_assert_eq(answer.size, strlen(wanted), "%.*s is not %s",
-                 (int)answer.size, (const char *)answer.bytes, wanted);
-    cr_assert(memcmp(answer.bytes, wanted, answer.size) == 0, "%.*s is not %s",
-              (int)answer.size, (const char *)answer.bytes, wanted);
+    cr_assert_eq(reply.size, strlen(wanted), "%.*s is not %s", (int)reply.size,
+                 (const char *)reply.bytes, wanted);
+    cr_assert(memcmp(reply.bytes, wanted, reply.size) == 0, "%.*s is not %s",
+              (int)reply.size, (const char *)reply.bytes, wanted);
     buffer_free(&commands);
 }
 
@@ -247,7 +247,7 @@ Test(server_machine, knows_what_a_transaction_may_hold)
         enum batch_kind kind;
         bool is_known;
     } cases[] = {
-        {2, BATCH_GET, true},          {2, BATCH_SAY, true},
+        {2, BATCH_GET, true},          {2, BATCH_REPLY, true},
         {2, BATCH_ADD, true},          {1, BATCH_ADD, false},
         {3, BATCH_ADD, false},         {2, BATCH_LEAVE, false},
         {2, BATCH_TRANSACTION, false}, {2, BATCH_SET, false},

@@ -13,11 +13,11 @@
 /* This is longer than a server lets a client wait. */
 #define PATIENCE_S 10
 
-static bool fail(struct buffer *answer, const char *why)
+static bool fail(struct buffer *reply, const char *why)
 {
-    answer->size = 0;
-    buffer_print(answer, "%s", why);
-    buffer_add_8(answer, 0);
+    reply->size = 0;
+    buffer_print(reply, "%s", why);
+    buffer_add_8(reply, 0);
     return false;
 }
 
@@ -44,53 +44,53 @@ static int connect_to(const char *text)
     return file;
 }
 
-/* Returns whether the answer is complete. If so, only its content is kept. */
-static bool is_whole(struct buffer *answer)
+/* Returns whether the reply is complete. If so, only its content is kept. */
+static bool is_whole(struct buffer *reply)
 {
-    const char *begin = (const char *)answer->bytes;
-    const char *end = memchr(begin, '\n', answer->size);
+    const char *begin = (const char *)reply->bytes;
+    const char *end = memchr(begin, '\n', reply->size);
     if (end == NULL) {
         return false;
     }
     size_t head = (size_t)(end - begin) + 1;
     if (begin[0] != '$') {
-        answer->size = head - 2;
-        buffer_drop(answer, 1);
+        reply->size = head - 2;
+        buffer_drop(reply, 1);
         return true;
     }
     if (begin[1] == '-') { /* no string at all */
-        answer->size = 0;
+        reply->size = 0;
         return true;
     }
     size_t size = strtoul(begin + 1, NULL, 10);
-    if (answer->size < head + size + 2) {
+    if (reply->size < head + size + 2) {
         return false;
     }
-    answer->size = head + size;
-    buffer_drop(answer, head);
+    reply->size = head + size;
+    buffer_drop(reply, head);
     return true;
 }
 
-static bool receive(int file, struct buffer *answer)
+static bool receive(int file, struct buffer *reply)
 {
     char room[4096];
     bool is_error;
-    answer->size = 0;
+    reply->size = 0;
     do {
         ssize_t size = read(file, room, sizeof room);
         if (size <= 0) {
-            return fail(answer, size == 0         ? "the connection has ended"
-                                : errno == EAGAIN ? "no answer"
-                                                  : strerror(errno));
+            return fail(reply, size == 0         ? "the connection has ended"
+                               : errno == EAGAIN ? "no answer"
+                                                 : strerror(errno));
         }
-        buffer_add(answer, room, (size_t)size);
-        is_error = answer->bytes[0] == '-';
-    } while (!is_whole(answer));
-    buffer_add_8(answer, 0);
+        buffer_add(reply, room, (size_t)size);
+        is_error = reply->bytes[0] == '-';
+    } while (!is_whole(reply));
+    buffer_add_8(reply, 0);
     return !is_error;
 }
 
-bool ask(const char *address, struct buffer *answer, const char *format, ...)
+bool ask(const char *address, struct buffer *reply, const char *format, ...)
 {
     char request[512];
     va_list arguments;
@@ -99,11 +99,11 @@ bool ask(const char *address, struct buffer *answer, const char *format, ...)
     va_end(arguments);
     int file = connect_to(address);
     if (file < 0) {
-        return fail(answer, strerror(errno));
+        return fail(reply, strerror(errno));
     }
     bool done = write(file, request, (size_t)size) == (ssize_t)size &&
                 write(file, "\r\n", 2) == 2;
-    done = done ? receive(file, answer) : fail(answer, strerror(errno));
+    done = done ? receive(file, reply) : fail(reply, strerror(errno));
     close(file);
     return done;
 }

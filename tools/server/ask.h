@@ -4,10 +4,10 @@
 
 #include "tools/server/buffer.h"
 
-/* Sends the words to the server at `address`, and waits for the answer: a
+/* Sends the words to the server at `address`, and waits for the reply: a
  * string, a number or an error, as text with a final 0. Returns false for an
- * error or if no answer comes; `answer` then says why. */
+ * error or if no reply comes; `reply` then says why. */
 __attribute__((format(printf, 3, 4))) bool
-ask(const char *address, struct buffer *answer, const char *format, ...);
+ask(const char *address, struct buffer *reply, const char *format, ...);
 
 #endif

@@ -15,7 +15,7 @@
 /* The address of a server is shorter than this. */
 #define BATCH_MAX_ADDRESS 64u
 
-/* The answers to one batch hold so many bytes of stored values at most. A value
+/* The replies to one batch hold so many bytes of stored values at most. A value
  * is shorter than 1 MiB, so there is always room for BATCH_MAX_VALUES. */
 #define BATCH_MAX_VALUES 16u
 #define BATCH_MAX_VALUE_BYTES ((size_t)BATCH_MAX_VALUES << 20)
@@ -30,13 +30,13 @@ enum batch_kind {
                           that is left; from `raftkv recover` alone */
     BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, and these two: */
     BATCH_GET,         /* key */
-    BATCH_SAY,         /* the answer to a command that needs no data */
+    BATCH_REPLY,       /* the reply to a command that needs no data */
 };
 
 enum batch_flag {
     BATCH_IF_ABSENT = 1,
     BATCH_IF_PRESENT = 2,
-    BATCH_GIVE_OLD = 4, /* the answer is the old value */
+    BATCH_GIVE_OLD = 4, /* the reply is the old value */
     BATCH_FOUNDS = 8,   /* the first server joins, which the others wait for */
 };
 
@@ -62,7 +62,7 @@ struct batch_command batch_read_inner(struct batch_command *transaction);
 /* Returns the next argument, which batch_number() has added. */
 uint64_t batch_read_number(struct batch_command *command);
 
-/* Returns whether the answer to this command can be a stored value. */
+/* Returns whether the reply to this command can be a stored value. */
 bool batch_gives_value(const struct batch_command *command);
 
 /* What commands ask of the batch that holds them. All zero: nothing. */

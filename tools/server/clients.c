@@ -11,7 +11,7 @@
 /* So many bytes are read while earlier requests wait for the cluster. */
 #define READ_AHEAD ((size_t)512 << 10)
 
-/* So many are read while a client does not take its answers. Some libraries
+/* So many are read while a client does not take its replies. Some libraries
  * send a whole pipeline before they read anything. */
 #define MAX_BACKLOG ((size_t)64 << 20)
 

@@ -2,7 +2,7 @@
  * and then identify themselves.
  *
  * After any event, a client is served: its requests are processed as far as
- * possible (requests.h), its answers are sent, and its memory is counted. What
+ * possible (requests.h), its replies are sent, and its memory is counted. What
  * it waits for next follows from its state alone, so no event is missed. */
 #ifndef SERVER_CLIENTS_H
 #define SERVER_CLIENTS_H

@@ -242,7 +242,7 @@ static const struct command commands[] = {
     {"RAFTKV", 2, 7, REFUSED, take_own},
 };
 
-/* Returns the request's command, or NULL with an error as the answer. */
+/* Returns the request's command, or NULL with an error as the reply. */
 static const struct command *find(const struct resp_request *request,
                                   struct buffer *out)
 {
@@ -267,7 +267,7 @@ static const struct command *find(const struct resp_request *request,
     return NULL;
 }
 
-/* Queues a command. An answer that needs no data is made now, and travels with
+/* Queues a command. A reply that needs no data is made now, and travels with
  * the transaction. That includes errors in the arguments, which Redis reports
  * at EXEC. But a feature that raftkv lacks is refused now, like an unknown
  * command: without it, the others would do what the client has not asked
@@ -287,7 +287,7 @@ static void queue(const struct command *command, const struct call *call)
         batch_command(&queued, BATCH_GET, 0, 1);
         buffer_add_slice(&queued, call->request->arguments[1]);
     } else {
-        batch_command(&queued, BATCH_SAY, 0, 1);
+        batch_command(&queued, BATCH_REPLY, 0, 1);
         buffer_add_slice(&queued, buffer_slice(out));
     }
     out->size = 0;

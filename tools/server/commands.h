@@ -7,7 +7,7 @@
 struct server;
 
 enum commands_kind {
-    COMMANDS_NOW,   /* `out` is the answer */
+    COMMANDS_NOW,   /* `out` is the reply */
     COMMANDS_LAST,  /* the same, and the connection ends */
     COMMANDS_LACKS, /* `out` is an error where Redis may have none */
     COMMANDS_READ,  /* the value of the key that is the first argument */

@@ -53,21 +53,21 @@ static pid_t start(const char *folder, int i, const sigset_t *signals)
     return child;
 }
 
-/* Waits for an answer. Returns false if the server or the user gives up. */
+/* Waits for a reply. Returns false if the server or the user gives up. */
 static bool wait_for(pid_t child, int i, const sigset_t *signals)
 {
     const struct timespec pause = {.tv_nsec = 20000000};
-    struct buffer answer = {0};
+    struct buffer reply = {0};
     bool runs = child > 0;
-    bool answers = false;
-    while (runs && !answers) {
+    bool replies = false;
+    while (runs && !replies) {
         int number = sigtimedwait(signals, NULL, &pause);
         runs = number != SIGINT && number != SIGTERM &&
                waitpid(child, NULL, WNOHANG) == 0;
-        answers = runs && ask(addresses[i], &answer, "GET x");
+        replies = runs && ask(addresses[i], &reply, "GET x");
     }
-    buffer_free(&answer);
-    return answers;
+    buffer_free(&reply);
+    return replies;
 }
 
 /* Starts the servers, and returns false if one ends. New ones join one after

@@ -1,5 +1,5 @@
 /* The state that a connection keeps between requests, and the commands that
- * change it. Each function adds the answer to `out`. */
+ * change it. Each function adds the reply to `out`. */
 #ifndef SERVER_DIALOGUE_H
 #define SERVER_DIALOGUE_H
 
@@ -38,7 +38,7 @@ void dialogue_queue(struct dialogue *dialogue, struct slice command,
                     struct buffer *out);
 void dialogue_discard(struct dialogue *dialogue, struct buffer *out);
 
-/* Returns true if `out` is not the answer, but the transaction for a batch. */
+/* Returns true if `out` is not the reply, but the transaction for a batch. */
 bool dialogue_exec(struct dialogue *dialogue, struct buffer *out);
 
 /* Aborts the transaction, if one has begun, after a refused request. */

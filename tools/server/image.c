@@ -16,7 +16,7 @@ size_t machine_image_size(const struct machine *machine)
                   SERVER_SIZE * machine->n_servers + 4 +
                   20 * machine->n_sessions;
     for (size_t i = 0; i < machine->n_sessions; i++) {
-        size += machine->sessions[i].answers.size;
+        size += machine->sessions[i].replies.size;
     }
     return size;
 }
@@ -42,7 +42,7 @@ void machine_image(const struct machine *machine, struct buffer *out)
         const struct machine_session *session = &machine->sessions[i];
         buffer_add_64(out, session->name);
         buffer_add_64(out, session->sequence);
-        buffer_add_slice(out, buffer_slice(&session->answers));
+        buffer_add_slice(out, buffer_slice(&session->replies));
     }
 }
 
@@ -80,8 +80,8 @@ static void load_sessions(struct machine *machine, struct byte_reader *reader)
         struct machine_session *session = &machine->sessions[i];
         session->name = read_64(reader);
         session->sequence = read_64(reader);
-        struct slice answers = read_slice(reader);
-        buffer_add(&session->answers, answers.bytes, answers.size);
+        struct slice replies = read_slice(reader);
+        buffer_add(&session->replies, replies.bytes, replies.size);
     }
 }
 

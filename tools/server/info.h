@@ -1,4 +1,4 @@
-/* The answer to INFO, which `raftkv status` reads: lines of "name:value". */
+/* The reply to INFO, which `raftkv status` reads: lines of "name:value". */
 #ifndef SERVER_INFO_H
 #define SERVER_INFO_H
 

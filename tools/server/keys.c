@@ -139,9 +139,9 @@ static void apply_single(struct map *map, struct batch_command *command,
     } else if (command->kind == BATCH_GET) {
         get(map, read_slice(&command->arguments), room, out);
     } else {
-        assert(command->kind == BATCH_SAY);
-        struct slice answer = read_slice(&command->arguments);
-        buffer_add(out, answer.bytes, answer.size);
+        assert(command->kind == BATCH_REPLY);
+        struct slice reply = read_slice(&command->arguments);
+        buffer_add(out, reply.bytes, reply.size);
     }
 }
 
@@ -153,7 +153,7 @@ struct dry_run {
     const struct map *map;
     struct map sizes; /* a size_t for each key that it has changed */
     size_t total;     /* bytes of all data */
-    size_t answered;  /* bytes of values */
+    size_t replied;   /* bytes of values */
 };
 
 static size_t size_in(const struct dry_run *run, struct slice key)
@@ -182,7 +182,7 @@ static void try_single(struct dry_run *run, struct batch_command *command)
     struct slice key = read_slice(&command->arguments);
     size_t size = size_in(run, key);
     if (batch_gives_value(command) && size != ABSENT) {
-        run->answered += size;
+        run->replied += size;
     }
     if (command->kind == BATCH_SET && applies(command, size != ABSENT)) {
         resize(run, key, read_slice(&command->arguments).size);
@@ -206,12 +206,12 @@ static bool fits(const struct map *map, struct batch_command transaction,
     for (uint32_t i = 0; i < transaction.n_arguments && has_fit; i++) {
         struct batch_command command = batch_read_inner(&transaction);
         try_single(&run, &command);
-        has_fit = run.total <= KEYS_MAX_BYTES && run.answered <= room;
+        has_fit = run.total <= KEYS_MAX_BYTES && run.replied <= room;
     }
     map_free(&run.sizes);
     if (run.total > KEYS_MAX_BYTES) {
         say_full(out);
-    } else if (run.answered > room) {
+    } else if (run.replied > room) {
         resp_error(out,
                    "EXECABORT Transaction discarded because it reads more than "
                    "%zu MiB; split it, or use a pipeline without MULTI",

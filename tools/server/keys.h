@@ -10,9 +10,9 @@
  * may take as long as an election timeout. */
 #define KEYS_MAX_BYTES ((size_t)64 << 20)
 
-/* Applies a SET, DELETE, ADD or TRANSACTION, and adds its answer, in RESP 2, to
- * `out`. Stored values in the answer are taken from `room`, in bytes. Without
- * enough of it, a SET is applied and has no answer, and a transaction is not
+/* Applies a SET, DELETE, ADD or TRANSACTION, and adds its reply, in RESP 2, to
+ * `out`. Stored values in the reply are taken from `room`, in bytes. Without
+ * enough of it, a SET is applied and has no reply, and a transaction is not
  * applied. */
 void keys_apply(struct map *map, struct batch_command *command, size_t *room,
                 struct buffer *out);

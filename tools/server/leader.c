@@ -20,8 +20,8 @@ static struct leader_request *request_of(struct server *server, raft_id from,
     return found;
 }
 
-static void answer(struct server *server, raft_id to, enum peers_kind kind,
-                   struct slice frame)
+static void reply(struct server *server, raft_id to, enum peers_kind kind,
+                  struct slice frame)
 {
     if (to == server->facts.id) {
         writes_receive(server, (uint8_t)kind, frame);
@@ -109,7 +109,7 @@ void leader_rejected(struct server *server, uint64_t tag)
         request_of(server, tag >> 8 & UINT32_MAX, tag & 255);
     struct buffer frame = {0};
     buffer_add_32(&frame, request->lane);
-    answer(server, request->from, PEERS_REFUSED, buffer_slice(&frame));
+    reply(server, request->from, PEERS_REFUSED, buffer_slice(&frame));
     *request = (struct leader_request){0};
     buffer_free(&frame);
 }
@@ -117,7 +117,7 @@ void leader_rejected(struct server *server, uint64_t tag)
 /* Sends the outcome of a request, if this entry belongs to it. */
 static void send_outcome(struct server *server, struct leader_request *request,
                          uint64_t index, const struct raft_entry *entry,
-                         struct slice answers)
+                         struct slice replies)
 {
     struct buffer frame = {0};
     bool opens =
@@ -130,26 +130,26 @@ static void send_outcome(struct server *server, struct leader_request *request,
      * leader's own lanes and for long answers, and it may find answers that the
      * leader has not kept. */
     if (!opens && (!is_command || request->from == server->facts.id ||
-                   answers.size == 0 || answers.size > RESP_MAX_BYTES)) {
+                   replies.size == 0 || replies.size > RESP_MAX_BYTES)) {
         return;
     }
     buffer_add_32(&frame, request->lane);
     buffer_add_64(&frame, opens ? index : request->session);
     buffer_add_64(&frame, request->sequence);
-    buffer_add(&frame, answers.bytes, opens ? 0 : answers.size);
-    answer(server, request->from, opens ? PEERS_OPENED : PEERS_APPLIED,
-           buffer_slice(&frame));
+    buffer_add(&frame, replies.bytes, opens ? 0 : replies.size);
+    reply(server, request->from, opens ? PEERS_OPENED : PEERS_APPLIED,
+          buffer_slice(&frame));
     *request = (struct leader_request){0};
     buffer_free(&frame);
 }
 
 void leader_applied(struct server *server, uint64_t index,
-                    const struct raft_entry *entry, struct slice answers)
+                    const struct raft_entry *entry, struct slice replies)
 {
     for (size_t i = 0; i < LEADER_REQUESTS; i++) {
         if (server->leader.requests[i].from != RAFT_NONE) {
             send_outcome(server, &server->leader.requests[i], index, entry,
-                         answers);
+                         replies);
         }
     }
 }

@@ -34,13 +34,13 @@ void leader_propose(struct server *server, raft_id from, uint32_t lane,
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
                     struct slice frame);
 
-/* Take the node's answer to a request. */
+/* Take the node's reply to a request. */
 void leader_accepted(struct server *server, uint64_t tag,
                      struct raft_position position);
 void leader_rejected(struct server *server, uint64_t tag);
 
-/* Notes that an entry was applied, with these answers. */
+/* Notes that an entry was applied, with these replies. */
 void leader_applied(struct server *server, uint64_t index,
-                    const struct raft_entry *entry, struct slice answers);
+                    const struct raft_entry *entry, struct slice replies);
 
 #endif

@@ -10,7 +10,7 @@
 #include "tools/server/resp.h"
 
 /* Longer answers are not kept; a repeated request gets an error. */
-#define MAX_KEPT_ANSWERS ((size_t)64 << 10)
+#define MAX_KEPT_REPLIES ((size_t)64 << 10)
 
 /* --- servers -------------------------------------------------------------- */
 
@@ -37,7 +37,7 @@ static size_t count_present(const struct machine *machine)
     return present;
 }
 
-/* Returns true, with an answer, if this server has joined or must not join. */
+/* Returns true, with a reply, if this server has joined or must not join. */
 static bool is_known(const struct machine *machine,
                      const struct machine_server *server, struct buffer *out)
 {
@@ -158,7 +158,7 @@ static void apply_command(struct machine *machine,
         stay_alone(machine, command, out);
         return;
     case BATCH_GET:
-    case BATCH_SAY:
+    case BATCH_REPLY:
         break;
     }
     command->arguments.failed = true;
@@ -178,7 +178,7 @@ static void apply_batch(struct machine *machine, uint64_t index,
                         struct slice batch)
 {
     struct byte_reader reader = {.at = batch.bytes, .left = batch.size};
-    struct buffer *out = &machine->answers;
+    struct buffer *out = &machine->replies;
     size_t room = BATCH_MAX_VALUE_BYTES;
     uint32_t format = read_32(&reader);
     if (format < 1 || format > BATCH_FORMAT) {
@@ -222,7 +222,7 @@ static void open_session(struct machine *machine, uint64_t name,
 {
     struct machine_session *old = find_session(machine, closed);
     if (old != NULL) {
-        buffer_free(&old->answers);
+        buffer_free(&old->replies);
         size_t after =
             machine->n_sessions - (size_t)(old - machine->sessions) - 1;
         memmove(old, old + 1, after * sizeof *old);
@@ -240,28 +240,28 @@ static struct slice apply_in_session(struct machine *machine, uint64_t index,
                                      const struct raft_entry *entry)
 {
     struct machine_session *session = find_session(machine, entry->session);
-    struct buffer *answers = &machine->answers;
+    struct buffer *replies = &machine->replies;
     assert(session != NULL);
     if (entry->verdict == RAFT_REPEATED) {
         return session->sequence == entry->sequence
-                   ? buffer_slice(&session->answers)
+                   ? buffer_slice(&session->replies)
                    : (struct slice){0};
     }
-    answers->size = 0;
+    replies->size = 0;
     apply_batch(machine, index, (struct slice){entry->data, entry->size});
     session->sequence = entry->sequence;
-    session->answers.size = 0;
-    if (answers->size <= MAX_KEPT_ANSWERS) {
-        buffer_add(&session->answers, answers->bytes, answers->size);
+    session->replies.size = 0;
+    if (replies->size <= MAX_KEPT_REPLIES) {
+        buffer_add(&session->replies, replies->bytes, replies->size);
     }
-    return buffer_slice(answers);
+    return buffer_slice(replies);
 }
 
 struct slice machine_apply(struct machine *machine, uint64_t index,
                            const struct raft_entry *entry)
 {
-    if (machine->answers.capacity > RESP_MAX_BYTES) {
-        buffer_free(&machine->answers);
+    if (machine->replies.capacity > RESP_MAX_BYTES) {
+        buffer_free(&machine->replies);
     }
     switch (entry->kind) {
     case RAFT_ENTRY_COMMAND:
@@ -282,10 +282,10 @@ void machine_free(struct machine *machine)
 {
     map_free(&machine->map);
     for (size_t i = 0; i < machine->n_sessions; i++) {
-        buffer_free(&machine->sessions[i].answers);
+        buffer_free(&machine->sessions[i].replies);
     }
     memory_resize(machine->sessions, 0);
     memory_resize(machine->servers, 0);
-    buffer_free(&machine->answers);
+    buffer_free(&machine->replies);
     *machine = (struct machine){.n_changes = machine->n_changes + 1};
 }

@@ -1,5 +1,5 @@
 /* The state machine. It holds the keys with their values, the cluster's servers
- * with their addresses, and the latest answers of each session. An entry of the
+ * with their addresses, and the latest replies of each session. An entry of the
  * log is a batch. */
 #ifndef SERVER_MACHINE_H
 #define SERVER_MACHINE_H
@@ -17,11 +17,11 @@ struct machine_server {
     bool is_gone;
 };
 
-/* The answers to a session's latest batch, in case that comes again. */
+/* The replies to a session's latest batch, in case that comes again. */
 struct machine_session {
     uint64_t name;
     uint64_t sequence;
-    struct buffer answers;
+    struct buffer replies;
 };
 
 /* All zero is an empty one. */
@@ -32,13 +32,13 @@ struct machine {
     uint64_t n_changes;               /* changes of `servers` since the start */
     struct machine_session *sessions; /* sorted by name */
     size_t n_sessions;
-    struct buffer answers;
+    struct buffer replies;
 };
 
-/* Applies an entry, and returns the answers to its commands, each with its size
+/* Applies an entry, and returns the replies to its commands, each with its size
  * in 4 bytes before it. A repeated entry gets those of the first time, if they
  * are known. They are valid until the next call, and hold at most
- * BATCH_MAX_VALUE_BYTES of stored values; an answer without room is empty. */
+ * BATCH_MAX_VALUE_BYTES of stored values; a reply without room is empty. */
 struct slice machine_apply(struct machine *machine, uint64_t index,
                            const struct raft_entry *entry);
 

@@ -66,9 +66,9 @@ static void begin_log(struct server *server, uint64_t index)
 static void apply(struct server *server, uint64_t index,
                   const struct raft_entry *entry)
 {
-    struct slice answers = machine_apply(&server->machine, index, entry);
-    leader_applied(server, index, entry, answers);
-    writes_applied(server, entry, answers);
+    struct slice replies = machine_apply(&server->machine, index, entry);
+    leader_applied(server, index, entry, replies);
+    writes_applied(server, entry, replies);
     server->log_bytes += entry->size + 64;
     server->recent_bytes += entry->size + 64;
     if (server->recent_bytes >= KEEP_BYTES) {

@@ -25,7 +25,7 @@
 #define PAUSE_US ((uint64_t)100000)
 #define SHORT_PAUSE_US ((uint64_t)10000)
 
-/* A connection without an answer for so long is closed. So a link that was cut
+/* A connection without a reply for so long is closed. So a link that was cut
  * is back soon after the network is, and not only when TCP tries again. */
 #define SILENCE_US ((uint64_t)1000000)
 
@@ -39,7 +39,7 @@ struct peers_link {
     bool is_writing;
     uint64_t since_us;
     struct buffer written;
-    char room[512]; /* for its answer to the greeting */
+    char room[512]; /* for its reply to the greeting */
     size_t n_read;
 };
 
@@ -297,24 +297,24 @@ void peers_renew(struct server *server)
 }
 
 raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
-                    struct buffer *answer)
+                    struct buffer *reply)
 {
     int64_t from;
     int64_t to;
     char cluster[24];
     snprintf(cluster, sizeof cluster, "%" PRIu64, server->facts.cluster);
     if (n != 5 || !resp_is(words[0], PEERS_VERSION)) {
-        resp_error(answer, "ERR this server speaks version " PEERS_VERSION
-                           " of what servers say to each other");
+        resp_error(reply, "ERR this server speaks version " PEERS_VERSION
+                          " of what servers say to each other");
     } else if (!resp_is(words[1], cluster)) {
-        resp_error(answer, "ERR this server is one of another cluster");
+        resp_error(reply, "ERR this server is one of another cluster");
     } else if (!resp_number(words[2], &from) || !resp_number(words[3], &to) ||
                from < 1 || from > UINT32_MAX ||
                (uint64_t)to != server->facts.id || from == to ||
                words[4].size >= BATCH_MAX_ADDRESS) {
-        resp_error(answer, "ERR this is server %" PRIu64, server->facts.id);
+        resp_error(reply, "ERR this is server %" PRIu64, server->facts.id);
     } else if (members_is_gone(server, (raft_id)from)) {
-        resp_error(answer,
+        resp_error(reply,
                    "GONE server %" PRId64 " was removed from the cluster",
                    from);
     } else {
@@ -323,7 +323,7 @@ raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
             snprintf(peer->address, sizeof peer->address, "%.*s",
                      (int)words[4].size, (const char *)words[4].bytes);
         }
-        resp_line(answer, "OK");
+        resp_line(reply, "OK");
         return peer->id;
     }
     return RAFT_NONE;

@@ -2,7 +2,7 @@
  * sends on that link. Replies come over the other server's link.
  *
  * A link begins like a client's: RAFTKV LINK VERSION CLUSTER FROM TO ADDRESS,
- * all as text. After the answer +OK follow frames: the size of the payload in 4
+ * all as text. After the reply +OK follow frames: the size of the payload in 4
  * bytes, the kind in one, and the payload. */
 #ifndef SERVER_PEERS_H
 #define SERVER_PEERS_H
@@ -85,7 +85,7 @@ void peers_flush(struct server *server);
 /* Answers the greeting of another server, given its words from VERSION on.
  * Returns its id, or RAFT_NONE if it is refused. */
 raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
-                    struct buffer *answer);
+                    struct buffer *reply);
 
 /* Takes the complete frames and returns their size, or more than the size of
  * `bytes` if they are malformed. */

@@ -1,5 +1,5 @@
 /* Linearizable reads. This server answers a GET itself, once the node has
- * confirmed that its state machine is as new as any answer that a client got
+ * confirmed that its state machine is as new as any reply that a client got
  * before the GET came.
  *
  * Queries to the node are numbered. A client needs a yes to any query that was
@@ -23,7 +23,7 @@ struct reads {
     uint64_t permitted;   /* the latest query that got a yes */
     uint64_t
         forgotten;   /* the latest query to an earlier node of this process */
-    uint32_t n_open; /* queries without an answer */
+    uint32_t n_open; /* queries without a reply */
 };
 
 /* Makes the client wait for requests_resume(). Returns its query's number. */
@@ -36,7 +36,7 @@ bool reads_are_permitted(const struct server *server, uint64_t query);
 /* Makes a query for the clients that wait. */
 void reads_send(struct server *server);
 
-/* Take the node's answer to a query. */
+/* Take the node's reply to a query. */
 void reads_ready(struct server *server, uint64_t tag);
 void reads_rejected(struct server *server, uint64_t tag);
 

@@ -227,16 +227,16 @@ void requests_resume(struct kv_client *client)
     clients_touch(client);
 }
 
-void requests_answer(struct kv_client *client, struct byte_reader *answers)
+void requests_reply(struct kv_client *client, struct byte_reader *replies)
 {
     struct buffer *out = &client->connection.out;
     for (uint32_t i = 0; i < client->requests.run.n_commands; i++) {
-        struct slice answer = read_slice(answers);
-        if (answer.size == 0) {
+        struct slice reply = read_slice(replies);
+        if (reply.size == 0) {
             resp_error(out,
                        "LOST the command was applied, but its answer is lost");
         } else {
-            resp_translate(out, answer, client->requests.dialogue.protocol);
+            resp_translate(out, reply, client->requests.dialogue.protocol);
         }
     }
     requests_resume(client);

@@ -1,12 +1,12 @@
 /* A client's requests, processed in their order.
  *
  * A client waits for one thing at a time, and its later requests wait too: for
- * the answers to a run of writes, which travels in one entry of the log, or for
- * permission to read. Only this module adds to its answers. So they are in the
+ * the replies to a run of writes, which travels in one entry of the log, or for
+ * permission to read. Only this module adds to its replies. So they are in the
  * order of its requests, whatever the cluster does.
  *
  * A GET stays among the unread bytes until it is permitted and the client has
- * room for its answer. So a long pipeline holds few answers at a time. */
+ * room for its reply. So a long pipeline holds few replies at a time. */
 #ifndef SERVER_REQUESTS_H
 #define SERVER_REQUESTS_H
 
@@ -18,10 +18,10 @@
 /* What is needed before the next request can be processed. */
 enum requests_need {
     REQUESTS_INPUT,   /* the rest of that request */
-    REQUESTS_ROOM,    /* the client has to read answers first */
+    REQUESTS_ROOM,    /* the client has to read replies first */
     REQUESTS_CLUSTER, /* it waits in a queue of reads.h or writes.h */
     REQUESTS_LINK,    /* it is another server, and frames follow */
-    REQUESTS_END,     /* it has all the answers that it will get */
+    REQUESTS_END,     /* it has all the replies that it will get */
 };
 
 struct requests {
@@ -49,9 +49,9 @@ void requests_open(struct kv_client *client, uint64_t id);
 bool requests_take(struct kv_client *client);
 
 /* End the wait of a client: each takes it out of its queue and touches it.
- * `answers` is at the first answer to its run; `why` must stay valid. */
+ * `replies` is at the first reply to its run; `why` must stay valid. */
 void requests_resume(struct kv_client *client);
-void requests_answer(struct kv_client *client, struct byte_reader *answers);
+void requests_reply(struct kv_client *client, struct byte_reader *replies);
 void requests_fail(struct kv_client *client, const char *why);
 
 /* Fails a client that has waited too long. */

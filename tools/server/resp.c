@@ -115,29 +115,29 @@ void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol)
 }
 
 /* Returns the size of the first line, with the string that it announces. */
-static size_t element_size(struct slice answer)
+static size_t element_size(struct slice reply)
 {
-    const uint8_t *end = memchr(answer.bytes, '\n', answer.size);
-    size_t size = end == NULL ? answer.size : (size_t)(end - answer.bytes) + 1;
+    const uint8_t *end = memchr(reply.bytes, '\n', reply.size);
+    size_t size = end == NULL ? reply.size : (size_t)(end - reply.bytes) + 1;
     uint64_t string;
-    if ((answer.bytes[0] == '$' || answer.bytes[0] == '=') && size > 3 &&
-        resp_unsigned((struct slice){answer.bytes + 1, size - 3}, &string)) {
-        size += string < answer.size ? (size_t)string + 2 : answer.size;
+    if ((reply.bytes[0] == '$' || reply.bytes[0] == '=') && size > 3 &&
+        resp_unsigned((struct slice){reply.bytes + 1, size - 3}, &string)) {
+        size += string < reply.size ? (size_t)string + 2 : reply.size;
     }
-    return size < answer.size ? size : answer.size;
+    return size < reply.size ? size : reply.size;
 }
 
-void resp_translate(struct buffer *out, struct slice answer,
+void resp_translate(struct buffer *out, struct slice reply,
                     enum resp_protocol protocol)
 {
-    while (answer.size > 0) {
-        size_t size = protocol == RESP_2 ? answer.size : element_size(answer);
-        if (resp_is((struct slice){answer.bytes, size}, "$-1\r\n")) {
+    while (reply.size > 0) {
+        size_t size = protocol == RESP_2 ? reply.size : element_size(reply);
+        if (resp_is((struct slice){reply.bytes, size}, "$-1\r\n")) {
             resp_null(out, protocol);
         } else {
-            buffer_add(out, answer.bytes, size);
+            buffer_add(out, reply.bytes, size);
         }
-        answer.bytes += size;
-        answer.size -= size;
+        reply.bytes += size;
+        reply.size -= size;
     }
 }

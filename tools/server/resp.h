@@ -1,5 +1,5 @@
 /* The protocol of Redis, RESP 2 and 3: requests as they come from a client
- * (resp_parse.c), and answers. */
+ * (resp_parse.c), and replies. */
 #ifndef SERVER_RESP_H
 #define SERVER_RESP_H
 
@@ -21,10 +21,10 @@ struct resp_rest {
 
 struct resp_request {
     struct slice arguments[RESP_MAX_ARGUMENTS]; /* the first is the command */
-    size_t n_arguments;           /* 0: bytes that get no answer */
-    size_t size;                  /* the bytes that were read */
+    size_t n_arguments;                         /* 0: bytes that get no reply */
+    size_t size;                                /* the bytes that were read */
     struct resp_rest rest;        /* what is to be dropped after those */
-    const char *problem;          /* the answer, if it is too large or broken */
+    const char *problem;          /* the reply, if it is too large or broken */
     uint8_t words[RESP_MAX_LINE]; /* the words of a line, without quotes */
 };
 
@@ -53,7 +53,7 @@ bool resp_unsigned(struct slice argument, uint64_t *number);
 
 enum resp_protocol { RESP_2 = 2, RESP_3 };
 
-/* Add an answer. An error begins with a word in capitals, such as "ERR". */
+/* Add a reply. An error begins with a word in capitals, such as "ERR". */
 void resp_line(struct buffer *out, const char *text);
 __attribute__((format(printf, 2, 3))) void resp_error(struct buffer *out,
                                                       const char *format, ...);
@@ -69,8 +69,8 @@ void resp_text(struct buffer *out, struct slice text,
 void resp_array(struct buffer *out, size_t n);
 void resp_map(struct buffer *out, size_t n_pairs, enum resp_protocol protocol);
 
-/* Adds an answer of the state machine, whose nulls are those of RESP 2. */
-void resp_translate(struct buffer *out, struct slice answer,
+/* Adds a reply of the state machine, whose nulls are those of RESP 2. */
+void resp_translate(struct buffer *out, struct slice reply,
                     enum resp_protocol protocol);
 
 #endif

@@ -103,22 +103,22 @@ static bool found(struct folder *folder, struct table_content *content)
  * it refuses. */
 static bool ask_for_number(struct table_facts *facts, const char *address)
 {
-    struct buffer answer = {0};
+    struct buffer reply = {0};
     bool has_said = false;
     bool done = false;
     while (!done) {
-        done = ask(address, &answer, "RAFTKV CLUSTER");
+        done = ask(address, &reply, "RAFTKV CLUSTER");
         if (done) {
-            facts->cluster = strtoull((const char *)answer.bytes, NULL, 10);
-            done = ask(address, &answer, "RAFTKV JOIN %s %" PRIu64,
+            facts->cluster = strtoull((const char *)reply.bytes, NULL, 10);
+            done = ask(address, &reply, "RAFTKV JOIN %s %" PRIu64,
                        facts->address, facts->identity);
         }
         bool is_refused =
-            !done && strncmp((const char *)answer.bytes, "ERR ", 4) == 0;
+            !done && strncmp((const char *)reply.bytes, "ERR ", 4) == 0;
         if (!done && !has_said) {
             fprintf(stderr, "raftkv: cannot join the cluster at %s%s: %s\n",
                     address, is_refused ? "" : " yet",
-                    (const char *)answer.bytes);
+                    (const char *)reply.bytes);
             has_said = true;
         }
         if (is_refused) {
@@ -126,8 +126,8 @@ static bool ask_for_number(struct table_facts *facts, const char *address)
         }
         usleep(done ? 0 : 200000);
     }
-    facts->id = done ? strtoull((const char *)answer.bytes, NULL, 10) : 0;
-    buffer_free(&answer);
+    facts->id = done ? strtoull((const char *)reply.bytes, NULL, 10) : 0;
+    buffer_free(&reply);
     return done;
 }
 

@@ -78,7 +78,7 @@ struct server {
     uv_signal_t signals[2];
 };
 
-/* The kind of input that an answer of the node belongs to. */
+/* The kind of input that a reply of the node belongs to. */
 enum server_tag {
     SERVER_PROPOSAL,
     SERVER_SESSION,

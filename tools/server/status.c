@@ -79,7 +79,7 @@ int command_status(int argc, char **argv)
 int command_remove(int argc, char **argv)
 {
     const char *address = argc > 2 ? argv[2] : DEFAULT_ADDRESS;
-    struct buffer answer = {0};
+    struct buffer reply = {0};
     uint64_t id;
     if (argc < 2 || argc > 3) {
         return usage_error(
@@ -91,11 +91,11 @@ int command_remove(int argc, char **argv)
     if (options_check_address(address) != 0) {
         return 2;
     }
-    if (!ask(address, &answer, "RAFTKV REMOVE %" PRIu64, id)) {
-        fprintf(stderr, "raftkv: %s\n", (const char *)answer.bytes);
+    if (!ask(address, &reply, "RAFTKV REMOVE %" PRIu64, id)) {
+        fprintf(stderr, "raftkv: %s\n", (const char *)reply.bytes);
         return 1;
     }
     printf("server %" PRIu64 " leaves the cluster\n", id);
-    buffer_free(&answer);
+    buffer_free(&reply);
     return 0;
 }

@@ -7,7 +7,7 @@
 #define MAX_RUN ((size_t)512 << 10)
 #define MAX_BATCH ((size_t)1 << 20)
 
-/* A batch is sent again so long after a refusal, or without an answer. */
+/* A batch is sent again so long after a refusal, or without a reply. */
 #define PAUSE_US ((uint64_t)20000)
 #define SILENCE_US ((uint64_t)1000000)
 
@@ -186,10 +186,10 @@ static bool is_sent(const struct writes_lane *lane, uint64_t session,
            lane->sequence == sequence && lane->batch.size > 0;
 }
 
-/* Hands out the answers, and drops those of clients that have left. */
-static void applied(struct writes_lane *lane, struct slice answers)
+/* Hands out the replies, and drops those of clients that have left. */
+static void applied(struct writes_lane *lane, struct slice replies)
 {
-    struct byte_reader reader = {.at = answers.bytes, .left = answers.size};
+    struct byte_reader reader = {.at = replies.bytes, .left = replies.size};
     uint32_t n_read = 0;
     lane->moved_us = server_now_us();
     while (lane->sent.first != NULL) {
@@ -198,13 +198,13 @@ static void applied(struct writes_lane *lane, struct slice answers)
             read_slice(&reader);
         }
         n_read += client->requests.run.n_commands;
-        requests_answer(client, &reader);
+        requests_reply(client, &reader);
     }
     buffer_clear(&lane->batch);
 }
 
 void writes_applied(struct server *server, const struct raft_entry *entry,
-                    struct slice answers)
+                    struct slice replies)
 {
     for (size_t i = 0; i < WRITES_LANES; i++) {
         struct writes_lane *lane = &server->writes.lanes[i];
@@ -213,7 +213,7 @@ void writes_applied(struct server *server, const struct raft_entry *entry,
             if (entry->verdict == RAFT_EXPIRED) {
                 expired(lane);
             } else {
-                applied(lane, answers);
+                applied(lane, replies);
             }
         }
     }

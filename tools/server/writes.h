@@ -50,10 +50,10 @@ struct writes {
 bool writes_extend(struct writes_run *run, struct slice command);
 void writes_clear(struct writes_run *run);
 
-/* Queues the client's run, until requests_answer() or requests_fail(). */
+/* Queues the client's run, until requests_reply() or requests_fail(). */
 void writes_wait(struct server *server, struct kv_client *client);
 
-/* Submits a command of the server itself, and drops its answer. The command is
+/* Submits a command of the server itself, and drops its reply. The command is
  * dropped if the first lane is busy. */
 void writes_offer(struct server *server, struct slice command);
 
@@ -63,9 +63,9 @@ void writes_send(struct server *server);
 /* Takes the leader's reply: PEERS_OPENED, PEERS_APPLIED or PEERS_REFUSED. */
 void writes_receive(struct server *server, uint8_t kind, struct slice frame);
 
-/* Notes that an entry was applied here, with these answers. */
+/* Notes that an entry was applied here, with these replies. */
 void writes_applied(struct server *server, const struct raft_entry *entry,
-                    struct slice answers);
+                    struct slice replies);
 
 /* Notes that a snapshot came in place of entries. */
 void writes_restored(struct server *server);
