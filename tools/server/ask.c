@@ -11,7 +11,7 @@
 #include "tools/server/addresses.h"
 
 /* This is longer than a server lets a client wait. */
-#define PATIENCE_S 10
+#define TIMEOUT_S 10
 
 static bool fail(struct buffer *reply, const char *why)
 {
@@ -24,17 +24,17 @@ static bool fail(struct buffer *reply, const char *why)
 static int connect_to(const char *text)
 {
     struct sockaddr_storage address;
-    const struct timeval patience = {.tv_sec = PATIENCE_S};
+    const struct timeval timeout = {.tv_sec = TIMEOUT_S};
     if (!address_parse(text, &address)) {
         errno = EINVAL;
         return -1;
     }
     int file = socket(address.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (file >= 0 &&
-        (setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, &patience,
-                    sizeof patience) != 0 ||
-         setsockopt(file, SOL_SOCKET, SO_SNDTIMEO, &patience,
-                    sizeof patience) != 0 ||
+        (setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout) !=
+             0 ||
+         setsockopt(file, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout) !=
+             0 ||
          connect(file, (struct sockaddr *)&address, sizeof address) != 0)) {
         int reason = errno;
         close(file);

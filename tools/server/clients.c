@@ -293,7 +293,7 @@ void clients_open(struct server *server, int socket)
 static bool is_still(const struct kv_client *client)
 {
     return uv_now(&client->server->loop) - client->connection.sent_ms >=
-           SERVER_PATIENCE_US / 1000;
+           SERVER_TIMEOUT_US / 1000;
 }
 
 /* Returns whether neither side reads. A client that is blocked in sending would

@@ -270,7 +270,7 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
     if (requests->run.n_commands > 0 && moved_us > since_us) {
         since_us = moved_us;
     }
-    if (now_us >= since_us + SERVER_PATIENCE_US) {
+    if (now_us >= since_us + SERVER_TIMEOUT_US) {
         requests_fail(client, client->server->view.leader == RAFT_NONE
                                   ? "the cluster has no leader"
                                   : "the cluster did not answer in time");

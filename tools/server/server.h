@@ -35,7 +35,7 @@
 #include "tools/server/writes.h"
 
 /* A client gets an error if the cluster makes no progress for this time. */
-#define SERVER_PATIENCE_US ((uint64_t)5000000)
+#define SERVER_TIMEOUT_US ((uint64_t)5000000)
 
 #define SERVER_DISK_FAILED "the disk of this server has failed"
 
