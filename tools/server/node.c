@@ -268,7 +268,7 @@ bool node_start(struct server *server)
     machine_free(&server->machine);
     begin_log(server, 0);
     server->disk = (struct store_status){0};
-    server->store = store_start(folder, &server->news);
+    server->store = store_start(folder, &server->progress);
     struct raft_input input = {.kind = RAFT_INPUT_START};
     server_give(server, &input);
     return true;
@@ -288,13 +288,13 @@ void node_stop(struct server *server)
     }
 }
 
-void node_look_at_disk(struct server *server)
+void node_poll_disk(struct server *server)
 {
     if (server->store == NULL) {
         return;
     }
     uint64_t durable = server->disk.durable;
-    store_look(server->store, &server->disk);
+    store_poll(server->store, &server->disk);
     if (server->disk.durable > durable) {
         struct raft_input input = {.kind = RAFT_INPUT_WRITTEN};
         input.written.write_id = server->disk.durable;
@@ -314,7 +314,7 @@ void node_look_at_disk(struct server *server)
 void node_tick(struct server *server)
 {
     uint64_t now_us = server_now_us();
-    node_look_at_disk(server); /* a disk that hangs sends no signal */
+    node_poll_disk(server); /* a disk that hangs sends no signal */
     if (server->raft == NULL && now_us >= server->again_us) {
         server->again_us = now_us + RETRY_US;
         if (node_start(server)) {

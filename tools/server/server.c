@@ -75,9 +75,9 @@ static void on_settle(uv_prepare_t *handle)
     server_settle(handle->data);
 }
 
-static void on_news(uv_async_t *handle)
+static void on_disk_progress(uv_async_t *handle)
 {
-    node_look_at_disk(handle->data);
+    node_poll_disk(handle->data);
 }
 
 /* Shuts down in steps. It first transfers the leadership, because no other
@@ -142,11 +142,11 @@ static void open_loop(struct server *server)
     uv_loop_init(&server->loop);
     uv_timer_init(&server->loop, &server->deadline);
     uv_timer_init(&server->loop, &server->tick);
-    uv_async_init(&server->loop, &server->news, on_news);
+    uv_async_init(&server->loop, &server->progress, on_disk_progress);
     uv_prepare_init(&server->loop, &server->settle);
     server->deadline.data = server;
     server->tick.data = server;
-    server->news.data = server;
+    server->progress.data = server;
     server->settle.data = server;
     uv_timer_start(&server->tick, on_tick, 0, TICK_MS);
     uv_prepare_start(&server->settle, on_settle);
@@ -168,7 +168,7 @@ int server_run(struct server *server, int socket)
     server_say(server, "listens on %s", server->facts.listen);
     uv_run(&server->loop, UV_RUN_DEFAULT);
     clients_serve(server); /* sends the last answers */
-    node_look_at_disk(server);
+    node_poll_disk(server);
     if (server->disk.busy_since_us != 0 &&
         server_now_us() - server->disk.busy_since_us > SHUTDOWN_US) {
         server_say(server, "the disk does not answer; ended without it");

@@ -73,7 +73,7 @@ struct server {
     uv_timer_t deadline;       /* the node's timer */
     uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;
-    uv_async_t news; /* the disk has finished a commit, or failed */
+    uv_async_t progress; /* the disk has finished a commit, or failed */
     uv_prepare_t settle;
     uv_signal_t signals[2];
 };

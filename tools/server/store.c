@@ -19,7 +19,7 @@ struct job {
 
 struct store {
     struct folder *folder;
-    uv_async_t *news;
+    uv_async_t *progress;
     uv_thread_t thread;
 
     uv_mutex_t mutex; /* guards the fields below */
@@ -79,10 +79,10 @@ void store_facts(struct store *store, const struct table_facts *facts)
     add_job(store, job);
 }
 
-void store_look(struct store *store, struct store_status *news)
+void store_poll(struct store *store, struct store_status *progress)
 {
     uv_mutex_lock(&store->mutex);
-    *news = store->state;
+    *progress = store->state;
     uv_mutex_unlock(&store->mutex);
 }
 
@@ -145,7 +145,7 @@ static void report(struct store *store, uint64_t durable, const char *problem)
         store->state.busy_since_us = 0;
     }
     uv_mutex_unlock(&store->mutex);
-    uv_async_send(store->news);
+    uv_async_send(store->progress);
 }
 
 /* Returns the id of the latest write among them, or 0 if there is none. */
@@ -196,11 +196,11 @@ static void run(void *argument)
     table_close(&table);
 }
 
-struct store *store_start(struct folder *folder, uv_async_t *news)
+struct store *store_start(struct folder *folder, uv_async_t *progress)
 {
     struct store *store = memory_new(sizeof *store);
     store->folder = folder;
-    store->news = news;
+    store->progress = progress;
     store->last = &store->first;
     if (uv_mutex_init(&store->mutex) != 0 ||
         uv_cond_init(&store->has_work) != 0 ||

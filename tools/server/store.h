@@ -12,10 +12,10 @@
 
 struct store;
 
-/* Starts the thread, which signals `news` after each commit and each error. The
- * folder belongs to it until it is stopped. Ends the process if no thread can
- * be started. */
-struct store *store_start(struct folder *folder, uv_async_t *news);
+/* Starts the thread, which signals `progress` after each commit and each error.
+ * The folder belongs to it until it is stopped. Ends the process if no thread
+ * can be started. */
+struct store *store_start(struct folder *folder, uv_async_t *progress);
 
 /* Takes a copy of the write, except for the bytes of a snapshot: those stay
  * where they are until the write is reported as durable. */
@@ -31,7 +31,7 @@ struct store_status {
     uint64_t busy_since_us; /* a time of uv_hrtime(); 0: it is idle */
 };
 
-void store_look(struct store *store, struct store_status *news);
+void store_poll(struct store *store, struct store_status *progress);
 
 /* Waits for the commit in progress, drops later writes, and frees the store. */
 void store_stop(struct store *store);
