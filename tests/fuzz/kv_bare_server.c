@@ -74,13 +74,13 @@ void table_content_free(struct table_content *content)
 
 /* --- the server ----------------------------------------------------------- */
 
-static void settle(struct server *server)
+static void flush(struct server *server)
 {
     uv_run(&server->loop, UV_RUN_NOWAIT);
-    server_settle(server);
+    server_flush(server);
     while (server->store->durable > server->disk.durable) {
         node_look_at_disk(server);
-        server_settle(server);
+        server_flush(server);
     }
 }
 
@@ -99,9 +99,9 @@ struct server *bare_server_new(void)
     assert(node_start(server));
     now_ns *= 2;
     server_give(server, &timer);
-    settle(server);
+    flush(server);
     members_tick(server);
-    settle(server);
+    flush(server);
     assert(server->view.role == RAFT_LEADER && server->machine.n_servers == 1);
     return server;
 }
@@ -128,7 +128,7 @@ void bare_server_talk(struct server *server, int socket, struct slice bytes,
             bytes.size -= (size_t)size;
             quiet = 0;
         }
-        settle(server);
+        flush(server);
         for (size = recv(socket, room, sizeof room, 0); size > 0;
              size = recv(socket, room, sizeof room, 0)) {
             buffer_add(replies, room, (size_t)size);

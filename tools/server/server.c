@@ -59,7 +59,7 @@ void server_receive(struct server *server, raft_id from, uint8_t kind,
 
 /* --- the loop ------------------------------------------------------------- */
 
-void server_settle(struct server *server)
+void server_flush(struct server *server)
 {
     do {
         clients_serve(server);
@@ -70,9 +70,9 @@ void server_settle(struct server *server)
     peers_flush(server);
 }
 
-static void on_settle(uv_prepare_t *handle)
+static void on_flush(uv_prepare_t *handle)
 {
-    server_settle(handle->data);
+    server_flush(handle->data);
 }
 
 static void on_disk_progress(uv_async_t *handle)
@@ -143,13 +143,13 @@ static void open_loop(struct server *server)
     uv_timer_init(&server->loop, &server->deadline);
     uv_timer_init(&server->loop, &server->tick);
     uv_async_init(&server->loop, &server->progress, on_disk_progress);
-    uv_prepare_init(&server->loop, &server->settle);
+    uv_prepare_init(&server->loop, &server->flush);
     server->deadline.data = server;
     server->tick.data = server;
     server->progress.data = server;
-    server->settle.data = server;
+    server->flush.data = server;
     uv_timer_start(&server->tick, on_tick, 0, TICK_MS);
-    uv_prepare_start(&server->settle, on_settle);
+    uv_prepare_start(&server->flush, on_flush);
     for (size_t i = 0; i < 2; i++) {
         uv_signal_init(&server->loop, &server->signals[i]);
         server->signals[i].data = server;

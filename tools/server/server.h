@@ -16,7 +16,7 @@
  *   succession.c what happens when the leader's process dies
  *
  * In each round of the loop, callbacks take in what came and step the node;
- * server_settle() then gives the node, in one piece, what clients asked for,
+ * server_flush() then gives the node, in one piece, what clients asked for,
  * and sends what there is to send. */
 #ifndef SERVER_SERVER_H
 #define SERVER_SERVER_H
@@ -74,7 +74,7 @@ struct server {
     uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;
     uv_async_t progress; /* the disk has finished a commit, or failed */
-    uv_prepare_t settle;
+    uv_prepare_t flush;
     uv_signal_t signals[2];
 };
 
@@ -101,7 +101,7 @@ void server_give(struct server *server, struct raft_input *input);
 int server_run(struct server *server, int socket);
 
 /* Ends a round of the loop. */
-void server_settle(struct server *server);
+void server_flush(struct server *server);
 
 /* Takes a frame from another server. */
 void server_receive(struct server *server, raft_id from, uint8_t kind,
