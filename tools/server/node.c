@@ -109,8 +109,8 @@ static void carry_out(struct server *server, const struct raft_output *output)
         store_write(server->store, &output->write);
         break;
     case RAFT_OUTPUT_SEND:
-        peers_hold(server, output->send.to, output->send.after_write,
-                   (struct slice){output->send.bytes, output->send.size});
+        peers_defer(server, output->send.to, output->send.after_write,
+                    (struct slice){output->send.bytes, output->send.size});
         break;
     case RAFT_OUTPUT_TIMER:
         set_timer(server, output->timer.deadline_us);

@@ -343,36 +343,36 @@ void peers_send(struct server *server, raft_id to, enum peers_kind kind,
     }
 }
 
-void peers_hold(struct server *server, raft_id to, uint64_t after_write,
-                struct slice message)
+void peers_defer(struct server *server, raft_id to, uint64_t after_write,
+                 struct slice message)
 {
-    struct peers_held held = {after_write, to, message.size};
+    struct peers_deferred deferred = {after_write, to, message.size};
     if (after_write <= server->disk.durable) {
         peers_send(server, to, PEERS_MESSAGE, message);
         return;
     }
-    buffer_add(&server->peers.held, &held, sizeof held);
-    buffer_add(&server->peers.held, message.bytes, message.size);
+    buffer_add(&server->peers.deferred, &deferred, sizeof deferred);
+    buffer_add(&server->peers.deferred, message.bytes, message.size);
 }
 
 void peers_release(struct server *server)
 {
-    struct buffer held = server->peers.held;
-    server->peers.held = (struct buffer){0};
+    struct buffer deferred = server->peers.deferred;
+    server->peers.deferred = (struct buffer){0};
     size_t at = 0;
-    while (at < held.size) {
-        struct peers_held head;
-        memcpy(&head, held.bytes + at, sizeof head);
-        struct slice message = {held.bytes + at + sizeof head, head.size};
-        peers_hold(server, head.to, head.after_write, message);
+    while (at < deferred.size) {
+        struct peers_deferred head;
+        memcpy(&head, deferred.bytes + at, sizeof head);
+        struct slice message = {deferred.bytes + at + sizeof head, head.size};
+        peers_defer(server, head.to, head.after_write, message);
         at += sizeof head + head.size;
     }
-    buffer_free(&held);
+    buffer_free(&deferred);
 }
 
 void peers_reset(struct server *server)
 {
-    buffer_free(&server->peers.held);
+    buffer_free(&server->peers.deferred);
 }
 
 void peers_flush(struct server *server)

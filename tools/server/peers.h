@@ -41,7 +41,7 @@ struct peer {
 };
 
 /* A message that waits for the disk. */
-struct peers_held {
+struct peers_deferred {
     uint64_t after_write;
     raft_id to;
     size_t size;
@@ -49,7 +49,7 @@ struct peers_held {
 
 struct peers {
     struct peer *first;
-    struct buffer held; /* each a struct peers_held and the message */
+    struct buffer deferred; /* each a struct peers_deferred and the message */
 };
 
 /* Adds the other servers with their last known addresses. */
@@ -61,13 +61,13 @@ void peers_send(struct server *server, raft_id to, enum peers_kind kind,
                 struct slice bytes);
 
 /* Sends a message of the node as soon as the write is durable. */
-void peers_hold(struct server *server, raft_id to, uint64_t after_write,
-                struct slice message);
+void peers_defer(struct server *server, raft_id to, uint64_t after_write,
+                 struct slice message);
 
-/* Sends the held messages whose writes have become durable. */
+/* Sends the deferred messages whose writes have become durable. */
 void peers_release(struct server *server);
 
-/* Drops the held messages, because the disk has failed. */
+/* Drops the deferred messages, because the disk has failed. */
 void peers_reset(struct server *server);
 
 /* Updates the list after a change of the state machine's servers. */
