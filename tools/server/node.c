@@ -23,9 +23,9 @@ static uint64_t limit_of(const struct server *server, uint64_t bytes)
 
 #define RETRY_US ((uint64_t)1000000)
 
-uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t place)
+uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot)
 {
-    return (uint64_t)kind << 56 | from << 8 | place;
+    return (uint64_t)kind << 56 | from << 8 | slot;
 }
 
 /* --- outputs -------------------------------------------------------------- */

@@ -87,8 +87,8 @@ enum server_tag {
     SERVER_TRANSFER,
 };
 
-/* Returns the tag for a request of the server `from`; `place` is below 256. */
-uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t place);
+/* Returns the tag for a request of the server `from`; `slot` is below 256. */
+uint64_t server_tag(enum server_tag kind, raft_id from, uint32_t slot);
 
 uint64_t server_now_us(void);
 

@@ -148,15 +148,15 @@ void table_close(struct table *table)
 
 /* --- writing -------------------------------------------------------------- */
 
-static void bind_number(sqlite3_stmt *statement, int place, uint64_t number)
+static void bind_number(sqlite3_stmt *statement, int index, uint64_t number)
 {
-    sqlite3_bind_int64(statement, place, (sqlite3_int64)number);
+    sqlite3_bind_int64(statement, index, (sqlite3_int64)number);
 }
 
-static void bind_bytes(sqlite3_stmt *statement, int place, const uint8_t *bytes,
+static void bind_bytes(sqlite3_stmt *statement, int index, const uint8_t *bytes,
                        size_t size)
 {
-    sqlite3_bind_blob64(statement, place,
+    sqlite3_bind_blob64(statement, index,
                         size == 0 ? (const uint8_t *)"" : bytes, size,
                         SQLITE_STATIC);
 }
