@@ -25,7 +25,7 @@ raftkv_server = raftkv_machine + files(
   'requests.c',
   'resp_parse.c',
   'server.c',
-  'succession.c',
+  'failover.c',
   'writes.c',
 )
 raftkv_args = ['-D_GNU_SOURCE', '-DRAFTKV_VERSION="@0@"'.format(

@@ -164,7 +164,7 @@ static void on_connect(uv_connect_t *connecting, int status)
         raft_id id = link->peer->id;
         cut(link, uv_strerror(status));
         if (status == UV_ECONNREFUSED) {
-            succession_begin(link->server, id);
+            failover_begin(link->server, id);
         }
         return;
     }

@@ -52,7 +52,7 @@ void server_receive(struct server *server, raft_id from, uint8_t kind,
         writes_receive(server, kind, frame);
         break;
     case PEERS_REFUSED_BY:
-        succession_receive(server, from, frame);
+        failover_receive(server, from, frame);
         break;
     }
 }
@@ -101,7 +101,7 @@ static void on_tick(uv_timer_t *handle)
     struct server *server = handle->data;
     node_tick(server);
     peers_tick(server);
-    succession_tick(server);
+    failover_tick(server);
     clients_tick(server);
     members_tick(server);
     if (server->leaving_since_us != 0) {

@@ -25,13 +25,13 @@
 
 #include "raft/raft.h"
 #include "tools/server/clients.h"
+#include "tools/server/failover.h"
 #include "tools/server/folder.h"
 #include "tools/server/leader.h"
 #include "tools/server/machine.h"
 #include "tools/server/peers.h"
 #include "tools/server/reads.h"
 #include "tools/server/store.h"
-#include "tools/server/succession.h"
 #include "tools/server/writes.h"
 
 /* A client gets an error if the cluster makes no progress for this time. */
@@ -67,7 +67,7 @@ struct server {
     struct leader leader;
     struct reads reads;
     struct peers peers;
-    struct succession succession;
+    struct failover failover;
 
     uint64_t leaving_since_us; /* 0: it stays */
     uv_timer_t deadline;       /* the node's timer */

@@ -12,8 +12,8 @@
  *
  * If the whole machine is gone, nothing refuses, and elections begin after the
  * ordinary timeout. */
-#ifndef SERVER_SUCCESSION_H
-#define SERVER_SUCCESSION_H
+#ifndef SERVER_FAILOVER_H
+#define SERVER_FAILOVER_H
 
 #include "raft/raft.h"
 #include "tools/server/buffer.h"
@@ -21,7 +21,7 @@
 struct server;
 
 /* The reports about a leader that refuses connections. All zero: none. */
-struct succession {
+struct failover {
     raft_id dead;
     uint64_t term;     /* the term that it led */
     uint64_t since_us; /* the time of the first report */
@@ -30,13 +30,12 @@ struct succession {
 };
 
 /* Notes that the server `dead` refuses connections. */
-void succession_begin(struct server *server, raft_id dead);
+void failover_begin(struct server *server, raft_id dead);
 
 /* Takes such a report from another server: PEERS_REFUSED_BY. */
-void succession_receive(struct server *server, raft_id from,
-                        struct slice frame);
+void failover_receive(struct server *server, raft_id from, struct slice frame);
 
 /* Campaigns if it is time, and there is no new leader. */
-void succession_tick(struct server *server);
+void failover_tick(struct server *server);
 
 #endif

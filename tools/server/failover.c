@@ -1,4 +1,4 @@
-#include "tools/server/succession.h"
+#include "tools/server/failover.h"
 
 #include "raft/message.h"
 #include "tools/server/server.h"
@@ -13,7 +13,7 @@
  * with lower ids have their turn first. */
 static void count(struct server *server)
 {
-    struct succession *succession = &server->succession;
+    struct failover *failover = &server->failover;
     uint32_t n = 0;
     uint32_t voters = 0;
     uint32_t reports = 0;
@@ -23,43 +23,43 @@ static void count(struct server *server)
     for (uint32_t i = 0; i < n; i++) {
         bool counts = (members[i].flags & RAFT_MEMBER_VOTER) != 0;
         voters += counts ? 1 : 0;
-        reports += counts && succession->has_reported[i] ? 1 : 0;
+        reports += counts && failover->has_reported[i] ? 1 : 0;
         before += counts && members[i].id < server->facts.id &&
-                          members[i].id != succession->dead
+                          members[i].id != failover->dead
                       ? 1
                       : 0;
         is_own = is_own || (members[i].id == server->facts.id &&
-                            succession->has_reported[i]);
+                            failover->has_reported[i]);
     }
-    if (is_own && reports > voters / 2 && succession->due_us == 0) {
-        succession->due_us = server_now_us() + before * TURN_US;
-        succession_tick(server);
+    if (is_own && reports > voters / 2 && failover->due_us == 0) {
+        failover->due_us = server_now_us() + before * TURN_US;
+        failover_tick(server);
     }
 }
 
 static void note(struct server *server, raft_id from, raft_id dead,
                  uint64_t term)
 {
-    struct succession *succession = &server->succession;
+    struct failover *failover = &server->failover;
     uint32_t n = 0;
     if (server->raft == NULL || dead != server->view.leader ||
         term != server->view.hard_state.current_term) {
         return;
     }
-    if (succession->dead != dead || succession->term != term ||
-        server_now_us() - succession->since_us > MEMORY_US) {
-        *succession = (struct succession){
+    if (failover->dead != dead || failover->term != term ||
+        server_now_us() - failover->since_us > MEMORY_US) {
+        *failover = (struct failover){
             .dead = dead, .term = term, .since_us = server_now_us()};
     }
     const struct raft_member *members = raft_members(server->raft, &n);
     for (uint32_t i = 0; i < n; i++) {
-        succession->has_reported[i] =
-            succession->has_reported[i] || members[i].id == from;
+        failover->has_reported[i] =
+            failover->has_reported[i] || members[i].id == from;
     }
     count(server);
 }
 
-void succession_begin(struct server *server, raft_id dead)
+void failover_begin(struct server *server, raft_id dead)
 {
     struct buffer frame = {0};
     uint32_t n = 0;
@@ -78,7 +78,7 @@ void succession_begin(struct server *server, raft_id dead)
     note(server, server->facts.id, dead, term);
 }
 
-void succession_receive(struct server *server, raft_id from, struct slice frame)
+void failover_receive(struct server *server, raft_id from, struct slice frame)
 {
     struct byte_reader reader = {.at = frame.bytes, .left = frame.size};
     raft_id dead = read_64(&reader);
@@ -88,14 +88,14 @@ void succession_receive(struct server *server, raft_id from, struct slice frame)
     }
 }
 
-void succession_tick(struct server *server)
+void failover_tick(struct server *server)
 {
-    struct succession *succession = &server->succession;
-    if (succession->due_us == 0 || server_now_us() < succession->due_us) {
+    struct failover *failover = &server->failover;
+    if (failover->due_us == 0 || server_now_us() < failover->due_us) {
         return;
     }
-    raft_id dead = succession->dead;
-    *succession = (struct succession){0};
+    raft_id dead = failover->dead;
+    *failover = (struct failover){0};
     if (server->raft == NULL || server->view.leader != dead) {
         return;
     }
