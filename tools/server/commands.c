@@ -7,7 +7,7 @@
 
 struct call {
     const struct server *server; /* these two are NULL for a plain write */
-    struct dialogue *dialogue;
+    struct context *context;
     const struct resp_request *request;
     struct buffer *out;
 };
@@ -106,7 +106,7 @@ static enum commands_kind take_info(const struct call *call)
     struct buffer text = {0};
     info_print(call->server, call->request->arguments + 1,
                call->request->n_arguments - 1, &text);
-    resp_text(call->out, buffer_slice(&text), call->dialogue->protocol);
+    resp_text(call->out, buffer_slice(&text), call->context->protocol);
     buffer_free(&text);
     return COMMANDS_NOW;
 }
@@ -128,39 +128,39 @@ static enum commands_kind take_quit(const struct call *call)
 
 static enum commands_kind take_hello(const struct call *call)
 {
-    dialogue_hello(call->dialogue, call->request, call->out);
+    context_hello(call->context, call->request, call->out);
     return COMMANDS_NOW;
 }
 
 static enum commands_kind take_client(const struct call *call)
 {
-    dialogue_client(call->dialogue, call->request, call->out);
+    context_client(call->context, call->request, call->out);
     return COMMANDS_NOW;
 }
 
 static enum commands_kind take_multi(const struct call *call)
 {
-    dialogue_multi(call->dialogue, call->out);
+    context_multi(call->context, call->out);
     return COMMANDS_NOW;
 }
 
 static enum commands_kind take_discard(const struct call *call)
 {
-    dialogue_discard(call->dialogue, call->out);
+    context_discard(call->context, call->out);
     return COMMANDS_NOW;
 }
 
 static enum commands_kind take_exec(const struct call *call)
 {
     if (call->request->n_arguments > 1) { /* ends a transaction all the same */
-        dialogue_discard(call->dialogue, call->out);
+        context_discard(call->context, call->out);
         call->out->size = 0;
         resp_error(call->out, "EXECABORT Transaction discarded because of: "
                               "wrong number of arguments for 'EXEC' command");
         return COMMANDS_NOW;
     }
-    return dialogue_exec(call->dialogue, call->out) ? COMMANDS_WRITE
-                                                    : COMMANDS_NOW;
+    return context_exec(call->context, call->out) ? COMMANDS_WRITE
+                                                  : COMMANDS_NOW;
 }
 
 /* --- between servers, and for raftkv itself ------------------------------- */
@@ -278,7 +278,7 @@ static void queue(const struct command *command, const struct call *call)
     struct buffer queued = {0};
     enum commands_kind kind = command->take(call);
     if (kind == COMMANDS_LACKS) {
-        dialogue_abort(call->dialogue);
+        context_abort(call->context);
         return;
     }
     if (kind == COMMANDS_WRITE) {
@@ -291,24 +291,24 @@ static void queue(const struct command *command, const struct call *call)
         buffer_add_slice(&queued, buffer_slice(out));
     }
     out->size = 0;
-    dialogue_queue(call->dialogue, buffer_slice(&queued), out);
+    context_queue(call->context, buffer_slice(&queued), out);
     buffer_free(&queued);
 }
 
 enum commands_kind commands_take(const struct server *server,
-                                 struct dialogue *dialogue,
+                                 struct context *context,
                                  const struct resp_request *request,
                                  struct buffer *out)
 {
-    const struct call call = {server, dialogue, request, out};
+    const struct call call = {server, context, request, out};
     const struct command *command = find(request, out);
     if (command == NULL) {
-        dialogue_abort(dialogue);
-    } else if (dialogue->state == DIALOGUE_PLAIN || command->role == AT_ONCE) {
+        context_abort(context);
+    } else if (context->state == CONTEXT_PLAIN || command->role == AT_ONCE) {
         return command->take(&call);
     } else if (command->role == REFUSED) {
         resp_error(out, "ERR Command not allowed inside a transaction");
-        dialogue_abort(dialogue);
+        context_abort(context);
     } else {
         queue(command, &call);
     }

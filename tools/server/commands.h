@@ -2,7 +2,7 @@
 #ifndef SERVER_COMMANDS_H
 #define SERVER_COMMANDS_H
 
-#include "tools/server/dialogue.h"
+#include "tools/server/context.h"
 
 struct server;
 
@@ -18,7 +18,7 @@ enum commands_kind {
 /* Processes a request with at least one argument; `out` must be empty. A READ
  * changes nothing, so it may be processed again. */
 enum commands_kind commands_take(const struct server *server,
-                                 struct dialogue *dialogue,
+                                 struct context *context,
                                  const struct resp_request *request,
                                  struct buffer *out);
 

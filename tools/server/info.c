@@ -81,7 +81,7 @@ static void print_server(const struct server *server, struct buffer *out)
     buffer_print(out,
                  "raftkv_version:%s\r\nredis_version:%s\r\nprocess_id:%ld\r\n"
                  "server:%" PRIu64 "\r\naddress:%s\r\ncluster:%" PRIu64 "\r\n",
-                 RAFTKV_VERSION, DIALOGUE_REDIS_VERSION, (long)getpid(),
+                 RAFTKV_VERSION, CONTEXT_REDIS_VERSION, (long)getpid(),
                  server->facts.id, server->facts.address,
                  server->facts.cluster);
     print_disk(server, out);

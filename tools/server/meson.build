@@ -14,7 +14,7 @@ raftkv_server = raftkv_machine + files(
   'clients.c',
   'commands.c',
   'connection.c',
-  'dialogue.c',
+  'context.c',
   'info.c',
   'leader.c',
   'members.c',

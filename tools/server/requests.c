@@ -13,7 +13,7 @@
 void requests_open(struct kv_client *client, uint64_t id)
 {
     client->requests = (struct requests){
-        .dialogue = {.id = id, .protocol = RESP_2},
+        .context = {.id = id, .protocol = RESP_2},
         .in_waiting.client = client,
         .lane = (uint32_t)(id % WRITES_LANES),
     };
@@ -65,7 +65,7 @@ static bool take_read(struct kv_client *client,
     if (map_get(&client->server->machine.map, request->arguments[1], &value)) {
         resp_string(out, value);
     } else {
-        resp_null(out, requests->dialogue.protocol);
+        resp_null(out, requests->context.protocol);
     }
     return true;
 }
@@ -98,7 +98,7 @@ static bool take_command(struct kv_client *client,
                          struct buffer *made)
 {
     struct requests *requests = &client->requests;
-    switch (commands_take(client->server, &requests->dialogue, request, made)) {
+    switch (commands_take(client->server, &requests->context, request, made)) {
     case COMMANDS_LAST:
         requests->need = REQUESTS_END;
         break;
@@ -138,7 +138,7 @@ static bool take_first(struct kv_client *client, enum resp_status status,
                     connection->is_at_end ? REQUESTS_END : REQUESTS_INPUT);
     case RESP_TOO_LARGE:
         resp_error(&connection->out, "%s", request->problem);
-        dialogue_abort(&client->requests.dialogue);
+        context_abort(&client->requests.context);
         return true;
     case RESP_BROKEN:
         resp_error(&connection->out, "%s", request->problem);
@@ -236,7 +236,7 @@ void requests_reply(struct kv_client *client, struct byte_reader *replies)
             resp_error(out,
                        "LOST the command was applied, but its answer is lost");
         } else {
-            resp_translate(out, reply, client->requests.dialogue.protocol);
+            resp_translate(out, reply, client->requests.context.protocol);
         }
     }
     requests_resume(client);
@@ -279,13 +279,12 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
 
 size_t requests_weight(const struct requests *requests)
 {
-    return requests->run.commands.capacity +
-           dialogue_weight(&requests->dialogue);
+    return requests->run.commands.capacity + context_weight(&requests->context);
 }
 
 void requests_free(struct kv_client *client)
 {
     queue_leave(&client->requests.in_waiting);
     buffer_free(&client->requests.run.commands);
-    dialogue_free(&client->requests.dialogue);
+    context_free(&client->requests.context);
 }

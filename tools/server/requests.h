@@ -10,7 +10,7 @@
 #ifndef SERVER_REQUESTS_H
 #define SERVER_REQUESTS_H
 
-#include "tools/server/dialogue.h"
+#include "tools/server/context.h"
 #include "tools/server/queue.h"
 #include "tools/server/resp.h"
 #include "tools/server/writes.h"
@@ -26,7 +26,7 @@ enum requests_need {
 
 struct requests {
     enum requests_need need;
-    struct dialogue dialogue;
+    struct context context;
     struct resp_rest rest;
     struct queue_link in_waiting;
     uint64_t since_us; /* when it began to wait */

@@ -1,4 +1,4 @@
-#include "tools/server/dialogue.h"
+#include "tools/server/context.h"
 
 #include "tools/server/batch.h"
 
@@ -17,10 +17,10 @@ static bool is_name(struct slice name, struct buffer *out)
     return true;
 }
 
-static void set_name(struct dialogue *dialogue, struct slice name)
+static void set_name(struct context *context, struct slice name)
 {
-    buffer_clear(&dialogue->name);
-    buffer_add(&dialogue->name, name.bytes, name.size);
+    buffer_clear(&context->name);
+    buffer_add(&context->name, name.bytes, name.size);
 }
 
 static void add_text(struct buffer *out, const char *text)
@@ -28,17 +28,17 @@ static void add_text(struct buffer *out, const char *text)
     resp_string(out, slice_of_text(text));
 }
 
-static void introduce(const struct dialogue *dialogue, struct buffer *out)
+static void introduce(const struct context *context, struct buffer *out)
 {
-    resp_map(out, 7, dialogue->protocol);
+    resp_map(out, 7, context->protocol);
     add_text(out, "server");
     add_text(out, "raftkv");
     add_text(out, "version");
-    add_text(out, DIALOGUE_REDIS_VERSION);
+    add_text(out, CONTEXT_REDIS_VERSION);
     add_text(out, "proto");
-    resp_integer(out, dialogue->protocol);
+    resp_integer(out, context->protocol);
     add_text(out, "id");
-    resp_integer(out, (int64_t)dialogue->id);
+    resp_integer(out, (int64_t)context->id);
     /* To a client, each server is one that has all keys and takes writes. */
     add_text(out, "mode");
     add_text(out, "standalone");
@@ -48,12 +48,12 @@ static void introduce(const struct dialogue *dialogue, struct buffer *out)
     resp_array(out, 0);
 }
 
-void dialogue_hello(struct dialogue *dialogue,
-                    const struct resp_request *request, struct buffer *out)
+void context_hello(struct context *context, const struct resp_request *request,
+                   struct buffer *out)
 {
     const struct slice *arguments = request->arguments;
     size_t n = request->n_arguments;
-    int64_t protocol = dialogue->protocol;
+    int64_t protocol = context->protocol;
     if (n > 1 && !resp_number(arguments[1], &protocol)) {
         resp_error(out,
                    "ERR Protocol version is not an integer or out of range");
@@ -72,27 +72,27 @@ void dialogue_hello(struct dialogue *dialogue,
         if (!is_name(arguments[3], out)) {
             return;
         }
-        set_name(dialogue, arguments[3]);
+        set_name(context, arguments[3]);
     }
-    dialogue->protocol = (enum resp_protocol)protocol;
-    introduce(dialogue, out);
+    context->protocol = (enum resp_protocol)protocol;
+    introduce(context, out);
 }
 
-void dialogue_client(struct dialogue *dialogue,
-                     const struct resp_request *request, struct buffer *out)
+void context_client(struct context *context, const struct resp_request *request,
+                    struct buffer *out)
 {
     const struct slice *arguments = request->arguments;
     size_t n = request->n_arguments;
     if (n == 3 && resp_is(arguments[1], "SETNAME")) {
         if (is_name(arguments[2], out)) {
-            set_name(dialogue, arguments[2]);
+            set_name(context, arguments[2]);
             resp_line(out, "OK");
         }
     } else if (n == 2 && resp_is(arguments[1], "GETNAME")) {
-        if (dialogue->name.size == 0) {
-            resp_null(out, dialogue->protocol);
+        if (context->name.size == 0) {
+            resp_null(out, context->protocol);
         } else {
-            resp_string(out, buffer_slice(&dialogue->name));
+            resp_string(out, buffer_slice(&context->name));
         }
     } else if (n == 4 && resp_is(arguments[1], "SETINFO") &&
                (resp_is(arguments[2], "LIB-NAME") ||
@@ -106,84 +106,84 @@ void dialogue_client(struct dialogue *dialogue,
 
 /* --- transactions --------------------------------------------------------- */
 
-static void drop_queue(struct dialogue *dialogue, enum dialogue_state state)
+static void drop_queue(struct context *context, enum context_state state)
 {
-    dialogue->state = state;
-    dialogue->n_queued = 0;
-    buffer_clear(&dialogue->queued);
+    context->state = state;
+    context->n_queued = 0;
+    buffer_clear(&context->queued);
 }
 
-void dialogue_multi(struct dialogue *dialogue, struct buffer *out)
+void context_multi(struct context *context, struct buffer *out)
 {
-    if (dialogue->state != DIALOGUE_PLAIN) {
+    if (context->state != CONTEXT_PLAIN) {
         resp_error(out, "ERR MULTI calls can not be nested");
         return;
     }
-    dialogue->state = DIALOGUE_QUEUING;
+    context->state = CONTEXT_QUEUING;
     resp_line(out, "OK");
 }
 
-void dialogue_queue(struct dialogue *dialogue, struct slice command,
-                    struct buffer *out)
+void context_queue(struct context *context, struct slice command,
+                   struct buffer *out)
 {
-    if (dialogue->n_queued == DIALOGUE_MAX_COMMANDS ||
-        dialogue->queued.size + 4 + command.size > DIALOGUE_MAX_BYTES) {
-        dialogue_abort(dialogue);
+    if (context->n_queued == CONTEXT_MAX_COMMANDS ||
+        context->queued.size + 4 + command.size > CONTEXT_MAX_BYTES) {
+        context_abort(context);
         resp_error(out,
                    "ERR the transaction has more than %u commands or %zu MiB; "
                    "split it, or use a pipeline without MULTI",
-                   DIALOGUE_MAX_COMMANDS, DIALOGUE_MAX_BYTES >> 20);
+                   CONTEXT_MAX_COMMANDS, CONTEXT_MAX_BYTES >> 20);
         return;
     }
-    if (dialogue->state == DIALOGUE_QUEUING) {
-        buffer_add_slice(&dialogue->queued, command);
-        dialogue->n_queued++;
+    if (context->state == CONTEXT_QUEUING) {
+        buffer_add_slice(&context->queued, command);
+        context->n_queued++;
     }
     resp_line(out, "QUEUED");
 }
 
-void dialogue_discard(struct dialogue *dialogue, struct buffer *out)
+void context_discard(struct context *context, struct buffer *out)
 {
-    if (dialogue->state == DIALOGUE_PLAIN) {
+    if (context->state == CONTEXT_PLAIN) {
         resp_error(out, "ERR DISCARD without MULTI");
         return;
     }
-    drop_queue(dialogue, DIALOGUE_PLAIN);
+    drop_queue(context, CONTEXT_PLAIN);
     resp_line(out, "OK");
 }
 
-bool dialogue_exec(struct dialogue *dialogue, struct buffer *out)
+bool context_exec(struct context *context, struct buffer *out)
 {
-    bool is_command = dialogue->n_queued > 0;
+    bool is_command = context->n_queued > 0;
     if (is_command) {
-        batch_command(out, BATCH_TRANSACTION, 0, dialogue->n_queued);
-        buffer_add(out, dialogue->queued.bytes, dialogue->queued.size);
-    } else if (dialogue->state == DIALOGUE_QUEUING) {
+        batch_command(out, BATCH_TRANSACTION, 0, context->n_queued);
+        buffer_add(out, context->queued.bytes, context->queued.size);
+    } else if (context->state == CONTEXT_QUEUING) {
         resp_array(out, 0);
-    } else if (dialogue->state == DIALOGUE_ABORTED) {
+    } else if (context->state == CONTEXT_ABORTED) {
         resp_error(out, "EXECABORT Transaction discarded because of previous "
                         "errors.");
     } else {
         resp_error(out, "ERR EXEC without MULTI");
     }
-    drop_queue(dialogue, DIALOGUE_PLAIN);
+    drop_queue(context, CONTEXT_PLAIN);
     return is_command;
 }
 
-void dialogue_abort(struct dialogue *dialogue)
+void context_abort(struct context *context)
 {
-    if (dialogue->state == DIALOGUE_QUEUING) {
-        drop_queue(dialogue, DIALOGUE_ABORTED);
+    if (context->state == CONTEXT_QUEUING) {
+        drop_queue(context, CONTEXT_ABORTED);
     }
 }
 
-size_t dialogue_weight(const struct dialogue *dialogue)
+size_t context_weight(const struct context *context)
 {
-    return dialogue->name.capacity + dialogue->queued.capacity;
+    return context->name.capacity + context->queued.capacity;
 }
 
-void dialogue_free(struct dialogue *dialogue)
+void context_free(struct context *context)
 {
-    buffer_free(&dialogue->name);
-    buffer_free(&dialogue->queued);
+    buffer_free(&context->name);
+    buffer_free(&context->queued);
 }

@@ -1,0 +1,52 @@
+/* The state that a connection keeps between requests, and the commands that
+ * change it. Each function adds the reply to `out`. */
+#ifndef SERVER_CONTEXT_H
+#define SERVER_CONTEXT_H
+
+#include "tools/server/resp.h"
+
+/* The version of Redis whose commands these are; libraries ask for it. */
+#define CONTEXT_REDIS_VERSION "7.0.0"
+
+/* The limits of a transaction. It is one entry of the log, which has to reach
+ * the other servers well within an election timeout. */
+#define CONTEXT_MAX_COMMANDS 100000u
+#define CONTEXT_MAX_BYTES ((size_t)8 << 20)
+
+enum context_state {
+    CONTEXT_PLAIN,
+    CONTEXT_QUEUING, /* after MULTI */
+    CONTEXT_ABORTED, /* the same, and a request was refused since */
+};
+
+struct context {
+    uint64_t id;
+    enum resp_protocol protocol;
+    struct buffer name;
+    enum context_state state;
+    struct buffer queued; /* commands (batch.h), each with its size */
+    uint32_t n_queued;
+};
+
+void context_hello(struct context *context, const struct resp_request *request,
+                   struct buffer *out);
+void context_client(struct context *context, const struct resp_request *request,
+                    struct buffer *out);
+
+void context_multi(struct context *context, struct buffer *out);
+void context_queue(struct context *context, struct slice command,
+                   struct buffer *out);
+void context_discard(struct context *context, struct buffer *out);
+
+/* Returns true if `out` is not the reply, but the transaction for a batch. */
+bool context_exec(struct context *context, struct buffer *out);
+
+/* Aborts the transaction, if one has begun, after a refused request. */
+void context_abort(struct context *context);
+
+/* Returns the bytes that its buffers hold. */
+size_t context_weight(const struct context *context);
+
+void context_free(struct context *context);
+
+#endif
