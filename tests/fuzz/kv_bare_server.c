@@ -32,10 +32,10 @@ void store_write(struct store *store, const struct raft_write *write)
     store->durable = write->id;
 }
 
-void store_facts(struct store *store, const struct table_facts *facts)
+void store_metadata(struct store *store, const struct table_metadata *metadata)
 {
     (void)store;
-    (void)facts;
+    (void)metadata;
 }
 
 void store_look(struct store *store, struct store_status *news)
@@ -79,7 +79,7 @@ static void flush(struct server *server)
     uv_run(&server->loop, UV_RUN_NOWAIT);
     server_flush(server);
     while (server->store->durable > server->disk.durable) {
-        node_look_at_disk(server);
+        node_poll_disk(server);
         server_flush(server);
     }
 }
@@ -88,17 +88,18 @@ struct server *bare_server_new(void)
 {
     struct server *server = memory_new(sizeof *server);
     struct raft_input timer = {.kind = RAFT_INPUT_TIMER};
-    server->facts = (struct table_facts){.cluster = 7, .id = 1, .address = "a"};
+    server->metadata =
+        (struct table_metadata){.cluster = 7, .id = 1, .address = "a"};
     server->clients.most = CLIENTS_MAX;
-    server->clients.has_said_http = true; /* not once for each input */
-    server->has_said_corrupt = true;
+    server->clients.has_logged_http = true; /* not once for each input */
+    server->has_logged_corruption = true;
     uv_loop_init(&server->loop);
     uv_timer_init(&server->loop, &server->deadline);
     server->deadline.data = server;
     now_ns = 1000000000;
     assert(node_start(server));
     now_ns *= 2;
-    server_give(server, &timer);
+    server_step(server, &timer);
     flush(server);
     members_tick(server);
     flush(server);
@@ -156,7 +157,7 @@ void bare_server_free(struct server *server)
     while (server->clients.all.first != NULL) {
         clients_close(queue_first(&server->clients.all));
     }
-    assert(server->clients.weight == 0 && server->clients.count == 0);
+    assert(server->clients.n_bytes == 0 && server->clients.count == 0);
     node_stop(server);
     machine_free(&server->machine);
     for (size_t i = 0; i < WRITES_LANES; i++) {

@@ -147,7 +147,7 @@ Test(server_machine, gives_no_number_twice)
     open_session(&machine, 1, 0);
     check(&machine, RAFT_FRESH, 1, join("b:1", 20, 0),
           "-TRYAGAIN the cluster is being founded\r\n");
-    check(&machine, RAFT_FRESH, 2, join("a:1", 10, BATCH_FOUNDS), ":1\r\n");
+    check(&machine, RAFT_FRESH, 2, join("a:1", 10, BATCH_BOOTSTRAP), ":1\r\n");
     check(&machine, RAFT_FRESH, 3, leave(1),
           "-ERR server 1 is the only one\r\n");
     check(&machine, RAFT_FRESH, 4, join("b:1", 20, 0), ":2\r\n");
@@ -300,7 +300,7 @@ Test(server_machine, knows_the_only_one_that_is_left)
             raft__put64(identity, i);
             struct buffer join =
                 batch(BATCH_JOIN, text(address), (struct slice){identity, 8});
-            join.bytes[5] = i == 1 ? BATCH_FOUNDS : 0;
+            join.bytes[5] = i == 1 ? BATCH_BOOTSTRAP : 0;
             char wanted[8];
             snprintf(wanted, sizeof wanted, ":%" PRIu64 "\r\n", i);
             check(&machine, RAFT_FRESH, i, join, wanted);
@@ -308,7 +308,7 @@ Test(server_machine, knows_the_only_one_that_is_left)
         raft__put64(identity, 77);
         raft__put64(id, 3);
         batch_begin(&alone, 1);
-        batch_command(&alone, BATCH_ALONE, 0, 3);
+        batch_command(&alone, BATCH_RECOVER, 0, 3);
         buffer_add_slice(&alone, text("b:1"));
         buffer_add_slice(&alone, (struct slice){identity, 8});
         buffer_add_slice(&alone, (struct slice){id, 8});

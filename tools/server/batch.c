@@ -105,7 +105,7 @@ static bool fits(const struct batch_command *command, bool is_inner)
     case BATCH_GET:
     case BATCH_REPLY:
         return is_inner && n == 1;
-    case BATCH_ALONE: /* no running server proposes this */
+    case BATCH_RECOVER: /* no running server proposes this */
     case BATCH_TRANSACTION:
         break;
     }

@@ -15,8 +15,8 @@
 /* The address of a server is shorter than this. */
 #define BATCH_MAX_ADDRESS 64u
 
-/* The replies to one batch hold so many bytes of stored values at most. A value
- * is shorter than 1 MiB, so there is always room for BATCH_MAX_VALUES. */
+/* The replies to one batch hold at most this many bytes of stored values. A
+ * value is shorter than 1 MiB, so there is always room for BATCH_MAX_VALUES. */
 #define BATCH_MAX_VALUES 16u
 #define BATCH_MAX_VALUE_BYTES ((size_t)BATCH_MAX_VALUES << 20)
 
@@ -26,8 +26,8 @@ enum batch_kind {
     BATCH_ADD,         /* key: adds 1; or key, number (8 bytes): adds that */
     BATCH_JOIN,        /* address, identity (8 bytes): a new server */
     BATCH_LEAVE,       /* id (8 bytes): a server to be removed */
-    BATCH_ALONE,       /* address, identity, id (8 bytes each): the only server
-                          that is left; from `raftkv recover` alone */
+    BATCH_RECOVER,     /* address, identity, id (8 bytes each): the only server
+                        that is left; from `raftkv recover` alone */
     BATCH_TRANSACTION, /* commands: SET, DELETE, ADD, and these two: */
     BATCH_GET,         /* key */
     BATCH_REPLY,       /* the reply to a command that needs no data */
@@ -36,8 +36,8 @@ enum batch_kind {
 enum batch_flag {
     BATCH_IF_ABSENT = 1,
     BATCH_IF_PRESENT = 2,
-    BATCH_GIVE_OLD = 4, /* the reply is the old value */
-    BATCH_FOUNDS = 8,   /* the first server joins, which the others wait for */
+    BATCH_GIVE_OLD = 4,  /* the reply is the old value */
+    BATCH_BOOTSTRAP = 8, /* the first server joins, which the others wait for */
 };
 
 /* Begins a batch, and adds a command with one argument after the other. */

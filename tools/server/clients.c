@@ -50,7 +50,7 @@ void clients_close(struct kv_client *client)
     queue_leave(&client->in_all);
     queue_leave(&client->in_busy);
     clients->count--;
-    clients->weight -= client->weight;
+    clients->n_bytes -= client->n_bytes;
     requests_free(client);
     connection_close(&client->connection, on_close);
 }
@@ -70,7 +70,7 @@ static struct kv_client *heaviest(const struct clients *clients)
     struct kv_client *found = queue_first(&clients->all);
     for (const struct queue_link *link = clients->all.first; link != NULL;
          link = link->after) {
-        found = link->client->weight > found->weight ? link->client : found;
+        found = link->client->n_bytes > found->n_bytes ? link->client : found;
     }
     return found;
 }
@@ -80,19 +80,19 @@ static struct kv_client *heaviest(const struct clients *clients)
 static void weigh(struct kv_client *client)
 {
     struct clients *clients = &client->server->clients;
-    size_t weight = client->peer != RAFT_NONE
-                        ? 0
-                        : client->connection.in.capacity +
-                              client->connection.out.capacity +
-                              requests_weight(&client->requests);
-    clients->weight += weight - client->weight;
-    client->weight = weight;
-    while (clients->weight > CLIENTS_MAX_BYTES) {
+    size_t n_bytes = client->peer != RAFT_NONE
+                         ? 0
+                         : client->connection.in.capacity +
+                               client->connection.out.capacity +
+                               requests_bytes(&client->requests);
+    clients->n_bytes += n_bytes - client->n_bytes;
+    client->n_bytes = n_bytes;
+    while (clients->n_bytes > CLIENTS_MAX_BYTES) {
         struct kv_client *victim = heaviest(clients);
-        server_say(client->server,
+        server_log(client->server,
                    "closed a client that held %zu KiB, because all clients "
                    "together may hold %zu MiB",
-                   victim->weight >> 10, CLIENTS_MAX_BYTES >> 20);
+                   victim->n_bytes >> 10, CLIENTS_MAX_BYTES >> 20);
         clients_close(victim);
     }
 }
@@ -121,7 +121,7 @@ static size_t room_to_read(const struct kv_client *client, bool can_send)
         break;
     }
     size_t most = needs_to_send(client) && !can_send ? MAX_BACKLOG : READ_AHEAD;
-    bool is_scarce = client->server->clients.weight > CLIENTS_MAX_BYTES / 2;
+    bool is_scarce = client->server->clients.n_bytes > CLIENTS_MAX_BYTES / 2;
     size_t room = is_scarce || connection->in.size >= most
                       ? 0
                       : most - connection->in.size;
@@ -183,7 +183,7 @@ static bool is_over(struct kv_client *client)
 static void serve(struct kv_client *client)
 {
     struct connection *connection = &client->connection;
-    if (!requests_take(client)) {
+    if (!requests_process(client)) {
         refuse(client);
         return;
     }
@@ -308,7 +308,7 @@ static void end_stalemate(struct kv_client *client)
 {
     serve(client); /* the system does not report a little room */
     if (is_in_stalemate(client)) {
-        server_say(client->server,
+        server_log(client->server,
                    "closed a client that goes on sending requests without "
                    "reading its answers");
         clients_close(client);

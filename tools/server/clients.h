@@ -17,11 +17,12 @@
 /* The most clients, if the system allows so many open files. */
 #define CLIENTS_MAX 4096u
 
-/* Beyond that, so many may connect for a moment: they may be other servers. */
+/* The extra connections that are accepted for a moment beyond that limit,
+ * because they may be other servers. They are called guests. */
 #define CLIENTS_GUESTS 16u
 
-/* The most that the buffers of all clients may hold. A client is weighed each
- * time that it grows, and the heaviest are closed until the sum fits. */
+/* The limit for the buffers of all clients. A client's bytes are counted each
+ * time that it grows, and the largest are closed until the sum fits. */
 #define CLIENTS_MAX_BYTES ((size_t)256 << 20)
 
 struct server;
@@ -32,8 +33,8 @@ struct kv_client {
     struct requests requests;
     struct queue_link in_all; /* in no queue if it is closed */
     struct queue_link in_busy;
-    size_t weight; /* bytes of its buffers, as counted */
-    raft_id peer;  /* the server that sends messages here; or RAFT_NONE */
+    size_t n_bytes; /* bytes of its buffers, as counted */
+    raft_id peer;   /* the server that sends messages here; or RAFT_NONE */
     uint64_t guest_since_us; /* 0: it is not a guest */
 };
 
@@ -43,12 +44,12 @@ struct clients {
     struct queue all;
     struct queue busy; /* those that are to be served */
     size_t count;
-    size_t most; /* without guests */
+    size_t most; /* the limit for `count`, without guests */
     size_t n_guests;
-    size_t weight;     /* the sum over all clients */
+    size_t n_bytes;    /* the sum over all clients */
     uint64_t n_opened; /* since the start */
     bool are_leaving;
-    bool has_said_http;
+    bool has_logged_http;
     struct resp_request request; /* the one that is being processed */
 };
 
@@ -58,8 +59,8 @@ void clients_open(struct server *server, int socket);
 /* Takes over a connected socket. */
 void clients_add(struct server *server, int socket);
 
-/* Schedules the client for this round of the loop, after an event. It is
- * weighed at once, which may close it or others. */
+/* Schedules the client for this round of the loop, after an event. Its bytes
+ * are counted at once, which may close it or others. */
 void clients_touch(struct kv_client *client);
 
 /* Serves those that were touched. */

@@ -1,4 +1,4 @@
-/* The commands of raftkv. Each gets its own words, with its name first, and
+/* The commands of raftkv. Each gets its own arguments, with its name first, and
  * returns the exit code. */
 #ifndef SERVER_COMMAND_H
 #define SERVER_COMMAND_H

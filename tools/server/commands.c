@@ -21,7 +21,7 @@ static enum commands_kind refuse(const struct call *call, const char *why)
 static enum commands_kind lack(const struct call *call, const char *why)
 {
     refuse(call, why);
-    return COMMANDS_LACKS;
+    return COMMANDS_UNSUPPORTED;
 }
 
 /* --- keys ----------------------------------------------------------------- */
@@ -182,7 +182,7 @@ static enum commands_kind take_own(const struct call *call)
     }
     if (resp_is(which, "CLUSTER") && request->n_arguments == 2) {
         buffer_print(call->out, "+%" PRIu64 "\r\n",
-                     call->server->facts.cluster);
+                     call->server->metadata.cluster);
         return COMMANDS_NOW;
     }
     if (resp_is(which, "JOIN") && request->n_arguments == 4 &&
@@ -277,7 +277,7 @@ static void queue(const struct command *command, const struct call *call)
     struct buffer *out = call->out;
     struct buffer queued = {0};
     enum commands_kind kind = command->take(call);
-    if (kind == COMMANDS_LACKS) {
+    if (kind == COMMANDS_UNSUPPORTED) {
         context_abort(call->context);
         return;
     }
@@ -295,10 +295,10 @@ static void queue(const struct command *command, const struct call *call)
     buffer_free(&queued);
 }
 
-enum commands_kind commands_take(const struct server *server,
-                                 struct context *context,
-                                 const struct resp_request *request,
-                                 struct buffer *out)
+enum commands_kind commands_process(const struct server *server,
+                                    struct context *context,
+                                    const struct resp_request *request,
+                                    struct buffer *out)
 {
     const struct call call = {server, context, request, out};
     const struct command *command = find(request, out);
@@ -315,7 +315,8 @@ enum commands_kind commands_take(const struct server *server,
     return COMMANDS_NOW;
 }
 
-bool commands_take_write(const struct resp_request *request, struct buffer *out)
+bool commands_process_write(const struct resp_request *request,
+                            struct buffer *out)
 {
     const struct call call = {.request = request, .out = out};
     const struct command *command = find(request, out);

@@ -177,7 +177,7 @@ void context_abort(struct context *context)
     }
 }
 
-size_t context_weight(const struct context *context)
+size_t context_bytes(const struct context *context)
 {
     return context->name.capacity + context->queued.capacity;
 }

@@ -45,7 +45,7 @@ bool context_exec(struct context *context, struct buffer *out);
 void context_abort(struct context *context);
 
 /* Returns the bytes that its buffers hold. */
-size_t context_weight(const struct context *context);
+size_t context_bytes(const struct context *context);
 
 void context_free(struct context *context);
 

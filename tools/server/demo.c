@@ -7,7 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tools/server/ask.h"
+#include "tools/server/call.h"
 #include "tools/server/command.h"
 #include "tools/server/folder.h"
 
@@ -64,7 +64,7 @@ static bool wait_for(pid_t child, int i, const sigset_t *signals)
         int number = sigtimedwait(signals, NULL, &pause);
         runs = number != SIGINT && number != SIGTERM &&
                waitpid(child, NULL, WNOHANG) == 0;
-        replies = runs && ask(addresses[i], &reply, "GET x");
+        replies = runs && call_server(addresses[i], &reply, "GET x");
     }
     buffer_free(&reply);
     return replies;

@@ -24,11 +24,11 @@ static void count(struct server *server)
         bool counts = (members[i].flags & RAFT_MEMBER_VOTER) != 0;
         voters += counts ? 1 : 0;
         reports += counts && failover->has_reported[i] ? 1 : 0;
-        before += counts && members[i].id < server->facts.id &&
+        before += counts && members[i].id < server->metadata.id &&
                           members[i].id != failover->dead
                       ? 1
                       : 0;
-        is_own = is_own || (members[i].id == server->facts.id &&
+        is_own = is_own || (members[i].id == server->metadata.id &&
                             failover->has_reported[i]);
     }
     if (is_own && reports > voters / 2 && failover->due_us == 0) {
@@ -75,7 +75,7 @@ void failover_begin(struct server *server, raft_id dead)
                    buffer_slice(&frame));
     }
     buffer_free(&frame);
-    note(server, server->facts.id, dead, term);
+    note(server, server->metadata.id, dead, term);
 }
 
 void failover_receive(struct server *server, raft_id from, struct slice frame)
@@ -109,5 +109,5 @@ void failover_tick(struct server *server)
     input.message.from = dead;
     input.message.bytes = bytes;
     input.message.size = raft_message_encode(&message, bytes);
-    server_give(server, &input);
+    server_step(server, &input);
 }

@@ -264,7 +264,7 @@ static bool build(struct folder *folder, const char *path,
     bool done = table_open(&table, path, TABLE_BUILD);
     table.state.commits = content->commits;
     done = done && table_begin(&table) &&
-           table_put_facts(&table, &content->facts) &&
+           table_put_metadata(&table, &content->metadata) &&
            table_put_write(&table, &write) && table_commit(&table);
     table_close(&table);
     return done || fail_table(folder, &table);

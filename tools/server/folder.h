@@ -47,7 +47,7 @@ bool folder_save(struct folder *folder, const struct table_content *content);
 void folder_table(const struct folder *folder,
                   char path[static FOLDER_MAX_PATH + 64]);
 
-/* Notes that so many commits were reported as durable. */
+/* Stores the number of commits that were reported as durable. */
 bool folder_count(struct folder *folder, uint64_t commits);
 
 #endif

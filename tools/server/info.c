@@ -68,7 +68,8 @@ static void print_members(const struct server *server, struct buffer *out)
         print_member(server, i + 1, server->machine.servers[i].address, out);
     }
     if (server->machine.n_servers == 0) {
-        print_member(server, server->facts.id, server->facts.address, out);
+        print_member(server, server->metadata.id, server->metadata.address,
+                     out);
         for (const struct peer *peer = server->peers.first; peer != NULL;
              peer = peer->next) {
             print_member(server, peer->id, peer->address, out);
@@ -82,8 +83,8 @@ static void print_server(const struct server *server, struct buffer *out)
                  "raftkv_version:%s\r\nredis_version:%s\r\nprocess_id:%ld\r\n"
                  "server:%" PRIu64 "\r\naddress:%s\r\ncluster:%" PRIu64 "\r\n",
                  RAFTKV_VERSION, CONTEXT_REDIS_VERSION, (long)getpid(),
-                 server->facts.id, server->facts.address,
-                 server->facts.cluster);
+                 server->metadata.id, server->metadata.address,
+                 server->metadata.cluster);
     print_disk(server, out);
 }
 

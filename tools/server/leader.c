@@ -23,7 +23,7 @@ static struct leader_request *request_of(struct server *server, raft_id from,
 static void reply(struct server *server, raft_id to, enum peers_kind kind,
                   struct slice frame)
 {
-    if (to == server->facts.id) {
+    if (to == server->metadata.id) {
         writes_receive(server, (uint8_t)kind, frame);
     } else {
         peers_send(server, to, kind, frame);
@@ -36,7 +36,7 @@ void leader_open_session(struct server *server, raft_id from, uint32_t lane)
     input.session.tag = server_tag(SERVER_SESSION, from, lane);
     *request_of(server, from, lane) =
         (struct leader_request){.from = from, .lane = lane};
-    server_give(server, &input);
+    server_step(server, &input);
 }
 
 /* Returns whether this batch is in the log already, and will be applied unless
@@ -67,7 +67,7 @@ void leader_propose(struct server *server, raft_id from, uint32_t lane,
     input.proposal.size = (uint32_t)commands.size;
     *request = (struct leader_request){
         .from = from, .lane = lane, .session = session, .sequence = sequence};
-    server_give(server, &input);
+    server_step(server, &input);
 }
 
 void leader_receive(struct server *server, raft_id from, uint8_t kind,
@@ -129,7 +129,7 @@ static void send_outcome(struct server *server, struct leader_request *request,
     /* Each server also applies the entry itself. That is enough for the
      * leader's own lanes and for long answers, and it may find answers that the
      * leader has not kept. */
-    if (!opens && (!is_command || request->from == server->facts.id ||
+    if (!opens && (!is_command || request->from == server->metadata.id ||
                    replies.size == 0 || replies.size > RESP_MAX_BYTES)) {
         return;
     }

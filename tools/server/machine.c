@@ -80,7 +80,8 @@ static void join(struct machine *machine, struct batch_command *command,
     if (is_known(machine, &server, out)) {
         return;
     }
-    if ((machine->n_servers == 0) != ((command->flags & BATCH_FOUNDS) != 0)) {
+    if ((machine->n_servers == 0) !=
+        ((command->flags & BATCH_BOOTSTRAP) != 0)) {
         resp_error(out, "TRYAGAIN the cluster is being founded");
         return;
     }
@@ -154,7 +155,7 @@ static void apply_command(struct machine *machine,
     case BATCH_LEAVE:
         leave(machine, command, out);
         return;
-    case BATCH_ALONE:
+    case BATCH_RECOVER:
         stay_alone(machine, command, out);
         return;
     case BATCH_GET:

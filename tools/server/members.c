@@ -54,7 +54,7 @@ static void check_removal(struct server *server)
 static bool is_caught_up(const struct server *server, raft_id id)
 {
     struct raft_progress progress;
-    return id == server->facts.id ||
+    return id == server->metadata.id ||
            (raft_follow(server->raft, id, &progress) && progress.caught_up);
 }
 
@@ -121,9 +121,9 @@ static bool add(const struct server *server, struct next_members *next)
 static void join_first(struct server *server)
 {
     struct buffer command = {0};
-    batch_command(&command, BATCH_JOIN, BATCH_FOUNDS, 2);
-    buffer_add_slice(&command, slice_of_text(server->facts.address));
-    batch_number(&command, server->facts.identity);
+    batch_command(&command, BATCH_JOIN, BATCH_BOOTSTRAP, 2);
+    buffer_add_slice(&command, slice_of_text(server->metadata.address));
+    batch_number(&command, server->metadata.identity);
     writes_offer(server, buffer_slice(&command));
     buffer_free(&command);
 }
@@ -131,7 +131,8 @@ static void join_first(struct server *server)
 void members_tick(struct server *server)
 {
     struct next_members next;
-    if (server->view.role != RAFT_LEADER && is_out(server, server->facts.id)) {
+    if (server->view.role != RAFT_LEADER &&
+        is_out(server, server->metadata.id)) {
         check_removal(server);
         return;
     }
@@ -147,9 +148,9 @@ void members_tick(struct server *server)
     memcpy(next.members, members, next.n * sizeof *members);
     if (promote(server, &next) || drop(server, &next) || add(server, &next)) {
         struct raft_input input = {.kind = RAFT_INPUT_CHANGE};
-        input.change.tag = server_tag(SERVER_CHANGE, server->facts.id, 0);
+        input.change.tag = server_tag(SERVER_CHANGE, server->metadata.id, 0);
         input.change.members = next.members;
         input.change.n_members = next.n;
-        server_give(server, &input);
+        server_step(server, &input);
     }
 }

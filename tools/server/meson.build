@@ -31,14 +31,14 @@ raftkv_server = raftkv_machine + files(
 raftkv_args = ['-D_GNU_SOURCE', '-DRAFTKV_VERSION="@0@"'.format(
   meson.project_version())]
 raftkv_sources = raftkv_server + files(
-  'ask.c',
+  'call.c',
   'demo.c',
   'folder.c',
   'main.c',
   'options.c',
   'recover.c',
   'serve.c',
-  'shown.c',
+  'inspect.c',
   'status.c',
   'store.c',
   'table.c',

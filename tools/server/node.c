@@ -18,7 +18,7 @@
 static uint64_t limit_of(const struct server *server, uint64_t bytes)
 {
     return bytes + bytes / MACHINE_MAX_SERVERS *
-                       (server->facts.id % MACHINE_MAX_SERVERS);
+                       (server->metadata.id % MACHINE_MAX_SERVERS);
 }
 
 #define RETRY_US ((uint64_t)1000000)
@@ -43,7 +43,7 @@ static void on_deadline(uv_timer_t *timer)
         return;
     }
     struct raft_input input = {.kind = RAFT_INPUT_TIMER};
-    server_give(server, &input);
+    server_step(server, &input);
 }
 
 static void set_timer(struct server *server, uint64_t deadline_us)
@@ -60,7 +60,7 @@ static void begin_log(struct server *server, uint64_t index)
     server->log_bytes = 0;
     server->recent_bytes = 0;
     server->keep_from = index + 1;
-    server->then_from = index + 1;
+    server->next_keep_from = index + 1;
 }
 
 static void apply(struct server *server, uint64_t index,
@@ -73,8 +73,8 @@ static void apply(struct server *server, uint64_t index,
     server->recent_bytes += entry->size + 64;
     if (server->recent_bytes >= KEEP_BYTES) {
         server->recent_bytes = 0;
-        server->keep_from = server->then_from;
-        server->then_from = index + 1;
+        server->keep_from = server->next_keep_from;
+        server->next_keep_from = index + 1;
     }
 }
 
@@ -141,9 +141,9 @@ static void carry_out(struct server *server, const struct raft_output *output)
 
 static void say_corrupt(struct server *server, const struct raft_input *input)
 {
-    if (!server->has_said_corrupt) {
-        server->has_said_corrupt = true;
-        server_say(
+    if (!server->has_logged_corruption) {
+        server->has_logged_corruption = true;
+        server_log(
             server, "dropped a message of server %" PRIu64 ": %s",
             input->message.from,
             raft_message_is_newer(input->message.bytes, input->message.size)
@@ -152,7 +152,7 @@ static void say_corrupt(struct server *server, const struct raft_input *input)
     }
 }
 
-void server_give(struct server *server, struct raft_input *input)
+void server_step(struct server *server, struct raft_input *input)
 {
     struct raft_outputs outputs;
     if (server->raft == NULL) {
@@ -206,7 +206,7 @@ void node_compact(struct server *server)
     input.snapshot.keep_from = server->keep_from;
     input.snapshot.image = image.bytes;
     input.snapshot.size = size;
-    server_give(server, &input);
+    server_step(server, &input);
     buffer_free(&meta);
     server->log_bytes = 0;
 }
@@ -226,7 +226,7 @@ static struct raft_allocator allocator = {resize};
 static bool create(struct server *server, const struct raft_image *image)
 {
     struct raft_config config = {
-        .id = server->facts.id,
+        .id = server->metadata.id,
         .election_timeout_min_us = 300000,
         .election_timeout_max_us = 600000,
         .heartbeat_interval_us = 50000,
@@ -252,7 +252,8 @@ bool node_start(struct server *server)
     struct folder *folder = &server->folder;
     struct table_content content = {0};
     bool done = folder_load(folder, &content);
-    content.facts = server->facts; /* those on a failed disk may be older */
+    content.metadata =
+        server->metadata; /* those on a failed disk may be older */
     done = done && folder_save(folder, &content);
     if (done && !create(server, &content.image)) {
         snprintf(folder->problem, sizeof folder->problem,
@@ -261,7 +262,7 @@ bool node_start(struct server *server)
     }
     table_content_free(&content);
     if (!done) {
-        server_say(server, "cannot use the folder %s: %s", folder->path,
+        server_log(server, "cannot use the folder %s: %s", folder->path,
                    folder->problem);
         return false;
     }
@@ -270,7 +271,7 @@ bool node_start(struct server *server)
     server->disk = (struct store_status){0};
     server->store = store_start(folder, &server->progress);
     struct raft_input input = {.kind = RAFT_INPUT_START};
-    server_give(server, &input);
+    server_step(server, &input);
     return true;
 }
 
@@ -298,16 +299,16 @@ void node_poll_disk(struct server *server)
     if (server->disk.durable > durable) {
         struct raft_input input = {.kind = RAFT_INPUT_WRITTEN};
         input.written.write_id = server->disk.durable;
-        server_give(server, &input);
+        server_step(server, &input);
         peers_release(server);
     }
     if (server->disk.has_failed) {
         struct raft_input input = {.kind = RAFT_INPUT_FAILED};
         input.failed.write_id = server->disk.durable + 1;
-        server_say(server, "the disk has failed: %s", server->disk.problem);
-        server_give(server, &input);
+        server_log(server, "the disk has failed: %s", server->disk.problem);
+        server_step(server, &input);
         node_stop(server);
-        server->again_us = server_now_us();
+        server->retry_us = server_now_us();
     }
 }
 
@@ -315,10 +316,10 @@ void node_tick(struct server *server)
 {
     uint64_t now_us = server_now_us();
     node_poll_disk(server); /* a disk that hangs sends no signal */
-    if (server->raft == NULL && now_us >= server->again_us) {
-        server->again_us = now_us + RETRY_US;
+    if (server->raft == NULL && now_us >= server->retry_us) {
+        server->retry_us = now_us + RETRY_US;
         if (node_start(server)) {
-            server_say(server, "goes on with a copy of what the disk held");
+            server_log(server, "goes on with a copy of what the disk held");
         }
     }
 }

@@ -12,7 +12,7 @@ bool node_start(struct server *server);
 
 /* Takes the disk's progress. If the disk has failed, it stops both, and
  * node_tick() tries to start them again. */
-void node_look_at_disk(struct server *server);
+void node_poll_disk(struct server *server);
 void node_tick(struct server *server);
 
 /* Makes a snapshot if the log has grown enough. */

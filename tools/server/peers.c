@@ -70,12 +70,12 @@ static void cut(struct peers_link *link, const char *problem)
     }
     if (strcmp(peer->problem, problem) != 0) {
         snprintf(peer->problem, sizeof peer->problem, "%s", problem);
-        server_say(link->server, "no link to server %" PRIu64 " at %s: %s",
+        server_log(link->server, "no link to server %" PRIu64 " at %s: %s",
                    peer->id, peer->address, problem);
     }
     uint64_t now_us = server_now_us();
     peer->lost_us = peer->is_up ? now_us : peer->lost_us;
-    peer->again_us =
+    peer->retry_us =
         now_us +
         (now_us - peer->lost_us < PAUSE_US ? SHORT_PAUSE_US : PAUSE_US);
     link->peer = NULL;
@@ -122,7 +122,7 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
     } else if (!link->peer->is_up) {
         link->peer->is_up = true;
         if (link->peer->problem[0] != '\0') {
-            server_say(link->server, "linked to server %" PRIu64,
+            server_log(link->server, "linked to server %" PRIu64,
                        link->peer->id);
         }
         link->peer->problem[0] = '\0';
@@ -177,8 +177,8 @@ static void on_connect(uv_connect_t *connecting, int status)
     buffer_print(&link->written,
                  "RAFTKV LINK " PEERS_VERSION " %" PRIu64 " %" PRIu64
                  " %" PRIu64 " %s\r\n",
-                 link->server->facts.cluster, link->server->facts.id,
-                 link->peer->id, link->server->facts.address);
+                 link->server->metadata.cluster, link->server->metadata.id,
+                 link->peer->id, link->server->metadata.address);
     write_bytes(link);
 }
 
@@ -226,7 +226,7 @@ void peers_open(struct server *server)
     uint64_t id;
     int size = 0;
     char address[BATCH_MAX_ADDRESS];
-    for (const char *at = server->facts.others;
+    for (const char *at = server->metadata.others;
          sscanf(at, "%" SCNu64 "=%63s %n", &id, address, &size) == 2;
          at += size) {
         struct peer *peer = find_or_add(server, id);
@@ -248,9 +248,9 @@ static void note_others(struct server *server)
                                  "%" PRIu64 "=%s ", peer->id, peer->address);
         }
     }
-    if (strcmp(others, server->facts.others) != 0) {
-        memcpy(server->facts.others, others, sizeof others);
-        store_facts(server->store, &server->facts);
+    if (strcmp(others, server->metadata.others) != 0) {
+        memcpy(server->metadata.others, others, sizeof others);
+        store_metadata(server->store, &server->metadata);
     }
 }
 
@@ -259,7 +259,7 @@ void peers_learn(struct server *server)
     for (raft_id id = 1; id <= server->machine.n_servers; id++) {
         const struct machine_server *known =
             machine_server(&server->machine, id);
-        if (known != NULL && id != server->facts.id) {
+        if (known != NULL && id != server->metadata.id) {
             struct peer *peer = find_or_add(server, id);
             snprintf(peer->address, sizeof peer->address, "%s", known->address);
         }
@@ -276,7 +276,7 @@ void peers_tick(struct server *server)
             if (peer->link != NULL) {
                 cut(peer->link, "it has left the cluster");
             }
-        } else if (peer->link == NULL && now_us >= peer->again_us) {
+        } else if (peer->link == NULL && now_us >= peer->retry_us) {
             begin_link(server, peer);
         } else if (peer->link != NULL && !peer->is_up &&
                    now_us - peer->link->since_us > SILENCE_US) {
@@ -302,7 +302,7 @@ raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
     int64_t from;
     int64_t to;
     char cluster[24];
-    snprintf(cluster, sizeof cluster, "%" PRIu64, server->facts.cluster);
+    snprintf(cluster, sizeof cluster, "%" PRIu64, server->metadata.cluster);
     if (n != 5 || !resp_is(words[0], PEERS_VERSION)) {
         resp_error(reply, "ERR this server speaks version " PEERS_VERSION
                           " of what servers say to each other");
@@ -310,9 +310,9 @@ raft_id peers_greet(struct server *server, const struct slice *words, size_t n,
         resp_error(reply, "ERR this server is one of another cluster");
     } else if (!resp_number(words[2], &from) || !resp_number(words[3], &to) ||
                from < 1 || from > UINT32_MAX ||
-               (uint64_t)to != server->facts.id || from == to ||
+               (uint64_t)to != server->metadata.id || from == to ||
                words[4].size >= BATCH_MAX_ADDRESS) {
-        resp_error(reply, "ERR this is server %" PRIu64, server->facts.id);
+        resp_error(reply, "ERR this is server %" PRIu64, server->metadata.id);
     } else if (members_is_gone(server, (raft_id)from)) {
         resp_error(reply,
                    "GONE server %" PRId64 " was removed from the cluster",

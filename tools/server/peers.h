@@ -35,7 +35,7 @@ struct peer {
     struct peers_link *link; /* NULL: there is none */
     bool is_up;              /* the greeting was accepted */
     struct buffer queue;     /* frames that wait for their turn */
-    uint64_t again_us;       /* when to connect */
+    uint64_t retry_us;       /* when to connect */
     uint64_t lost_us;        /* when a link that worked ended last */
     char problem[200];       /* the one that was printed last */
 };

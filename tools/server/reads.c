@@ -26,14 +26,14 @@ void reads_send(struct server *server)
         return;
     }
     if (reads->was_rejected
-            ? server_now_us() >= reads->again_us
+            ? server_now_us() >= reads->retry_us
             : reads->waiting.last->client->requests.query > reads->asked) {
         struct raft_input input = {.kind = RAFT_INPUT_READ};
         reads->asked++;
         reads->n_open++;
         reads->was_rejected = false;
         input.read.tag = server_tag(SERVER_READ, 0, 0) | reads->asked;
-        server_give(server, &input);
+        server_step(server, &input);
     }
 }
 
@@ -61,7 +61,7 @@ void reads_rejected(struct server *server, uint64_t tag)
     reads->n_open--;
     if (query_of(tag) == reads->asked) {
         reads->was_rejected = true;
-        reads->again_us = server_now_us() + PAUSE_US;
+        reads->retry_us = server_now_us() + PAUSE_US;
     }
 }
 

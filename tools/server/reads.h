@@ -19,7 +19,7 @@ struct reads {
     struct queue waiting; /* sorted by query */
     uint64_t asked;       /* the latest query */
     bool was_rejected;    /* that query has failed */
-    uint64_t again_us;    /* then the next is made at this time */
+    uint64_t retry_us;    /* then the next is made at this time */
     uint64_t permitted;   /* the latest query that got a yes */
     uint64_t
         forgotten;   /* the latest query to an earlier node of this process */

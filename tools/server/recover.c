@@ -44,24 +44,25 @@ static int read_options(int argc, char **argv, struct options *options)
 }
 
 /* Replaces the folder's addresses by those that were given. */
-static int set_addresses(struct table_facts *facts,
+static int set_addresses(struct table_metadata *metadata,
                          const struct options *options)
 {
     const char *advertise =
         options->advertise != NULL ? options->advertise : options->listen;
     if (options->listen != NULL) {
-        facts->listen[0] = '\0';
+        metadata->listen[0] = '\0';
     }
     if (advertise != NULL) {
-        facts->address[0] = '\0';
+        metadata->address[0] = '\0';
     }
-    int code = options_set_address(facts->listen, options->listen, "--listen");
+    int code =
+        options_set_address(metadata->listen, options->listen, "--listen");
     if (code == 0 && advertise != NULL) {
         code = options_check_advertised(advertise);
     }
-    return code != 0
-               ? code
-               : options_set_address(facts->address, advertise, "--advertise");
+    return code != 0 ? code
+                     : options_set_address(metadata->address, advertise,
+                                           "--advertise");
 }
 
 static struct raft_position last_of(const struct raft_image *image)
@@ -94,30 +95,31 @@ static bool load(struct folder *folder, const char *path,
     return true;
 }
 
-static void stay_alone(const struct table_facts *facts, struct buffer *command)
+static void stay_alone(const struct table_metadata *metadata,
+                       struct buffer *command)
 {
     batch_begin(command, 1);
-    batch_command(command, BATCH_ALONE, 0, 3);
-    buffer_add_slice(command, slice_of_text(facts->address));
-    batch_number(command, facts->identity);
-    batch_number(command, facts->id);
+    batch_command(command, BATCH_RECOVER, 0, 3);
+    buffer_add_slice(command, slice_of_text(metadata->address));
+    batch_number(command, metadata->identity);
+    batch_number(command, metadata->id);
 }
 
 /* Appends to the stored log what makes this server the only one. */
 static bool save_alone(struct folder *folder, struct table_content *content)
 {
     struct raft_image *image = &content->image;
-    const struct raft_member self = {.id = content->facts.id,
+    const struct raft_member self = {.id = content->metadata.id,
                                      .flags = RAFT_MEMBER_VOTER};
     uint8_t members[RAFT_MEMBER_SIZE];
     struct buffer command = {0};
     uint64_t next = last_of(image).index + 1;
     uint64_t term = image->hard_state.current_term;
-    uv_random(NULL, NULL, &content->facts.cluster,
-              sizeof content->facts.cluster, 0, NULL);
-    content->facts.others[0] = '\0';
+    uv_random(NULL, NULL, &content->metadata.cluster,
+              sizeof content->metadata.cluster, 0, NULL);
+    content->metadata.others[0] = '\0';
     raft_configuration_encode(&self, 1, members);
-    stay_alone(&content->facts, &command);
+    stay_alone(&content->metadata, &command);
     const struct raft_entry added[N_ENTRIES] = {
         {.term = term,
          .kind = RAFT_ENTRY_CONFIGURATION,
@@ -155,7 +157,7 @@ static void print_end(const struct folder *folder,
     struct raft_position last = last_of(&content->image);
     printf("The data of server %" PRIu64 " end in term %" PRIu64
            " with entry %" PRIu64 ".\n",
-           content->facts.id, last.term, last.index);
+           content->metadata.id, last.term, last.index);
     bool has_lost = folder->n_lost > 0 || content->n_damaged > 0;
     if (has_lost || folder->is_uncounted) {
         printf("Its disk %s lost what came after that. Prefer another server "
@@ -170,14 +172,15 @@ static int recover(const struct options *options, struct table_content *content)
     if (!load(&folder, options->folder, content)) {
         return fail(&folder, folder.problem);
     }
-    if (content->facts.id == RAFT_NONE || last_of(&content->image).index == 0) {
+    if (content->metadata.id == RAFT_NONE ||
+        last_of(&content->image).index == 0) {
         return fail(&folder, no_data);
     }
     print_end(&folder, content);
     if (!options->alone) {
         return 0;
     }
-    int code = set_addresses(&content->facts, options);
+    int code = set_addresses(&content->metadata, options);
     if (code != 0) {
         return code;
     }

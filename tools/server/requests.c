@@ -98,12 +98,13 @@ static bool take_command(struct kv_client *client,
                          struct buffer *made)
 {
     struct requests *requests = &client->requests;
-    switch (commands_take(client->server, &requests->context, request, made)) {
+    switch (
+        commands_process(client->server, &requests->context, request, made)) {
     case COMMANDS_LAST:
         requests->need = REQUESTS_END;
         break;
     case COMMANDS_NOW:
-    case COMMANDS_LACKS:
+    case COMMANDS_UNSUPPORTED:
         break;
     case COMMANDS_READ:
         return take_read(client, request);
@@ -118,9 +119,9 @@ static bool take_command(struct kv_client *client,
 
 static void say_http(struct server *server)
 {
-    if (!server->clients.has_said_http) {
-        server->clients.has_said_http = true;
-        server_say(server, "closed a connection that speaks HTTP; a web page "
+    if (!server->clients.has_logged_http) {
+        server->clients.has_logged_http = true;
+        server_log(server, "closed a connection that speaks HTTP; a web page "
                            "or service may be trying to reach this server");
     }
 }
@@ -157,7 +158,7 @@ static bool take_further(struct kv_client *client, enum resp_status status,
 {
     struct requests *requests = &client->requests;
     return (status == RESP_WHOLE && request->n_arguments > 0 &&
-            commands_take_write(request, made) &&
+            commands_process_write(request, made) &&
             writes_extend(&requests->run, buffer_slice(made))) ||
            stop(client, REQUESTS_CLUSTER);
 }
@@ -180,7 +181,7 @@ static void begin_to_wait(struct kv_client *client)
     }
 }
 
-bool requests_take(struct kv_client *client)
+bool requests_process(struct kv_client *client)
 {
     struct requests *requests = &client->requests;
     struct connection *connection = &client->connection;
@@ -277,9 +278,9 @@ void requests_tick(struct kv_client *client, uint64_t now_us)
     }
 }
 
-size_t requests_weight(const struct requests *requests)
+size_t requests_bytes(const struct requests *requests)
 {
-    return requests->run.commands.capacity + context_weight(&requests->context);
+    return requests->run.commands.capacity + context_bytes(&requests->context);
 }
 
 void requests_free(struct kv_client *client)

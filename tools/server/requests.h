@@ -46,7 +46,7 @@ void requests_open(struct kv_client *client, uint64_t id);
 
 /* Processes requests until something is needed. Returns false if the client is
  * a guest (clients.h), and not a server. */
-bool requests_take(struct kv_client *client);
+bool requests_process(struct kv_client *client);
 
 /* End the wait of a client: each takes it out of its queue and touches it.
  * `replies` is at the first reply to its run; `why` must stay valid. */
@@ -58,7 +58,7 @@ void requests_fail(struct kv_client *client, const char *why);
 void requests_tick(struct kv_client *client, uint64_t now_us);
 
 /* Returns the bytes that its buffers hold. */
-size_t requests_weight(const struct requests *requests);
+size_t requests_bytes(const struct requests *requests);
 
 /* Frees its buffers. Writes that were sent may still be applied. */
 void requests_free(struct kv_client *client);

@@ -7,11 +7,11 @@
 #include <unistd.h>
 
 #include "tools/server/addresses.h"
-#include "tools/server/ask.h"
+#include "tools/server/call.h"
 #include "tools/server/command.h"
+#include "tools/server/inspect.h"
 #include "tools/server/options.h"
 #include "tools/server/server.h"
-#include "tools/server/shown.h"
 
 struct options {
     const char *folder;
@@ -44,35 +44,35 @@ static int read_options(int argc, char **argv, struct options *options)
     return code;
 }
 
-static int set_addresses(struct table_facts *facts,
+static int set_addresses(struct table_metadata *metadata,
                          const struct options *options)
 {
     struct sockaddr_storage address;
     const char *listen = options->listen;
-    if (listen == NULL && facts->listen[0] == '\0') {
+    if (listen == NULL && metadata->listen[0] == '\0') {
         listen = DEFAULT_ADDRESS;
     }
-    int code = options_set_address(facts->listen, listen, "--listen");
+    int code = options_set_address(metadata->listen, listen, "--listen");
     if (code != 0) {
         return code;
     }
     const char *advertise = options->advertise;
-    if (advertise == NULL && facts->address[0] == '\0') {
-        advertise = facts->listen;
+    if (advertise == NULL && metadata->address[0] == '\0') {
+        advertise = metadata->listen;
     }
-    code = options_set_address(facts->address, advertise, "--advertise");
-    if (code == 0 && address_parse(facts->listen, &address) &&
+    code = options_set_address(metadata->address, advertise, "--advertise");
+    if (code == 0 && address_parse(metadata->listen, &address) &&
         !address_is_loopback(&address) && !options->trusts_network) {
         fprintf(
             stderr,
             "raftkv: other machines can reach %s, and anyone on them can read "
             "and change everything. If all of them may: --trusted-network\n",
-            facts->listen);
+            metadata->listen);
         return 2;
     }
     /* A member keeps the address that the cluster knows it by. */
-    return code == 0 && facts->id == RAFT_NONE
-               ? options_check_advertised(facts->address)
+    return code == 0 && metadata->id == RAFT_NONE
+               ? options_check_advertised(metadata->address)
                : code;
 }
 
@@ -91,7 +91,7 @@ static bool save(struct folder *folder, struct table_content *content)
 static bool found(struct folder *folder, struct table_content *content)
 {
     const struct raft_member self = {.id = 1, .flags = RAFT_MEMBER_VOTER};
-    content->facts.id = 1;
+    content->metadata.id = 1;
     raft_bootstrap(&self, 1,
                    buffer_grow(&content->meta, raft_bootstrap_size(1)));
     content->image.snapshot.meta = content->meta.bytes;
@@ -101,17 +101,17 @@ static bool found(struct folder *folder, struct table_content *content)
 
 /* Asks the cluster for the server's number until it answers. Returns false if
  * it refuses. */
-static bool ask_for_number(struct table_facts *facts, const char *address)
+static bool ask_for_number(struct table_metadata *metadata, const char *address)
 {
     struct buffer reply = {0};
     bool has_said = false;
     bool done = false;
     while (!done) {
-        done = ask(address, &reply, "RAFTKV CLUSTER");
+        done = call_server(address, &reply, "RAFTKV CLUSTER");
         if (done) {
-            facts->cluster = strtoull((const char *)reply.bytes, NULL, 10);
-            done = ask(address, &reply, "RAFTKV JOIN %s %" PRIu64,
-                       facts->address, facts->identity);
+            metadata->cluster = strtoull((const char *)reply.bytes, NULL, 10);
+            done = call_server(address, &reply, "RAFTKV JOIN %s %" PRIu64,
+                               metadata->address, metadata->identity);
         }
         bool is_refused =
             !done && strncmp((const char *)reply.bytes, "ERR ", 4) == 0;
@@ -126,7 +126,7 @@ static bool ask_for_number(struct table_facts *facts, const char *address)
         }
         usleep(done ? 0 : 200000);
     }
-    facts->id = done ? strtoull((const char *)reply.bytes, NULL, 10) : 0;
+    metadata->id = done ? strtoull((const char *)reply.bytes, NULL, 10) : 0;
     buffer_free(&reply);
     return done;
 }
@@ -135,8 +135,8 @@ static bool ask_for_number(struct table_facts *facts, const char *address)
 static bool join(struct folder *folder, struct table_content *content,
                  const char *address)
 {
-    return save(folder, content) && ask_for_number(&content->facts, address) &&
-           save(folder, content);
+    return save(folder, content) &&
+           ask_for_number(&content->metadata, address) && save(folder, content);
 }
 
 static const char no_server[] =
@@ -146,7 +146,7 @@ static const char no_server[] =
 /* Makes sure that the folder has a server, and sets its facts and its socket.
  * It listens first, so that no member has an address that it cannot use. */
 static int prepare(struct folder *folder, const struct options *options,
-                   struct table_facts *facts, int *socket)
+                   struct table_metadata *metadata, int *socket)
 {
     struct table_content content = {0};
     bool makes_one = options->is_new || options->join != NULL;
@@ -159,33 +159,33 @@ static int prepare(struct folder *folder, const struct options *options,
         table_content_free(&content);
         return 1;
     }
-    int code = set_addresses(&content.facts, options);
-    bool is_server = content.facts.id != RAFT_NONE;
+    int code = set_addresses(&content.metadata, options);
+    bool is_server = content.metadata.id != RAFT_NONE;
     if (code == 0 && is_server && options->is_new) {
         code = usage_error("--new: the folder has a server already",
                            options->folder);
     } else if (code == 0 && !is_server && !makes_one) {
         code = usage_error(no_server, options->folder);
     }
-    *socket = code == 0 ? connection_listen(content.facts.listen) : -1;
+    *socket = code == 0 ? connection_listen(content.metadata.listen) : -1;
     if (code == 0 && *socket < 0) {
         fprintf(stderr, "raftkv: cannot listen on %s: %s\n",
-                content.facts.listen, strerror(errno));
+                content.metadata.listen, strerror(errno));
         code = 1;
     }
     if (code == 0 && !is_server) {
         uint64_t drawn[2];
         uv_random(NULL, NULL, drawn, sizeof drawn, 0, NULL);
-        if (content.facts.identity == 0) {
-            content.facts.identity = drawn[0];
+        if (content.metadata.identity == 0) {
+            content.metadata.identity = drawn[0];
         }
-        content.facts.cluster = drawn[1];
+        content.metadata.cluster = drawn[1];
         code = (options->is_new ? found(folder, &content)
                                 : join(folder, &content, options->join))
                    ? 0
                    : 1;
     }
-    *facts = content.facts;
+    *metadata = content.metadata;
     table_content_free(&content);
     return code;
 }
@@ -199,7 +199,7 @@ int command_serve(int argc, char **argv)
         return code;
     }
     int socket = -1;
-    shown_begin(&server);
-    code = prepare(&server.folder, &options, &server.facts, &socket);
+    inspect_begin(&server);
+    code = prepare(&server.folder, &options, &server.metadata, &socket);
     return code == 0 ? server_run(&server, socket) : code;
 }

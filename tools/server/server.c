@@ -21,14 +21,14 @@ uint64_t server_now_us(void)
     return uv_hrtime() / 1000;
 }
 
-void server_say(const struct server *server, const char *format, ...)
+void server_log(const struct server *server, const char *format, ...)
 {
     char text[1024];
     va_list arguments;
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    fprintf(stderr, "raftkv %" PRIu64 ": %s\n", server->facts.id, text);
+    fprintf(stderr, "raftkv %" PRIu64 ": %s\n", server->metadata.id, text);
 }
 
 void server_receive(struct server *server, raft_id from, uint8_t kind,
@@ -40,7 +40,7 @@ void server_receive(struct server *server, raft_id from, uint8_t kind,
         input.message.from = from;
         input.message.bytes = frame.bytes;
         input.message.size = frame.size;
-        server_give(server, &input);
+        server_step(server, &input);
         break;
     case PEERS_PROPOSAL:
     case PEERS_SESSION:
@@ -120,15 +120,16 @@ static void on_signal(uv_signal_t *handle, int number)
     server->leaving_since_us = server_now_us();
     if (server->view.role == RAFT_LEADER) {
         struct raft_input input = {.kind = RAFT_INPUT_TRANSFER};
-        input.transfer.tag = server_tag(SERVER_TRANSFER, server->facts.id, 0);
-        server_give(server, &input);
+        input.transfer.tag =
+            server_tag(SERVER_TRANSFER, server->metadata.id, 0);
+        server_step(server, &input);
     }
     leave(server);
 }
 
 void server_end(struct server *server)
 {
-    server_say(server,
+    server_log(server,
                "this server was removed from the cluster, and ends; its "
                "folder is of no more use");
     uv_stop(&server->loop);
@@ -165,13 +166,13 @@ int server_run(struct server *server, int socket)
     if (!node_start(server)) {
         return 1;
     }
-    server_say(server, "listens on %s", server->facts.listen);
+    server_log(server, "listens on %s", server->metadata.listen);
     uv_run(&server->loop, UV_RUN_DEFAULT);
     clients_serve(server); /* sends the last answers */
     node_poll_disk(server);
     if (server->disk.busy_since_us != 0 &&
         server_now_us() - server->disk.busy_since_us > SHUTDOWN_US) {
-        server_say(server, "the disk does not answer; ended without it");
+        server_log(server, "the disk does not answer; ended without it");
         _exit(1);
     }
     node_stop(server);

@@ -4,7 +4,7 @@
  *   clients.c    connections, and the memory that they hold
  *   requests.c   a connection's requests, in their order
  *   commands.c   what a request asks for
- *   dialogue.c   what a connection remembers, such as a transaction
+ *   context.c    what a connection remembers, such as a transaction
  *   writes.c     commands on their way to the leader and back, in batches
  *   leader.c     the same, at the leader, for all servers
  *   reads.c      GETs that wait until this server may answer them
@@ -13,7 +13,7 @@
  *   store.c      the disk
  *   peers.c      links to the other servers
  *   members.c    servers that join or leave
- *   succession.c what happens when the leader's process dies
+ *   failover.c   what happens when the leader's process dies
  *
  * In each round of the loop, callbacks take in what came and step the node;
  * server_flush() then gives the node, in one piece, what clients asked for,
@@ -39,28 +39,29 @@
 
 #define SERVER_DISK_FAILED "the disk of this server has failed"
 
-/* So many sessions are kept: far more than the servers have lanes. */
+/* The number of sessions that are kept: far more than the servers have
+ * lanes. */
 #define SERVER_SESSIONS 1024u
 
 struct server {
     uv_loop_t loop;
     struct folder folder;
-    struct table_facts facts;
+    struct table_metadata metadata;
 
     /* Both are NULL while the disk fails. */
     struct raft *raft;
     struct store *store;
     struct raft_view view; /* as it was after the latest step */
     struct store_status disk;
-    uint64_t again_us; /* when the disk is tried again */
-    bool has_said_corrupt;
+    uint64_t retry_us; /* when the disk is tried again */
+    bool has_logged_corruption;
 
     struct machine machine;
     uint64_t n_changes; /* the changes of its servers that `peers` has seen */
     uint64_t log_bytes; /* applied since the last snapshot */
     uint64_t keep_from; /* where the log begins after the next snapshot */
-    uint64_t then_from; /* the next value of `keep_from` */
-    uint64_t recent_bytes; /* applied from `then_from` on */
+    uint64_t next_keep_from; /* the next value of `keep_from` */
+    uint64_t recent_bytes;   /* applied from `next_keep_from` on */
 
     struct clients clients;
     struct writes writes;
@@ -69,7 +70,7 @@ struct server {
     struct peers peers;
     struct failover failover;
 
-    uint64_t leaving_since_us; /* 0: it stays */
+    uint64_t leaving_since_us; /* when it began to shut down, or 0 */
     uv_timer_t deadline;       /* the node's timer */
     uint64_t deadline_us;      /* when that is due */
     uv_timer_t tick;
@@ -94,10 +95,10 @@ uint64_t server_now_us(void);
 
 /* Gives the node an input, and carries out its outputs. Must not be called
  * while an output is carried out. */
-void server_give(struct server *server, struct raft_input *input);
+void server_step(struct server *server, struct raft_input *input);
 
 /* Serves until a signal or the cluster ends it, and returns the exit code. The
- * folder must be open, `facts` must be its own, and `socket` must listen. */
+ * folder must be open, `metadata` must be its own, and `socket` must listen. */
 int server_run(struct server *server, int socket);
 
 /* Ends a round of the loop. */
@@ -112,6 +113,6 @@ void server_end(struct server *server);
 
 /* Prints a line for the operator. */
 __attribute__((format(printf, 2, 3))) void
-server_say(const struct server *server, const char *format, ...);
+server_log(const struct server *server, const char *format, ...);
 
 #endif

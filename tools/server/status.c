@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/server/ask.h"
+#include "tools/server/call.h"
 #include "tools/server/command.h"
 #include "tools/server/options.h"
 #include "tools/server/resp.h"
@@ -30,7 +30,7 @@ static void print_row(const char *id, const char *address, const char *kind)
     static const char *const names[] = {
         "role", "term", "commit_index", "applied_index", "process_id", "disk"};
     struct buffer info = {0};
-    if (!ask(address, &info, "INFO")) {
+    if (!call_server(address, &info, "INFO")) {
         printf("%6s  %-21s  %-8s  no answer: %s\n", id, address, kind,
                (const char *)info.bytes);
         buffer_free(&info);
@@ -56,7 +56,7 @@ int command_status(int argc, char **argv)
     if (options_check_address(address) != 0) {
         return 2;
     }
-    if (!ask(address, &info, "INFO")) {
+    if (!call_server(address, &info, "INFO")) {
         fprintf(stderr, "raftkv: %s: %s\n", address, (const char *)info.bytes);
         return 1;
     }
@@ -91,7 +91,7 @@ int command_remove(int argc, char **argv)
     if (options_check_address(address) != 0) {
         return 2;
     }
-    if (!ask(address, &reply, "RAFTKV REMOVE %" PRIu64, id)) {
+    if (!call_server(address, &reply, "RAFTKV REMOVE %" PRIu64, id)) {
         fprintf(stderr, "raftkv: %s\n", (const char *)reply.bytes);
         return 1;
     }

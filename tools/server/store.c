@@ -12,7 +12,7 @@
  */
 struct job {
     struct job *next;
-    struct table_facts *facts; /* NULL: it is a write */
+    struct table_metadata *metadata; /* NULL: it is a write */
     struct raft_write write;
     struct raft_entry entries[];
 };
@@ -71,11 +71,11 @@ void store_write(struct store *store, const struct raft_write *write)
     add_job(store, copy_of(write));
 }
 
-void store_facts(struct store *store, const struct table_facts *facts)
+void store_metadata(struct store *store, const struct table_metadata *metadata)
 {
     struct job *job = memory_new(sizeof *job);
-    job->facts = memory_resize(NULL, sizeof *facts);
-    *job->facts = *facts;
+    job->metadata = memory_resize(NULL, sizeof *metadata);
+    *job->metadata = *metadata;
     add_job(store, job);
 }
 
@@ -110,7 +110,7 @@ static void free_jobs(struct job *jobs)
 {
     while (jobs != NULL) {
         struct job *next = jobs->next;
-        memory_resize(jobs->facts, 0);
+        memory_resize(jobs->metadata, 0);
         memory_resize(jobs, 0);
         jobs = next;
     }
@@ -123,8 +123,8 @@ static bool commit(struct table *table, const struct job *jobs)
         return false;
     }
     for (const struct job *job = jobs; job != NULL; job = job->next) {
-        if (job->facts != NULL ? !table_put_facts(table, job->facts)
-                               : !table_put_write(table, &job->write)) {
+        if (job->metadata != NULL ? !table_put_metadata(table, job->metadata)
+                                  : !table_put_write(table, &job->write)) {
             return false;
         }
     }
@@ -153,7 +153,7 @@ static uint64_t last_id(const struct job *jobs)
 {
     uint64_t id = 0;
     for (; jobs != NULL; jobs = jobs->next) {
-        id = jobs->facts == NULL ? jobs->write.id : id;
+        id = jobs->metadata == NULL ? jobs->write.id : id;
     }
     return id;
 }

@@ -21,8 +21,8 @@ struct store *store_start(struct folder *folder, uv_async_t *progress);
  * where they are until the write is reported as durable. */
 void store_write(struct store *store, const struct raft_write *write);
 
-/* Stores new facts, in order with the writes. */
-void store_facts(struct store *store, const struct table_facts *facts);
+/* Stores new metadata, in order with the writes. */
+void store_metadata(struct store *store, const struct table_metadata *metadata);
 
 struct store_status {
     uint64_t durable; /* the latest durable write; 0: none */

@@ -19,7 +19,7 @@ static const char schema[] =
 static const char *const statement_texts[TABLE_N_STATEMENTS] = {
     [TABLE_BEGIN] = "BEGIN IMMEDIATE",
     [TABLE_COMMIT] = "COMMIT",
-    [TABLE_FACTS] = "REPLACE INTO facts VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
+    [TABLE_METADATA] = "REPLACE INTO facts VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
     [TABLE_STATE] = "REPLACE INTO state VALUES (1, ?, ?, ?, ?, ?, ?)",
     [TABLE_SNAPSHOT] = "REPLACE INTO snapshot VALUES (1, ?, ?, ?, ?, ?)",
     [TABLE_TRUNCATE] = "DELETE FROM entries WHERE position >= ?",
@@ -32,14 +32,15 @@ static const char *const statement_texts[TABLE_N_STATEMENTS] = {
 
 /* --- checksums ------------------------------------------------------------ */
 
-uint64_t table__sum_facts(uint64_t format, const struct table_facts *facts)
+uint64_t table__sum_metadata(uint64_t format,
+                             const struct table_metadata *metadata)
 {
-    uint64_t sum = checksum_number(format, facts->cluster);
-    sum = checksum_number(sum, facts->identity);
-    sum = checksum_number(sum, facts->id);
-    sum = checksum(sum, slice_of_text(facts->listen));
-    sum = checksum(sum, slice_of_text(facts->address));
-    return checksum(sum, slice_of_text(facts->others));
+    uint64_t sum = checksum_number(format, metadata->cluster);
+    sum = checksum_number(sum, metadata->identity);
+    sum = checksum_number(sum, metadata->id);
+    sum = checksum(sum, slice_of_text(metadata->listen));
+    sum = checksum(sum, slice_of_text(metadata->address));
+    return checksum(sum, slice_of_text(metadata->others));
 }
 
 uint64_t table__sum_state(const struct table_state *state)
@@ -185,18 +186,19 @@ bool table_begin(struct table *table)
     return run(table, TABLE_BEGIN);
 }
 
-bool table_put_facts(struct table *table, const struct table_facts *facts)
+bool table_put_metadata(struct table *table,
+                        const struct table_metadata *metadata)
 {
-    sqlite3_stmt *row = table->statements[TABLE_FACTS];
+    sqlite3_stmt *row = table->statements[TABLE_METADATA];
     bind_number(row, 1, TABLE_FORMAT);
-    bind_number(row, 2, facts->cluster);
-    bind_number(row, 3, facts->identity);
-    bind_number(row, 4, facts->id);
-    sqlite3_bind_text(row, 5, facts->listen, -1, SQLITE_STATIC);
-    sqlite3_bind_text(row, 6, facts->address, -1, SQLITE_STATIC);
-    sqlite3_bind_text(row, 7, facts->others, -1, SQLITE_STATIC);
-    bind_number(row, 8, table__sum_facts(TABLE_FORMAT, facts));
-    return run(table, TABLE_FACTS);
+    bind_number(row, 2, metadata->cluster);
+    bind_number(row, 3, metadata->identity);
+    bind_number(row, 4, metadata->id);
+    sqlite3_bind_text(row, 5, metadata->listen, -1, SQLITE_STATIC);
+    sqlite3_bind_text(row, 6, metadata->address, -1, SQLITE_STATIC);
+    sqlite3_bind_text(row, 7, metadata->others, -1, SQLITE_STATIC);
+    bind_number(row, 8, table__sum_metadata(TABLE_FORMAT, metadata));
+    return run(table, TABLE_METADATA);
 }
 
 static bool put_snapshot(struct table *table,

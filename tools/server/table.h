@@ -1,4 +1,4 @@
-/* What a server has on its disk, as one SQLite file: a few facts about itself,
+/* What a server has on its disk, as one SQLite file: metadata about itself,
  * the hard state, the latest snapshot and the log.
  *
  * Each row has a checksum, since SQLite has none for what it wrote to the file
@@ -24,7 +24,7 @@
 /* A function that fails returns false, and leaves a `problem` of this size. */
 #define PROBLEM_SIZE 512u
 
-struct table_facts {
+struct table_metadata {
     uint64_t cluster;  /* drawn when the cluster was founded */
     uint64_t identity; /* drawn when the folder was made */
     raft_id id;        /* RAFT_NONE: it has not joined yet */
@@ -48,7 +48,7 @@ struct table_state {
 enum table_statement {
     TABLE_BEGIN,
     TABLE_COMMIT,
-    TABLE_FACTS,
+    TABLE_METADATA,
     TABLE_STATE,
     TABLE_SNAPSHOT,
     TABLE_TRUNCATE,
@@ -78,7 +78,8 @@ void table_close(struct table *table);
 
 /* A transaction: table_begin(), any table_put...(), and table_commit(). */
 bool table_begin(struct table *table);
-bool table_put_facts(struct table *table, const struct table_facts *facts);
+bool table_put_metadata(struct table *table,
+                        const struct table_metadata *metadata);
 bool table_put_write(struct table *table, const struct raft_write *write);
 bool table_commit(struct table *table);
 
@@ -89,7 +90,7 @@ bool table_checkpoint(struct table *table);
 /* What a file holds. `image` points to the rest. */
 struct table_content {
     uint64_t format; /* as it was read; TABLE_FORMAT is written */
-    struct table_facts facts;
+    struct table_metadata metadata;
     uint64_t commits;
     struct raft_image image;
     struct raft_entry *entries;

@@ -4,7 +4,8 @@
 
 #include "tools/server/table.h"
 
-uint64_t table__sum_facts(uint64_t format, const struct table_facts *facts);
+uint64_t table__sum_metadata(uint64_t format,
+                             const struct table_metadata *metadata);
 uint64_t table__sum_state(const struct table_state *state);
 uint64_t table__sum_snapshot(const struct raft_snapshot *snapshot);
 uint64_t table__sum_entry(uint64_t index, const struct raft_entry *entry);

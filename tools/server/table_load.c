@@ -52,7 +52,7 @@ static int next_row(sqlite3_stmt *rows)
 static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
 {
     struct table_content *content = to;
-    struct table_facts *facts = &content->facts;
+    struct table_metadata *metadata = &content->metadata;
     content->format = number_of(row, 1);
     if (content->format < 1 || content->format > TABLE_FORMAT) {
         snprintf(table->problem, sizeof table->problem,
@@ -61,13 +61,14 @@ static bool load_facts(struct table *table, sqlite3_stmt *row, void *to)
                  content->format, TABLE_FORMAT);
         return false;
     }
-    facts->cluster = number_of(row, 2);
-    facts->identity = number_of(row, 3);
-    facts->id = number_of(row, 4);
-    text_of(row, 5, facts->listen, sizeof facts->listen);
-    text_of(row, 6, facts->address, sizeof facts->address);
-    text_of(row, 7, facts->others, sizeof facts->others);
-    return number_of(row, 8) == table__sum_facts(content->format, facts) ||
+    metadata->cluster = number_of(row, 2);
+    metadata->identity = number_of(row, 3);
+    metadata->id = number_of(row, 4);
+    text_of(row, 5, metadata->listen, sizeof metadata->listen);
+    text_of(row, 6, metadata->address, sizeof metadata->address);
+    text_of(row, 7, metadata->others, sizeof metadata->others);
+    return number_of(row, 8) ==
+               table__sum_metadata(content->format, metadata) ||
            damaged(table, "the facts about this server");
 }
 

@@ -40,7 +40,7 @@ static void begin_batch(struct writes_lane *lane)
 {
     batch_begin(&lane->batch, 1);
     lane->sequence++;
-    lane->again_us = 0;
+    lane->retry_us = 0;
     lane->was_passed_over = false;
 }
 
@@ -83,7 +83,7 @@ static void send_batch(struct server *server, uint32_t number)
 {
     struct writes_lane *lane = &server->writes.lanes[number];
     struct slice commands = buffer_slice(&lane->batch);
-    if (lane->leader == server->facts.id) {
+    if (lane->leader == server->metadata.id) {
         leader_propose(server, lane->leader, number, lane->session,
                        lane->sequence, commands);
         return;
@@ -101,7 +101,7 @@ static void ask_for_session(struct server *server, uint32_t number)
 {
     struct writes_lane *lane = &server->writes.lanes[number];
     uint8_t frame[4];
-    if (lane->leader == server->facts.id) {
+    if (lane->leader == server->metadata.id) {
         leader_open_session(server, lane->leader, number);
         return;
     }
@@ -124,12 +124,12 @@ static void send_lane(struct server *server, uint32_t number)
     uint64_t now_us = server_now_us();
     if (lane->leader == view->leader &&
         lane->term == view->hard_state.current_term &&
-        now_us < lane->again_us) {
+        now_us < lane->retry_us) {
         return;
     }
     lane->leader = view->leader;
     lane->term = view->hard_state.current_term;
-    lane->again_us = now_us + SILENCE_US;
+    lane->retry_us = now_us + SILENCE_US;
     if (lane->session == 0) {
         ask_for_session(server, number);
     } else {
@@ -161,7 +161,7 @@ static void give_up(struct writes_lane *lane, const char *why)
 static void expired(struct writes_lane *lane)
 {
     lane->session = 0;
-    lane->again_us = 0;
+    lane->retry_us = 0;
     if (lane->was_passed_over) {
         give_up(lane, "a session has expired");
     } else {
@@ -174,7 +174,7 @@ static void opened(struct writes_lane *lane, uint64_t session)
     if (lane->session == 0) {
         lane->session = session;
         lane->sequence = lane->batch.size > 0 ? 1 : 0;
-        lane->again_us = 0;
+        lane->retry_us = 0;
     }
 }
 
@@ -228,7 +228,7 @@ void writes_receive(struct server *server, uint8_t kind, struct slice frame)
     }
     struct writes_lane *lane = &server->writes.lanes[number];
     if (kind == PEERS_REFUSED) {
-        lane->again_us = server_now_us() + PAUSE_US;
+        lane->retry_us = server_now_us() + PAUSE_US;
         return;
     }
     uint64_t session = read_64(&reader);
@@ -249,7 +249,7 @@ void writes_restored(struct server *server)
     for (size_t i = 0; i < WRITES_LANES; i++) {
         struct writes_lane *lane = &server->writes.lanes[i];
         lane->was_passed_over = true;
-        lane->again_us = 0;
+        lane->retry_us = 0;
     }
 }
 
@@ -259,6 +259,6 @@ void writes_reset(struct server *server)
         struct writes_lane *lane = &server->writes.lanes[i];
         give_up(lane, SERVER_DISK_FAILED);
         lane->session = 0;
-        lane->again_us = 0;
+        lane->retry_us = 0;
     }
 }

@@ -35,7 +35,7 @@ struct writes_lane {
     raft_id
         leader;    /* where the batch, or the request for a session, was sent */
     uint64_t term; /* the term in which it was sent last */
-    uint64_t again_us; /* when it is sent again */
+    uint64_t retry_us; /* when it is sent again */
     uint64_t moved_us; /* when a batch was last applied */
     bool
         was_passed_over; /* a snapshot has replaced entries since it was sent */

@@ -1,4 +1,4 @@
-#include "tools/server/ask.h"
+#include "tools/server/call.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -90,7 +90,8 @@ static bool receive(int file, struct buffer *reply)
     return !is_error;
 }
 
-bool ask(const char *address, struct buffer *reply, const char *format, ...)
+bool call_server(const char *address, struct buffer *reply, const char *format,
+                 ...)
 {
     char request[512];
     va_list arguments;

@@ -1,4 +1,4 @@
-#include "tools/server/shown.h"
+#include "tools/server/inspect.h"
 
 #include "tools/nodes/native/native.h"
 #include "tools/server/server.h"
@@ -15,7 +15,7 @@ static void show(void *argument, uint64_t from, struct raftsim_view *out)
     /* After a disk error, the node restarts within this process. Its state may
      * then go back, which raftsim accepts only from a new process. A server
      * whose state is not shown never gets here, and continues. */
-    if (server->again_us != 0) {
+    if (server->retry_us != 0) {
         _exit(EXIT_FAILURE);
     }
     if (raft == NULL) {
@@ -41,7 +41,7 @@ static void compact(void *argument)
     server->keep_from = server->view.last_applied + 1;
 }
 
-void shown_begin(struct server *server)
+void inspect_begin(struct server *server)
 {
     raftsim_serve((struct raftsim_glue){server, show, NULL, compact});
 }

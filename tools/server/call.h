@@ -1,0 +1,13 @@
+/* A blocking client, for the commands of raftkv that talk to a server. */
+#ifndef SERVER_CALL_H
+#define SERVER_CALL_H
+
+#include "tools/server/buffer.h"
+
+/* Sends the formatted command to the server at `address`, and waits for the
+ * reply: a string, a number or an error, as text with a final 0. Returns false
+ * for an error or if no reply comes; `reply` then says why. */
+__attribute__((format(printf, 3, 4))) bool
+call_server(const char *address, struct buffer *reply, const char *format, ...);
+
+#endif
