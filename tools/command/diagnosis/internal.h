@@ -2,7 +2,7 @@
 #ifndef TOOLS_DIAGNOSIS_INTERNAL_H
 #define TOOLS_DIAGNOSIS_INTERNAL_H
 
-#include "tools/command/diagnosis/watch.h"
+#include "tools/command/diagnosis/tracing.h"
 
 /* The first returns zeroed elements, the second a copy that is safe to print.
  */

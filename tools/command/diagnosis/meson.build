@@ -7,5 +7,5 @@ command_sources += files(
   'statement.c',
   'text.c',
   'threads.c',
-  'watch.c',
+  'tracing.c',
 )

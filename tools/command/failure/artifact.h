@@ -10,9 +10,9 @@
  *   failure              It has "what", "check", "kind" and "rule" (failure.h),
  *                        and a "text" that describes this one failure.
  *   steps, time_us, hash They describe the whole run.
- *   guilty               It has "step" and "rule", if they are known (guilt.h).
- *   rate                 It has the fields of rate.h, if `test` measured them.
- *   faults               Its lines say which fault struck when.
+ *   guilty               It has "step" and "rule", if they are known
+ * (root_cause.h). rate                 It has the fields of rate.h, if `test`
+ * measured them. faults               Its lines say which fault struck when.
  *   last_steps           It has the last lines of the trace.
  *   scenario             It is expanded; see sim/scenario/expand.h.
  *   decisions            See sim/run/recording_json.h.
@@ -26,8 +26,8 @@
 #include "sim/random/recording.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/failure/failure.h"
-#include "tools/command/failure/guilt.h"
 #include "tools/command/failure/rate.h"
+#include "tools/command/failure/root_cause.h"
 #include "tools/command/runner/runner.h"
 
 #define ARTIFACT_FORMAT "raftsim failure 1"

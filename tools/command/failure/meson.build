@@ -1,14 +1,14 @@
 command_sources += files(
-  'alike.c',
   'artifact.c',
   'artifact_write.c',
-  'decided.c',
-  'died.c',
+  'duplicates.c',
   'failed_run.c',
   'failure.c',
   'failure_text.c',
-  'guilt.c',
+  'inevitability.c',
+  'isolation.c',
   'replay.c',
   'replay_state.c',
+  'root_cause.c',
   'subject.c',
 )

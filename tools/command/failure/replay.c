@@ -7,7 +7,7 @@
 
 #include "sim/run/recording_json.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/died.h"
+#include "tools/command/failure/isolation.h"
 #include "tools/command/failure/machine.h"
 
 /* These runs take a Raft in Python a minute or two. */

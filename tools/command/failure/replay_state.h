@@ -25,7 +25,7 @@ struct replay_facts {
      * that goes on after the end of its recording has not diverged. */
     uint64_t diverged_at;
     bool found_again;     /* A search found the failure with another seed. */
-    uint64_t guilty_step; /* It is 0 if the file names none (guilt.h). */
+    uint64_t guilty_step; /* It is 0 if the file names none (root_cause.h). */
     /* The run, or one of the search, broke the rule of the guilty step. */
     bool breaks_rule;
     bool is_search_clean; /* There was a search, and none of its runs failed. */

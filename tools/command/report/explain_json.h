@@ -4,7 +4,7 @@
 
 #include "sim/base/json_write.h"
 #include "sim/explain/why.h"
-#include "tools/command/failure/decided.h"
+#include "tools/command/failure/inevitability.h"
 
 /* Writes the members that 'raftsim help explain' lists into an object that is
  * open. `path` is the file as typed. `story`, `remarks`, `decided` and

@@ -121,7 +121,7 @@ void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 /* The figures begin in this column, after two spaces and their labels. */
 #define REPORT_INDENT 17
 
-/* Prints the column of figures (report_figures.c). */
+/* Prints the column of figures (report_metrics.c). */
 void report_print_figures(const struct report *report, FILE *out);
 
 /* These print what the seed drew (report_drawn.c): as lines of that column, as

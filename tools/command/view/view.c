@@ -15,7 +15,7 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/died.h"
+#include "tools/command/failure/isolation.h"
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 #include "tools/command/report/explain_json.h"

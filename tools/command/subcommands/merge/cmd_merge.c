@@ -3,7 +3,7 @@
 
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
-#include "tools/command/failure/alike.h"
+#include "tools/command/failure/duplicates.h"
 #include "tools/command/runner/request.h"
 #include "tools/command/subcommands/sweep/report.h"
 #include "tools/command/subcommands/test/screen.h"

@@ -12,7 +12,7 @@
 #include "tools/command/cli/quoting.h"
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/terminal.h"
-#include "tools/command/failure/died.h"
+#include "tools/command/failure/isolation.h"
 #include "tools/command/failure/replay.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/report/report.h"

@@ -7,7 +7,7 @@
 #include "tools/command/cli/self.h"
 #include "tools/command/cli/terminal.h"
 #include "tools/command/diagnosis/diagnosis.h"
-#include "tools/command/failure/died.h"
+#include "tools/command/failure/isolation.h"
 #include "tools/command/subcommands/replay/gdb.h"
 
 /* --- the guilty step ------------------------------------------------------ */

@@ -3,10 +3,10 @@
 #define TOOLS_RUN_H
 
 #include "tools/command/cli/progress_bar.h"
-#include "tools/command/failure/alike.h"
 #include "tools/command/failure/artifact.h"
-#include "tools/command/failure/died.h"
-#include "tools/command/report/ending.h"
+#include "tools/command/failure/duplicates.h"
+#include "tools/command/failure/isolation.h"
+#include "tools/command/report/failure_list.h"
 #include "tools/command/report/remark_counts.h"
 #include "tools/command/report/report.h"
 #include "tools/command/runner/guide.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "tools/command/failure/alike.h"
+#include "tools/command/failure/duplicates.h"
 #include "tools/command/report/features.h"
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"

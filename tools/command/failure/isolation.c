@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include "tools/command/failure/died.h"
+#include "tools/command/failure/isolation.h"
 
 #include <inttypes.h>
 #include <signal.h>

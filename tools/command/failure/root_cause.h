@@ -1,7 +1,7 @@
 /* A saved failure names the rule behind it, and where the run first broke that
  * rule, because the code that did so is gone when a fix is checked. */
-#ifndef TOOLS_GUILT_H
-#define TOOLS_GUILT_H
+#ifndef TOOLS_ROOT_CAUSE_H
+#define TOOLS_ROOT_CAUSE_H
 
 #include "tools/command/failure/failure.h"
 

@@ -2,8 +2,8 @@
  * wrong (failure/failure.h). A mistake in a scenario makes every seed
  * fail, which would fill a screen and a disk, so only the first of a kind are
  * printed and saved. All are counted. */
-#ifndef TOOLS_ALIKE_H
-#define TOOLS_ALIKE_H
+#ifndef TOOLS_DUPLICATES_H
+#define TOOLS_DUPLICATES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* Runs a node that may end its process in a child process. */
-#ifndef TOOLS_DIED_H
-#define TOOLS_DIED_H
+#ifndef TOOLS_ISOLATION_H
+#define TOOLS_ISOLATION_H
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "tools/command/failure/guilt.h"
+#include "tools/command/failure/root_cause.h"
 
 #include <stdio.h>
 #include <string.h>

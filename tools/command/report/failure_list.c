@@ -1,4 +1,4 @@
-#include "tools/command/report/ending.h"
+#include "tools/command/report/failure_list.h"
 
 #include <stdlib.h>
 

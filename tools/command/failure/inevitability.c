@@ -1,4 +1,4 @@
-#include "tools/command/failure/decided.h"
+#include "tools/command/failure/inevitability.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* In a watched replay, the run is repeated, and programs tell what the
  * statements of their source did in some of the steps. */
-#ifndef TOOLS_WATCH_H
-#define TOOLS_WATCH_H
+#ifndef TOOLS_TRACING_H
+#define TOOLS_TRACING_H
 
 #include "tools/command/diagnosis/diagnosis.h"
 

@@ -1,8 +1,8 @@
 /* Finds when a failure became inevitable. It counts how often the run fails if
  * the random choices change from some moment on while the faults stay the same.
  * The failure was decided where that rises to always. */
-#ifndef TOOLS_DECIDED_H
-#define TOOLS_DECIDED_H
+#ifndef TOOLS_INEVITABILITY_H
+#define TOOLS_INEVITABILITY_H
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* The list at the end of `raftsim run`: what failed, each with the command that
  * reproduces it, because the failure may be thousands of lines above. */
-#ifndef TOOLS_ENDING_H
-#define TOOLS_ENDING_H
+#ifndef TOOLS_FAILURE_LIST_H
+#define TOOLS_FAILURE_LIST_H
 
 #include <stddef.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include "tools/command/failure/alike.h"
+#include "tools/command/failure/duplicates.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
