@@ -33,7 +33,7 @@ static long status_of(const char *key)
 }
 
 /* Threads that an adapter started when it was loaded do not survive a fork. */
-bool died_is_possible(const struct runner_options *options)
+bool isolation_is_needed(const struct runner_options *options)
 {
     return !node_is_builtin(options->node) &&
            !program_is_type(options->simulation.node_type) &&
@@ -41,25 +41,26 @@ bool died_is_possible(const struct runner_options *options)
            status_of("TracerPid:") == 0 && status_of("Threads:") <= 1;
 }
 
-bool died_needs_child(const struct artifact *artifact,
-                      const struct runner_options *options)
+bool isolation_is_needed_for(const struct artifact *artifact,
+                             const struct runner_options *options)
 {
-    return artifact->failure.type == FAILURE_DIED || died_is_possible(options);
+    return artifact->failure.type == FAILURE_DIED ||
+           isolation_is_needed(options);
 }
 
 /* --- the process ---------------------------------------------------------- */
 
-struct isolated_work {
+struct child_task {
     struct child_work base;
-    struct died_work *work;
+    struct isolated_work *work;
     struct sim_whereabouts *place; /* in shared memory */
 };
 
 static int work_isolated(struct child_work *self)
 {
-    struct isolated_work *isolated = (struct isolated_work *)self;
+    struct child_task *isolated = (struct child_task *)self;
     death_note_in(isolated->place);
-    enum exit_code code = isolated->work->go(isolated->work);
+    enum exit_code code = isolated->work->run(isolated->work);
     if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
         code = EXIT_BAD_INPUT;
@@ -90,9 +91,10 @@ static void follow_signal(const struct child_end *end)
     }
 }
 
-bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
+bool isolation_run(struct isolated_work *work, enum exit_code *code,
+                   struct death *death)
 {
-    struct isolated_work isolated = {
+    struct child_task isolated = {
         {work_isolated}, work, child_share(sizeof death->at)};
     struct child child;
     runner_catch_interrupt();
@@ -101,7 +103,7 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
     death->at = *isolated.place;
     child_unshare(isolated.place, sizeof death->at);
     if (child.end.kind == CHILD_NOT_STARTED) {
-        *code = work->go(work); /* running here is better than not at all */
+        *code = work->run(work); /* running here is better than not at all */
         return true;
     }
     *code = child.end.kind == CHILD_EXITED ? (enum exit_code)child.end.code
@@ -115,10 +117,11 @@ bool died_run(struct died_work *work, enum exit_code *code, struct death *death)
 
 /* --- printing ------------------------------------------------------------- */
 
-const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE])
+const char *death_describe(const struct death *death,
+                           char words[DEATH_TEXT_SIZE])
 {
     const struct sim_whereabouts *at = &death->at;
-    struct sim_text text = sim_text_in(words, DIED_WORDS_SIZE);
+    struct sim_text text = sim_text_in(words, DEATH_TEXT_SIZE);
     if (at->step > 0 && at->node != SIM_NONE) {
         sim_text_add(&text, "node %" PRIu32 " ended its process", at->node);
     } else {
@@ -132,8 +135,8 @@ const char *died_words(const struct death *death, char words[DIED_WORDS_SIZE])
     return words;
 }
 
-void died_print(const struct artifact *artifact, const struct failure *failure,
-                const char *implementation, FILE *out)
+void death_print(const struct artifact *artifact, const struct failure *failure,
+                 const char *implementation, FILE *out)
 {
     terminal_print(out, TERMINAL_TITLE, input_name(artifact->file));
     fprintf(out, ", seed %" PRIu64 " (%s)\n", artifact->seed, implementation);

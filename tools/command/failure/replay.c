@@ -170,7 +170,7 @@ const struct replay_words replay_words[REPLAY_STATES] = {
 
 /* An attempt is one run of a search. */
 struct attempt {
-    struct died_work base;
+    struct isolated_work base;
     struct artifact artifact; /* This shallow copy has a scenario of its own. */
     struct runner_options options;
     struct runner_outcome outcome;
@@ -180,7 +180,7 @@ struct attempt {
 /* Returns an enum replay_end, which a child process hands back as its code. A
  * run that breaks the rule counts as the same, so that the parent makes it. One
  * that passes without a fault that the failure needs shows nothing. */
-static enum exit_code make_attempt(struct died_work *self)
+static enum exit_code make_attempt(struct isolated_work *self)
 {
     struct attempt *attempt = (struct attempt *)self;
     replay_run(&attempt->artifact, &attempt->options, &attempt->outcome,
@@ -201,10 +201,10 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
                                struct replay_search *search)
 {
     const struct artifact *artifact = &attempt->artifact;
-    char words[DIED_WORDS_SIZE];
+    char words[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code end;
-    if (died_run(&attempt->base, &end, &death)) {
+    if (isolation_run(&attempt->base, &end, &death)) {
         search->others += (enum replay_end)end == REPLAY_OTHER ? 1 : 0;
         search->passed += (enum replay_end)end == REPLAY_PASSED ? 1 : 0;
         return (enum replay_end)end == REPLAY_SAME;
@@ -217,7 +217,7 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     search->type = FAILURE_DIED;
     search->saved = artifact_keep_told(
         directory, artifact->file, &artifact->expanded, search->seed,
-        &attempt->options, &death.failure, died_words(&death, words), "");
+        &attempt->options, &death.failure, death_describe(&death, words), "");
     return false;
 }
 
@@ -226,7 +226,7 @@ static void try_seed(const struct artifact *artifact,
                      const struct runner_options *options,
                      const char *directory, struct replay_search *search)
 {
-    struct attempt attempt = {.base.go = make_attempt,
+    struct attempt attempt = {.base.run = make_attempt,
                               .artifact = *artifact,
                               .options = {.simulation = options->simulation,
                                           .node = options->node,
@@ -237,7 +237,7 @@ static void try_seed(const struct artifact *artifact,
     other->scenario = input_parse(artifact->file, artifact->expanded.bytes,
                                   artifact->expanded.size, &other->seed);
     if (other->scenario != NULL &&
-        (!died_needs_child(artifact, options) ||
+        (!isolation_is_needed_for(artifact, options) ||
          survives_and_fails(&attempt, directory, search))) {
         enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
         search->passed += end == REPLAY_PASSED ? 1 : 0;

@@ -180,10 +180,10 @@ static void put_run(struct sim_json_writer *json, struct view *view,
         subject->scenario, &subject->runner.simulation, &outcome->result,
         death == NULL ? steps_to_decide(&subject->runner) : 0, &decided);
     if (is_cut) {
-        char words[DIED_WORDS_SIZE];
+        char words[DEATH_TEXT_SIZE];
         outcome->result.verdict = SIM_VERDICT_CONTRACT;
         snprintf(outcome->result.contract, sizeof outcome->result.contract,
-                 "%.255s", died_words(death, words));
+                 "%.255s", death_describe(death, words));
     }
     sim_json_open_object(json, "explanation");
     explain_put_members(json, subject->path, outcome,
@@ -244,13 +244,13 @@ static enum exit_code write_page(struct view *view, const char *path,
 }
 
 struct page_work {
-    struct died_work base;
+    struct isolated_work base;
     struct view *view;
     const char *path;
     const struct death *death;
 };
 
-static enum exit_code go_isolated(struct died_work *self)
+static enum exit_code go_isolated(struct isolated_work *self)
 {
     struct page_work *work = (struct page_work *)self;
     return write_page(work->view, work->path, work->death);
@@ -264,9 +264,9 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     struct page_work work = {{go_isolated}, view, path, NULL};
     struct death death;
     struct death again;
-    char words[DIED_WORDS_SIZE];
+    char words[DEATH_TEXT_SIZE];
     enum exit_code code;
-    if (!died_needs_child(&subject->artifact, &subject->runner)) {
+    if (!isolation_is_needed_for(&subject->artifact, &subject->runner)) {
         return write_page(view, path, NULL);
     }
     if (failure_is_hang(&subject->artifact.failure)) {
@@ -276,15 +276,15 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
                 input_name(subject->path));
         return EXIT_BAD_INPUT;
     }
-    if (died_run(&work.base, &code, &death)) {
+    if (isolation_run(&work.base, &code, &death)) {
         return code;
     }
     work.death = &death;
-    if (died_run(&work.base, &code, &again)) {
+    if (isolation_run(&work.base, &code, &again)) {
         return code;
     }
     fprintf(stderr, "raftsim: %s: %s; there are no steps to show before it\n",
-            input_name(subject->path), died_words(&death, words));
+            input_name(subject->path), death_describe(&death, words));
     return EXIT_BROKEN;
 }
 

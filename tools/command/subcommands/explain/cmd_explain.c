@@ -38,7 +38,7 @@
 enum format { AS_TEXT, AS_JSON, AS_MERMAID };
 
 struct explanation {
-    struct died_work base;
+    struct isolated_work base;
     struct subject subject;
     bool all, when;
     struct decided decided; /* It is set only with `when`. */
@@ -479,7 +479,7 @@ static enum exit_code exit_code_of(const struct sim_result *result)
                : EXIT_UNEXPECTED;
 }
 
-static enum exit_code explain(struct died_work *self)
+static enum exit_code explain(struct isolated_work *self)
 {
     struct explanation *explanation = (struct explanation *)self;
     struct progress_bar bar;
@@ -531,10 +531,10 @@ static enum exit_code explain_death(struct explanation *explanation)
 {
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
-    char words[DIED_WORDS_SIZE];
+    char words[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code code;
-    if (died_run(&explanation->base, &code, &death)) {
+    if (isolation_run(&explanation->base, &code, &death)) {
         return code;
     }
     bool is_saved = artifact->failure.type == FAILURE_DIED;
@@ -554,16 +554,16 @@ static enum exit_code explain_death(struct explanation *explanation)
     } else if (explanation->format == AS_MERMAID) {
         explain_as_mermaid(subject,
                            is_saved ? artifact_words(artifact, words)
-                                    : died_words(&death, words),
+                                    : death_describe(&death, words),
                            NULL, stdout);
     } else if (is_saved) {
-        died_print(artifact, &death.failure, implementation, stdout);
+        death_print(artifact, &death.failure, implementation, stdout);
         printf("\nTo see the whole run: %s --trace -\n", repeat);
     } else {
         printf("%s, seed %" PRIu64
                ": %s (%s)\nTo see the steps before it: %s --trace -\n",
                input_name(subject->path), report.seed,
-               died_words(&death, words), implementation, repeat);
+               death_describe(&death, words), implementation, repeat);
     }
     free(implementation);
     free(repeat);
@@ -574,11 +574,11 @@ static enum exit_code cmd_explain(const struct command_line *line)
 {
     struct explanation *explanation = line->values;
     struct subject *subject = &explanation->subject;
-    explanation->base.go = explain;
+    explanation->base.run = explain;
     subject->runner.reports_death = true;
     enum exit_code code = subject_read(subject, line);
     if (code == EXIT_AS_EXPECTED) {
-        code = died_needs_child(&subject->artifact, &subject->runner)
+        code = isolation_is_needed_for(&subject->artifact, &subject->runner)
                    ? explain_death(explanation)
                    : explain(&explanation->base);
         fflush(stdout);

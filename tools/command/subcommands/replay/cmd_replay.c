@@ -171,13 +171,13 @@ static enum exit_code replay_artifact(struct replaying *replaying,
 /* --- a node that ended its process ---------------------------------------- */
 
 struct replay_work {
-    struct died_work base;
+    struct isolated_work base;
     struct replaying *replaying;
     struct artifact *artifact;
     const char *path;
 };
 
-static enum exit_code go_isolated(struct died_work *self)
+static enum exit_code run_in_child(struct isolated_work *self)
 {
     struct replay_work *work = (struct replay_work *)self;
     return replay_artifact(work->replaying, work->artifact, work->path);
@@ -186,11 +186,11 @@ static enum exit_code go_isolated(struct died_work *self)
 static enum exit_code replay_death(struct replaying *replaying,
                                    struct artifact *artifact, const char *path)
 {
-    struct replay_work work = {{go_isolated}, replaying, artifact, path};
+    struct replay_work work = {{run_in_child}, replaying, artifact, path};
     struct replay replay = {.follows = false};
     struct death death;
     enum exit_code code;
-    if (died_run(&work.base, &code, &death)) {
+    if (isolation_run(&work.base, &code, &death)) {
         return code;
     }
     replay.failure = death.failure;
@@ -213,13 +213,13 @@ static enum exit_code replay_death(struct replaying *replaying,
         free(repeat);
     } else {
         char *implementation = report_implementation(&replaying->runner);
-        char words[DIED_WORDS_SIZE];
+        char words[DEATH_TEXT_SIZE];
         if (!replaying->is_brief) {
-            died_print(artifact, &replay.failure, implementation, stdout);
+            death_print(artifact, &replay.failure, implementation, stdout);
         }
         free(implementation);
         print_end(replaying, path, artifact, &replay,
-                  died_words(&death, words));
+                  death_describe(&death, words));
     }
     return EXIT_BROKEN;
 }
@@ -271,7 +271,7 @@ static enum exit_code replay_file(const struct command_line *line,
     if (code == EXIT_AS_EXPECTED && replaying->debugs) {
         code = debug_artifact(replaying, &artifact, path);
     } else if (code == EXIT_AS_EXPECTED) {
-        code = died_needs_child(&artifact, &replaying->runner)
+        code = isolation_is_needed_for(&artifact, &replaying->runner)
                    ? replay_death(replaying, &artifact, path)
                    : replay_artifact(replaying, &artifact, path);
     }

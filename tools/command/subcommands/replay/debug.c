@@ -19,7 +19,7 @@ struct found {
 };
 
 struct finding {
-    struct died_work base;
+    struct isolated_work base;
     struct program_breakpoint *stop;
     struct artifact *artifact;
     struct runner_options options;
@@ -55,7 +55,7 @@ static uint64_t step_to_blame(const struct runner_outcome *outcome)
     return result->verdict == SIM_VERDICT_CONTRACT ? result->steps : 0;
 }
 
-static enum exit_code find(struct died_work *self)
+static enum exit_code find(struct isolated_work *self)
 {
     struct finding *finding = (struct finding *)self;
     const struct sim_scenario *scenario = finding->artifact->scenario;
@@ -93,10 +93,10 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
     enum exit_code code = EXIT_AS_EXPECTED;
     artifact_follow(artifact, &finding.options.simulation);
     finding.options.simulation.explain = true;
-    if (!died_needs_child(artifact, options) ||
+    if (!isolation_is_needed_for(artifact, options) ||
         program_is_type(options->simulation.node_type)) {
         code = find(&finding.base);
-    } else if (!died_run(&finding.base, &code, &death)) {
+    } else if (!isolation_run(&finding.base, &code, &death)) {
         finding.found->step = death.at.step;
         code = EXIT_AS_EXPECTED;
     }

@@ -136,12 +136,12 @@ static void note_bad_file(struct run *run, const char *path,
 }
 
 struct file_work {
-    struct died_work base;
+    struct isolated_work base;
     struct run *run;
     const struct sim_scenario *scenario;
 };
 
-static enum exit_code run_noted(struct died_work *self)
+static enum exit_code run_noted(struct isolated_work *self)
 {
     struct file_work *work = (struct file_work *)self;
     const struct run_state *state = work->run->state;

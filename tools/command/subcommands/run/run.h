@@ -82,7 +82,7 @@ void run_note(struct run *run, const char *path, const struct input_text *text,
 /* Does work that makes runs, in a child process if a node might end it. Returns
  * false if one did. The run that was noted last, which there has to be, is then
  * saved, printed and listed as one more failure. */
-bool run_isolated(struct run *run, struct died_work *work,
+bool run_isolated(struct run *run, struct isolated_work *work,
                   enum exit_code *code);
 
 /* --- run_seeds.c, run_batches.c ------------------------------------------- */

@@ -21,10 +21,10 @@ static void print_death(struct run *run, const struct death *death,
 {
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
-    char words[DIED_WORDS_SIZE];
+    char words[DEATH_TEXT_SIZE];
     char title[32];
     memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
-    died_words(death, words);
+    death_describe(death, words);
     if (run->request.failures != NULL && !is_allowed) {
         struct input_text made = run_request_made(
             &run->request, path, run->state->text, seed, run->request.draws);
@@ -67,12 +67,13 @@ static void print_death(struct run *run, const struct death *death,
     free(repeat);
 }
 
-bool run_isolated(struct run *run, struct died_work *work, enum exit_code *code)
+bool run_isolated(struct run *run, struct isolated_work *work,
+                  enum exit_code *code)
 {
     struct death death;
-    if (!died_is_possible(&run->runner)) {
-        *code = work->go(work);
-    } else if (!died_run(work, code, &death)) {
+    if (!isolation_is_needed(&run->runner)) {
+        *code = work->run(work);
+    } else if (!isolation_run(work, code, &death)) {
         /* Later seeds are not run, and must not seem to have passed. */
         bool is_allowed = !run->many && failure_is_allowed(&death.failure,
                                                            &run->request.allow);

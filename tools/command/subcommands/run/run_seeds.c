@@ -8,7 +8,7 @@
 #include "tools/command/subcommands/run/run.h"
 
 struct seed_loop {
-    struct died_work base;
+    struct isolated_work base;
     struct run *run;
     const char *const *files;
     struct input_text *texts;         /* read once: one may be standard input */
@@ -284,7 +284,7 @@ static bool read_all(struct seed_loop *loop)
     return true;
 }
 
-static enum exit_code go(struct died_work *self)
+static enum exit_code go(struct isolated_work *self)
 {
     struct seed_loop *loop = (struct seed_loop *)self;
     learn(loop);
