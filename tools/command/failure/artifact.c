@@ -150,16 +150,17 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
     }
 }
 
-static void read_guilt(struct sim_json *json, struct guilt *guilt)
+static void read_root_cause(struct sim_json *json,
+                            struct root_cause *root_cause)
 {
     const struct sim_json_value *object =
         sim_json_member(json, sim_json_top(json), "guilty");
     const char *rule = newer_text_of(json, object, "rule");
     if (object != NULL && rule != NULL) {
-        read_number(json, object, "step", &guilt->step);
-        read_number(json, object, "shown_in", &guilt->shown_in);
-        snprintf(guilt->rule, sizeof guilt->rule, "%s", rule);
-        terminal_make_plain(guilt->rule, TERMINAL_ONE_LINE);
+        read_number(json, object, "step", &root_cause->step);
+        read_number(json, object, "shown_in", &root_cause->shown_in);
+        snprintf(root_cause->rule, sizeof root_cause->rule, "%s", rule);
+        terminal_make_plain(root_cause->rule, TERMINAL_ONE_LINE);
     }
 }
 
@@ -237,7 +238,7 @@ static void read_head(struct sim_json *json, struct artifact *artifact)
         artifact->hash = strtoull(sim_json_string(hash), NULL, 16);
     }
     read_failure(json, artifact);
-    read_guilt(json, &artifact->guilt);
+    read_root_cause(json, &artifact->root_cause);
     read_rate(json, &artifact->rate);
     read_last_steps(json, artifact);
 }

@@ -35,7 +35,7 @@
 /* It holds a saved failure that was read from its file. */
 struct artifact {
     struct failure failure;
-    struct guilt guilt;
+    struct root_cause root_cause;
     struct rate rate;
     char *text; /* It tells people what happened. */
     /* It has lines of the trace, each with its newline, or is "". */

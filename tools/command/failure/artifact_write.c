@@ -263,18 +263,19 @@ static void put_scenario(struct sim_json_writer *writer,
 
 /* The run once more, with its decisions and its story; if it does not repeat,
  * for not much longer than it was. Returns its guilty step. */
-static struct guilt record(const struct sim_scenario *scenario,
-                           const struct runner_options *options,
-                           const struct sim_result *first,
-                           struct sim_recording *recording,
-                           struct witness *witness, struct sim_result *result)
+static struct root_cause record(const struct sim_scenario *scenario,
+                                const struct runner_options *options,
+                                const struct sim_result *first,
+                                struct sim_recording *recording,
+                                struct witness *witness,
+                                struct sim_result *result)
 {
     struct sim_options again = options->simulation;
     again.recording = recording;
     again.trace = &witness->base;
     again.trace_format = SIM_TRACE_STORY;
     again.trace_from_step = 0;
-    again.explain = guilt_is_affordable(scenario, first);
+    again.explain = root_cause_is_affordable(scenario, first);
     if (again.max_steps > first->steps + 1000) {
         again.max_steps = first->steps + 1000;
     }
@@ -287,19 +288,20 @@ static struct guilt record(const struct sim_scenario *scenario,
            SIM_VERDICT_RUNNING) {
     }
     *result = *sim_simulation_result(simulation);
-    struct guilt guilt =
-        again.explain ? guilt_find(simulation) : (struct guilt){0};
+    struct root_cause root_cause =
+        again.explain ? root_cause_find(simulation) : (struct root_cause){0};
     sim_simulation_free(simulation);
-    return guilt;
+    return root_cause;
 }
 
-static void put_guilt(struct sim_json_writer *writer, const struct guilt *guilt)
+static void put_root_cause(struct sim_json_writer *writer,
+                           const struct root_cause *root_cause)
 {
     sim_json_open_object(writer, "guilty");
-    sim_json_put_number(writer, "step", guilt->step);
-    json_put_if_any(writer, "rule", guilt->rule);
-    if (guilt->shown_in > guilt->step) {
-        sim_json_put_number(writer, "shown_in", guilt->shown_in);
+    sim_json_put_number(writer, "step", root_cause->step);
+    json_put_if_any(writer, "rule", root_cause->rule);
+    if (root_cause->shown_in > root_cause->step) {
+        sim_json_put_number(writer, "shown_in", root_cause->shown_in);
     }
     sim_json_close_object(writer);
 }
@@ -332,8 +334,8 @@ char *artifact_keep(const char *directory, const char *file,
     struct sim_json_writer writer = {.text = NULL};
     struct sim_result result;
     struct failure failure;
-    struct guilt guilt = record(scenario, options, &outcome->result, recording,
-                                &witness, &result);
+    struct root_cause root_cause = record(scenario, options, &outcome->result,
+                                          recording, &witness, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
@@ -343,8 +345,8 @@ char *artifact_keep(const char *directory, const char *file,
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
     sim_json_put_hash(&writer, "hash", result.hash);
-    if (repeats && guilt.step > 0) {
-        put_guilt(&writer, &guilt);
+    if (repeats && root_cause.step > 0) {
+        put_root_cause(&writer, &root_cause);
     }
     sim_json_open_list(&writer, "faults");
     if (witness.faults.size > 0) {

@@ -78,10 +78,11 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     struct sim_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
     struct sim_recording *followed = twice ? NULL : artifact->recording;
-    *replay = (struct replay){
-        .follows = followed != NULL, .twice = twice, .guilt = artifact->guilt};
+    *replay = (struct replay){.follows = followed != NULL,
+                              .twice = twice,
+                              .root_cause = artifact->root_cause};
     options->rule =
-        artifact->guilt.rule[0] != '\0' ? artifact->guilt.rule : NULL;
+        artifact->root_cause.rule[0] != '\0' ? artifact->root_cause.rule : NULL;
     artifact_follow(artifact, simulation);
     program_report_hangs();
     simulation->recording = followed;
@@ -92,10 +93,10 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         runner_run(artifact->scenario, options, NULL, outcome);
     }
     options->rule = NULL;
-    if (!guilt_is_checked(&replay->guilt, &outcome->result)) {
-        replay->guilt = (struct guilt){0};
+    if (!root_cause_is_checked(&replay->root_cause, &outcome->result)) {
+        replay->root_cause = (struct root_cause){0};
     }
-    if (replay->guilt.step == artifact->guilt.step &&
+    if (replay->root_cause.step == artifact->root_cause.step &&
         keeps_timeouts(&artifact->rate, simulation->node_type)) {
         replay->rate = artifact->rate;
     }
@@ -137,7 +138,7 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .follows = replay->follows,
         .diverged_at = diverged_at(&replay->parting),
         .found_again = search->found,
-        .guilty_step = replay->guilt.step,
+        .guilty_step = replay->root_cause.step,
         .breaks_rule = replay->breach_step > 0 || search->breaches > 0,
         .is_search_clean = search->runs > 0 && search->others == 0,
         .is_rate_gone =
@@ -386,50 +387,50 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
     }
     if (!search->found && search->breaches > 0) {
         sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
-                     search->breaches, artifact->guilt.rule);
+                     search->breaches, artifact->root_cause.rule);
     }
 }
 
 static bool misses_guilty_step(const struct replay *replay)
 {
     uint64_t diverged = diverged_at(&replay->parting);
-    return diverged != 0 && diverged <= replay->guilt.step;
+    return diverged != 0 && diverged <= replay->root_cause.step;
 }
 
 /* Adds what became of the rule in a run without failure, and of the step that
  * first broke it. */
-static void add_guilt(struct sim_text *text, const struct replay *replay)
+static void add_root_cause(struct sim_text *text, const struct replay *replay)
 {
-    const struct guilt *guilt = &replay->guilt;
-    if (guilt->step == 0 || replay->end != REPLAY_PASSED ||
+    const struct root_cause *root_cause = &replay->root_cause;
+    if (root_cause->step == 0 || replay->end != REPLAY_PASSED ||
         replay_rests_on_rate(replay)) {
         return;
     }
-    if (guilt->shown_in > guilt->step) {
+    if (root_cause->shown_in > root_cause->step) {
         sim_text_add(text,
                      " The guilty step was %" PRIu64
                      ", but the code already went wrong in step %" PRIu64
                      ", so a fix changes the run from there on.",
-                     guilt->shown_in, guilt->step);
+                     root_cause->shown_in, root_cause->step);
     }
     if (replay->breach_step > 0) {
         sim_text_add(text,
                      " The run does not fail, but step %" PRIu64
                      " breaks the rule %s, as step %" PRIu64 " did before.",
-                     replay->breach_step, guilt->rule, guilt->step);
+                     replay->breach_step, root_cause->rule, root_cause->step);
     } else if (misses_guilty_step(replay)) {
         sim_text_add(text,
                      " The run does not fail, and keeps the rule %s, but it "
                      "did not reach step %" PRIu64
                      ", which first broke it. A true fix may have that effect "
                      "too.",
-                     guilt->rule, guilt->step);
+                     root_cause->rule, root_cause->step);
     } else {
         sim_text_add(text,
                      " The replay reached step %" PRIu64
                      ", which first broke the rule %s. That step now keeps the "
                      "rule, and so does the rest of the run.",
-                     guilt->step, guilt->rule);
+                     root_cause->step, root_cause->rule);
     }
 }
 
@@ -473,7 +474,7 @@ static void print_grounds(const struct artifact *artifact,
     } else if (replay->end == REPLAY_OUTDATED) {
         sim_text_put(&text, " The error still happens, but is only a remark.");
     }
-    add_guilt(&text, replay);
+    add_root_cause(&text, replay);
     add_search(&text, artifact, search);
     if (replay_rests_on_rate(replay)) {
         add_rate(&text, artifact, replay);
@@ -508,7 +509,7 @@ static const char *how_fixed(const struct replay *replay)
     if (replay_rests_on_rate(replay)) {
         return "FIXED: its scenario no longer fails";
     }
-    if (replay->guilt.rule[0] != '\0') {
+    if (replay->root_cause.rule[0] != '\0') {
         return "FIXED: the run now keeps the rule";
     }
     return replay->parting.parted ? "FIXED: the run went past the failing step"
@@ -558,9 +559,9 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     print_state(replay, out);
     fprintf(out, " (%s)\n", implementation);
     /* After the guilty step, a fixed run is bound to take another way. */
-    bool rests_on_guilt = replay->guilt.step != 0 &&
-                          state_of(replay, false) == REPLAY_STATE_FIXED;
-    if (!replay->raftsim_changed && !rests_on_guilt) {
+    bool rests_on_rule = replay->root_cause.step != 0 &&
+                         state_of(replay, false) == REPLAY_STATE_FIXED;
+    if (!replay->raftsim_changed && !rests_on_rule) {
         print_parting(replay, out);
     }
     print_grounds(artifact, replay, out);

@@ -25,7 +25,7 @@ struct replay {
     struct failure failure; /* This run has failed so, if at all. */
     bool follows;           /* The file has decisions to follow. */
     struct sim_parting parting;
-    struct guilt guilt;   /* It is the file's. */
+    struct root_cause root_cause; /* It is the file's. */
     uint64_t breach_step; /* It first broke that rule now; 0 means none. */
     struct rate rate;     /* The file's, if it holds for this node. */
     bool same_hash;       /* It was the very same run. */

@@ -12,8 +12,8 @@
 /* The start of a run is busier than the rest, so it counts as this long. */
 #define LEAST_TIME_US 100000u
 
-bool guilt_is_affordable(const struct sim_scenario *scenario,
-                         const struct sim_result *result)
+bool root_cause_is_affordable(const struct sim_scenario *scenario,
+                              const struct sim_result *result)
 {
     uint64_t time_us =
         result->time_us > LEAST_TIME_US ? result->time_us : LEAST_TIME_US;
@@ -22,13 +22,13 @@ bool guilt_is_affordable(const struct sim_scenario *scenario,
            result->steps <= RUNNER_MAX_RECORDED_STEPS / times;
 }
 
-struct guilt guilt_find(struct sim_simulation *simulation)
+struct root_cause root_cause_find(struct sim_simulation *simulation)
 {
     const struct sim_result *result = sim_simulation_result(simulation);
     struct sim_blame blame = {.rule = result->rule,
                               .led_there = result->rule != NULL};
     struct sim_why_story story;
-    struct guilt guilt = {0};
+    struct root_cause root_cause = {0};
     if (sim_simulation_tell_why(simulation, 0, &story)) {
         sim_simulation_blame(simulation, &story, &blame);
         sim_why_story_free(&story);
@@ -39,20 +39,20 @@ struct guilt guilt_find(struct sim_simulation *simulation)
         rule = SIM_RULE_OF_REJECTIONS;
     }
     if (rule != NULL) {
-        guilt.step = sim_simulation_first_rule_violation(simulation, rule);
-        guilt.shown_in = blame.led_there ? blame.step : 0;
-        snprintf(guilt.rule, sizeof guilt.rule, "%s", rule);
+        root_cause.step = sim_simulation_first_rule_violation(simulation, rule);
+        root_cause.shown_in = blame.led_there ? blame.step : 0;
+        snprintf(root_cause.rule, sizeof root_cause.rule, "%s", rule);
     }
-    return guilt;
+    return root_cause;
 }
 
-bool guilt_is_checked(const struct guilt *guilt,
-                      const struct sim_result *result)
+bool root_cause_is_checked(const struct root_cause *root_cause,
+                           const struct sim_result *result)
 {
     const struct sim_rule_group *group;
     for (size_t i = 0; (group = sim_rule_group(i)) != NULL; i++) {
         for (size_t k = 0; k < group->count; k++) {
-            if (strcmp(group->rules[k].name, guilt->rule) == 0) {
+            if (strcmp(group->rules[k].name, root_cause->rule) == 0) {
                 return sim_off_why(&group->rules[k], result->rules_off) == NULL;
             }
         }

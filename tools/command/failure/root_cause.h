@@ -5,7 +5,7 @@
 
 #include "tools/command/failure/failure.h"
 
-struct guilt {
+struct root_cause {
     uint64_t step;                /* It is 0 if no step is to blame. */
     char rule[FAILURE_WHAT_SIZE]; /* The step was the first to break it. */
     uint64_t shown_in; /* The guilty step of the explanation; 0 if unknown. */
@@ -13,15 +13,15 @@ struct guilt {
 
 /* Returns whether whole runs of the scenario are short enough to be explained,
  * going by this one, which a failure may have cut short. */
-bool guilt_is_affordable(const struct sim_scenario *scenario,
-                         const struct sim_result *result);
+bool root_cause_is_affordable(const struct sim_scenario *scenario,
+                              const struct sim_result *result);
 
 /* Finds that step of a run with `explain` that has ended. */
-struct guilt guilt_find(struct sim_simulation *simulation);
+struct root_cause root_cause_find(struct sim_simulation *simulation);
 
 /* Returns whether the rule was checked in a later run. If it was off, that run
  * cannot show that the step keeps it. */
-bool guilt_is_checked(const struct guilt *guilt,
-                      const struct sim_result *result);
+bool root_cause_is_checked(const struct root_cause *root_cause,
+                           const struct sim_result *result);
 
 #endif

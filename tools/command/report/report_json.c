@@ -288,8 +288,8 @@ static void put_replay(struct sim_json_writer *json,
     if (replay->binary_changed) {
         sim_json_put_bool(json, "binary_changed", true);
     }
-    if (replay->guilt.step > 0) {
-        sim_json_put_number(json, "guilty_step", replay->guilt.step);
+    if (replay->root_cause.step > 0) {
+        sim_json_put_number(json, "guilty_step", replay->root_cause.step);
     }
     if (replay->breach_step > 0) {
         sim_json_put_number(json, "breaks_rule_in_step", replay->breach_step);

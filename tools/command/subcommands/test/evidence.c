@@ -132,7 +132,7 @@ static bool shows_defect(const struct failed_run *run,
 {
     bool shows = failure_equal(&run->id, &artifact->failure);
     for (uint32_t i = 0; i < run->n_breaches; i++) {
-        shows |= strcmp(run->breaches[i].rule, artifact->guilt.rule) == 0;
+        shows |= strcmp(run->breaches[i].rule, artifact->root_cause.rule) == 0;
     }
     return shows;
 }
