@@ -6,9 +6,9 @@
 #include "sim/base/text.h"
 #include "tools/command/failure/failure.h"
 
-/* The first moments are spread evenly over the run. The others go where the
- * rate changes most. */
-#define EVEN_MOMENTS 30u
+/* The first points in time are spread evenly over the run. The others go where
+ * the rate changes most. */
+#define EVEN_POINTS 30u
 
 /* Fewer tries say nothing, more say little more. */
 #define LEAST_TRIES 4u
@@ -22,11 +22,12 @@ struct search {
     struct sim_options options; /* for each run, except for the seed */
     uint64_t seed;
     char what[FAILURE_WHAT_SIZE];
-    struct decided *decided;
+    struct inevitability *inevitability;
 };
 
 /* Names what went wrong. A violation counts here even if it was expected. */
-static void name_what(const struct sim_result *result, struct failure *failure)
+static void name_failure(const struct sim_result *result,
+                         struct failure *failure)
 {
     failure_of(failure, result, false);
     if (result->violated) {
@@ -56,81 +57,84 @@ static bool fails(struct search *search, uint64_t time_us, uint32_t number)
     while (verdict == SIM_VERDICT_RUNNING) {
         verdict = sim_simulation_advance(simulation, UINT64_MAX);
     }
-    name_what(sim_simulation_result(simulation), &failure);
+    name_failure(sim_simulation_result(simulation), &failure);
     sim_simulation_free(simulation);
     return strcmp(failure.what, search->what) == 0;
 }
 
-/* Tries a moment, and inserts it in order. Returns false at an interrupt. */
-static bool look(struct search *search, uint64_t time_us)
+/* Tries a point in time, and inserts it in order. Returns false at an
+ * interrupt. */
+static bool try_point(struct search *search, uint64_t time_us)
 {
-    struct decided *decided = search->decided;
+    struct inevitability *inevitability = search->inevitability;
     uint32_t failed = 0;
-    for (uint32_t i = 0; i < decided->tries; i++) {
+    for (uint32_t i = 0; i < inevitability->tries; i++) {
         if (runner_is_interrupted()) {
-            decided->count = 0;
+            inevitability->count = 0;
             return false;
         }
         failed += fails(search, time_us, i) ? 1 : 0;
     }
-    uint32_t place = decided->count++;
-    for (; place > 0 && decided->moments[place - 1].time_us > time_us;
-         place--) {
-        decided->moments[place] = decided->moments[place - 1];
+    uint32_t index = inevitability->count++;
+    for (; index > 0 && inevitability->points[index - 1].time_us > time_us;
+         index--) {
+        inevitability->points[index] = inevitability->points[index - 1];
     }
-    decided->moments[place].time_us = time_us;
-    decided->moments[place].failed = failed;
+    inevitability->points[index].time_us = time_us;
+    inevitability->points[index].failed = failed;
     return true;
 }
 
-/* Returns the first moment from which on all runs fail. */
-static uint32_t find_return(const struct decided *decided)
+/* Returns the first point from which on all runs fail. */
+static uint32_t find_no_return(const struct inevitability *inevitability)
 {
-    uint32_t place = decided->count - 1;
-    while (place > 0 && decided->moments[place - 1].failed == decided->tries) {
-        place--;
+    uint32_t index = inevitability->count - 1;
+    while (index > 0 &&
+           inevitability->points[index - 1].failed == inevitability->tries) {
+        index--;
     }
-    return place;
+    return index;
 }
 
-/* Returns the moment after the greatest rise, if that is more than chance;
+/* Returns the point after the greatest rise, if that is more than chance;
  * otherwise the first from which on all runs fail. */
-static uint32_t find_change(const struct decided *decided)
+static uint32_t find_change(const struct inevitability *inevitability)
 {
     uint32_t best = 0;
-    uint32_t rise = decided->tries / 3;
-    for (uint32_t i = 1; i < decided->count; i++) {
-        uint32_t before = decided->moments[i - 1].failed;
-        uint32_t after = decided->moments[i].failed;
+    uint32_t rise = inevitability->tries / 3;
+    for (uint32_t i = 1; i < inevitability->count; i++) {
+        uint32_t before = inevitability->points[i - 1].failed;
+        uint32_t after = inevitability->points[i].failed;
         if (after > before + rise) {
             rise = after - before;
             best = i;
         }
     }
-    return best > 0 ? best : find_return(decided);
+    return best > 0 ? best : find_no_return(inevitability);
 }
 
 static void search_all(struct search *search, uint64_t end_us)
 {
-    struct decided *decided = search->decided;
-    for (uint64_t i = 0; i < EVEN_MOMENTS; i++) {
-        if (!look(search, end_us * i / (EVEN_MOMENTS - 1))) {
+    struct inevitability *inevitability = search->inevitability;
+    for (uint64_t i = 0; i < EVEN_POINTS; i++) {
+        if (!try_point(search, end_us * i / (EVEN_POINTS - 1))) {
             return;
         }
     }
-    while (decided->count < DECIDED_MOMENTS) {
-        uint32_t after = find_change(decided);
-        uint64_t until_us = decided->moments[after].time_us;
+    while (inevitability->count < INEVITABILITY_POINTS) {
+        uint32_t after = find_change(inevitability);
+        uint64_t until_us = inevitability->points[after].time_us;
         uint64_t from_us =
-            after > 0 ? decided->moments[after - 1].time_us : until_us;
+            after > 0 ? inevitability->points[after - 1].time_us : until_us;
         if (until_us - from_us < 2) {
             break;
         }
-        if (!look(search, from_us + (until_us - from_us) / 2)) {
+        if (!try_point(search, from_us + (until_us - from_us) / 2)) {
             return;
         }
     }
-    decided->always_us = decided->moments[find_return(decided)].time_us;
+    inevitability->always_us =
+        inevitability->points[find_no_return(inevitability)].time_us;
 }
 
 /* Makes the recording of a run that was saved without one. */
@@ -146,24 +150,24 @@ static void record(struct search *search)
     sim_simulation_free(simulation);
 }
 
-void decided_find(const struct sim_scenario *scenario,
-                  const struct sim_options *options,
-                  const struct sim_result *result, uint64_t steps,
-                  struct decided *decided)
+void inevitability_find(const struct sim_scenario *scenario,
+                        const struct sim_options *options,
+                        const struct sim_result *result, uint64_t steps,
+                        struct inevitability *inevitability)
 {
     struct failure failure;
     struct search search = {.scenario = scenario,
                             .options = *options,
                             .seed = result->seed,
-                            .decided = decided};
+                            .inevitability = inevitability};
     uint64_t each = result->steps > 0 ? result->steps : 1;
-    uint64_t tries = steps / each / DECIDED_MOMENTS;
-    *decided = (struct decided){.count = 0};
-    name_what(result, &failure);
+    uint64_t tries = steps / each / INEVITABILITY_POINTS;
+    *inevitability = (struct inevitability){.count = 0};
+    name_failure(result, &failure);
     if (failure.what[0] == '\0' || tries < LEAST_TRIES) {
         return;
     }
-    decided->tries = tries < MOST_TRIES ? (uint32_t)tries : MOST_TRIES;
+    inevitability->tries = tries < MOST_TRIES ? (uint32_t)tries : MOST_TRIES;
     memcpy(search.what, failure.what, sizeof search.what);
     search.options.explain = false;
     search.options.trace = NULL;
@@ -186,20 +190,20 @@ void decided_find(const struct sim_scenario *scenario,
 /* Rows that say the same as the one before are left out. */
 #define BAR_WIDTH 40u
 
-void decided_print(const struct decided *decided, FILE *out)
+void inevitability_print(const struct inevitability *inevitability, FILE *out)
 {
     static const char bar[BAR_WIDTH + 1] =
         "########################################";
     uint32_t last_printed = UINT32_MAX;
-    for (uint32_t i = 0; i < decided->count; i++) {
-        uint64_t time_us = decided->moments[i].time_us;
-        uint32_t failed = decided->moments[i].failed;
-        if (failed == last_printed && i + 1 < decided->count) {
+    for (uint32_t i = 0; i < inevitability->count; i++) {
+        uint64_t time_us = inevitability->points[i].time_us;
+        uint32_t failed = inevitability->points[i].failed;
+        if (failed == last_printed && i + 1 < inevitability->count) {
             continue;
         }
         last_printed = failed;
         fprintf(out, "    %13s %4" PRIu32 "%%  %.*s\n",
-                sim_seconds(time_us).text, failed * 100u / decided->tries,
-                (int)(failed * BAR_WIDTH / decided->tries), bar);
+                sim_seconds(time_us).text, failed * 100u / inevitability->tries,
+                (int)(failed * BAR_WIDTH / inevitability->tries), bar);
     }
 }

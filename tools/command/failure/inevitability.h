@@ -1,5 +1,5 @@
 /* Finds when a failure became inevitable. It counts how often the run fails if
- * the random choices change from some moment on while the faults stay the same.
+ * the random choices change from some point on while the faults stay the same.
  * The failure was decided where that rises to always. */
 #ifndef TOOLS_INEVITABILITY_H
 #define TOOLS_INEVITABILITY_H
@@ -8,15 +8,15 @@
 
 #include "tools/command/runner/runner.h"
 
-/* The most moments that are tried. */
-#define DECIDED_MOMENTS 44u
+/* The most points in time that are tried. */
+#define INEVITABILITY_POINTS 44u
 
-struct decided {
+struct inevitability {
     struct {
         uint64_t time_us; /* the choices change from then on */
         uint32_t failed;  /* how many of `tries` runs failed in the same way */
-    } moments[DECIDED_MOMENTS]; /* in the order of time */
-    uint32_t count;             /* 0: nothing failed, or the run is too long */
+    } points[INEVITABILITY_POINTS]; /* in the order of time */
+    uint32_t count; /* 0: nothing failed, or the run is too long */
     uint32_t tries;
     uint64_t always_us; /* all runs fail from then on */
 };
@@ -25,12 +25,12 @@ struct decided {
  * not depend on wall-clock time. `options` are those of the run, which has
  * failed as `result` says; they have its recording if it was saved with one. An
  * interrupt ends the search, and leaves `count` at 0. */
-void decided_find(const struct sim_scenario *scenario,
-                  const struct sim_options *options,
-                  const struct sim_result *result, uint64_t steps,
-                  struct decided *decided);
+void inevitability_find(const struct sim_scenario *scenario,
+                        const struct sim_options *options,
+                        const struct sim_result *result, uint64_t steps,
+                        struct inevitability *inevitability);
 
 /* Prints a table with bars. */
-void decided_print(const struct decided *decided, FILE *out);
+void inevitability_print(const struct inevitability *inevitability, FILE *out);
 
 #endif

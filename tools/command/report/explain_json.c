@@ -62,17 +62,17 @@ static void put_story(struct sim_json_writer *json,
     }
 }
 
-static void put_decided(struct sim_json_writer *json,
-                        const struct decided *decided)
+static void put_inevitability(struct sim_json_writer *json,
+                              const struct inevitability *inevitability)
 {
     sim_json_open_object(json, "decided");
-    sim_json_put_number(json, "always_us", decided->always_us);
-    sim_json_put_number(json, "tries", decided->tries);
+    sim_json_put_number(json, "always_us", inevitability->always_us);
+    sim_json_put_number(json, "tries", inevitability->tries);
     sim_json_open_list(json, "moments");
-    for (uint32_t i = 0; i < decided->count; i++) {
+    for (uint32_t i = 0; i < inevitability->count; i++) {
         sim_json_open_object(json, NULL);
-        sim_json_put_number(json, "time_us", decided->moments[i].time_us);
-        sim_json_put_number(json, "failed", decided->moments[i].failed);
+        sim_json_put_number(json, "time_us", inevitability->points[i].time_us);
+        sim_json_put_number(json, "failed", inevitability->points[i].failed);
         sim_json_close_object(json);
     }
     sim_json_close_list(json);
@@ -83,7 +83,8 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
                          const struct sim_why_story *story,
                          const struct sim_remarks *remarks,
-                         const struct decided *decided, const char *repeat)
+                         const struct inevitability *inevitability,
+                         const char *repeat)
 {
     const struct sim_result *result = &outcome->result;
     sim_json_put_text(json, "file", path);
@@ -113,8 +114,8 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
     if (remarks != NULL) {
         result_json_put_remarks(json, "remarks", remarks);
     }
-    if (decided != NULL && decided->count > 0) {
-        put_decided(json, decided);
+    if (inevitability != NULL && inevitability->count > 0) {
+        put_inevitability(json, inevitability);
     }
     put_text_or_null(json, "repeat", repeat);
 }

@@ -175,10 +175,10 @@ static void put_run(struct sim_json_writer *json, struct view *view,
         diagnosis_make(subject->scenario, &subject->runner, outcome);
     diagnosis_put(json, &diagnosis);
     diagnosis_clear(&diagnosis);
-    struct decided decided;
-    decided_find(
+    struct inevitability inevitability;
+    inevitability_find(
         subject->scenario, &subject->runner.simulation, &outcome->result,
-        death == NULL ? steps_to_decide(&subject->runner) : 0, &decided);
+        death == NULL ? steps_to_decide(&subject->runner) : 0, &inevitability);
     if (is_cut) {
         char words[DEATH_TEXT_SIZE];
         outcome->result.verdict = SIM_VERDICT_CONTRACT;
@@ -187,7 +187,8 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     }
     sim_json_open_object(json, "explanation");
     explain_put_members(json, subject->path, outcome,
-                        is_explained ? &story : NULL, NULL, &decided, repeat);
+                        is_explained ? &story : NULL, NULL, &inevitability,
+                        repeat);
     sim_json_close_object(json);
     free(repeat);
     if (excerpt->evidence.size > 0) {

@@ -41,7 +41,7 @@ struct explanation {
     struct isolated_work base;
     struct subject subject;
     bool all, when;
-    struct decided decided; /* It is set only with `when`. */
+    struct inevitability inevitability; /* It is set only with `when`. */
     enum format format;
     struct runner_outcome outcome;
     struct diagnosis diagnosis;
@@ -345,10 +345,11 @@ static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
     }
 }
 
-static void print_decided(const struct decided *decided, FILE *out)
+static void print_inevitability(const struct inevitability *inevitability,
+                                FILE *out)
 {
     char text[256];
-    if (decided->count == 0) {
+    if (inevitability->count == 0) {
         print_paragraph("When it was decided",
                         "The run is too long to be repeated often enough.",
                         out);
@@ -357,15 +358,15 @@ static void print_decided(const struct decided *decided, FILE *out)
     snprintf(text, sizeof text,
              "If chance goes another way from a moment on, and the faults stay "
              "as they fell, so many of %" PRIu32 " runs fail:",
-             decided->tries);
+             inevitability->tries);
     print_paragraph("When it was decided", text, out);
-    decided_print(decided, out);
-    if (decided->moments[0].failed == decided->tries) {
+    inevitability_print(inevitability, out);
+    if (inevitability->points[0].failed == inevitability->tries) {
         fputs("    So the faults alone lead to it, whatever chance does.\n",
               out);
     } else {
         fprintf(out, "    From %s on, it fails whatever chance does.\n",
-                sim_seconds(decided->always_us).text);
+                sim_seconds(inevitability->always_us).text);
     }
 }
 
@@ -434,7 +435,7 @@ static void explain_as_json(const struct explanation *explanation,
     sim_json_open_object(&json, NULL);
     explain_put_members(&json, explanation->subject.path, &explanation->outcome,
                         story, explanation->subject.runner.remarks,
-                        &explanation->decided, repeat);
+                        &explanation->inevitability, repeat);
     diagnosis_put(&json, &explanation->diagnosis);
     report_put_implementation(&json, &explanation->subject.runner);
     json_print_line(&json, out);
@@ -453,7 +454,7 @@ static void explain_as_text(const struct explanation *explanation,
     print_story(explanation, story, out);
     print_source(&explanation->diagnosis, explanation->all, out);
     if (explanation->when) {
-        print_decided(&explanation->decided, out);
+        print_inevitability(&explanation->inevitability, out);
     }
     report_print_remarks(&explanation->remarks, out);
     char *repeat = subject_repeat(&explanation->subject);
@@ -498,10 +499,10 @@ static enum exit_code explain(struct isolated_work *self)
                            &explanation->subject.runner, &explanation->outcome);
     }
     if (explanation->when) {
-        decided_find(explanation->subject.scenario,
-                     &explanation->subject.runner.simulation,
-                     &explanation->outcome.result, STEPS_TO_DECIDE,
-                     &explanation->decided);
+        inevitability_find(explanation->subject.scenario,
+                           &explanation->subject.runner.simulation,
+                           &explanation->outcome.result, STEPS_TO_DECIDE,
+                           &explanation->inevitability);
     }
     switch (explanation->format) {
     case AS_TEXT:
