@@ -10,11 +10,12 @@
 #include "sim/base/text.h"
 #include "tools/command/cli/input.h"
 
-static struct alike_kind *find(struct alike *alike, const char *path,
-                               const struct failure *failure)
+static struct duplicate_group *find(struct duplicates *duplicates,
+                                    const char *path,
+                                    const struct failure *failure)
 {
-    for (size_t i = 0; i < alike->count; i++) {
-        struct alike_kind *one = &alike->kinds[i];
+    for (size_t i = 0; i < duplicates->count; i++) {
+        struct duplicate_group *one = &duplicates->groups[i];
         if (strcmp(one->path, path) == 0 &&
             strcmp(failure_name(&one->failure), failure_name(failure)) == 0 &&
             strcmp(failure_exactly(&one->failure), failure_exactly(failure)) ==
@@ -25,25 +26,26 @@ static struct alike_kind *find(struct alike *alike, const char *path,
     return NULL;
 }
 
-uint64_t alike_add(struct alike *alike, const char *path,
-                   const struct failure *failure, uint64_t seed)
+uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
+                        const struct failure *failure, uint64_t seed)
 {
-    struct alike_kind *one = find(alike, path, failure);
+    struct duplicate_group *one = find(duplicates, path, failure);
     if (one == NULL) {
-        alike->kinds = sim_grow(alike->kinds, &alike->capacity,
-                                alike->count + 1, sizeof *alike->kinds);
-        one = &alike->kinds[alike->count++];
-        *one = (struct alike_kind){
+        duplicates->groups =
+            sim_grow(duplicates->groups, &duplicates->capacity,
+                     duplicates->count + 1, sizeof *duplicates->groups);
+        one = &duplicates->groups[duplicates->count++];
+        *one = (struct duplicate_group){
             .path = path, .failure = *failure, .first = seed};
     }
     return ++one->count;
 }
 
-void alike_print_rest(const struct alike *alike, uint64_t most,
-                      const char *none, FILE *out)
+void duplicates_print_rest(const struct duplicates *duplicates, uint64_t most,
+                           const char *none, FILE *out)
 {
-    for (size_t i = 0; i < alike->count; i++) {
-        const struct alike_kind *one = &alike->kinds[i];
+    for (size_t i = 0; i < duplicates->count; i++) {
+        const struct duplicate_group *one = &duplicates->groups[i];
         if (one->count > most) {
             fprintf(out,
                     "%s: %s failed like seed %" PRIu64
@@ -55,11 +57,11 @@ void alike_print_rest(const struct alike *alike, uint64_t most,
     }
 }
 
-void alike_print_hint(const struct alike *alike, const char *path,
-                      uint64_t runs, FILE *out)
+void duplicates_print_hint(const struct duplicates *duplicates,
+                           const char *path, uint64_t runs, FILE *out)
 {
-    for (size_t i = 0; i < alike->count && runs > 1; i++) {
-        const struct alike_kind *one = &alike->kinds[i];
+    for (size_t i = 0; i < duplicates->count && runs > 1; i++) {
+        const struct duplicate_group *one = &duplicates->groups[i];
         if (one->count == runs && strcmp(one->path, path) == 0 &&
             one->failure.n_unmet > 0 && one->failure.rule[0] == '\0') {
             fprintf(out,
@@ -70,10 +72,10 @@ void alike_print_hint(const struct alike *alike, const char *path,
     }
 }
 
-void alike_clear(struct alike *alike)
+void duplicates_clear(struct duplicates *duplicates)
 {
-    free(alike->kinds);
-    *alike = (struct alike){0};
+    free(duplicates->groups);
+    *duplicates = (struct duplicates){0};
 }
 
 /* --- kinds of which there are enough -------------------------------------- */
@@ -91,7 +93,7 @@ static char *enough_line(const char *path, const struct failure *failure)
                       failure_exactly(failure));
 }
 
-void alike_announce_enough(const char *path, const struct failure *failure)
+void duplicates_announce_enough(const char *path, const struct failure *failure)
 {
     const char *before = getenv(ENOUGH);
     char *line = enough_line(path, failure);
@@ -103,7 +105,7 @@ void alike_announce_enough(const char *path, const struct failure *failure)
     free(line);
 }
 
-bool alike_is_enough(const char *path, const struct failure *failure)
+bool duplicates_are_enough(const char *path, const struct failure *failure)
 {
     const char *all = getenv(ENOUGH);
     char *line = enough_line(path, failure);

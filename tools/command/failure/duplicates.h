@@ -12,7 +12,7 @@
 
 #include "tools/command/failure/failure.h"
 
-struct alike_kind {
+struct duplicate_group {
     const char *path; /* the scenario's */
     struct failure failure;
     uint64_t count;
@@ -20,34 +20,35 @@ struct alike_kind {
 };
 
 /* All zero is an empty list. */
-struct alike {
-    struct alike_kind *kinds;
+struct duplicates {
+    struct duplicate_group *groups;
     size_t count, capacity;
 };
 
 /* Adds a failure, and returns the count of its kind. `path` must outlive it. */
-uint64_t alike_add(struct alike *alike, const char *path,
-                   const struct failure *failure, uint64_t seed);
+uint64_t duplicates_add(struct duplicates *duplicates, const char *path,
+                        const struct failure *failure, uint64_t seed);
 
 /* Prints a line for each kind with more than `most` failures. `none` says what
  * was not done with the others, such as "listed". */
-void alike_print_rest(const struct alike *alike, uint64_t most,
-                      const char *none, FILE *out);
+void duplicates_print_rest(const struct duplicates *duplicates, uint64_t most,
+                           const char *none, FILE *out);
 
 /* Prints that an expectation may be a mistake, if all of several runs of the
  * scenario missed it. Reports of the first release do not name it. */
-void alike_print_hint(const struct alike *alike, const char *path,
-                      uint64_t runs, FILE *out);
+void duplicates_print_hint(const struct duplicates *duplicates,
+                           const char *path, uint64_t runs, FILE *out);
 
-void alike_clear(struct alike *alike);
+void duplicates_clear(struct duplicates *duplicates);
 
 /* Tells the workers that start from now on that a sweep has enough failures of
  * this kind. Each would save the first of its own seeds, which takes longer
  * than the runs, and the sweep would remove the files again. It uses an
  * environment variable, which a worker of another version ignores. */
-void alike_announce_enough(const char *path, const struct failure *failure);
+void duplicates_announce_enough(const char *path,
+                                const struct failure *failure);
 
 /* Returns whether this process, or the one that started it, said so. */
-bool alike_is_enough(const char *path, const struct failure *failure);
+bool duplicates_are_enough(const char *path, const struct failure *failure);
 
 #endif

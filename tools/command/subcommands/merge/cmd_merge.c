@@ -35,7 +35,7 @@ static enum exit_code print_report(const struct sweep_report *all,
 {
     const struct sweep_summary summary = {
         .program = program, .max_alike = max_alike, .strict = files->strict};
-    struct alike alike = {0};
+    struct duplicates duplicates = {0};
     FILE *out = report_files_out(files);
     enum exit_code code = sweep_report_code(all);
     for (size_t i = 0; i < all->corpus.count; i++) {
@@ -45,13 +45,13 @@ static enum exit_code print_report(const struct sweep_report *all,
         const struct sweep_scenario *scenario = &all->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct failed_run *failure = &scenario->failures[k];
-            if (alike_add(&alike, scenario->path, &failure->id,
-                          failure->seed) <= max_alike) {
+            if (duplicates_add(&duplicates, scenario->path, &failure->id,
+                               failure->seed) <= max_alike) {
                 sweep_print_failure(scenario, failure, out);
             }
         }
     }
-    alike_clear(&alike);
+    duplicates_clear(&duplicates);
     sweep_print_summary(all, &summary, out);
     sweep_print_missing(all, out);
     sweep_print_first(all, out);

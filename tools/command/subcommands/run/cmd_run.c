@@ -298,7 +298,7 @@ static enum exit_code cmd_run(const struct command_line *line)
         scenario_files_add(&files, line->operands, line->n_operands)
             ? go(run, files.items, (int)files.count)
             : EXIT_BAD_INPUT;
-    alike_clear(&run->alike);
+    duplicates_clear(&run->duplicates);
     free(run->origins.bytes);
     strvec_free(&files);
     return code;

@@ -34,7 +34,7 @@ struct run {
     FILE *trace;         /* opened with the first run */
     struct remark_counts *counts; /* with `many`: gets the remarks of each run
                                      of the present file */
-    struct alike alike;
+    struct duplicates duplicates;
     struct ending *ending;
     struct run_state *state;
     struct progress_bar bar; /* for many runs together, or for each */

@@ -27,7 +27,7 @@ static enum exit_code run_batch(const struct run *options, char *request)
         return EXIT_BAD_INPUT;
     }
     enum exit_code code = run_seeds(&run, (const char *[]){file}, 1);
-    alike_clear(&run.alike);
+    duplicates_clear(&run.duplicates);
     free(run.origins.bytes);
     return run.state->failed ? EXIT_BAD_INPUT : code;
 }

@@ -121,10 +121,10 @@ static bool is_surplus(struct run *run, const char *path,
     if (failure.type == FAILURE_NONE || report->is_allowed) {
         return false;
     }
-    uint64_t count =
-        alike_add(&run->alike, path, &failure, report->outcome->result.seed);
-    return run->many &&
-           (count > run->request.max_alike || alike_is_enough(path, &failure));
+    uint64_t count = duplicates_add(&run->duplicates, path, &failure,
+                                    report->outcome->result.seed);
+    return run->many && (count > run->request.max_alike ||
+                         duplicates_are_enough(path, &failure));
 }
 
 static void note_failure(struct run *run, const struct report *report)

@@ -219,8 +219,8 @@ static uint64_t print_idle(const struct seed_loop *loop, FILE *out)
 static void print_total(const struct seed_loop *loop)
 {
     const struct run *run = loop->run;
-    alike_print_rest(
-        &run->alike, run->request.max_alike,
+    duplicates_print_rest(
+        &run->duplicates, run->request.max_alike,
         run->request.failures != NULL ? "listed or saved" : "listed", stdout);
     for (int i = 0; i < loop->n_files; i++) {
         remark_counts_print_allowed(&loop->counts[i],
@@ -235,7 +235,8 @@ static void print_total(const struct seed_loop *loop)
                loop->twice);
     }
     for (int i = 0; i < loop->n_files; i++) {
-        alike_print_hint(&run->alike, loop->files[i], runs_of(loop, i), stdout);
+        duplicates_print_hint(&run->duplicates, loop->files[i],
+                              runs_of(loop, i), stdout);
     }
     if (run->first_repeat != NULL) {
         printf("To reproduce the first failure%s: %s\n",
@@ -261,7 +262,8 @@ static enum exit_code print_end(const struct seed_loop *loop,
     if (!run->request.json && run->state->done > 0) {
         print_total(loop);
     } else if (run->request.json && run->request.failures != NULL) {
-        alike_print_rest(&run->alike, run->request.max_alike, "saved", stderr);
+        duplicates_print_rest(&run->duplicates, run->request.max_alike, "saved",
+                              stderr);
     }
     if (!idle) {
         return code;

@@ -103,17 +103,18 @@ static const struct failed_run *first_failure(const struct sweep_report *report)
 /* Prints how many failures of each kind were not listed. */
 static void print_alike(const struct sweep_report *report,
                         const struct sweep_summary *summary,
-                        struct alike *alike, FILE *out)
+                        struct duplicates *duplicates, FILE *out)
 {
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *scenario = &report->scenarios[i];
         for (size_t k = 0; k < scenario->n_failures; k++) {
             const struct failed_run *failure = &scenario->failures[k];
-            alike_add(alike, scenario->path, &failure->id, failure->seed);
+            duplicates_add(duplicates, scenario->path, &failure->id,
+                           failure->seed);
         }
     }
-    alike_print_rest(alike, summary->max_alike,
-                     summary->saved ? "listed or saved" : "listed", out);
+    duplicates_print_rest(duplicates, summary->max_alike,
+                          summary->saved ? "listed or saved" : "listed", out);
 }
 
 /* Prints the notes of origin.h. A shrunk file is one run, so it gets 'run'. */
@@ -137,7 +138,7 @@ static void print_origins(const struct sweep_report *report,
 void sweep_print_summary(const struct sweep_report *report,
                          const struct sweep_summary *summary, FILE *out)
 {
-    struct alike alike = {0};
+    struct duplicates duplicates = {0};
     uint64_t runs = sweep_report_runs(report);
     uint64_t failed = sweep_report_failed(report);
     sweep_corpus_print(&report->corpus, out);
@@ -149,7 +150,7 @@ void sweep_print_summary(const struct sweep_report *report,
         remark_counts_print_allowed(&report->scenarios[i].remarks,
                                     report->scenarios[i].path, out);
     }
-    print_alike(report, summary, &alike, out);
+    print_alike(report, summary, &duplicates, out);
     print_origins(report, summary, out);
     implementation_print_guesses(&report->guesses, out);
     fprintf(out, "%" PRIu64 " of %s as expected", runs - failed,
@@ -161,10 +162,10 @@ void sweep_print_summary(const struct sweep_report *report,
                 sweep_report_twice(report));
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
-        alike_print_hint(&alike, report->scenarios[i].path,
-                         ranges_size(&report->scenarios[i].done), out);
+        duplicates_print_hint(&duplicates, report->scenarios[i].path,
+                              ranges_size(&report->scenarios[i].done), out);
     }
-    alike_clear(&alike);
+    duplicates_clear(&duplicates);
 }
 
 void sweep_print_first(const struct sweep_report *report, FILE *out)

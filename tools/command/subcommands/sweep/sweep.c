@@ -18,7 +18,7 @@
 struct sweeper {
     struct plan plan;
     struct sweep *sweep;
-    struct alike alike;
+    struct duplicates duplicates;
     struct strvec before; /* These files were in the folder at first. */
     bool cannot_save;
 };
@@ -46,7 +46,7 @@ static void save(struct sweeper *sweeper, size_t item,
 static void save_death(struct plan *self, size_t item,
                        const struct outcome *outcome)
 {
-    if (!alike_is_enough(self->items[item].path, &outcome->failure->id)) {
+    if (!duplicates_are_enough(self->items[item].path, &outcome->failure->id)) {
         save((struct sweeper *)self, item, outcome);
     }
 }
@@ -103,11 +103,11 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     struct failed_run failure = failed_run_copy(outcome->failure);
     failed_run_set(&failure.repeat,
                    repeat_of(options, scenario->path, outcome));
-    uint64_t count =
-        alike_add(&sweeper->alike, scenario->path, &failure.id, failure.seed);
+    uint64_t count = duplicates_add(&sweeper->duplicates, scenario->path,
+                                    &failure.id, failure.seed);
     bool is_surplus = count > options->request.max_alike;
     if (count == options->request.max_alike) {
-        alike_announce_enough(scenario->path, &failure.id);
+        duplicates_announce_enough(scenario->path, &failure.id);
         driver_renew_workers(driver);
     }
     if (!is_surplus) {
@@ -200,7 +200,7 @@ void sweep_run(struct sweep *sweep)
     sweep->end = plan_run(&sweeper.plan);
     sweep__look_for_changes(sweep);
     sweep_report_settle(&sweep->report);
-    alike_clear(&sweeper.alike);
+    duplicates_clear(&sweeper.duplicates);
     strvec_free(&sweeper.before);
     free(items);
 }
