@@ -9,21 +9,23 @@
 
 static size_t size_of(size_t capacity)
 {
-    return sizeof(struct ending) + capacity * sizeof(struct ending_entry);
+    return sizeof(struct failure_list) +
+           capacity * sizeof(struct failure_list_entry);
 }
 
-struct ending *ending_new(size_t capacity)
+struct failure_list *failure_list_new(size_t capacity)
 {
-    struct ending *ending = child_share(size_of(capacity));
-    ending->capacity = capacity;
-    return ending;
+    struct failure_list *list = child_share(size_of(capacity));
+    list->capacity = capacity;
+    return list;
 }
 
-void ending_add(struct ending *ending, const char *path, const char *title,
-                const char *problem, const char *command)
+void failure_list_add(struct failure_list *list, const char *path,
+                      const char *title, const char *problem,
+                      const char *command)
 {
-    if (ending->count < ending->capacity) {
-        struct ending_entry *failure = &ending->failures[ending->count++];
+    if (list->count < list->capacity) {
+        struct failure_list_entry *failure = &list->entries[list->count++];
         failure->path = path;
         snprintf(failure->title, sizeof failure->title, "%s", title);
         snprintf(failure->problem, sizeof failure->problem, "%s", problem);
@@ -31,23 +33,23 @@ void ending_add(struct ending *ending, const char *path, const char *title,
     }
 }
 
-void ending_print(const struct ending *ending, FILE *out)
+void failure_list_print(const struct failure_list *list, FILE *out)
 {
-    if (ending->count > 0) {
+    if (list->count > 0) {
         fputs("\nFailures:\n", out);
     }
-    for (size_t i = 0; i < ending->count; i++) {
-        const struct ending_entry *failure = &ending->failures[i];
+    for (size_t i = 0; i < list->count; i++) {
+        const struct failure_list_entry *failure = &list->entries[i];
         fprintf(out, "  %s%s%s: %s\n    %s\n", input_name(failure->path),
                 failure->title[0] != '\0' ? ", " : "", failure->title,
                 failure->problem, failure->command);
     }
 }
 
-void ending_annotate(const struct ending *ending, FILE *out)
+void failure_list_annotate(const struct failure_list *list, FILE *out)
 {
-    for (size_t i = 0; i < ending->count; i++) {
-        const struct ending_entry *failure = &ending->failures[i];
+    for (size_t i = 0; i < list->count; i++) {
+        const struct failure_list_entry *failure = &list->entries[i];
         char *title =
             sim_format("raftsim%s%s", failure->title[0] != '\0' ? ": " : "",
                        failure->title);
@@ -57,7 +59,7 @@ void ending_annotate(const struct ending *ending, FILE *out)
     }
 }
 
-void ending_free(struct ending *ending)
+void failure_list_free(struct failure_list *list)
 {
-    child_unshare(ending, size_of(ending->capacity));
+    child_unshare(list, size_of(list->capacity));
 }

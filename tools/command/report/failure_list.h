@@ -7,32 +7,33 @@
 #include <stdio.h>
 
 /* Longer texts are cut off. */
-struct ending_entry {
+struct failure_list_entry {
     const char *path; /* the scenario's */
     char title[32], problem[1280], command[16384];
 };
 
 /* It is in shared memory: a process that is forked adds to it for its parent,
  * even if a node then ends that process. */
-struct ending {
+struct failure_list {
     size_t count, capacity;
-    struct ending_entry failures[];
+    struct failure_list_entry entries[];
 };
 
 /* Returns a list with room for `capacity` entries. It drops further ones. */
-struct ending *ending_new(size_t capacity);
+struct failure_list *failure_list_new(size_t capacity);
 
 /* Adds an entry. `title` is "seed 7", or "" if there was no run. `path` must
  * outlive the list. */
-void ending_add(struct ending *ending, const char *path, const char *title,
-                const char *problem, const char *command);
+void failure_list_add(struct failure_list *list, const char *path,
+                      const char *title, const char *problem,
+                      const char *command);
 
 /* Prints the list, unless it is empty. */
-void ending_print(const struct ending *ending, FILE *out);
+void failure_list_print(const struct failure_list *list, FILE *out);
 
 /* Prints the first entries as annotations, if GitHub reads the output. */
-void ending_annotate(const struct ending *ending, FILE *out);
+void failure_list_annotate(const struct failure_list *list, FILE *out);
 
-void ending_free(struct ending *ending);
+void failure_list_free(struct failure_list *list);
 
 #endif

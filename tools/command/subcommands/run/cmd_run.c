@@ -131,7 +131,7 @@ static void note_bad_file(struct run *run, const char *path,
 {
     char *check =
         run_request_command(&run->request, run->program, "check", path);
-    ending_add(run->ending, path, "", problem, check);
+    failure_list_add(run->failures, path, "", problem, check);
     free(check);
 }
 
@@ -188,12 +188,13 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
 
 /* Adds the file that has just been run. If it failed, it may have the last
  * entry of the closing list. */
-static void add_case(struct junit_suite *suite, const struct ending *ending,
-                     const char *path, enum exit_code code)
+static void add_case(struct junit_suite *suite,
+                     const struct failure_list *failures, const char *path,
+                     enum exit_code code)
 {
     struct junit_case one = {.name = path};
-    const struct ending_entry *last =
-        ending->count > 0 ? &ending->failures[ending->count - 1] : NULL;
+    const struct failure_list_entry *last =
+        failures->count > 0 ? &failures->entries[failures->count - 1] : NULL;
     if (code != EXIT_AS_EXPECTED) {
         one.failure = code == EXIT_BAD_INPUT ? "not_run" : "not_as_expected";
     }
@@ -231,13 +232,13 @@ static enum exit_code run_files(struct run *run, const char *const *files,
         enum exit_code one = run_file(run, files, i);
         code = one > code ? one : code;
         good += one == EXIT_AS_EXPECTED ? 1 : 0;
-        add_case(&suite, run->ending, files[i], one);
+        add_case(&suite, run->failures, files[i], one);
     }
     if (!write_junit(run, &suite) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;
     }
     if (!run->request.json && count > 1) {
-        ending_print(run->ending, stdout);
+        failure_list_print(run->failures, stdout);
         fputs(run->request.quiet ? "" : "\n", stdout);
         run_print_origins(run);
         printf("%d of %d scenarios as expected", good, count);
@@ -273,14 +274,14 @@ static enum exit_code go(struct run *run, const char *const *files, int count)
         setvbuf(stdout, room, _IOFBF, sizeof room);
     }
     /* With many seeds, the first failures are enough. */
-    run->ending =
-        ending_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
+    run->failures =
+        failure_list_new(run->many ? GITHUB_MAX_ANNOTATIONS : (size_t)count);
     run->state = child_share(sizeof *run->state);
     code = run_finish(run, run->request.seeds.from_input ? run_batches(run)
                            : run->many ? run_seeds(run, files, count)
                                        : run_files(run, files, count));
     child_unshare(run->state, sizeof *run->state);
-    ending_free(run->ending);
+    failure_list_free(run->failures);
     return code;
 }
 

@@ -35,7 +35,7 @@ struct run {
     struct remark_counts *counts; /* with `many`: gets the remarks of each run
                                      of the present file */
     struct duplicates duplicates;
-    struct ending *ending;
+    struct failure_list *failures;
     struct run_state *state;
     struct progress_bar bar; /* for many runs together, or for each */
     char *first_repeat;  /* with `many`: repeats the first failure; or NULL */

@@ -62,7 +62,7 @@ static void print_death(struct run *run, const struct death *death,
         printf("To see the steps before it: %s --trace -\n", repeat);
     }
     if (!is_allowed) {
-        ending_add(run->ending, path, title, words, repeat);
+        failure_list_add(run->failures, path, title, words, repeat);
     }
     free(repeat);
 }

@@ -48,7 +48,7 @@ enum exit_code run_finish(struct run *run, enum exit_code code)
 {
     close_trace(run);
     if (!run->request.json) {
-        ending_annotate(run->ending, stdout);
+        failure_list_annotate(run->failures, stdout);
     }
     return run->state->failed && code < EXIT_BAD_INPUT ? EXIT_BAD_INPUT : code;
 }
@@ -92,7 +92,7 @@ static void print_report(struct run *run, const struct report *report,
     }
     progress_bar_clear(&run->bar);
     if (run->request.quiet && !run->request.json && !run->many &&
-        run->ending->count > 0) {
+        run->failures->count > 0) {
         putchar('\n');
     }
     if (run->request.json) {
@@ -134,9 +134,10 @@ static void note_failure(struct run *run, const struct report *report)
         return;
     }
     report_problem(report, problem);
-    ending_add(run->ending, report->path,
-               sim_phrase("seed %" PRIu64, report->outcome->result.seed).text,
-               problem, report->repeat);
+    failure_list_add(
+        run->failures, report->path,
+        sim_phrase("seed %" PRIu64, report->outcome->result.seed).text, problem,
+        report->repeat);
 }
 
 /* Saves a failure, before it is printed. Returns its path, or NULL. */

@@ -306,9 +306,9 @@ static void print_end_by_death(const struct run *run)
             "not run, which 'raftsim sweep' does",
             state->good, sim_count(state->done + 1, "run").text);
     report_end_verdict(&run->runner, out);
-    if (!run->request.json && run->ending->count > 1) {
+    if (!run->request.json && run->failures->count > 1) {
         printf("To reproduce the first failure: %s\n",
-               run->ending->failures[0].command);
+               run->failures->entries[0].command);
     }
 }
 
