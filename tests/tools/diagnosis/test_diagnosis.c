@@ -11,7 +11,7 @@
 
 #define MAX_STEPS 4u
 
-/* The items of a watched step, with ' in place of ". Each is at a line of a.py.
+/* The items of a traced step, with ' in place of ". Each is at a line of a.py.
  */
 #define FRAME(function, line)                                                  \
     "{'file':'a.py','function':'" function "','line':" #line "}"
@@ -108,22 +108,22 @@ static struct diagnosis read_from(const char *text)
 /* Also expects that the diagnosis is the same after it was written and read. */
 static void expect_row(const struct row *row)
 {
-    struct watched_steps watched = {.items = NULL};
+    struct source_trace trace = {.items = NULL};
     for (size_t i = 0; i < MAX_STEPS && row->steps[i].items != NULL; i++) {
         const struct step *step = &row->steps[i];
         char *answer =
             with_quotes(sim_format("{'watched':[%s{}]}", step->items));
-        watch_add(
-            &watched,
-            (struct watched_step){step->number, step->number,
-                                  .node = step->node > 0 ? step->node : 1},
+        tracing_add_step(
+            &trace,
+            (struct traced_step){step->number, step->number,
+                                 .node = step->node > 0 ? step->node : 1},
             answer);
-        cr_assert_eq(watched.end[-1].what, WATCHED_OTHER, "%s", answer);
-        cr_assert_eq(watched.end[-1].step.number, step->number, "%s", answer);
+        cr_assert_eq(trace.end[-1].what, TRACED_OTHER, "%s", answer);
+        cr_assert_eq(trace.end[-1].step.number, step->number, "%s", answer);
         free(answer);
     }
-    struct diagnosis made = diagnosis__find(row->blame, &watched);
-    watch_free(&watched);
+    struct diagnosis made = diagnosis__find(row->blame, &trace);
+    tracing_free(&trace);
     char *json = json_of(&made);
     struct diagnosis read = read_from(json);
     char *texts[] = {describe(&made), describe(&read), json_of(&read)};

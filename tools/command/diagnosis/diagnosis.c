@@ -32,7 +32,7 @@ void diagnosis__free(struct diagnosis_memory *memory)
 }
 
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
-                                 const struct watched_steps *watched)
+                                 const struct source_trace *trace)
 {
     struct diagnosis diagnosis = {.node = SIM_NONE};
     if (blame->summary.text[0] != '\0') {
@@ -43,11 +43,11 @@ struct diagnosis diagnosis__find(const struct sim_blame *blame,
         diagnosis.exchange =
             diagnosis__copy(&diagnosis.memory, blame->summary.exchange);
     }
-    if (!diagnosis__find_crash(&diagnosis, watched)) {
-        diagnosis__find_statement(&diagnosis, blame, watched);
-        diagnosis__find_threads(&diagnosis, blame, watched);
+    if (!diagnosis__find_crash(&diagnosis, trace)) {
+        diagnosis__find_statement(&diagnosis, blame, trace);
+        diagnosis__find_threads(&diagnosis, blame, trace);
     }
-    diagnosis__find_printed(&diagnosis, watched);
+    diagnosis__find_printed(&diagnosis, trace);
     return diagnosis;
 }
 
@@ -55,9 +55,9 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct runner_outcome *outcome)
 {
-    struct watched_steps watched = watch_replay(scenario, options, outcome);
-    struct diagnosis diagnosis = diagnosis__find(&outcome->blame, &watched);
-    watch_free(&watched);
+    struct source_trace trace = tracing_replay(scenario, options, outcome);
+    struct diagnosis diagnosis = diagnosis__find(&outcome->blame, &trace);
+    tracing_free(&trace);
     return diagnosis;
 }
 

@@ -25,36 +25,36 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
 /* Returns a place with the text, the item's first frames and the lines around
  * its own. A file below the working folder is named from there. */
 struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
-                                        const struct watched_item *item,
+                                        const struct traced_event *item,
                                         const char *text, uint32_t before,
                                         uint32_t after);
 
 struct search {
     struct diagnosis *diagnosis;
     const struct sim_blame *blame;
-    const struct watched_steps *watched;
+    const struct source_trace *trace;
 };
 
 /* Returns the restart's first read of the file that `access` has written or
  * synced, by any name that it gets afterwards; or NULL. */
-const struct watched_item *
+const struct traced_event *
 diagnosis__find_read(const struct search *search,
-                     const struct watched_item *access);
+                     const struct traced_event *access);
 
-/* Returns the diagnosis of what was blamed and watched. */
+/* Returns the diagnosis of what was blamed and traced. */
 struct diagnosis diagnosis__find(const struct sim_blame *blame,
-                                 const struct watched_steps *watched);
+                                 const struct source_trace *trace);
 
 /* These are its parts. The first returns whether it found a crash. */
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
-                           const struct watched_steps *watched);
+                           const struct source_trace *trace);
 void diagnosis__find_statement(struct diagnosis *diagnosis,
                                const struct sim_blame *blame,
-                               const struct watched_steps *watched);
+                               const struct source_trace *trace);
 void diagnosis__find_threads(struct diagnosis *diagnosis,
                              const struct sim_blame *blame,
-                             const struct watched_steps *watched);
+                             const struct source_trace *trace);
 void diagnosis__find_printed(struct diagnosis *diagnosis,
-                             const struct watched_steps *watched);
+                             const struct source_trace *trace);
 
 #endif

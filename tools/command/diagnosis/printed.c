@@ -2,14 +2,13 @@
 #include "tools/command/diagnosis/internal.h"
 
 /* Returns the first line in the node's last step that has any, or NULL. */
-static const struct watched_item *
-find_lines(const struct watched_steps *watched, uint32_t node)
+static const struct traced_event *find_lines(const struct source_trace *trace,
+                                             uint32_t node)
 {
-    const struct watched_item *found = NULL;
-    for (const struct watched_item *at = watched->items; at != watched->end;
-         at++) {
-        if (at->step.node == node && at->what == WATCHED_PRINT &&
-            at[-1].what != WATCHED_PRINT) {
+    const struct traced_event *found = NULL;
+    for (const struct traced_event *at = trace->items; at != trace->end; at++) {
+        if (at->step.node == node && at->what == TRACED_PRINT &&
+            at[-1].what != TRACED_PRINT) {
             found = at;
         }
     }
@@ -17,12 +16,11 @@ find_lines(const struct watched_steps *watched, uint32_t node)
 }
 
 /* Returns the node that has ended the run by a crash, or SIM_NONE. */
-static uint32_t find_crashed(const struct watched_steps *watched)
+static uint32_t find_crashed(const struct source_trace *trace)
 {
-    for (const struct watched_item *at = watched->items; at != watched->end;
-         at++) {
+    for (const struct traced_event *at = trace->items; at != trace->end; at++) {
         if (at->what == SIM_STATE_CHANGE_RAISE &&
-            at->step.number == watched->end[-1].step.number) {
+            at->step.number == trace->end[-1].step.number) {
             return at->step.node;
         }
     }
@@ -30,19 +28,19 @@ static uint32_t find_crashed(const struct watched_steps *watched)
 }
 
 void diagnosis__find_printed(struct diagnosis *diagnosis,
-                             const struct watched_steps *watched)
+                             const struct source_trace *trace)
 {
     struct diagnosis_memory *memory = &diagnosis->memory;
-    uint32_t crashed = find_crashed(watched);
+    uint32_t crashed = find_crashed(trace);
     diagnosis->printed =
         diagnosis__new(memory, SIM_MAX_NODES, sizeof *diagnosis->printed);
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
-        const struct watched_item *first = find_lines(watched, node);
+        const struct traced_event *first = find_lines(trace, node);
         if (first == NULL || (crashed != SIM_NONE && node != crashed)) {
             continue;
         }
         struct diagnosis_printed printed = {.node = node};
-        while (first[printed.n_lines].what == WATCHED_PRINT) {
+        while (first[printed.n_lines].what == TRACED_PRINT) {
             printed.n_lines++;
         }
         printed.lines =

@@ -11,13 +11,12 @@
 #define MAX_NAMES 16u
 
 /* Returns the restart's first read of the path, or NULL. */
-static const struct watched_item *find_read_of(const struct search *search,
+static const struct traced_event *find_read_of(const struct search *search,
                                                const char *path)
 {
-    const struct watched_steps *watched = search->watched;
-    for (const struct watched_item *at = watched->items; at != watched->end;
-         at++) {
-        if (at->what == WATCHED_READ && at->step.node == search->blame->node &&
+    const struct source_trace *trace = search->trace;
+    for (const struct traced_event *at = trace->items; at != trace->end; at++) {
+        if (at->what == TRACED_READ && at->step.node == search->blame->node &&
             at->step.number + 1 >= search->blame->step && path[0] != '\0' &&
             strcmp(at->place.text, path) == 0) {
             return at;
@@ -34,11 +33,11 @@ struct names {
 
 /* Updates the names for an item that may rename or link the file, or rename its
  * folder. Returns the restart's read of its new name, or NULL. */
-static const struct watched_item *follow(const struct search *search,
-                                         const struct watched_item *item,
+static const struct traced_event *follow(const struct search *search,
+                                         const struct traced_event *item,
                                          struct names *names)
 {
-    if ((item->what != WATCHED_RENAME && item->what != WATCHED_LINK) ||
+    if ((item->what != TRACED_RENAME && item->what != TRACED_LINK) ||
         item->place.text[0] == '\0') {
         return NULL;
     }
@@ -49,7 +48,7 @@ static const struct watched_item *follow(const struct search *search,
             (old[length] == '\0' || old[length] == '/')) {
             char *path = sim_format("%s%s", item->to, old + length);
             names->paths[names->count++] = path;
-            if (item->what == WATCHED_RENAME) {
+            if (item->what == TRACED_RENAME) {
                 old[0] = '\0';
             }
             return find_read_of(search, path);
@@ -58,15 +57,15 @@ static const struct watched_item *follow(const struct search *search,
     return NULL;
 }
 
-const struct watched_item *
+const struct traced_event *
 diagnosis__find_read(const struct search *search,
-                     const struct watched_item *access)
+                     const struct traced_event *access)
 {
     const char *path = access->place.text;
-    const struct watched_item *read = find_read_of(search, path);
+    const struct traced_event *read = find_read_of(search, path);
     struct names names = {{sim_strdup(path)}, 1};
-    for (const struct watched_item *at = access;
-         at < search->watched->end && read == NULL; at++) {
+    for (const struct traced_event *at = access;
+         at < search->trace->end && read == NULL; at++) {
         if (at->step.node == access->step.node) {
             read = follow(search, at, &names);
         }

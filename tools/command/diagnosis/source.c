@@ -121,7 +121,7 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
 }
 
 struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
-                                        const struct watched_item *item,
+                                        const struct traced_event *item,
                                         const char *text, uint32_t before,
                                         uint32_t after)
 {

@@ -1,4 +1,4 @@
-/* This file finds the guilty statement, which is the watched item that made the
+/* This file finds the guilty statement, which is the traced event that made the
  * blamed change, and the other places that explain it. */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -15,14 +15,14 @@
 /* The guard that should have said no may be well above the return. */
 #define LINES_OF_DECISION 14u
 
-static bool has_line(const struct watched_item *item)
+static bool has_line(const struct traced_event *item)
 {
     return item != NULL && item->place.n_frames > 0;
 }
 
 /* Returns the item's place, and frees `text`. */
 static struct diagnosis_place place_of(struct diagnosis *diagnosis,
-                                       const struct watched_item *item,
+                                       const struct traced_event *item,
                                        char *text)
 {
     struct diagnosis_place place = diagnosis__place(
@@ -36,7 +36,7 @@ static struct diagnosis_place place_of(struct diagnosis *diagnosis,
 /* A half-made change may count later than its statement ran. In an earlier
  * step, only its value identifies it, and the position of a message does not.
  */
-static bool is_change(const struct watched_item *item,
+static bool is_change(const struct traced_event *item,
                       const struct sim_state_change *change, bool is_earlier)
 {
     if (item->what != change->kind) {
@@ -55,14 +55,14 @@ static bool is_change(const struct watched_item *item,
 
 /* Returns the last item that is the change, or else the first one, in the
  * node's steps in that range. */
-static const struct watched_item *
-find_change(const struct watched_steps *watched, uint32_t node,
-            uint64_t from_step, uint64_t until_step,
-            const struct sim_state_change *change, bool takes_first)
+static const struct traced_event *
+find_change(const struct source_trace *trace, uint32_t node, uint64_t from_step,
+            uint64_t until_step, const struct sim_state_change *change,
+            bool takes_first)
 {
-    const struct watched_item *found = NULL;
-    for (const struct watched_item *at = watched->items;
-         at != watched->end && (found == NULL || !takes_first); at++) {
+    const struct traced_event *found = NULL;
+    for (const struct traced_event *at = trace->items;
+         at != trace->end && (found == NULL || !takes_first); at++) {
         uint64_t step = at->step.number;
         if (at->step.node == node && step >= from_step && step <= until_step &&
             is_change(at, change, step < until_step)) {
@@ -74,7 +74,7 @@ find_change(const struct watched_steps *watched, uint32_t node,
 
 static void add_change(struct sim_text *text,
                        const struct sim_state_change *change,
-                       const struct watched_item *item)
+                       const struct traced_event *item)
 {
     static const char *const words[SIM_STATE_CHANGE_KINDS] = {
         [SIM_STATE_CHANGE_TERM] = "sets its term to",
@@ -104,9 +104,9 @@ static void add_change(struct sim_text *text,
 /* Returns where a thread was held up, as the last such item before the guilty
  * one in its step says. Nothing shows that the failure needs the pause. */
 static struct diagnosis_place find_held(struct diagnosis *diagnosis,
-                                        const struct watched_item *at)
+                                        const struct traced_event *at)
 {
-    while (at->what != WATCHED_STEP && at->what != WATCHED_HELD) {
+    while (at->what != TRACED_STEP && at->what != TRACED_PREEMPTION) {
         at--;
     }
     return has_line(at) ? diagnosis__place(&diagnosis->memory, at,
@@ -118,7 +118,7 @@ static struct diagnosis_place find_held(struct diagnosis *diagnosis,
 
 /* Sets the statement of a change that has shown in step `shown_in`. */
 static void set_statement(struct diagnosis *diagnosis,
-                          const struct watched_item *found,
+                          const struct traced_event *found,
                           const struct sim_state_change *change,
                           uint64_t shown_in, bool was_lost)
 {
@@ -143,7 +143,7 @@ static void set_statement(struct diagnosis *diagnosis,
 
 /* --- the way to the disk and back ----------------------------------------- */
 
-static const char *name_of(const struct watched_item *access)
+static const char *name_of(const struct traced_event *access)
 {
     const char *slash = strrchr(access->place.text, '/');
     return slash != NULL ? slash + 1 : access->place.text;
@@ -151,12 +151,12 @@ static const char *name_of(const struct watched_item *access)
 
 /* Adds the step's first write or sync after the change whose file the restart
  * reads. Any other file may be only a log for people. Returns that read. */
-static const struct watched_item *add_access(const struct search *search,
-                                             const struct watched_item *at,
+static const struct traced_event *add_access(const struct search *search,
+                                             const struct traced_event *at,
                                              unsigned what, const char *words)
 {
-    for (; at->what != WATCHED_STEP; at++) {
-        const struct watched_item *read =
+    for (; at->what != TRACED_STEP; at++) {
+        const struct traced_event *read =
             at->what == what ? diagnosis__find_read(search, at) : NULL;
         if (read != NULL && has_line(at)) {
             bool is_renamed = strcmp(name_of(at), name_of(read)) != 0;
@@ -174,12 +174,12 @@ static const struct watched_item *add_access(const struct search *search,
 }
 
 static void add_storage(const struct search *search,
-                        const struct watched_item *change)
+                        const struct traced_event *change)
 {
-    const struct watched_item *read =
-        add_access(search, change, WATCHED_WRITE, "It then writes to");
+    const struct traced_event *read =
+        add_access(search, change, TRACED_WRITE, "It then writes to");
     if (read == NULL) {
-        add_access(search, change, WATCHED_SYNC,
+        add_access(search, change, TRACED_SYNC,
                    "Without a system call that writes to it, it then syncs");
     } else if (search->blame->kept_files && has_line(read)) {
         search->diagnosis->statement.read = place_of(
@@ -213,12 +213,11 @@ static bool is_call_of(const struct diagnosis_place *inner,
 /* Returns the last test that the item's function has left to another one. A
  * wrong condition is often there. */
 static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
-                                            const struct watched_item *user)
+                                            const struct traced_event *user)
 {
-    for (const struct watched_item *at = user - 1; at->what != WATCHED_STEP;
+    for (const struct traced_event *at = user - 1; at->what != TRACED_STEP;
          at--) {
-        if (at->what == WATCHED_DECIDE &&
-            is_call_of(&at->place, &user->place)) {
+        if (at->what == TRACED_DECIDE && is_call_of(&at->place, &user->place)) {
             return diagnosis__place(&diagnosis->memory, at,
                                     "Its function last relied on this answer",
                                     LINES_OF_DECISION, 0);
@@ -229,11 +228,11 @@ static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
 
 /* Returns the step's last send to the node, or NULL if it has sent there from
  * several places. */
-static const struct watched_item *find_send(const struct watched_item *step,
+static const struct traced_event *find_send(const struct traced_event *step,
                                             uint32_t to)
 {
-    const struct watched_item *found = NULL;
-    for (const struct watched_item *at = step + 1; at->what != WATCHED_STEP;
+    const struct traced_event *found = NULL;
+    for (const struct traced_event *at = step + 1; at->what != TRACED_STEP;
          at++) {
         if (at->what != SIM_STATE_CHANGE_SEND || at->value != to) {
             continue;
@@ -247,13 +246,13 @@ static const struct watched_item *find_send(const struct watched_item *step,
     return found;
 }
 
-static const struct watched_item *find_reply(const struct search *search)
+static const struct traced_event *find_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
-    const struct watched_item *send = NULL;
-    for (const struct watched_item *at = search->watched->items;
-         at != search->watched->end; at++) {
-        if (at->what == WATCHED_STEP && at->step.node == blame->reply_node &&
+    const struct traced_event *send = NULL;
+    for (const struct traced_event *at = search->trace->items;
+         at != search->trace->end; at++) {
+        if (at->what == TRACED_STEP && at->step.node == blame->reply_node &&
             at->step.number == blame->reply_step) {
             send = find_send(at, blame->reply_to);
         }
@@ -265,7 +264,7 @@ static void add_reply(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
     struct diagnosis_statement *statement = &search->diagnosis->statement;
-    const struct watched_item *send = find_reply(search);
+    const struct traced_event *send = find_reply(search);
     if (has_line(send)) {
         statement->reply = place_of(
             search->diagnosis, send,
@@ -283,18 +282,18 @@ static void add_reply(const struct search *search)
 
 /* Makes a reply the statement, and adds the write that it did not wait for. */
 static void set_early_reply(const struct search *search,
-                            const struct watched_item *send)
+                            const struct traced_event *send)
 {
     const struct sim_state_change change = {SIM_STATE_CHANGE_SEND, 0};
-    const struct watched_item *read = NULL;
+    const struct traced_event *read = NULL;
     set_statement(search->diagnosis, send, &change, send->step.number, false);
-    for (const struct watched_item *at = search->watched->items;
-         at != search->watched->end && read == NULL; at++) {
-        if (at->what == WATCHED_STEP && at->step.node == send->step.node &&
+    for (const struct traced_event *at = search->trace->items;
+         at != search->trace->end && read == NULL; at++) {
+        if (at->what == TRACED_STEP && at->step.node == send->step.node &&
             at->step.number >= search->blame->change_step &&
             at->step.number <= search->blame->until_step) {
             read = add_access(
-                search, at + 1, WATCHED_WRITE,
+                search, at + 1, TRACED_WRITE,
                 "That reply does not wait for a sync of this write to");
         }
     }
@@ -303,10 +302,10 @@ static void set_early_reply(const struct search *search,
 /* Adds the node's previous apply if it was at another line, because two threads
  * may have raced. */
 static void add_earlier_apply(const struct search *search,
-                              const struct watched_item *apply)
+                              const struct traced_event *apply)
 {
-    const struct watched_item *found = NULL;
-    for (const struct watched_item *at = search->watched->items;
+    const struct traced_event *found = NULL;
+    for (const struct traced_event *at = search->trace->items;
          at != apply && apply->what == SIM_STATE_CHANGE_APPLY; at++) {
         if (at->what == apply->what && at->step.node == apply->step.node) {
             found = at;
@@ -326,15 +325,15 @@ static void add_earlier_apply(const struct search *search,
 /* Returns the last send of the node to itself before the answer. If the glue is
  * a client of the node's own port, that is the server's reply. Returns NULL if
  * the step has other answers, because the send may then be one of theirs. */
-static const struct watched_item *
-find_own_reply(const struct watched_item *answer)
+static const struct traced_event *
+find_own_reply(const struct traced_event *answer)
 {
-    const struct watched_item *found = NULL;
-    const struct watched_item *at = answer;
-    while (at[-1].what != WATCHED_STEP) {
+    const struct traced_event *found = NULL;
+    const struct traced_event *at = answer;
+    while (at[-1].what != TRACED_STEP) {
         at--;
     }
-    for (; at->what != WATCHED_STEP; at++) {
+    for (; at->what != TRACED_STEP; at++) {
         if (at->what == answer->what && at != answer) {
             return NULL;
         }
@@ -347,11 +346,11 @@ find_own_reply(const struct watched_item *answer)
 }
 
 static void set_answer(const struct search *search,
-                       const struct watched_item *answer)
+                       const struct traced_event *answer)
 {
     struct diagnosis *diagnosis = search->diagnosis;
-    const struct watched_item *reply = find_own_reply(answer);
-    const struct watched_item *found = has_line(reply) ? reply : answer;
+    const struct traced_event *reply = find_own_reply(answer);
+    const struct traced_event *found = has_line(reply) ? reply : answer;
     if (!has_line(found)) {
         return;
     }
@@ -368,7 +367,7 @@ static void set_answer(const struct search *search,
         SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
         .held = find_held(diagnosis, found)};
     free(text);
-    if (found[-1].what == WATCHED_RETURN && has_line(found - 1)) {
+    if (found[-1].what == TRACED_RETURN && has_line(found - 1)) {
         diagnosis->statement.earlier = diagnosis__place(
             &diagnosis->memory, found - 1,
             "Before that, its thread returned here", LINES_OF_DECISION, 0);
@@ -379,17 +378,17 @@ static void set_answer(const struct search *search,
 
 /* Returns the item in which the node has cleared `blame->voted` within its
  * term. It explains the loss in a restart only if a save has followed. */
-static const struct watched_item *find_clearing(const struct search *search)
+static const struct traced_event *find_clearing(const struct search *search)
 {
     const struct sim_blame *blame = search->blame;
-    const struct watched_item *found = NULL;
+    const struct traced_event *found = NULL;
     bool has_vote = false;
     /* The variable was set in an earlier term. It does not change if the node
      * votes the same way again, so only after `voted_step` is it this vote. */
     bool is_older = false;
     bool is_saved = false;
-    for (const struct watched_item *at = search->watched->items;
-         at != search->watched->end; at++) {
+    for (const struct traced_event *at = search->trace->items;
+         at != search->trace->end; at++) {
         if (at->step.node != blame->node ||
             at->step.number > blame->vote_until_step) {
             continue;
@@ -406,7 +405,7 @@ static const struct watched_item *find_clearing(const struct search *search)
             has_vote = at->value == blame->voted.vote;
             found = has_vote ? NULL : found;
             is_older = is_saved = false;
-        } else if (at->what == WATCHED_WRITE && !is_saved) {
+        } else if (at->what == TRACED_WRITE && !is_saved) {
             is_saved = diagnosis__find_read(search, at) != NULL;
         }
     }
@@ -414,19 +413,19 @@ static const struct watched_item *find_clearing(const struct search *search)
 }
 
 bool diagnosis__find_crash(struct diagnosis *diagnosis,
-                           const struct watched_steps *watched)
+                           const struct source_trace *trace)
 {
     static const struct sim_state_change raising = {.kind =
                                                         SIM_STATE_CHANGE_RAISE};
     /* Several nodes can restart and crash in one step. The run fails with the
      * first of them. */
-    const struct watched_item *found = NULL;
-    for (const struct watched_item *at = watched->items;
-         at != watched->end && found == NULL; at++) {
-        uint64_t last = watched->end[-1].step.number;
-        if (at->what == WATCHED_STEP && at->step.number == last) {
-            found = find_change(watched, at->step.node, last, last, &raising,
-                                false);
+    const struct traced_event *found = NULL;
+    for (const struct traced_event *at = trace->items;
+         at != trace->end && found == NULL; at++) {
+        uint64_t last = trace->end[-1].step.number;
+        if (at->what == TRACED_STEP && at->step.number == last) {
+            found =
+                find_change(trace, at->step.node, last, last, &raising, false);
         }
     }
     if (has_line(found)) {
@@ -440,11 +439,11 @@ bool diagnosis__find_crash(struct diagnosis *diagnosis,
 
 void diagnosis__find_statement(struct diagnosis *diagnosis,
                                const struct sim_blame *blame,
-                               const struct watched_steps *watched)
+                               const struct source_trace *trace)
 {
     static const struct sim_state_change clearing = {SIM_STATE_CHANGE_VOTE,
                                                      SIM_NONE};
-    const struct search search = {diagnosis, blame, watched};
+    const struct search search = {diagnosis, blame, trace};
     diagnosis->node = blame->node;
     diagnosis->step = blame->step;
     diagnosis->led_there = blame->led_there;
@@ -453,7 +452,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         diagnosis->headline =
             diagnosis__copy(&diagnosis->memory, blame->headline);
     }
-    const struct watched_item *found = find_clearing(&search);
+    const struct traced_event *found = find_clearing(&search);
     if (blame->voted.vote != SIM_NONE && has_line(found)) {
         set_statement(diagnosis, found, &clearing, found->step.number, false);
         diagnosis->statement.decision = find_decision(diagnosis, found);
@@ -465,7 +464,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
     }
     for (size_t i = 0; i < blame->n_changes; i++) {
         const struct sim_state_change *change = &blame->changes[i];
-        found = find_change(watched, blame->node, blame->from_step,
+        found = find_change(trace, blame->node, blame->from_step,
                             blame->change_step, change, blame->is_early);
         if (found != NULL && change->kind == SIM_STATE_CHANGE_RESPONSE) {
             set_answer(&search, found);

@@ -12,7 +12,7 @@
 /* A group sums up items that are alike, and keeps the last of them. */
 struct group {
     struct diagnosis_thread thread;
-    const struct watched_item *item;
+    const struct traced_event *item;
 };
 
 struct groups {
@@ -21,7 +21,7 @@ struct groups {
 };
 
 /* The values that an exception quotes do not tell it from another. */
-static bool is_alike(const struct watched_item *a, const struct watched_item *b)
+static bool is_alike(const struct traced_event *a, const struct traced_event *b)
 {
     const char *text = a->place.text;
     return a->what == b->what &&
@@ -29,7 +29,7 @@ static bool is_alike(const struct watched_item *a, const struct watched_item *b)
            strncmp(text, b->place.text, strcspn(text, ":")) == 0;
 }
 
-static void add_item(struct groups *groups, const struct watched_item *item,
+static void add_item(struct groups *groups, const struct traced_event *item,
                      bool is_stuck)
 {
     size_t i = 0;
@@ -46,8 +46,8 @@ static void add_item(struct groups *groups, const struct watched_item *item,
     struct diagnosis_thread *thread = &groups->items[i].thread;
     groups->items[i].item = item;
     thread->count++;
-    thread->catches = item->what == WATCHED_CATCH;
-    thread->panics = item->what == WATCHED_PANIC;
+    thread->catches = item->what == TRACED_CATCH;
+    thread->panics = item->what == TRACED_PANIC;
     /* A correct Raft keeps catching network errors while a node is down. */
     thread->is_suspect =
         is_stuck || thread->panics || (thread->catches && item->value != 1);
@@ -55,12 +55,12 @@ static void add_item(struct groups *groups, const struct watched_item *item,
 }
 
 /* Returns whether the step has this wait, with its holder at the same line. */
-static bool has_wait(const struct watched_item *step,
-                     const struct watched_item *wait)
+static bool has_wait(const struct traced_event *step,
+                     const struct traced_event *wait)
 {
     bool has_holder =
-        wait[1].what == WATCHED_HOLDS && wait[1].place.n_frames > 0;
-    for (const struct watched_item *at = step + 1; at->what != WATCHED_STEP;
+        wait[1].what == TRACED_LOCK_HOLDER && wait[1].place.n_frames > 0;
+    for (const struct traced_event *at = step + 1; at->what != TRACED_STEP;
          at++) {
         if (is_alike(wait, at) && (!has_holder || is_alike(wait + 1, at + 1))) {
             return true;
@@ -71,12 +71,12 @@ static bool has_wait(const struct watched_item *step,
 
 /* Returns whether a thread has waited at a lock in each of the node's last
  * steps, from `until_us` or earlier on. */
-static bool is_stuck(const struct watched_steps *watched, uint64_t until_us,
-                     const struct watched_item *wait)
+static bool is_stuck(const struct source_trace *trace, uint64_t until_us,
+                     const struct traced_event *wait)
 {
-    for (const struct watched_item *at = wait; at > watched->items;) {
+    for (const struct traced_event *at = wait; at > trace->items;) {
         at--;
-        if (at->what != WATCHED_STEP || at->step.node != wait->step.node) {
+        if (at->what != TRACED_STEP || at->step.node != wait->step.node) {
             continue;
         }
         if (!has_wait(at, wait)) {
@@ -90,28 +90,27 @@ static bool is_stuck(const struct watched_steps *watched, uint64_t until_us,
 }
 
 static struct groups find_groups(const struct sim_blame *blame,
-                                 const struct watched_steps *watched)
+                                 const struct source_trace *trace)
 {
     struct groups groups = {.items = NULL};
-    const struct watched_item *last_step[SIM_MAX_NODES + 1] = {NULL};
-    const struct watched_item *at;
-    for (at = watched->items; at != watched->end; at++) {
-        if (at->what == WATCHED_STEP) {
+    const struct traced_event *last_step[SIM_MAX_NODES + 1] = {NULL};
+    const struct traced_event *at;
+    for (at = trace->items; at != trace->end; at++) {
+        if (at->what == TRACED_STEP) {
             last_step[at->step.node] = at;
         }
     }
-    for (at = watched->items; at != watched->end; at++) {
+    for (at = trace->items; at != trace->end; at++) {
         uint64_t from_step = blame->last_steps[at->step.node];
         if (from_step == 0 || at->step.number < from_step ||
             at->place.n_frames == 0) {
             continue;
         }
         bool is_last = at > last_step[at->step.node];
-        if (at->what == WATCHED_CATCH ||
-            (at->what == WATCHED_PANIC && is_last)) {
+        if (at->what == TRACED_CATCH || (at->what == TRACED_PANIC && is_last)) {
             add_item(&groups, at, false);
-        } else if (at->what == WATCHED_WAIT && is_last) {
-            add_item(&groups, at, is_stuck(watched, blame->stuck_since_us, at));
+        } else if (at->what == TRACED_WAIT && is_last) {
+            add_item(&groups, at, is_stuck(trace, blame->stuck_since_us, at));
         }
     }
     return groups;
@@ -132,11 +131,11 @@ static enum rank rank_of(const struct diagnosis_thread *thread)
 
 static void add_thread(struct diagnosis *diagnosis, const struct group *group)
 {
-    const struct watched_item *item = group->item;
+    const struct traced_event *item = group->item;
     struct diagnosis_memory *memory = &diagnosis->memory;
     struct diagnosis_thread thread = group->thread;
     thread.place = diagnosis__place(memory, item, item->place.text, 0, 0);
-    if (!thread.catches && item[1].what == WATCHED_HOLDS) {
+    if (!thread.catches && item[1].what == TRACED_LOCK_HOLDER) {
         thread.holder =
             diagnosis__place(memory, item + 1, item[1].place.text, 0, 0);
     }
@@ -145,9 +144,9 @@ static void add_thread(struct diagnosis *diagnosis, const struct group *group)
 
 void diagnosis__find_threads(struct diagnosis *diagnosis,
                              const struct sim_blame *blame,
-                             const struct watched_steps *watched)
+                             const struct source_trace *trace)
 {
-    struct groups groups = find_groups(blame, watched);
+    struct groups groups = find_groups(blame, trace);
     /* Ordinary waits only distract from a statement that is to blame. */
     bool is_found =
         diagnosis->led_there && diagnosis->statement.place.text != NULL;

@@ -16,8 +16,8 @@ struct replay {
     struct program_tracer base;
     const struct sim_blame *blame;
     struct sim_simulation *simulation; /* It is NULL while it is being made. */
-    struct watched_steps watched;
-    uint64_t last_step; /* It is UINT64_MAX unless the ending is watched. */
+    struct source_trace trace;
+    uint64_t last_step; /* It is UINT64_MAX unless the ending is traced. */
 };
 
 static struct sim_whereabouts now_of(const struct replay *replay)
@@ -45,29 +45,29 @@ static bool wants(struct program_tracer *self, uint32_t node)
 
 static unsigned what_named(const char *name)
 {
-    static const char *const names[WATCHED_OTHER] = {
-        [WATCHED_WRITE] = "write", [WATCHED_SYNC] = "sync",
-        [WATCHED_READ] = "read",   [WATCHED_RENAME] = "rename",
-        [WATCHED_LINK] = "link",   [WATCHED_DECIDE] = "decide",
-        [WATCHED_CATCH] = "catch", [WATCHED_WAIT] = "wait",
-        [WATCHED_HOLDS] = "holds", [WATCHED_PANIC] = "panic",
-        [WATCHED_PRINT] = "print", [WATCHED_RETURN] = "return",
-        [WATCHED_HELD] = "held",
+    static const char *const names[TRACED_OTHER] = {
+        [TRACED_WRITE] = "write",       [TRACED_SYNC] = "sync",
+        [TRACED_READ] = "read",         [TRACED_RENAME] = "rename",
+        [TRACED_LINK] = "link",         [TRACED_DECIDE] = "decide",
+        [TRACED_CATCH] = "catch",       [TRACED_WAIT] = "wait",
+        [TRACED_LOCK_HOLDER] = "holds", [TRACED_PANIC] = "panic",
+        [TRACED_PRINT] = "print",       [TRACED_RETURN] = "return",
+        [TRACED_PREEMPTION] = "held",
     };
     unsigned what = sim_state_change_named(name);
-    while (what >= SIM_STATE_CHANGE_KINDS && what < WATCHED_OTHER &&
+    while (what >= SIM_STATE_CHANGE_KINDS && what < TRACED_OTHER &&
            strcmp(name, names[what]) != 0) {
         what++;
     }
     return what;
 }
 
-static struct watched_item read_item(struct diagnosis_memory *memory,
-                                     struct watched_step step,
+static struct traced_event read_item(struct diagnosis_memory *memory,
+                                     struct traced_step step,
                                      const cJSON *object)
 {
     const cJSON *stack = json_member(object, "stack");
-    struct watched_item item = {
+    struct traced_event item = {
         step,
         what_named(json_text_or_empty(object, "what")),
         UINT64_MAX,
@@ -86,26 +86,25 @@ static struct watched_item read_item(struct diagnosis_memory *memory,
     return item;
 }
 
-void watch_add(struct watched_steps *watched, struct watched_step step,
-               const char *answer)
+void tracing_add_step(struct source_trace *trace, struct traced_step step,
+                      const char *answer)
 {
     cJSON *object = cJSON_Parse(answer);
     const cJSON *list = json_member(object, "watched");
     const cJSON *item;
     if (cJSON_IsArray(list)) {
-        size_t count = watched->items != NULL
-                           ? (size_t)(watched->end - watched->items)
-                           : 0;
-        watched->items = sim_grow(watched->items, &watched->capacity,
-                                  count + (size_t)cJSON_GetArraySize(list) + 2,
-                                  sizeof *watched->items);
-        watched->end = watched->items + count;
-        *watched->end++ = (struct watched_item){step, .what = WATCHED_STEP};
+        size_t count =
+            trace->items != NULL ? (size_t)(trace->end - trace->items) : 0;
+        trace->items = sim_grow(trace->items, &trace->capacity,
+                                count + (size_t)cJSON_GetArraySize(list) + 2,
+                                sizeof *trace->items);
+        trace->end = trace->items + count;
+        *trace->end++ = (struct traced_event){step, .what = TRACED_STEP};
         cJSON_ArrayForEach(item, list)
         {
-            *watched->end++ = read_item(&watched->memory, step, item);
+            *trace->end++ = read_item(&trace->memory, step, item);
         }
-        *watched->end = (struct watched_item){.what = WATCHED_STEP};
+        *trace->end = (struct traced_event){.what = TRACED_STEP};
     }
     cJSON_Delete(object);
 }
@@ -114,11 +113,11 @@ static void take(struct program_tracer *self, uint32_t node, const char *answer)
 {
     struct replay *replay = (struct replay *)self;
     struct sim_whereabouts now = now_of(replay);
-    watch_add(&replay->watched,
-              (struct watched_step){now.step, now.time_us, node}, answer);
+    tracing_add_step(&replay->trace,
+                     (struct traced_step){now.step, now.time_us, node}, answer);
 }
 
-static bool has_steps_to_watch(const struct sim_blame *blame)
+static bool has_steps_to_trace(const struct sim_blame *blame)
 {
     bool has = blame->n_changes > 0 || blame->voted.vote != SIM_NONE;
     for (uint32_t node = 1; node <= SIM_MAX_NODES; node++) {
@@ -127,9 +126,9 @@ static bool has_steps_to_watch(const struct sim_blame *blame)
     return has;
 }
 
-struct watched_steps watch_replay(const struct sim_scenario *scenario,
-                                  const struct runner_options *options,
-                                  const struct runner_outcome *outcome)
+struct source_trace tracing_replay(const struct sim_scenario *scenario,
+                                   const struct runner_options *options,
+                                   const struct runner_outcome *outcome)
 {
     const struct sim_result *first = &outcome->result;
     struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
@@ -139,8 +138,8 @@ struct watched_steps watch_replay(const struct sim_scenario *scenario,
     replay.last_step = has_ending ? first->steps : UINT64_MAX;
     if (first->is_silent ||
         !(has_ending || (program_watches(again.node_type) &&
-                         has_steps_to_watch(&outcome->blame)))) {
-        return replay.watched;
+                         has_steps_to_trace(&outcome->blame)))) {
+        return replay.trace;
     }
     again.trace = NULL;
     if (again.recording != NULL) {
@@ -156,15 +155,15 @@ struct watched_steps watch_replay(const struct sim_scenario *scenario,
     const struct sim_result *second = sim_simulation_result(replay.simulation);
     if (second->verdict != first->verdict || second->steps != first->steps ||
         second->hash != first->hash) {
-        watch_free(&replay.watched);
+        tracing_free(&replay.trace);
     }
     sim_simulation_free(replay.simulation);
-    return replay.watched;
+    return replay.trace;
 }
 
-void watch_free(struct watched_steps *watched)
+void tracing_free(struct source_trace *trace)
 {
-    diagnosis__free(&watched->memory);
-    free(watched->items);
-    *watched = (struct watched_steps){.items = NULL};
+    diagnosis__free(&trace->memory);
+    free(trace->items);
+    *trace = (struct source_trace){.items = NULL};
 }
