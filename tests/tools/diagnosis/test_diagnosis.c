@@ -11,7 +11,8 @@
 
 #define MAX_STEPS 4u
 
-/* The items of a traced step, with ' in place of ". Each is at a line of a.py.
+/* The items of a traced step, with ' in location of ". Each is at a line of
+ * a.py.
  */
 #define FRAME(function, line)                                                  \
     "{'file':'a.py','function':'" function "','line':" #line "}"
@@ -35,7 +36,7 @@ struct step {
     uint32_t node; /* SIM_NONE: node 1 */
 };
 
-/* `found` has each place that is shown, with its line. */
+/* `found` has each location that is shown, with its line. */
 struct row {
     const char *name;
     const struct sim_blame *blame;
@@ -51,12 +52,12 @@ static char *with_quotes(char *text)
     return text;
 }
 
-static void add_place(struct sim_text *text, const char *name,
-                      const struct diagnosis_place *place)
+static void add_location(struct sim_text *text, const char *name,
+                         const struct diagnosis_location *location)
 {
-    if (place->n_frames > 0) {
+    if (location->n_frames > 0) {
         sim_text_add(text, "%s%s %" PRIu64, text->size > 0 ? ", " : "", name,
-                     place->frames->line);
+                     location->frames->line);
     }
 }
 
@@ -65,22 +66,23 @@ static char *describe(const struct diagnosis *diagnosis)
     const struct diagnosis_statement *statement = &diagnosis->statement;
     struct sim_text text = {0};
     sim_text_put(&text, "");
-    if (statement->place.text != NULL) {
-        add_place(&text, sim_state_change_name(statement->kind),
-                  &statement->place);
+    if (statement->location.text != NULL) {
+        add_location(&text, sim_state_change_name(statement->kind),
+                     &statement->location);
     }
-    add_place(&text, "earlier", &statement->earlier);
-    add_place(&text, "decision", &statement->decision);
-    add_place(&text, "reply", &statement->reply);
-    add_place(&text, "decision", &statement->reply_decision);
-    add_place(&text, "write", &statement->write);
-    add_place(&text, "read", &statement->read);
+    add_location(&text, "earlier", &statement->earlier);
+    add_location(&text, "decision", &statement->decision);
+    add_location(&text, "reply", &statement->reply);
+    add_location(&text, "decision", &statement->reply_decision);
+    add_location(&text, "write", &statement->write);
+    add_location(&text, "read", &statement->read);
     for (size_t i = 0; i < diagnosis->n_threads; i++) {
         const struct diagnosis_thread *thread = &diagnosis->threads[i];
         const char *name = thread->catches ? "catches" : "waits";
         name = thread->is_suspect ? "suspect" : name;
-        add_place(&text, thread->is_stuck ? "stuck" : name, &thread->place);
-        add_place(&text, "holder", &thread->holder);
+        add_location(&text, thread->is_stuck ? "stuck" : name,
+                     &thread->location);
+        add_location(&text, "holder", &thread->holder);
     }
     return text.bytes;
 }
@@ -571,9 +573,10 @@ Test(diagnosis, the_first_place_is_the_likeliest_to_be_wrong)
         char *text =
             with_quotes(sim_format("{'diagnosis':{%s}}", rows[i].members));
         struct diagnosis diagnosis = read_from(text);
-        const struct diagnosis_place *place = diagnosis_first_place(&diagnosis);
-        cr_expect_eq(place != NULL ? place->frames->line : 0, rows[i].line,
-                     "%s", text);
+        const struct diagnosis_location *location =
+            diagnosis_first_location(&diagnosis);
+        cr_expect_eq(location != NULL ? location->frames->line : 0,
+                     rows[i].line, "%s", text);
         diagnosis_clear(&diagnosis);
         free(text);
     }

@@ -5,14 +5,14 @@
 #include "sim/scenario/keys.h"
 #include "tools/command/failure/failure.h"
 
-static struct failure missing(const char *places)
+static struct failure missing(const char *pointers)
 {
     struct failure failure;
-    failure_read(&failure, "expectation", "", places, "");
+    failure_read(&failure, "expectation", "", pointers, "");
     return failure;
 }
 
-Test(failure, places_are_read_into_a_list_and_written_back)
+Test(failure, pointers_are_read_into_a_list_and_written_back)
 {
     struct failure failure =
         missing("/faults/2, /expect/during/10/log/1, /expect/during/1/leader, "

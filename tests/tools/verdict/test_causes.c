@@ -52,8 +52,9 @@ static void expect_row(const struct row *row)
         frames[i][1] =
             (struct diagnosis_frame){"a", "", .line = sketch->caller};
         finding->example.diagnosis.led_there = sketch->line > 0;
-        finding->example.diagnosis.statement.place =
-            (struct diagnosis_place){"", frames[i], sketch->caller > 0 ? 2 : 1};
+        finding->example.diagnosis.statement.location =
+            (struct diagnosis_location){"", frames[i],
+                                        sketch->caller > 0 ? 2 : 1};
     }
     test_find_causes(&verdict);
     for (size_t i = 0; i < verdict.n_findings; i++) {

@@ -61,31 +61,32 @@ struct diagnosis diagnosis_make(const struct sim_scenario *scenario,
     return diagnosis;
 }
 
-const struct diagnosis_place *
-diagnosis_first_place(const struct diagnosis *diagnosis)
+const struct diagnosis_location *
+diagnosis_first_location(const struct diagnosis *diagnosis)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
     const struct diagnosis_thread *thread = diagnosis->threads;
-    const struct diagnosis_place *place = NULL;
-    if (diagnosis->led_there && statement->place.text != NULL) {
-        place = statement->write.n_frames > 0 ? &statement->write
-                                              : &statement->place;
+    const struct diagnosis_location *location = NULL;
+    if (diagnosis->led_there && statement->location.text != NULL) {
+        location = statement->write.n_frames > 0 ? &statement->write
+                                                 : &statement->location;
     } else if (diagnosis->n_threads > 0 && thread->is_stuck) {
-        place = thread->holder.n_frames > 0 ? &thread->holder : &thread->place;
+        location =
+            thread->holder.n_frames > 0 ? &thread->holder : &thread->location;
     }
-    return place != NULL && place->n_frames > 0 ? place : NULL;
+    return location != NULL && location->n_frames > 0 ? location : NULL;
 }
 
-const struct diagnosis_place *
-diagnosis_guilty_place(const struct diagnosis *diagnosis)
+const struct diagnosis_location *
+diagnosis_guilty_location(const struct diagnosis *diagnosis)
 {
     return diagnosis->statement.kind != SIM_STATE_CHANGE_RESPONSE
-               ? diagnosis_first_place(diagnosis)
+               ? diagnosis_first_location(diagnosis)
                : NULL;
 }
 
-bool diagnosis_is_same_line(const struct diagnosis_place *a,
-                            const struct diagnosis_place *b, size_t depth)
+bool diagnosis_is_same_line(const struct diagnosis_location *a,
+                            const struct diagnosis_location *b, size_t depth)
 {
     return depth < a->n_frames && depth < b->n_frames &&
            a->frames[depth].line == b->frames[depth].line &&

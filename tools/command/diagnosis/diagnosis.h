@@ -19,33 +19,34 @@ struct diagnosis_frame {
     uint64_t source_from; /* The first of these lines has this number. */
 };
 
-/* A place says what happened, and where. It is all zero if it was not found. */
-struct diagnosis_place {
+/* A location says what happened, and where. It is all zero if it was not found.
+ */
+struct diagnosis_location {
     const char *text;
     struct diagnosis_frame *frames; /* Callers follow the innermost one. */
     size_t n_frames;                /* It is 0 if the line is not known. */
 };
 
 struct diagnosis_statement {
-    struct diagnosis_place place;
+    struct diagnosis_location location;
     enum sim_state_change_kind kind;
     uint64_t step; /* It ran in this step. */
     bool was_lost; /* Its change was right, but a restart has lost it. */
-    struct diagnosis_place decision; /* It relied on this answer last. */
+    struct diagnosis_location decision; /* It relied on this answer last. */
     /* The apply before its own, or the return before its answer, was here. */
-    struct diagnosis_place earlier;
+    struct diagnosis_location earlier;
     /* It has miscounted this reply, whose sender relied on that answer. */
-    struct diagnosis_place reply, reply_decision;
+    struct diagnosis_location reply, reply_decision;
     /* raftsim had held a thread of its node up here. */
-    struct diagnosis_place held;
-    /* A lost change went to the disk and back at these places. */
-    struct diagnosis_place write, read;
+    struct diagnosis_location held;
+    /* A lost change went to the disk and back at these locations. */
+    struct diagnosis_location write, read;
 };
 
 /* This stands for all threads that do the same at one line. */
 struct diagnosis_thread {
-    struct diagnosis_place place;
-    struct diagnosis_place holder; /* Their lock is held here. */
+    struct diagnosis_location location;
+    struct diagnosis_location holder; /* Their lock is held here. */
     struct sim_set nodes;
     uint64_t count;  /* There were so many waits, or exceptions. */
     bool catches;    /* They keep catching an exception, and do not wait. */
@@ -98,19 +99,19 @@ struct diagnosis diagnosis_read(const struct cJSON *object);
 void diagnosis_put(struct sim_json_writer *json,
                    const struct diagnosis *diagnosis);
 
-/* Returns the place that a reader should look at first: that of the statement
- * which led to the failure, or else where a thread is stuck. Returns NULL if
- * its line is not known. */
-const struct diagnosis_place *
-diagnosis_first_place(const struct diagnosis *diagnosis);
+/* Returns the location that a reader should look at first: that of the
+ * statement which led to the failure, or else where a thread is stuck. Returns
+ * NULL if its line is not known. */
+const struct diagnosis_location *
+diagnosis_first_location(const struct diagnosis *diagnosis);
 
 /* Returns the same, or NULL for an answer, in which any defect may show. */
-const struct diagnosis_place *
-diagnosis_guilty_place(const struct diagnosis *diagnosis);
+const struct diagnosis_location *
+diagnosis_guilty_location(const struct diagnosis *diagnosis);
 
 /* Returns whether both have a frame at that depth, on the same line. */
-bool diagnosis_is_same_line(const struct diagnosis_place *a,
-                            const struct diagnosis_place *b, size_t depth);
+bool diagnosis_is_same_line(const struct diagnosis_location *a,
+                            const struct diagnosis_location *b, size_t depth);
 
 /* Returns the lines of a file from `first` to `last`, as far as it has them,
  * without tabs and cut to a length that can be shown. */

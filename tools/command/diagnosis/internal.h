@@ -11,23 +11,23 @@ void *diagnosis__new(struct diagnosis_memory *memory, size_t count,
 const char *diagnosis__copy(struct diagnosis_memory *memory, const char *text);
 void diagnosis__free(struct diagnosis_memory *memory);
 
-/* Appends the object to the place's frames, which have room for it. Returns
+/* Appends the object to the location's frames, which have room for it. Returns
  * false if it lacks a file or a line. */
 bool diagnosis__read_frame(struct diagnosis_memory *memory,
                            const struct cJSON *object,
-                           struct diagnosis_place *place);
+                           struct diagnosis_location *location);
 
 /* Reads up to so many lines before and after the frame's own from its file. */
 void diagnosis__read_source(struct diagnosis_memory *memory,
                             struct diagnosis_frame *frame, uint32_t before,
                             uint32_t after);
 
-/* Returns a place with the text, the item's first frames and the lines around
- * its own. A file below the working folder is named from there. */
-struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
-                                        const struct traced_event *item,
-                                        const char *text, uint32_t before,
-                                        uint32_t after);
+/* Returns a location with the text, the item's first frames and the lines
+ * around its own. A file below the working folder is named from there. */
+struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
+                                            const struct traced_event *item,
+                                            const char *text, uint32_t before,
+                                            uint32_t after);
 
 struct search {
     struct diagnosis *diagnosis;

@@ -24,23 +24,24 @@ static void put_frame(struct sim_json_writer *json,
 }
 
 static void put_frames(struct sim_json_writer *json,
-                       const struct diagnosis_place *place)
+                       const struct diagnosis_location *location)
 {
-    if (place->n_frames > 0) {
-        put_frame(json, place->frames);
+    if (location->n_frames > 0) {
+        put_frame(json, location->frames);
         sim_json_open_list(json, "callers");
-        for (size_t i = 1; i < place->n_frames; i++) {
+        for (size_t i = 1; i < location->n_frames; i++) {
             sim_json_open_object(json, NULL);
-            put_frame(json, &place->frames[i]);
+            put_frame(json, &location->frames[i]);
             sim_json_close_object(json);
         }
         sim_json_close_list(json);
     }
 }
 
-/* A decision has no callers, because they are the place that relied on it. */
+/* A decision has no callers, because they are the location that relied on it.
+ */
 static void put_decision(struct sim_json_writer *json,
-                         const struct diagnosis_place *decision)
+                         const struct diagnosis_location *decision)
 {
     if (decision != NULL && decision->n_frames > 0) {
         sim_json_open_object(json, "decision");
@@ -50,14 +51,14 @@ static void put_decision(struct sim_json_writer *json,
     }
 }
 
-static void put_place(struct sim_json_writer *json, const char *name,
-                      const struct diagnosis_place *place,
-                      const struct diagnosis_place *decision)
+static void put_location(struct sim_json_writer *json, const char *name,
+                         const struct diagnosis_location *location,
+                         const struct diagnosis_location *decision)
 {
-    if (place->text != NULL) {
+    if (location->text != NULL) {
         sim_json_open_object(json, name);
-        sim_json_put_text(json, "text", place->text);
-        put_frames(json, place);
+        sim_json_put_text(json, "text", location->text);
+        put_frames(json, location);
         put_decision(json, decision);
         sim_json_close_object(json);
     }
@@ -70,16 +71,16 @@ static void put_statement(struct sim_json_writer *json,
     if (statement->kind < SIM_STATE_CHANGE_KINDS) {
         sim_json_put_text(json, "what", sim_state_change_name(statement->kind));
     }
-    sim_json_put_text(json, "text", statement->place.text);
+    sim_json_put_text(json, "text", statement->location.text);
     sim_json_put_number(json, "step", statement->step);
     sim_json_put_bool(json, "lost", statement->was_lost);
-    put_frames(json, &statement->place);
+    put_frames(json, &statement->location);
     put_decision(json, &statement->decision);
-    put_place(json, "held", &statement->held, NULL);
-    put_place(json, "earlier", &statement->earlier, NULL);
-    put_place(json, "reply", &statement->reply, &statement->reply_decision);
-    put_place(json, "write", &statement->write, NULL);
-    put_place(json, "read", &statement->read, NULL);
+    put_location(json, "held", &statement->held, NULL);
+    put_location(json, "earlier", &statement->earlier, NULL);
+    put_location(json, "reply", &statement->reply, &statement->reply_decision);
+    put_location(json, "write", &statement->write, NULL);
+    put_location(json, "read", &statement->read, NULL);
     sim_json_close_object(json);
 }
 
@@ -89,7 +90,7 @@ static void put_thread(struct sim_json_writer *json,
     sim_json_open_object(json, NULL);
     const char *what = thread->catches ? "catch" : "wait";
     sim_json_put_text(json, "what", thread->panics ? "panic" : what);
-    sim_json_put_text(json, "text", thread->place.text);
+    sim_json_put_text(json, "text", thread->location.text);
     sim_json_open_list(json, "nodes");
     SIM_SET_FOR_EACH (node, &thread->nodes) {
         sim_json_put_number(json, NULL, node);
@@ -98,8 +99,8 @@ static void put_thread(struct sim_json_writer *json,
     sim_json_put_number(json, "count", thread->count);
     sim_json_put_bool(json, "stuck", thread->is_stuck);
     sim_json_put_bool(json, "suspect", thread->is_suspect);
-    put_frames(json, &thread->place);
-    put_place(json, "holder", &thread->holder, NULL);
+    put_frames(json, &thread->location);
+    put_location(json, "holder", &thread->holder, NULL);
     sim_json_close_object(json);
 }
 
@@ -133,7 +134,7 @@ void diagnosis_put(struct sim_json_writer *json,
         sim_json_put_number(json, "node", diagnosis->node);
         sim_json_put_number(json, "step", diagnosis->step);
     }
-    if (diagnosis->statement.place.text != NULL) {
+    if (diagnosis->statement.location.text != NULL) {
         put_statement(json, &diagnosis->statement);
     }
     if (diagnosis->n_threads > 0) {
@@ -169,7 +170,7 @@ static uint32_t node_of(const cJSON *item)
 }
 
 bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
-                           struct diagnosis_place *place)
+                           struct diagnosis_location *location)
 {
     const cJSON *source = json_member(object, "source");
     const cJSON *line;
@@ -188,29 +189,29 @@ bool diagnosis__read_frame(struct diagnosis_memory *memory, const cJSON *object,
         frame.source[frame.n_source++] = diagnosis__copy(
             memory, cJSON_IsString(line) ? line->valuestring : "");
     }
-    place->frames[place->n_frames++] = frame;
+    location->frames[location->n_frames++] = frame;
     return true;
 }
 
-static struct diagnosis_place read_place(struct diagnosis_memory *memory,
-                                         const cJSON *object)
+static struct diagnosis_location read_location(struct diagnosis_memory *memory,
+                                               const cJSON *object)
 {
     const cJSON *callers = json_member(object, "callers");
-    struct diagnosis_place place = {.text = NULL};
+    struct diagnosis_location location = {.text = NULL};
     if (object != NULL) {
-        place.text =
+        location.text =
             diagnosis__copy(memory, json_text_or_empty(object, "text"));
-        place.frames =
+        location.frames =
             diagnosis__new(memory, 1 + (size_t)cJSON_GetArraySize(callers),
-                           sizeof *place.frames);
+                           sizeof *location.frames);
     }
-    if (object != NULL && diagnosis__read_frame(memory, object, &place)) {
+    if (object != NULL && diagnosis__read_frame(memory, object, &location)) {
         cJSON_ArrayForEach(object, callers)
         {
-            diagnosis__read_frame(memory, object, &place);
+            diagnosis__read_frame(memory, object, &location);
         }
     }
-    return place;
+    return location;
 }
 
 static struct diagnosis_statement
@@ -218,17 +219,17 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
 {
     const cJSON *reply = json_member(object, "reply");
     return (struct diagnosis_statement){
-        .place = read_place(memory, object),
+        .location = read_location(memory, object),
         .kind = sim_state_change_named(json_text_or_empty(object, "what")),
         .step = number_of(object, "step"),
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
-        .decision = read_place(memory, json_member(object, "decision")),
-        .earlier = read_place(memory, json_member(object, "earlier")),
-        .held = read_place(memory, json_member(object, "held")),
-        .reply = read_place(memory, reply),
-        .reply_decision = read_place(memory, json_member(reply, "decision")),
-        .write = read_place(memory, json_member(object, "write")),
-        .read = read_place(memory, json_member(object, "read"))};
+        .decision = read_location(memory, json_member(object, "decision")),
+        .earlier = read_location(memory, json_member(object, "earlier")),
+        .held = read_location(memory, json_member(object, "held")),
+        .reply = read_location(memory, reply),
+        .reply_decision = read_location(memory, json_member(reply, "decision")),
+        .write = read_location(memory, json_member(object, "write")),
+        .read = read_location(memory, json_member(object, "read"))};
 }
 
 static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
@@ -236,8 +237,8 @@ static struct diagnosis_thread read_thread(struct diagnosis_memory *memory,
 {
     const cJSON *node;
     struct diagnosis_thread thread = {
-        .place = read_place(memory, object),
-        .holder = read_place(memory, json_member(object, "holder")),
+        .location = read_location(memory, object),
+        .holder = read_location(memory, json_member(object, "holder")),
         .count = number_of(object, "count"),
         .catches = strcmp(json_text_or_empty(object, "what"), "catch") == 0,
         .panics = strcmp(json_text_or_empty(object, "what"), "panic") == 0,

@@ -46,7 +46,7 @@ void diagnosis__find_printed(struct diagnosis *diagnosis,
         printed.lines =
             diagnosis__new(memory, printed.n_lines, sizeof *printed.lines);
         for (size_t i = 0; i < printed.n_lines; i++) {
-            printed.lines[i] = diagnosis__copy(memory, first[i].place.text);
+            printed.lines[i] = diagnosis__copy(memory, first[i].location.text);
         }
         diagnosis->printed[diagnosis->n_printed++] = printed;
     }

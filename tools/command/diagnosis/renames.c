@@ -1,5 +1,5 @@
 /* This code follows a file that a node has saved through its renames and links,
- * to the place where the node's restart reads it. */
+ * to the location where the node's restart reads it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,7 +18,7 @@ static const struct traced_event *find_read_of(const struct search *search,
     for (const struct traced_event *at = trace->items; at != trace->end; at++) {
         if (at->what == TRACED_READ && at->step.node == search->blame->node &&
             at->step.number + 1 >= search->blame->step && path[0] != '\0' &&
-            strcmp(at->place.text, path) == 0) {
+            strcmp(at->location.text, path) == 0) {
             return at;
         }
     }
@@ -38,13 +38,13 @@ static const struct traced_event *follow(const struct search *search,
                                          struct names *names)
 {
     if ((item->what != TRACED_RENAME && item->what != TRACED_LINK) ||
-        item->place.text[0] == '\0') {
+        item->location.text[0] == '\0') {
         return NULL;
     }
-    size_t length = strlen(item->place.text);
+    size_t length = strlen(item->location.text);
     for (size_t i = 0; i < names->count && names->count < MAX_NAMES; i++) {
         char *old = names->paths[i];
-        if (strncmp(old, item->place.text, length) == 0 &&
+        if (strncmp(old, item->location.text, length) == 0 &&
             (old[length] == '\0' || old[length] == '/')) {
             char *path = sim_format("%s%s", item->to, old + length);
             names->paths[names->count++] = path;
@@ -61,7 +61,7 @@ const struct traced_event *
 diagnosis__find_read(const struct search *search,
                      const struct traced_event *access)
 {
-    const char *path = access->place.text;
+    const char *path = access->location.text;
     const struct traced_event *read = find_read_of(search, path);
     struct names names = {{sim_strdup(path)}, 1};
     for (const struct traced_event *at = access;

@@ -1,4 +1,5 @@
-/* This file reads the lines around a place in the source of a user's Raft. */
+/* This file reads the lines around a location in the source of a user's Raft.
+ */
 #define _XOPEN_SOURCE 700
 
 #include <stdlib.h>
@@ -120,26 +121,26 @@ void diagnosis__read_source(struct diagnosis_memory *memory,
     strvec_free(&lines);
 }
 
-struct diagnosis_place diagnosis__place(struct diagnosis_memory *memory,
-                                        const struct traced_event *item,
-                                        const char *text, uint32_t before,
-                                        uint32_t after)
+struct diagnosis_location diagnosis__locate(struct diagnosis_memory *memory,
+                                            const struct traced_event *item,
+                                            const char *text, uint32_t before,
+                                            uint32_t after)
 {
-    struct diagnosis_place place = {
+    struct diagnosis_location location = {
         diagnosis__copy(memory, text),
-        diagnosis__new(memory, MAX_FRAMES, sizeof *place.frames), 0};
-    while (place.n_frames < item->place.n_frames &&
-           place.n_frames < MAX_FRAMES) {
+        diagnosis__new(memory, MAX_FRAMES, sizeof *location.frames), 0};
+    while (location.n_frames < item->location.n_frames &&
+           location.n_frames < MAX_FRAMES) {
         const struct diagnosis_frame *frame =
-            &item->place.frames[place.n_frames];
+            &item->location.frames[location.n_frames];
         char *file = folder_shorten(frame->file);
-        place.frames[place.n_frames++] = (struct diagnosis_frame){
+        location.frames[location.n_frames++] = (struct diagnosis_frame){
             diagnosis__copy(memory, file),
             diagnosis__copy(memory, frame->function), .line = frame->line};
         free(file);
     }
-    if (place.n_frames > 0) {
-        diagnosis__read_source(memory, place.frames, before, after);
+    if (location.n_frames > 0) {
+        diagnosis__read_source(memory, location.frames, before, after);
     }
-    return place;
+    return location;
 }

@@ -1,5 +1,5 @@
 /* This file finds the guilty statement, which is the traced event that made the
- * blamed change, and the other places that explain it. */
+ * blamed change, and the other locations that explain it. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,18 +17,18 @@
 
 static bool has_line(const struct traced_event *item)
 {
-    return item != NULL && item->place.n_frames > 0;
+    return item != NULL && item->location.n_frames > 0;
 }
 
-/* Returns the item's place, and frees `text`. */
-static struct diagnosis_place place_of(struct diagnosis *diagnosis,
-                                       const struct traced_event *item,
-                                       char *text)
+/* Returns the item's location, and frees `text`. */
+static struct diagnosis_location location_of(struct diagnosis *diagnosis,
+                                             const struct traced_event *item,
+                                             char *text)
 {
-    struct diagnosis_place place = diagnosis__place(
+    struct diagnosis_location location = diagnosis__locate(
         &diagnosis->memory, item, text, LINES_BEFORE, LINES_AFTER);
     free(text);
-    return place;
+    return location;
 }
 
 /* --- the change ----------------------------------------------------------- */
@@ -95,7 +95,7 @@ static void add_change(struct sim_text *text,
         sim_text_put(text, "sends that message");
     } else if (change->kind == SIM_STATE_CHANGE_RAISE) {
         sim_text_add(text, "%s%s", value == 1 ? "" : "raises ",
-                     item->place.text);
+                     item->location.text);
     } else {
         sim_text_add(text, "%s %" PRIu64, words[change->kind], value);
     }
@@ -103,17 +103,18 @@ static void add_change(struct sim_text *text,
 
 /* Returns where a thread was held up, as the last such item before the guilty
  * one in its step says. Nothing shows that the failure needs the pause. */
-static struct diagnosis_place find_held(struct diagnosis *diagnosis,
-                                        const struct traced_event *at)
+static struct diagnosis_location find_held(struct diagnosis *diagnosis,
+                                           const struct traced_event *at)
 {
     while (at->what != TRACED_STEP && at->what != TRACED_PREEMPTION) {
         at--;
     }
-    return has_line(at) ? diagnosis__place(&diagnosis->memory, at,
-                                           "Before that, raftsim held a thread "
-                                           "up here, as a busy machine can",
-                                           LINES_BEFORE, 0)
-                        : (struct diagnosis_place){.text = NULL};
+    return has_line(at)
+               ? diagnosis__locate(&diagnosis->memory, at,
+                                   "Before that, raftsim held a thread "
+                                   "up here, as a busy machine can",
+                                   LINES_BEFORE, 0)
+               : (struct diagnosis_location){.text = NULL};
 }
 
 /* Sets the statement of a change that has shown in step `shown_in`. */
@@ -127,17 +128,17 @@ static void set_statement(struct diagnosis *diagnosis,
                  found->step.node);
     add_change(&text, change, found);
     sim_text_put(&text, was_lost ? ", which its restart then loses" : "");
-    struct diagnosis_place place =
-        diagnosis__place(&diagnosis->memory, found, text.bytes,
-                         LINES_BEFORE_GUILTY, LINES_AFTER);
+    struct diagnosis_location location =
+        diagnosis__locate(&diagnosis->memory, found, text.bytes,
+                          LINES_BEFORE_GUILTY, LINES_AFTER);
     free(text.bytes);
     /* A function such as become_leader() leaves the condition to its caller. */
-    if (place.n_frames > 1) {
-        diagnosis__read_source(&diagnosis->memory, &place.frames[1],
+    if (location.n_frames > 1) {
+        diagnosis__read_source(&diagnosis->memory, &location.frames[1],
                                LINES_BEFORE, 0);
     }
     diagnosis->statement = (struct diagnosis_statement){
-        place, change->kind, found->step.number, .was_lost = was_lost,
+        location, change->kind, found->step.number, .was_lost = was_lost,
         .held = find_held(diagnosis, found)};
 }
 
@@ -145,8 +146,8 @@ static void set_statement(struct diagnosis *diagnosis,
 
 static const char *name_of(const struct traced_event *access)
 {
-    const char *slash = strrchr(access->place.text, '/');
-    return slash != NULL ? slash + 1 : access->place.text;
+    const char *slash = strrchr(access->location.text, '/');
+    return slash != NULL ? slash + 1 : access->location.text;
 }
 
 /* Adds the step's first write or sync after the change whose file the restart
@@ -161,10 +162,10 @@ static const struct traced_event *add_access(const struct search *search,
         if (read != NULL && has_line(at)) {
             bool is_renamed = strcmp(name_of(at), name_of(read)) != 0;
             search->diagnosis->statement.write =
-                place_of(search->diagnosis, at,
-                         sim_format("%s %s%s%s", words, name_of(at),
-                                    is_renamed ? ", which becomes " : "",
-                                    is_renamed ? name_of(read) : ""));
+                location_of(search->diagnosis, at,
+                            sim_format("%s %s%s%s", words, name_of(at),
+                                       is_renamed ? ", which becomes " : "",
+                                       is_renamed ? name_of(read) : ""));
         }
         if (read != NULL) {
             return read;
@@ -182,7 +183,7 @@ static void add_storage(const struct search *search,
         add_access(search, change, TRACED_SYNC,
                    "Without a system call that writes to it, it then syncs");
     } else if (search->blame->kept_files && has_line(read)) {
-        search->diagnosis->statement.read = place_of(
+        search->diagnosis->statement.read = location_of(
             search->diagnosis, read,
             sim_format("The crash loses no write, and the restart reads %s",
                        name_of(read)));
@@ -193,14 +194,14 @@ static void add_storage(const struct search *search,
 
 /* Returns whether the first frame of `outer` has called that of `inner`, at its
  * own line or before. */
-static bool is_call_of(const struct diagnosis_place *inner,
-                       const struct diagnosis_place *outer)
+static bool is_call_of(const struct diagnosis_location *inner,
+                       const struct diagnosis_location *outer)
 {
     if (inner->n_frames != outer->n_frames + 1) {
         return false;
     }
-    const struct diagnosis_place caller = {NULL, inner->frames + 1,
-                                           outer->n_frames};
+    const struct diagnosis_location caller = {NULL, inner->frames + 1,
+                                              outer->n_frames};
     size_t depth = 1;
     while (diagnosis_is_same_line(&caller, outer, depth)) {
         depth++;
@@ -212,22 +213,23 @@ static bool is_call_of(const struct diagnosis_place *inner,
 
 /* Returns the last test that the item's function has left to another one. A
  * wrong condition is often there. */
-static struct diagnosis_place find_decision(struct diagnosis *diagnosis,
-                                            const struct traced_event *user)
+static struct diagnosis_location find_decision(struct diagnosis *diagnosis,
+                                               const struct traced_event *user)
 {
     for (const struct traced_event *at = user - 1; at->what != TRACED_STEP;
          at--) {
-        if (at->what == TRACED_DECIDE && is_call_of(&at->place, &user->place)) {
-            return diagnosis__place(&diagnosis->memory, at,
-                                    "Its function last relied on this answer",
-                                    LINES_OF_DECISION, 0);
+        if (at->what == TRACED_DECIDE &&
+            is_call_of(&at->location, &user->location)) {
+            return diagnosis__locate(&diagnosis->memory, at,
+                                     "Its function last relied on this answer",
+                                     LINES_OF_DECISION, 0);
         }
     }
-    return (struct diagnosis_place){.text = NULL};
+    return (struct diagnosis_location){.text = NULL};
 }
 
 /* Returns the step's last send to the node, or NULL if it has sent there from
- * several places. */
+ * several locations. */
 static const struct traced_event *find_send(const struct traced_event *step,
                                             uint32_t to)
 {
@@ -238,7 +240,7 @@ static const struct traced_event *find_send(const struct traced_event *step,
             continue;
         }
         if (found != NULL &&
-            !diagnosis_is_same_line(&found->place, &at->place, 0)) {
+            !diagnosis_is_same_line(&found->location, &at->location, 0)) {
             return NULL;
         }
         found = at;
@@ -266,7 +268,7 @@ static void add_reply(const struct search *search)
     struct diagnosis_statement *statement = &search->diagnosis->statement;
     const struct traced_event *send = find_reply(search);
     if (has_line(send)) {
-        statement->reply = place_of(
+        statement->reply = location_of(
             search->diagnosis, send,
             sim_format("The last message before that was sent in step %" PRIu64
                        " by node %" PRIu32 ", which %s",
@@ -312,8 +314,8 @@ static void add_earlier_apply(const struct search *search,
         }
     }
     if (has_line(found) &&
-        !diagnosis_is_same_line(&found->place, &apply->place, 0)) {
-        search->diagnosis->statement.earlier = place_of(
+        !diagnosis_is_same_line(&found->location, &apply->location, 0)) {
+        search->diagnosis->statement.earlier = location_of(
             search->diagnosis, found,
             sim_format("Before that, it applied index %" PRIu64 " here",
                        found->value));
@@ -362,13 +364,13 @@ static void set_answer(const struct search *search,
         search->blame->is_read ? "read" : "write", search->blame->client,
         found == reply ? "wrote to a local socket" : "returned");
     diagnosis->statement = (struct diagnosis_statement){
-        diagnosis__place(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
-                         LINES_AFTER),
+        diagnosis__locate(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
+                          LINES_AFTER),
         SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
         .held = find_held(diagnosis, found)};
     free(text);
     if (found[-1].what == TRACED_RETURN && has_line(found - 1)) {
-        diagnosis->statement.earlier = diagnosis__place(
+        diagnosis->statement.earlier = diagnosis__locate(
             &diagnosis->memory, found - 1,
             "Before that, its thread returned here", LINES_OF_DECISION, 0);
     }

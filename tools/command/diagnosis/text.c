@@ -9,7 +9,7 @@
 
 #define INDENT 4u
 
-/* Editors and terminals open a place that is written as FILE:LINE. */
+/* Editors and terminals open a location that is written as FILE:LINE. */
 static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
                         FILE *out)
 {
@@ -27,19 +27,21 @@ static void print_frame(const struct diagnosis_frame *frame, bool is_caller,
     }
 }
 
-/* Prints a place that was found, with `before` in front of its text. */
-static void print_place(const char *before, const struct diagnosis_place *place,
-                        bool with_callers, FILE *out)
+/* Prints a location that was found, with `before` in front of its text. */
+static void print_location(const char *before,
+                           const struct diagnosis_location *location,
+                           bool with_callers, FILE *out)
 {
-    if (place->text == NULL) {
+    if (location->text == NULL) {
         return;
     }
-    char *words = sim_format("%s%s%s", before, place->text,
-                             place->n_frames > 0 ? ":" : ".");
+    char *words = sim_format("%s%s%s", before, location->text,
+                             location->n_frames > 0 ? ":" : ".");
     terminal_wrap(out, words, INDENT, terminal_width(out));
     free(words);
-    for (size_t i = 0; i < place->n_frames && (i == 0 || with_callers); i++) {
-        print_frame(&place->frames[i], i > 0, out);
+    for (size_t i = 0; i < location->n_frames && (i == 0 || with_callers);
+         i++) {
+        print_frame(&location->frames[i], i > 0, out);
     }
 }
 
@@ -56,14 +58,14 @@ void diagnosis_print_cause(const struct diagnosis *diagnosis, unsigned indent,
 void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
-    print_place("", &statement->place, true, out);
-    print_place("", &statement->held, true, out);
-    print_place("", &statement->earlier, false, out);
-    print_place("", &statement->decision, false, out);
-    print_place("", &statement->reply, true, out);
-    print_place("", &statement->reply_decision, false, out);
-    print_place("", &statement->write, true, out);
-    print_place("", &statement->read, true, out);
+    print_location("", &statement->location, true, out);
+    print_location("", &statement->held, true, out);
+    print_location("", &statement->earlier, false, out);
+    print_location("", &statement->decision, false, out);
+    print_location("", &statement->reply, true, out);
+    print_location("", &statement->reply_decision, false, out);
+    print_location("", &statement->write, true, out);
+    print_location("", &statement->read, true, out);
 }
 
 static bool shows_holder(const struct diagnosis_thread *thread)
@@ -78,7 +80,7 @@ static bool is_holder(const struct diagnosis *diagnosis,
     for (size_t i = 0; i < diagnosis->n_threads; i++) {
         const struct diagnosis_thread *other = &diagnosis->threads[i];
         if (thread->is_stuck && !shows_holder(thread) && shows_holder(other) &&
-            diagnosis_is_same_line(&thread->place, &other->holder, 0) &&
+            diagnosis_is_same_line(&thread->location, &other->holder, 0) &&
             sim_set_equal(&thread->nodes, &other->nodes)) {
             return true;
         }
@@ -86,8 +88,8 @@ static bool is_holder(const struct diagnosis *diagnosis,
     return false;
 }
 
-static bool is_same_place(const struct diagnosis_place *a,
-                          const struct diagnosis_place *b)
+static bool is_same_location(const struct diagnosis_location *a,
+                             const struct diagnosis_location *b)
 {
     size_t depth = 0;
     while (diagnosis_is_same_line(a, b, depth)) {
@@ -103,7 +105,8 @@ static bool is_queued(const struct diagnosis *diagnosis,
 {
     for (const struct diagnosis_thread *at = diagnosis->threads;
          at < thread && shows_holder(thread); at++) {
-        if (shows_holder(at) && is_same_place(&at->holder, &thread->holder)) {
+        if (shows_holder(at) &&
+            is_same_location(&at->holder, &thread->holder)) {
             return true;
         }
     }
@@ -112,10 +115,10 @@ static bool is_queued(const struct diagnosis *diagnosis,
 
 static void print_holder(const struct diagnosis_thread *thread, FILE *out)
 {
-    print_place(thread->holder.text[0] != '\0'
-                    ? "The thread that holds the lock "
-                    : "The thread that holds the lock is here",
-                &thread->holder, true, out);
+    print_location(thread->holder.text[0] != '\0'
+                       ? "The thread that holds the lock "
+                       : "The thread that holds the lock is here",
+                   &thread->holder, true, out);
 }
 
 static void print_thread(const struct diagnosis_thread *thread, FILE *out)
@@ -132,8 +135,8 @@ static void print_thread(const struct diagnosis_thread *thread, FILE *out)
     } else if (thread->is_stuck) {
         sim_text_put(&words, "is stuck: it ");
     }
-    print_place(words.bytes, &thread->place,
-                thread->catches || thread->is_suspect, out);
+    print_location(words.bytes, &thread->location,
+                   thread->catches || thread->is_suspect, out);
     free(words.bytes);
 }
 

@@ -23,10 +23,10 @@ struct groups {
 /* The values that an exception quotes do not tell it from another. */
 static bool is_alike(const struct traced_event *a, const struct traced_event *b)
 {
-    const char *text = a->place.text;
+    const char *text = a->location.text;
     return a->what == b->what &&
-           diagnosis_is_same_line(&a->place, &b->place, 0) &&
-           strncmp(text, b->place.text, strcspn(text, ":")) == 0;
+           diagnosis_is_same_line(&a->location, &b->location, 0) &&
+           strncmp(text, b->location.text, strcspn(text, ":")) == 0;
 }
 
 static void add_item(struct groups *groups, const struct traced_event *item,
@@ -59,7 +59,7 @@ static bool has_wait(const struct traced_event *step,
                      const struct traced_event *wait)
 {
     bool has_holder =
-        wait[1].what == TRACED_LOCK_HOLDER && wait[1].place.n_frames > 0;
+        wait[1].what == TRACED_LOCK_HOLDER && wait[1].location.n_frames > 0;
     for (const struct traced_event *at = step + 1; at->what != TRACED_STEP;
          at++) {
         if (is_alike(wait, at) && (!has_holder || is_alike(wait + 1, at + 1))) {
@@ -103,7 +103,7 @@ static struct groups find_groups(const struct sim_blame *blame,
     for (at = trace->items; at != trace->end; at++) {
         uint64_t from_step = blame->last_steps[at->step.node];
         if (from_step == 0 || at->step.number < from_step ||
-            at->place.n_frames == 0) {
+            at->location.n_frames == 0) {
             continue;
         }
         bool is_last = at > last_step[at->step.node];
@@ -134,10 +134,11 @@ static void add_thread(struct diagnosis *diagnosis, const struct group *group)
     const struct traced_event *item = group->item;
     struct diagnosis_memory *memory = &diagnosis->memory;
     struct diagnosis_thread thread = group->thread;
-    thread.place = diagnosis__place(memory, item, item->place.text, 0, 0);
+    thread.location =
+        diagnosis__locate(memory, item, item->location.text, 0, 0);
     if (!thread.catches && item[1].what == TRACED_LOCK_HOLDER) {
         thread.holder =
-            diagnosis__place(memory, item + 1, item[1].place.text, 0, 0);
+            diagnosis__locate(memory, item + 1, item[1].location.text, 0, 0);
     }
     diagnosis->threads[diagnosis->n_threads++] = thread;
 }
@@ -149,7 +150,7 @@ void diagnosis__find_threads(struct diagnosis *diagnosis,
     struct groups groups = find_groups(blame, trace);
     /* Ordinary waits only distract from a statement that is to blame. */
     bool is_found =
-        diagnosis->led_there && diagnosis->statement.place.text != NULL;
+        diagnosis->led_there && diagnosis->statement.location.text != NULL;
     diagnosis->threads = diagnosis__new(&diagnosis->memory, groups.count,
                                         sizeof *diagnosis->threads);
     for (enum rank rank = STUCK; rank <= (is_found ? SUSPECT : ORDINARY);

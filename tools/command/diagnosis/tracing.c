@@ -75,12 +75,13 @@ static struct traced_event read_item(struct diagnosis_memory *memory,
         diagnosis__copy(memory, json_text_or_empty(object, "to")),
         {diagnosis__copy(memory, json_text_or_empty(object, "text")),
          diagnosis__new(memory, (size_t)cJSON_GetArraySize(stack),
-                        sizeof *item.place.frames),
+                        sizeof *item.location.frames),
          0}};
     json_number(json_member(object, "value"), &item.value);
     json_number(json_member(object, "message"), &item.message);
     const cJSON *frame = cJSON_GetArrayItem(stack, 0);
-    while (frame != NULL && diagnosis__read_frame(memory, frame, &item.place)) {
+    while (frame != NULL &&
+           diagnosis__read_frame(memory, frame, &item.location)) {
         frame = frame->next;
     }
     return item;

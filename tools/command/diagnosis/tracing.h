@@ -36,7 +36,8 @@ struct traced_event {
     unsigned what;
     uint64_t value, message;
     const char *to;
-    struct diagnosis_place place; /* It has the item's "text" and "stack". */
+    struct diagnosis_location
+        location; /* It has the item's "text" and "stack". */
 };
 
 /* The items of all steps are in one list, in their order. A last TRACED_STEP

@@ -49,9 +49,9 @@ struct witness {
 
 static void witness_line(struct witness *witness, const char *line)
 {
-    size_t place = witness->next++ % (sizeof witness->last / sizeof(char *));
-    free(witness->last[place]);
-    witness->last[place] = sim_strdup(line);
+    size_t index = witness->next++ % (sizeof witness->last / sizeof(char *));
+    free(witness->last[index]);
+    witness->last[index] = sim_strdup(line);
     if (witness->simulation != NULL &&
         sim_simulation_traces_fault(witness->simulation)) {
         sim_json_put_text(&witness->faults, NULL, line);

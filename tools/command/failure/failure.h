@@ -5,7 +5,7 @@
  *   a property's name          the check that failed, as the first release
  *                              called it (sim_check_kind())
  *   "contract"                 the rule that was broken, in the same way
- *   "expectation"              the places in the scenario that were not met
+ *   "expectation"              the JSON pointers that were not met
  *   "step_limit"               (none)
  *   "time_limit"               (none)
  *   "not_repeatable"           (none)
@@ -21,8 +21,8 @@
  * "contract.step_refused_input", which therefore matches every crash. So does
  * any other name that a release had for a failure: see failure.c.
  *
- * An expectation with "/expect/keeps_rules" among its places also has the name
- * of the rule that was broken. One that was saved without it matches every
+ * An expectation with "/expect/keeps_rules" among its pointers also has the
+ * name of the rule that was broken. One that was saved without it matches every
  * rule.
  */
 #ifndef TOOLS_FAILURE_H

@@ -62,22 +62,22 @@ static enum failure_demand demand_of(const char *key)
 }
 
 /* Does the reverse of failure_pointer(). */
-static struct failure_expectation read_place(const char *place)
+static struct failure_expectation read_pointer(const char *pointer)
 {
     struct failure_expectation read = {DEMAND_STEP, FAILURE_WHOLE_RUN, "", ""};
-    if (begins_with(place, EXPECT)) {
-        const char *key = place + strlen(EXPECT);
-        if (begins_with(place, DURING)) {
+    if (begins_with(pointer, EXPECT)) {
+        const char *key = pointer + strlen(EXPECT);
+        if (begins_with(pointer, DURING)) {
             char *end;
-            read.window = (uint32_t)strtoul(place + strlen(DURING), &end, 10);
+            read.window = (uint32_t)strtoul(pointer + strlen(DURING), &end, 10);
             key = *end == '/' ? end + 1 : end;
         }
         size_t size = strcspn(key, "/");
         snprintf(read.key, sizeof read.key, "%.*s", (int)size, key);
         read.demand = demand_of(read.key);
-        place = key + size;
+        pointer = key + size;
     }
-    snprintf(read.within, sizeof read.within, "%.31s", place);
+    snprintf(read.within, sizeof read.within, "%.31s", pointer);
     return read;
 }
 
@@ -93,18 +93,18 @@ struct sim_phrase failure_pointer(const struct failure_expectation *expectation)
                       expectation->key, expectation->within);
 }
 
-static void read_places(struct failure *failure)
+static void read_pointers(struct failure *failure)
 {
     const char *at = failure->kind;
     while (*at != '\0' && failure->n_unmet < SIM_MAX_UNMET) {
         size_t size = strcspn(at, ",");
         failure->unmet[failure->n_unmet++] =
-            read_place(sim_phrase("%.*s", (int)size, at).text);
+            read_pointer(sim_phrase("%.*s", (int)size, at).text);
         at += size + strspn(at + size, ", ");
     }
 }
 
-static void write_places(struct failure *failure)
+static void write_pointers(struct failure *failure)
 {
     struct sim_text kind = sim_text_in(failure->kind, sizeof failure->kind);
     for (uint32_t i = 0; i < failure->n_unmet; i++) {
@@ -120,7 +120,7 @@ void failure_move_window(struct failure *failure, uint32_t from, uint32_t to)
             failure->unmet[i].window = to;
         }
     }
-    write_places(failure);
+    write_pointers(failure);
 }
 
 /* --- writing -------------------------------------------------------------- */
@@ -143,9 +143,9 @@ void failure__name(struct failure *failure, enum failure_type type,
     if (type == FAILURE_EXPECTATION) {
         for (; failure->n_unmet < result->n_unmet; failure->n_unmet++) {
             failure->unmet[failure->n_unmet] =
-                read_place(result->unmet[failure->n_unmet].pointer);
+                read_pointer(result->unmet[failure->n_unmet].pointer);
         }
-        write_places(failure);
+        write_pointers(failure);
         snprintf(failure->rule, sizeof failure->rule, "%s",
                  result->rule != NULL ? result->rule : "");
     }
@@ -199,7 +199,7 @@ void failure_read(struct failure *failure, const char *what, const char *check,
         }
     }
     if (failure->type == FAILURE_EXPECTATION) {
-        read_places(failure);
+        read_pointers(failure);
     }
 }
 

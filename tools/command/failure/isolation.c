@@ -53,13 +53,13 @@ bool isolation_is_needed_for(const struct artifact *artifact,
 struct child_task {
     struct child_work base;
     struct isolated_work *work;
-    struct sim_whereabouts *place; /* in shared memory */
+    struct sim_whereabouts *position; /* in shared memory */
 };
 
 static int work_isolated(struct child_work *self)
 {
     struct child_task *isolated = (struct child_task *)self;
-    death_note_in(isolated->place);
+    death_note_in(isolated->position);
     enum exit_code code = isolated->work->run(isolated->work);
     if ((fflush(NULL) != 0 || ferror(stdout) != 0) && code < EXIT_BAD_INPUT) {
         fputs("raftsim: cannot write standard output\n", stderr);
@@ -100,8 +100,8 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
     runner_catch_interrupt();
     child_start(&child, &(struct child_options){.work = &isolated.base});
     wait_for(&child);
-    death->at = *isolated.place;
-    child_unshare(isolated.place, sizeof death->at);
+    death->at = *isolated.position;
+    child_unshare(isolated.position, sizeof death->at);
     if (child.end.kind == CHILD_NOT_STARTED) {
         *code = work->run(work); /* running here is better than not at all */
         return true;

@@ -22,7 +22,7 @@ bool remark_kind_of(const char *name, enum sim_remark_kind *kind)
 /* --- counting ------------------------------------------------------------- */
 
 /* Compares two pointers so that "/nemeses/9" comes before "/nemeses/10". */
-static int compare_places(const char *a, const char *b)
+static int compare_pointers(const char *a, const char *b)
 {
     while (*a != '\0' && *a == *b) {
         a++;
@@ -39,8 +39,8 @@ static int compare_places(const char *a, const char *b)
 static int compare(const struct remark_count *item, enum sim_remark_kind kind,
                    const char *pointer)
 {
-    int places = compare_places(item->pointer, pointer);
-    return places != 0 ? places : (int)item->kind - (int)kind;
+    int by_pointer = compare_pointers(item->pointer, pointer);
+    return by_pointer != 0 ? by_pointer : (int)item->kind - (int)kind;
 }
 
 /* Returns the position of the first item that is not before this one. */
@@ -53,7 +53,8 @@ static size_t find(const struct remark_counts *counts,
     return at;
 }
 
-/* Returns the item of this place and kind, which it adds if there is none. */
+/* Returns the item of this JSON pointer and kind, which it adds if there is
+ * none. */
 static struct remark_count *item_of(struct remark_counts *counts,
                                     enum sim_remark_kind kind,
                                     const char *pointer)
@@ -127,16 +128,16 @@ void remark_counts_clear(struct remark_counts *counts)
 
 /* --- checking ------------------------------------------------------------- */
 
-/* The result for one place over all runs. */
+/* The result for one JSON pointer over all runs. */
 struct verdict {
     const struct remark_count *item; /* the remark that describes it best */
     uint64_t seeds;
     bool fails;
 };
 
-/* Iterates over the places. Returns false after the last. */
-static bool next_place(const struct remark_counts *counts, uint64_t runs,
-                       size_t *at, struct verdict *verdict)
+/* Iterates over the JSON pointers. Returns false after the last. */
+static bool next_pointer(const struct remark_counts *counts, uint64_t runs,
+                         size_t *at, struct verdict *verdict)
 {
     if (*at == counts->count) {
         return false;
@@ -173,7 +174,7 @@ uint64_t remark_counts_failed(const struct remark_counts *counts, uint64_t runs)
 {
     struct verdict verdict;
     uint64_t failed = 0;
-    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+    for (size_t at = 0; next_pointer(counts, runs, &at, &verdict);) {
         failed += verdict.fails ? 1 : 0;
     }
     return failed;
@@ -190,11 +191,11 @@ static bool is_idle_nemesis(const struct verdict *verdict)
            strncmp(verdict->item->pointer, list, sizeof list - 1) == 0;
 }
 
-static void print_places(const struct remark_counts *counts, uint64_t runs,
-                         bool with_nemeses, FILE *out)
+static void print_pointers(const struct remark_counts *counts, uint64_t runs,
+                           bool with_nemeses, FILE *out)
 {
     struct verdict verdict;
-    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+    for (size_t at = 0; next_pointer(counts, runs, &at, &verdict);) {
         const struct remark_count *item = verdict.item;
         if (!verdict.fails || (!with_nemeses && is_idle_nemesis(&verdict))) {
             continue;
@@ -215,7 +216,7 @@ static void print_places(const struct remark_counts *counts, uint64_t runs,
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out)
 {
-    print_places(counts, runs, true, out);
+    print_pointers(counts, runs, true, out);
 }
 
 void remark_counts_print_briefly(const struct remark_counts *counts,
@@ -223,10 +224,10 @@ void remark_counts_print_briefly(const struct remark_counts *counts,
 {
     struct verdict verdict;
     uint64_t idle = 0;
-    for (size_t at = 0; next_place(counts, runs, &at, &verdict);) {
+    for (size_t at = 0; next_pointer(counts, runs, &at, &verdict);) {
         idle += is_idle_nemesis(&verdict) ? 1 : 0;
     }
-    print_places(counts, runs, idle <= MAX_IDLE_NEMESES, out);
+    print_pointers(counts, runs, idle <= MAX_IDLE_NEMESES, out);
     if (idle > MAX_IDLE_NEMESES) {
         fprintf(out,
                 "    %" PRIu64 " nemeses never struck; --strict lists them\n",

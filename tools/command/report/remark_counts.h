@@ -1,5 +1,5 @@
 /* The remarks (sim/base/remarks.h) of many runs of one scenario, counted for
- * each place in it.
+ * each JSON pointer in it.
  *
  * Chance may leave a part out of one seed; then --strict fails only if no seed
  * did better. Any other remark fails in a single seed.
@@ -22,7 +22,7 @@ struct remark_count {
 
 /* All zero is an empty one. */
 struct remark_counts {
-    struct remark_count *items; /* sorted by place, then by kind */
+    struct remark_count *items; /* sorted by JSON pointer, then by kind */
     size_t count, capacity;
 };
 
@@ -44,11 +44,11 @@ void remark_counts_add_run(struct remark_counts *counts,
 void remark_counts_join(struct remark_counts *counts,
                         const struct remark_counts *other, uint64_t shared);
 
-/* Returns how many places --strict fails for in `runs` runs. */
+/* Returns how many JSON pointers --strict fails for in `runs` runs. */
 uint64_t remark_counts_failed(const struct remark_counts *counts,
                               uint64_t runs);
 
-/* Prints a line for each of these places. */
+/* Prints a line for each of these JSON pointers. */
 void remark_counts_print(const struct remark_counts *counts, uint64_t runs,
                          FILE *out);
 

@@ -152,15 +152,15 @@ void report_print_obstacle(const struct runner_outcome *outcome,
 }
 
 void report_print_next_obstacle(const struct runner_outcome *outcome,
-                                const uint32_t *order, uint32_t place,
+                                const uint32_t *order, uint32_t index,
                                 FILE *out)
 {
-    const char *obstacle = outcome->obstacles[order[place]];
-    if (place > 0 && obstacle[0] != '\0' &&
-        strcmp(obstacle, outcome->obstacles[order[place - 1]]) == 0) {
+    const char *obstacle = outcome->obstacles[order[index]];
+    if (index > 0 && obstacle[0] != '\0' &&
+        strcmp(obstacle, outcome->obstacles[order[index - 1]]) == 0) {
         terminal_wrap(out, "In the way: the same.", 6, terminal_width(out));
     } else {
-        report_print_obstacle(outcome, order[place], out);
+        report_print_obstacle(outcome, order[index], out);
     }
 }
 

@@ -71,7 +71,7 @@ void report_print_obstacle(const struct runner_outcome *outcome,
 /* Prints the obstacle of the unmet expectation at this position of `order`,
  * briefly if it is the same as the one before. */
 void report_print_next_obstacle(const struct runner_outcome *outcome,
-                                const uint32_t *order, uint32_t place,
+                                const uint32_t *order, uint32_t index,
                                 FILE *out);
 
 /* Orders the unmet expectations for printing. Steps that never happened come

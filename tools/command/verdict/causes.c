@@ -29,15 +29,15 @@ static bool is_same_exchange(const struct test_finding *a,
 
 /* Returns the finding's place in the source, or else the first one that is
  * known for its rule; or NULL. */
-static const struct diagnosis_place *
+static const struct diagnosis_location *
 place_of(const struct test_verdict *verdict, const struct test_finding *finding)
 {
-    const struct diagnosis_place *place =
-        diagnosis_guilty_place(&finding->example.diagnosis);
+    const struct diagnosis_location *place =
+        diagnosis_guilty_location(&finding->example.diagnosis);
     for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
         if (is_same_rule(&verdict->findings[i], finding)) {
-            place =
-                diagnosis_guilty_place(&verdict->findings[i].example.diagnosis);
+            place = diagnosis_guilty_location(
+                &verdict->findings[i].example.diagnosis);
         }
     }
     return place;
@@ -49,8 +49,8 @@ static bool is_same_cause(const struct test_verdict *verdict,
                           const struct test_finding *first,
                           const struct test_finding *later)
 {
-    const struct diagnosis_place *a = place_of(verdict, first);
-    const struct diagnosis_place *b = place_of(verdict, later);
+    const struct diagnosis_location *a = place_of(verdict, first);
+    const struct diagnosis_location *b = place_of(verdict, later);
     if (b == NULL) {
         return later->example.rule != NULL ? is_same_rule(first, later)
                                            : is_same_exchange(first, later);

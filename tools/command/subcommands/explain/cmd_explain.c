@@ -103,12 +103,12 @@ static const struct option_row options[] = {
 
 static void print_line(const struct sim_why_line *line, FILE *out)
 {
-    struct sim_phrase place = line->node != SIM_NONE
-                                  ? sim_phrase("%" PRIu32, line->node)
-                                  : sim_phrase("--");
+    struct sim_phrase node_name = line->node != SIM_NONE
+                                      ? sim_phrase("%" PRIu32, line->node)
+                                      : sim_phrase("--");
     fprintf(out, "[%4" PRIu64 ".%06" PRIu64 "] %8" PRIu64 "  %-3s ",
             line->time_us / 1000000, line->time_us % 1000000, line->step,
-            place.text);
+            node_name.text);
     terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
                   WORDS_COLUMN, terminal_width(out));
 }
@@ -327,7 +327,7 @@ static void print_story(const struct explanation *explanation,
 
 static void print_source(const struct diagnosis *diagnosis, bool all, FILE *out)
 {
-    if (diagnosis->statement.place.text != NULL) {
+    if (diagnosis->statement.location.text != NULL) {
         fputs("\n  ", out);
         terminal_print(out, TERMINAL_TITLE, "In the source\n");
         diagnosis_print_statement(diagnosis, out);

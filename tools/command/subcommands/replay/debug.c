@@ -31,7 +31,7 @@ struct finding {
 static uint64_t take_statement(struct program_breakpoint *stop,
                                const struct diagnosis *diagnosis)
 {
-    const struct diagnosis_place *place = &diagnosis->statement.place;
+    const struct diagnosis_location *place = &diagnosis->statement.location;
     if (!diagnosis->led_there || place->n_frames == 0) {
         return 0;
     }

@@ -39,8 +39,8 @@ static const struct test_finding *failure_in(const struct test_verdict *verdict,
 static void set_place(struct junit_case *one,
                       const struct test_finding *finding)
 {
-    const struct diagnosis_place *place =
-        diagnosis_guilty_place(&finding->example.diagnosis);
+    const struct diagnosis_location *place =
+        diagnosis_guilty_location(&finding->example.diagnosis);
     if (place != NULL) {
         one->file = place->frames->file;
         one->line = place->frames->line;

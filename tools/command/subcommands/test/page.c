@@ -101,17 +101,18 @@ static void add_source(struct sim_text *html,
 
 static void add_place(struct sim_text *html, const struct diagnosis *diagnosis)
 {
-    const struct diagnosis_place *place = diagnosis_first_place(diagnosis);
+    const struct diagnosis_location *place =
+        diagnosis_first_location(diagnosis);
     if (place == NULL) {
         return;
     }
     bool is_statement =
-        diagnosis->led_there && diagnosis->statement.place.text != NULL;
+        diagnosis->led_there && diagnosis->statement.location.text != NULL;
     html_add_text(html, "<p>",
                   is_statement ? place->text : "A thread is stuck here",
                   ":</p>\n");
     add_source(html, place->frames);
-    const struct diagnosis_place *held = &diagnosis->statement.held;
+    const struct diagnosis_location *held = &diagnosis->statement.held;
     if (is_statement && held->n_frames > 0) {
         html_add_text(html, "<p>", held->text, ":</p>\n");
         add_source(html, held->frames);

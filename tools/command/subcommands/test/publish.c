@@ -16,8 +16,8 @@ static void annotate(const struct test_verdict *verdict, const char *program,
             verdict, &finding->example, program,
             finding->result == TEST_UNDECIDED ? "replay" : "explain");
         const char *title = failure_check_name(&finding->id);
-        const struct diagnosis_place *place =
-            diagnosis_guilty_place(&finding->example.diagnosis);
+        const struct diagnosis_location *place =
+            diagnosis_guilty_location(&finding->example.diagnosis);
         const char *file = place != NULL ? place->frames->file : NULL;
         uint64_t line = place != NULL ? place->frames->line : 0;
         if (test_is_warning(verdict, finding)) {

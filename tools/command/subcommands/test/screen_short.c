@@ -81,8 +81,8 @@ static void print_briefly(const struct screen *screen,
                           FILE *out)
 {
     const struct test_example *example = &cause->example;
-    const struct diagnosis_place *place =
-        diagnosis_first_place(&example->diagnosis);
+    const struct diagnosis_location *place =
+        diagnosis_first_location(&example->diagnosis);
     print_title(cause, out);
     if (cause->is_allowed) {
         return;

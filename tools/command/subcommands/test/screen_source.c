@@ -38,7 +38,7 @@ static void narrow(struct diagnosis_frame *frame, size_t context)
 }
 
 /* Gives the place frames of its own, which the caller frees. */
-static void cut_place(struct diagnosis_place *place, const struct cut *cut)
+static void cut_place(struct diagnosis_location *place, const struct cut *cut)
 {
     const struct diagnosis_frame *whole = place->frames;
     if (place->n_frames > cut->frames) {
@@ -55,9 +55,9 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
                             FILE *out)
 {
     struct diagnosis_statement *all = &diagnosis.statement;
-    struct diagnosis_place *places[PLACES] = {
-        &all->place, &all->held,           &all->earlier, &all->decision,
-        &all->reply, &all->reply_decision, &all->write,   &all->read};
+    struct diagnosis_location *places[PLACES] = {
+        &all->location, &all->held,           &all->earlier, &all->decision,
+        &all->reply,    &all->reply_decision, &all->write,   &all->read};
     size_t count = 0;
     for (size_t i = 0; i < PLACES; i++) {
         if (places[i]->text != NULL && ++count > cut->places) {
@@ -81,12 +81,12 @@ static void print_threads(struct diagnosis diagnosis, const struct cut *cut,
     diagnosis.threads = sim_calloc(diagnosis.n_threads + 1, sizeof *whole);
     for (size_t i = 0; i < diagnosis.n_threads; i++) {
         diagnosis.threads[i] = whole[i];
-        cut_place(&diagnosis.threads[i].place, cut);
+        cut_place(&diagnosis.threads[i].location, cut);
         cut_place(&diagnosis.threads[i].holder, cut);
     }
     diagnosis_print_threads(&diagnosis, false, out);
     for (size_t i = 0; i < diagnosis.n_threads; i++) {
-        free(diagnosis.threads[i].place.frames);
+        free(diagnosis.threads[i].location.frames);
         free(diagnosis.threads[i].holder.frames);
     }
     free(diagnosis.threads);
