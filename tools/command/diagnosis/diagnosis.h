@@ -38,7 +38,7 @@ struct diagnosis_statement {
     /* It has miscounted this reply, whose sender relied on that answer. */
     struct diagnosis_location reply, reply_decision;
     /* raftsim had held a thread of its node up here. */
-    struct diagnosis_location held;
+    struct diagnosis_location preemption;
     /* A lost change went to the disk and back at these locations. */
     struct diagnosis_location write, read;
 };

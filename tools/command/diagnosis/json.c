@@ -76,7 +76,7 @@ static void put_statement(struct sim_json_writer *json,
     sim_json_put_bool(json, "lost", statement->was_lost);
     put_frames(json, &statement->location);
     put_decision(json, &statement->decision);
-    put_location(json, "held", &statement->held, NULL);
+    put_location(json, "held", &statement->preemption, NULL);
     put_location(json, "earlier", &statement->earlier, NULL);
     put_location(json, "reply", &statement->reply, &statement->reply_decision);
     put_location(json, "write", &statement->write, NULL);
@@ -225,7 +225,7 @@ read_statement(struct diagnosis_memory *memory, const cJSON *object)
         .was_lost = cJSON_IsTrue(json_member(object, "lost")),
         .decision = read_location(memory, json_member(object, "decision")),
         .earlier = read_location(memory, json_member(object, "earlier")),
-        .held = read_location(memory, json_member(object, "held")),
+        .preemption = read_location(memory, json_member(object, "held")),
         .reply = read_location(memory, reply),
         .reply_decision = read_location(memory, json_member(reply, "decision")),
         .write = read_location(memory, json_member(object, "write")),

@@ -103,8 +103,8 @@ static void add_change(struct sim_text *text,
 
 /* Returns where a thread was held up, as the last such item before the guilty
  * one in its step says. Nothing shows that the failure needs the pause. */
-static struct diagnosis_location find_held(struct diagnosis *diagnosis,
-                                           const struct traced_event *at)
+static struct diagnosis_location find_preemption(struct diagnosis *diagnosis,
+                                                 const struct traced_event *at)
 {
     while (at->what != TRACED_STEP && at->what != TRACED_PREEMPTION) {
         at--;
@@ -139,7 +139,7 @@ static void set_statement(struct diagnosis *diagnosis,
     }
     diagnosis->statement = (struct diagnosis_statement){
         location, change->kind, found->step.number, .was_lost = was_lost,
-        .held = find_held(diagnosis, found)};
+        .preemption = find_preemption(diagnosis, found)};
 }
 
 /* --- the way to the disk and back ----------------------------------------- */
@@ -367,7 +367,7 @@ static void set_answer(const struct search *search,
         diagnosis__locate(&diagnosis->memory, found, text, LINES_BEFORE_GUILTY,
                           LINES_AFTER),
         SIM_STATE_CHANGE_RESPONSE, .step = found->step.number,
-        .held = find_held(diagnosis, found)};
+        .preemption = find_preemption(diagnosis, found)};
     free(text);
     if (found[-1].what == TRACED_RETURN && has_line(found - 1)) {
         diagnosis->statement.earlier = diagnosis__locate(

@@ -59,7 +59,7 @@ void diagnosis_print_statement(const struct diagnosis *diagnosis, FILE *out)
 {
     const struct diagnosis_statement *statement = &diagnosis->statement;
     print_location("", &statement->location, true, out);
-    print_location("", &statement->held, true, out);
+    print_location("", &statement->preemption, true, out);
     print_location("", &statement->earlier, false, out);
     print_location("", &statement->decision, false, out);
     print_location("", &statement->reply, true, out);

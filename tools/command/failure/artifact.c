@@ -43,8 +43,9 @@ static bool says(struct sim_json *json, const struct sim_json_value *object,
 
 /* Whether a value is `expanded`, which has no space between its tokens, in
  * whatever layout. */
-static bool holds(const struct sim_json *json,
-                  const struct sim_json_value *value, const char *expanded)
+static bool equals_compact(const struct sim_json *json,
+                           const struct sim_json_value *value,
+                           const char *expanded)
 {
     if (value == NULL) {
         return false;
@@ -70,8 +71,9 @@ bool artifact_is_of(const struct input_text *text, const char *file,
         is_one(&json, text) && says(&json, sim_json_top(&json), "file", file) &&
         says(&json, sim_json_member(&json, sim_json_top(&json), "failure"),
              "what", what) &&
-        holds(&json, sim_json_member(&json, sim_json_top(&json), "scenario"),
-              expanded);
+        equals_compact(&json,
+                       sim_json_member(&json, sim_json_top(&json), "scenario"),
+                       expanded);
     sim_json_close(&json, NULL);
     return is;
 }

@@ -116,9 +116,9 @@ const char *artifact_name(const char *file, size_t *size)
 }
 
 /* A file that is not there may hold it. */
-static bool may_hold(const char *path, const char *file,
-                     const struct input_text *scenario, uint64_t seed,
-                     const char *what)
+static bool may_replace(const char *path, const char *file,
+                        const struct input_text *scenario, uint64_t seed,
+                        const char *what)
 {
     struct input_text text;
     if (access(path, F_OK) != 0) {
@@ -150,7 +150,7 @@ char *artifact_path(const char *directory, const char *file,
             sim_text_add(&path, "-%u", nth);
         }
         sim_text_put(&path, ".json");
-        if (may_hold(path.bytes, file, text, seed, what)) {
+        if (may_replace(path.bytes, file, text, seed, what)) {
             return path.bytes;
         }
         free(path.bytes);

@@ -26,13 +26,13 @@ static inline bool machine_has_changed(const struct sim_node_type *type,
     /* Version 4 differs from 3 only in the service that raftsim plays for a
      * lab. Version 5 differs from 4 in the Go kit's draws, and in where the
      * Python kit holds threads. No other kit declares both keys. */
-    bool holds_python = scenario->preempts && type != NULL &&
-                        program_watches(type) && program_debugs(type);
+    bool preempts_python = scenario->preempts && type != NULL &&
+                           program_watches(type) && program_debugs(type);
     bool is_lab =
         type != NULL && type->name != NULL && strcmp(type->name, "lab") == 0;
     bool is_same =
         version == MACHINE_VERSION ||
-        (!holds_python && (version == 4 || (version == 3 && !is_lab)));
+        (!preempts_python && (version == 4 || (version == 3 && !is_lab)));
     return node != NULL && !node_is_builtin(node) && !is_same &&
            sim_traits_of(type).makes_calls;
 }

@@ -112,7 +112,7 @@ static void add_place(struct sim_text *html, const struct diagnosis *diagnosis)
                   is_statement ? place->text : "A thread is stuck here",
                   ":</p>\n");
     add_source(html, place->frames);
-    const struct diagnosis_location *held = &diagnosis->statement.held;
+    const struct diagnosis_location *held = &diagnosis->statement.preemption;
     if (is_statement && held->n_frames > 0) {
         html_add_text(html, "<p>", held->text, ":</p>\n");
         add_source(html, held->frames);

@@ -56,7 +56,7 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
 {
     struct diagnosis_statement *all = &diagnosis.statement;
     struct diagnosis_location *places[PLACES] = {
-        &all->location, &all->held,           &all->earlier, &all->decision,
+        &all->location, &all->preemption,     &all->earlier, &all->decision,
         &all->reply,    &all->reply_decision, &all->write,   &all->read};
     size_t count = 0;
     for (size_t i = 0; i < PLACES; i++) {
