@@ -51,8 +51,8 @@ static struct failure crash(const char *name, const char *how)
     struct failure failure;
     failure_read(&failure, "contract",
                  sim_phrase("contract.program_crashed: %s", name).text, "", "");
-    failure_read_words(&failure,
-                       sim_phrase("node 1: the program %s", how).text);
+    failure_read_old_message(&failure,
+                             sim_phrase("node 1: the program %s", how).text);
     return failure;
 }
 
@@ -64,7 +64,7 @@ Test(failure, a_crash_that_was_named_after_a_log_line_matches_the_real_one)
     struct failure bad = crash("bad index", "crashed: bad index 7");
     struct failure unnamed;
     failure_read(&unnamed, "contract", "contract.step_refused_input", "", "");
-    failure_read_words(&unnamed, "");
+    failure_read_old_message(&unnamed, "");
     cr_expect(failure_equal(&mirror, &key));
     cr_expect(failure_equal(&unnamed, &mirror));
     cr_expect(failure_equal(&key, &unnamed));
@@ -87,7 +87,7 @@ Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
     cr_expect_str_eq(ended.check, "node.ended");
     cr_expect_not(failure_equal(&old, &term), "today's checks differ");
     cr_expect_not(failure_equal(&ended, &old));
-    failure_read_words(&old, "");
+    failure_read_old_message(&old, "");
     cr_expect(failure_equal(&old, &term));
     cr_expect(failure_equal(&ended, &old));
     cr_expect_not(failure_equal(&old, &other));

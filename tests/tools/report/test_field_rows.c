@@ -10,7 +10,7 @@ struct sample {
     bool any, all;
     char *line;
     char name[4];
-    struct strvec words;
+    struct strvec strings;
     uint32_t features;
 };
 
@@ -27,7 +27,7 @@ static const struct field rows[] = {
     {"all", FIELD_FLAG, AT(all), FIELD_IF_SET, .merge = FIELD_ALL},
     {"line", FIELD_LINE, AT(line), FIELD_IF_SET, .misfit = "line"},
     {"name", FIELD_CHARS, AT(name), FIELD_IF_SET},
-    {"words", FIELD_WORDS, AT(words), FIELD_IF_SET | FIELD_CHECKED,
+    {"words", FIELD_STRINGS, AT(strings), FIELD_IF_SET | FIELD_CHECKED,
      .misfit = "words"},
     {"features", FIELD_FEATURES, AT(features), FIELD_IF_SET,
      .merge = FIELD_ANY},
@@ -47,7 +47,7 @@ static bool parse(const char *text, struct sample *sample)
 static void clear(struct sample *sample)
 {
     free(sample->line);
-    strvec_free(&sample->words);
+    strvec_free(&sample->strings);
 }
 
 static void expect_written(const struct sample *sample, const char *text)

@@ -69,9 +69,9 @@ static bool is_blank(const char *line)
 /* Returns whether a function of Python or Go begins in the line. */
 static bool begins_function(const char *line)
 {
-    const char *word = line + strspn(line, " ");
-    return strncmp(word, "def ", 4) == 0 ||
-           strncmp(word, "async def ", 10) == 0 ||
+    const char *start = line + strspn(line, " ");
+    return strncmp(start, "def ", 4) == 0 ||
+           strncmp(start, "async def ", 10) == 0 ||
            strncmp(line, "func ", 5) == 0;
 }
 

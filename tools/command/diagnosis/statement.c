@@ -76,7 +76,7 @@ static void add_change(struct sim_text *text,
                        const struct sim_state_change *change,
                        const struct traced_event *item)
 {
-    static const char *const words[SIM_STATE_CHANGE_KINDS] = {
+    static const char *const phrase[SIM_STATE_CHANGE_KINDS] = {
         [SIM_STATE_CHANGE_TERM] = "sets its term to",
         [SIM_STATE_CHANGE_VOTE] = "votes for",
         [SIM_STATE_CHANGE_APPEND] = "appends to its log at index",
@@ -97,7 +97,7 @@ static void add_change(struct sim_text *text,
         sim_text_add(text, "%s%s", value == 1 ? "" : "raises ",
                      item->location.text);
     } else {
-        sim_text_add(text, "%s %" PRIu64, words[change->kind], value);
+        sim_text_add(text, "%s %" PRIu64, phrase[change->kind], value);
     }
 }
 
@@ -154,7 +154,7 @@ static const char *name_of(const struct traced_event *access)
  * reads. Any other file may be only a log for people. Returns that read. */
 static const struct traced_event *add_access(const struct search *search,
                                              const struct traced_event *at,
-                                             unsigned what, const char *words)
+                                             unsigned what, const char *phrase)
 {
     for (; at->what != TRACED_STEP; at++) {
         const struct traced_event *read =
@@ -163,7 +163,7 @@ static const struct traced_event *add_access(const struct search *search,
             bool is_renamed = strcmp(name_of(at), name_of(read)) != 0;
             search->diagnosis->statement.write =
                 location_of(search->diagnosis, at,
-                            sim_format("%s %s%s%s", words, name_of(at),
+                            sim_format("%s %s%s%s", phrase, name_of(at),
                                        is_renamed ? ", which becomes " : "",
                                        is_renamed ? name_of(read) : ""));
         }

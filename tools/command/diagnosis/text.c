@@ -35,10 +35,10 @@ static void print_location(const char *before,
     if (location->text == NULL) {
         return;
     }
-    char *words = sim_format("%s%s%s", before, location->text,
-                             location->n_frames > 0 ? ":" : ".");
-    terminal_wrap(out, words, INDENT, terminal_width(out));
-    free(words);
+    char *sentence = sim_format("%s%s%s", before, location->text,
+                                location->n_frames > 0 ? ":" : ".");
+    terminal_wrap(out, sentence, INDENT, terminal_width(out));
+    free(sentence);
     for (size_t i = 0; i < location->n_frames && (i == 0 || with_callers);
          i++) {
         print_frame(&location->frames[i], i > 0, out);
@@ -123,21 +123,21 @@ static void print_holder(const struct diagnosis_thread *thread, FILE *out)
 
 static void print_thread(const struct diagnosis_thread *thread, FILE *out)
 {
-    struct sim_text words = {0};
-    sim_text_put(&words,
+    struct sim_text sentence = {0};
+    sim_text_put(&sentence,
                  sim_set_count(&thread->nodes) > 1 ? "On nodes" : "On node");
     SIM_SET_FOR_EACH (node, &thread->nodes) {
-        sim_text_add(&words, " %" PRIu32 ",", node);
+        sim_text_add(&sentence, " %" PRIu32 ",", node);
     }
-    sim_text_put(&words, " a thread ");
+    sim_text_put(&sentence, " a thread ");
     if (thread->catches) {
-        sim_text_put(&words, "keeps catching ");
+        sim_text_put(&sentence, "keeps catching ");
     } else if (thread->is_stuck) {
-        sim_text_put(&words, "is stuck: it ");
+        sim_text_put(&sentence, "is stuck: it ");
     }
-    print_location(words.bytes, &thread->location,
+    print_location(sentence.bytes, &thread->location,
                    thread->catches || thread->is_suspect, out);
-    free(words.bytes);
+    free(sentence.bytes);
 }
 
 void diagnosis_print_threads(const struct diagnosis *diagnosis, bool all,

@@ -145,7 +145,7 @@ static void read_failure(struct sim_json *json, struct artifact *artifact)
         failure_read(&artifact->failure, what, check, kind, rule);
         /* Since this version, the check says how a program has failed. */
         if (artifact->machine_version < 5) {
-            failure_read_words(&artifact->failure, text);
+            failure_read_old_message(&artifact->failure, text);
         }
         terminal_make_plain(artifact->failure.what, TERMINAL_ONE_LINE);
         artifact->text = plain_copy(text, TERMINAL_LINES);
@@ -323,7 +323,7 @@ bool artifact_read(const char *path, struct artifact *artifact)
     return good;
 }
 
-const char *artifact_words(const struct artifact *artifact, char *room)
+const char *artifact_description(const struct artifact *artifact, char *room)
 {
     /* Of what a scenario expected, the places say more than one of the texts.
      */

@@ -69,7 +69,7 @@ char *artifact_keep(const char *directory, const char *file,
 char *artifact_keep_told(const char *directory, const char *file,
                          const struct input_text *text, uint64_t seed,
                          const struct runner_options *limits,
-                         const struct failure *failure, const char *words,
+                         const struct failure *failure, const char *message,
                          const char *last_steps);
 
 /* Adds a rate to the file at `path`, or prints why it cannot. */
@@ -108,7 +108,7 @@ bool artifact_parse(const char *path, const struct input_text *text,
 
 /* Returns the saved words on what went wrong. If there are none, it calls
  * failure_print() with `room`, which has FAILURE_TEXT_SIZE bytes. */
-const char *artifact_words(const struct artifact *artifact, char *room);
+const char *artifact_description(const struct artifact *artifact, char *room);
 
 /* Sets the options so that their next run is the saved one. */
 void artifact_follow(const struct artifact *artifact,

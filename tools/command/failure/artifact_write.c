@@ -341,7 +341,7 @@ char *artifact_keep(const char *directory, const char *file,
     failure_of(&failure, &outcome->result, !repeats);
     begin(&writer, file, seed, options, &failure,
           !repeats ? "the run does not repeat"
-                   : failure_words(&outcome->result));
+                   : failure_message(&outcome->result));
     sim_json_put_number(&writer, "steps", result.steps);
     sim_json_put_number(&writer, "time_us", result.time_us);
     sim_json_put_hash(&writer, "hash", result.hash);
@@ -367,13 +367,13 @@ char *artifact_keep(const char *directory, const char *file,
 char *artifact_keep_told(const char *directory, const char *file,
                          const struct input_text *text, uint64_t seed,
                          const struct runner_options *limits,
-                         const struct failure *failure, const char *words,
+                         const struct failure *failure, const char *message,
                          const char *last_steps)
 {
     struct witness witness = {.base.line = witness_record};
     struct sim_json_writer writer = {.text = NULL};
     witness_record(&witness.base, last_steps, strlen(last_steps));
-    begin(&writer, file, seed, limits, failure, words);
+    begin(&writer, file, seed, limits, failure, message);
     put_last_steps(&witness, &writer);
     put_scenario(&writer, text, seed);
     witness_clear(&witness);

@@ -36,7 +36,7 @@ const struct sim_unmet *failure_unmet(const struct sim_result *result)
     return &result->unmet[result->rule != NULL ? result->n_unmet - 1 : 0];
 }
 
-const char *failure_words(const struct sim_result *result)
+const char *failure_message(const struct sim_result *result)
 {
     if (result->verdict == SIM_VERDICT_CONTRACT) {
         return result->contract;

@@ -117,7 +117,7 @@ const struct sim_unmet *failure_unmet(const struct sim_result *result);
 
 /* Returns the run's own sentence on the failure, or "". It is valid as long as
  * the result. */
-const char *failure_words(const struct sim_result *result);
+const char *failure_message(const struct sim_result *result);
 
 /* Returns whether the same thing went wrong, as far as is known. An empty
  * check, kind or rule matches any. */
@@ -153,7 +153,7 @@ void failure_from(struct failure *failure, const char *what,
 
 /* Reads the words that were saved with a failure. Releases named a crash after
  * any line with "rror" in it; such a failure matches every crash. */
-void failure_read_words(struct failure *failure, const char *words);
+void failure_read_old_message(struct failure *failure, const char *message);
 
 /* Returns the JSON pointer of an expectation: "/expect/during/1/leader". */
 struct sim_phrase

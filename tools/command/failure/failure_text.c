@@ -215,9 +215,9 @@ void failure_from(struct failure *failure, const char *what,
 }
 
 /* Reads words such as "node 1: the program ended with exit code 1: LINE". */
-void failure_read_words(struct failure *failure, const char *words)
+void failure_read_old_message(struct failure *failure, const char *message)
 {
-    const char *end = strstr(words, "the program ");
+    const char *end = strstr(message, "the program ");
     const char *line = end != NULL ? strstr(end, ": ") : NULL;
     failure->may_be_any_crash =
         sim_check_named(failure->check) == SIM_CHECK_STEP_REFUSED_INPUT ||

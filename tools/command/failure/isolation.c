@@ -118,10 +118,10 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
 /* --- printing ------------------------------------------------------------- */
 
 const char *death_describe(const struct death *death,
-                           char words[DEATH_TEXT_SIZE])
+                           char message[DEATH_TEXT_SIZE])
 {
     const struct sim_whereabouts *at = &death->at;
-    struct sim_text text = sim_text_in(words, DEATH_TEXT_SIZE);
+    struct sim_text text = sim_text_in(message, DEATH_TEXT_SIZE);
     if (at->step > 0 && at->node != SIM_NONE) {
         sim_text_add(&text, "node %" PRIu32 " ended its process", at->node);
     } else {
@@ -132,7 +132,7 @@ const char *death_describe(const struct death *death,
                      sim_seconds(at->time_us).text);
     }
     sim_text_add(&text, ": %s", death->failure.kind);
-    return words;
+    return message;
 }
 
 void death_print(const struct artifact *artifact, const struct failure *failure,

@@ -36,7 +36,7 @@ bool isolation_run(struct isolated_work *work, enum exit_code *code,
 /* Writes and returns words such as "node 2 ended its process in step 812 at
  * 1.203412 s: killed by SIGABRT". */
 const char *death_describe(const struct death *death,
-                           char words[DEATH_TEXT_SIZE]);
+                           char message[DEATH_TEXT_SIZE]);
 
 /* Prints how the run ended this time, and the last steps that were saved with
  * the failure. `implementation` has the words for the one that ran. */

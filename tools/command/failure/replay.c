@@ -49,7 +49,8 @@ static enum replay_end end_of(const struct artifact *artifact,
         return replay->raftsim_changed ? REPLAY_OUTDATED : REPLAY_PASSED;
     }
     if (failure->is_crash && artifact->failure.is_crash &&
-        is_same_crash(failure_words(&outcome->result), artifact->text, '\0')) {
+        is_same_crash(failure_message(&outcome->result), artifact->text,
+                      '\0')) {
         return REPLAY_SAME;
     }
     return replay_end_of(failure, &artifact->failure);
@@ -156,7 +157,7 @@ bool replay_rests_on_rate(const struct replay *replay)
     return state_of(replay, true) != state_of(replay, false);
 }
 
-const struct replay_words replay_words[REPLAY_STATES] = {
+const struct replay_labels replay_labels[REPLAY_STATES] = {
     [REPLAY_STATE_STILL_FAILING] = {"still_failing", "still failing"},
     [REPLAY_STATE_FAILS_OTHERWISE] = {"fails_otherwise", "failing differently"},
     [REPLAY_STATE_FIXED] = {"fixed", "fixed"},
@@ -202,7 +203,7 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
                                struct replay_search *search)
 {
     const struct artifact *artifact = &attempt->artifact;
-    char words[DEATH_TEXT_SIZE];
+    char description[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code end;
     if (isolation_run(&attempt->base, &end, &death)) {
@@ -216,9 +217,10 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     }
     search->found = true;
     search->type = FAILURE_DIED;
-    search->saved = artifact_keep_told(
-        directory, artifact->file, &artifact->expanded, search->seed,
-        &attempt->options, &death.failure, death_describe(&death, words), "");
+    search->saved =
+        artifact_keep_told(directory, artifact->file, &artifact->expanded,
+                           search->seed, &attempt->options, &death.failure,
+                           death_describe(&death, description), "");
     return false;
 }
 
@@ -567,7 +569,7 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     print_grounds(artifact, replay, out);
     if (replay->end != REPLAY_SAME) {
         fputs("  The recorded failure was:\n", out);
-        terminal_wrap(out, artifact_words(artifact, text), 4,
+        terminal_wrap(out, artifact_description(artifact, text), 4,
                       terminal_width(out));
     }
 }

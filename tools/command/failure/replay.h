@@ -59,7 +59,7 @@ enum replay_state replay_state(const struct replay *replay);
 bool replay_rests_on_rate(const struct replay *replay);
 
 /* These are the words of `raftsim replay`, by state. */
-extern const struct replay_words replay_words[REPLAY_STATES];
+extern const struct replay_labels replay_labels[REPLAY_STATES];
 
 /* Returns the exit code of a replay whose own run has `code`. */
 enum exit_code replay_exit_code(const struct replay *replay,

@@ -42,16 +42,16 @@ bool replay_is_undecided(enum replay_state state)
 }
 
 void replay_print_counts(const uint64_t *counts,
-                         const struct replay_words *words, FILE *out)
+                         const struct replay_labels *labels, FILE *out)
 {
     const char *before = ": ";
     uint64_t count = 0;
     for (size_t i = 0; i < REPLAY_STATES; i++) {
         bool goes_on = i + 1 < REPLAY_STATES &&
-                       strcmp(words[i].counted, words[i + 1].counted) == 0;
+                       strcmp(labels[i].counted, labels[i + 1].counted) == 0;
         count += counts[i];
         if (count > 0 && !goes_on) {
-            fprintf(out, "%s%" PRIu64 " %s", before, count, words[i].counted);
+            fprintf(out, "%s%" PRIu64 " %s", before, count, labels[i].counted);
             before = ", ";
             count = 0;
         }
@@ -69,23 +69,23 @@ bool replay_has_failure(enum replay_end end)
     return end == REPLAY_SAME || end == REPLAY_OTHER;
 }
 
-const char *replay_word(enum replay_end end)
+const char *replay_end_name(enum replay_end end)
 {
-    static const char *const words[] = {
+    static const char *const labels[] = {
         [REPLAY_SAME] = "same",
         [REPLAY_OTHER] = "other",
         [REPLAY_PASSED] = "fixed",
         [REPLAY_OUTDATED] = "outdated",
         [REPLAY_INTERRUPTED] = "interrupted",
     };
-    return words[end];
+    return labels[end];
 }
 
 enum replay_end replay_end_named(const char *word)
 {
     int end = REPLAY_SAME;
     while (end < REPLAY_INTERRUPTED &&
-           strcmp(word, replay_word((enum replay_end)end)) != 0) {
+           strcmp(word, replay_end_name((enum replay_end)end)) != 0) {
         end++;
     }
     return (enum replay_end)end;

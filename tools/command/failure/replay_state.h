@@ -50,7 +50,7 @@ enum replay_state {
 };
 
 /* A command has a table of these, by state. */
-struct replay_words {
+struct replay_labels {
     const char *key;     /* It stands in JSON: "fails_otherwise". */
     const char *counted; /* It follows a number: "failing differently". */
 };
@@ -62,7 +62,7 @@ bool replay_is_undecided(enum replay_state state);
 /* Prints ": 1 still failing, 2 fixed". Both arrays are indexed by state, and
  * neighbours that have the same words are counted together. */
 void replay_print_counts(const uint64_t *counts,
-                         const struct replay_words *words, FILE *out);
+                         const struct replay_labels *labels, FILE *out);
 
 /* Returns the end of a run that failed `now`, and failed as `saved` before. */
 enum replay_end replay_end_of(const struct failure *now,
@@ -72,7 +72,7 @@ enum replay_end replay_end_of(const struct failure *now,
 bool replay_has_failure(enum replay_end end);
 
 /* Returns the word for an end in JSON. That of REPLAY_PASSED is "fixed". */
-const char *replay_word(enum replay_end end);
+const char *replay_end_name(enum replay_end end);
 
 /* Returns the end with that word, or REPLAY_INTERRUPTED if there is none. */
 enum replay_end replay_end_named(const char *word);

@@ -61,7 +61,7 @@ static const struct field outcome_fields[] = {
     {"struck_nemeses", FIELD_HASH, AT(struck.nemeses)},
     {"lacks", FIELD_FEATURES, AT(lacks)},
     {"is_without", FIELD_FEATURES, AT(is_without)},
-    {"guesses", FIELD_WORDS, AT(guesses)},
+    {"guesses", FIELD_STRINGS, AT(guesses)},
     {0},
 };
 

@@ -26,7 +26,7 @@ uint32_t features_read(const cJSON *list)
     return features;
 }
 
-const char *features_word(uint32_t feature)
+const char *features_keyword(uint32_t feature)
 {
     return feature == SIM_FEATURE_JOINT ? "joint" : sim_feature_name(feature);
 }
@@ -35,7 +35,7 @@ void features_add(struct sim_text *text, uint32_t features)
 {
     const char *before = "";
     for (uint32_t one = 1; one != 0; one <<= 1) {
-        const char *name = features_word(features & one);
+        const char *name = features_keyword(features & one);
         if (name != NULL) {
             sim_text_add(text, "%s%s", before, name);
             before = ", ";

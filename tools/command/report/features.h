@@ -14,7 +14,7 @@ uint32_t features_read(const cJSON *list);
 
 /* Returns the word by which a node declares one feature, or NULL if there is no
  * such feature. It is the name in JSON, except for "joint". */
-const char *features_word(uint32_t feature);
+const char *features_keyword(uint32_t feature);
 
 /* Appends "members, transfer". */
 void features_add(struct sim_text *text, uint32_t features);

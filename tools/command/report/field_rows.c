@@ -33,8 +33,8 @@ static bool is_same(const struct field *row, const void *a, const void *b)
     if (is_text(row)) {
         return strcmp(text_of(row, a), text_of(row, b)) == 0;
     }
-    return row->type == FIELD_WORDS ? strvec_equal(a, b)
-                                    : memcmp(a, b, row->size) == 0;
+    return row->type == FIELD_STRINGS ? strvec_equal(a, b)
+                                      : memcmp(a, b, row->size) == 0;
 }
 
 /* --- writing -------------------------------------------------------------- */
@@ -44,7 +44,7 @@ static bool is_set(const struct field *row, const void *field)
     if (is_text(row)) {
         return text_of(row, field)[0] != '\0';
     }
-    if (row->type == FIELD_WORDS) {
+    if (row->type == FIELD_STRINGS) {
         return ((const struct strvec *)field)->count > 0;
     }
     assert(row->size <= sizeof row->unset);
@@ -85,7 +85,7 @@ static void put_field(struct sim_json_writer *json, const struct field *row,
     case FIELD_CHARS:
         sim_json_put_text(json, row->key, text_of(row, field));
         break;
-    case FIELD_WORDS:
+    case FIELD_STRINGS:
         json_put_strings(json, row->key, field);
         break;
     case FIELD_FEATURES:
@@ -138,17 +138,17 @@ static bool read_text(const struct field *row, const char *text, void *field)
     return text != NULL;
 }
 
-static bool read_words(const cJSON *list, struct strvec *words)
+static bool read_strings(const cJSON *list, struct strvec *strings)
 {
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
     {
         if (cJSON_IsString(item)) {
-            strvec_add(words, "%s", item->valuestring);
+            strvec_add(strings, "%s", item->valuestring);
         }
     }
     return cJSON_IsArray(list) &&
-           words->count == (size_t)cJSON_GetArraySize(list);
+           strings->count == (size_t)cJSON_GetArraySize(list);
 }
 
 static uint32_t read_properties(const cJSON *list)
@@ -178,8 +178,8 @@ static bool read_field(const struct field *row, const cJSON *item, void *field)
     case FIELD_LINE:
     case FIELD_CHARS:
         return read_text(row, cJSON_GetStringValue(item), field);
-    case FIELD_WORDS:
-        return read_words(item, field);
+    case FIELD_STRINGS:
+        return read_strings(item, field);
     case FIELD_FEATURES:
         *(uint32_t *)field = features_read(item);
         break;
@@ -247,7 +247,7 @@ static void merge_field(const struct field *row, void *field, const void *other)
         *(bool *)field &= *(const bool *)other;
         break;
     case FIELD_GUESSES:
-        assert(row->type == FIELD_WORDS);
+        assert(row->type == FIELD_STRINGS);
         implementation_join_guesses(field, other);
         break;
     }

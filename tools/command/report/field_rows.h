@@ -24,7 +24,7 @@ enum field_type {
     /* The field is an array of char. A longer string is cut off. */
     FIELD_CHARS,
     /* The field is a struct strvec. */
-    FIELD_WORDS,
+    FIELD_STRINGS,
     /* The field is a uint32_t with a bit for each name in a list. */
     FIELD_FEATURES,
     FIELD_PROPERTIES,

@@ -15,32 +15,33 @@ static size_t count_of(const struct strvec *list)
     return list != NULL ? list->count : 0;
 }
 
-char *implementation_words(const char *node, const struct strvec *substituted)
+char *implementation_describe(const char *node,
+                              const struct strvec *substituted)
 {
-    struct sim_text words = {0};
+    struct sim_text text = {0};
     if (node_is_builtin(node)) {
-        sim_text_put(&words, "raftsim's built-in library");
+        sim_text_put(&text, "raftsim's built-in library");
     } else {
-        sim_text_put(&words, "--node");
-        quoting_add(&words, node);
+        sim_text_put(&text, "--node");
+        quoting_add(&text, node);
     }
     for (size_t i = 0; i < count_of(substituted); i++) {
         const char *first = substituted->count == 1
                                 ? ", with a substituted library: "
                                 : ", with substituted libraries: ";
-        sim_text_add(&words, "%s%s", i > 0 ? "; " : first,
+        sim_text_add(&text, "%s%s", i > 0 ? "; " : first,
                      substituted->items[i]);
     }
-    terminal_make_plain(words.bytes, TERMINAL_ONE_LINE);
-    return words.bytes;
+    terminal_make_plain(text.bytes, TERMINAL_ONE_LINE);
+    return text.bytes;
 }
 
 void implementation_end_line(const char *node, const struct strvec *substituted,
                              FILE *out)
 {
-    char *words = implementation_words(node, substituted);
-    fprintf(out, " (%s)\n", words);
-    free(words);
+    char *text = implementation_describe(node, substituted);
+    fprintf(out, " (%s)\n", text);
+    free(text);
 }
 
 static int compare_texts(const void *a, const void *b)

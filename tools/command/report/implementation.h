@@ -18,7 +18,8 @@
  *     raftsim's built-in library
  *     --node 'ruby my_raft.rb'
  *     --node ./mine, with substituted libraries: a.org/b 1.1 for v1.7.0; ... */
-char *implementation_words(const char *node, const struct strvec *substituted);
+char *implementation_describe(const char *node,
+                              const struct strvec *substituted);
 
 /* Ends a title or a verdict: prints a space, these words in parentheses, and a
  * newline. */

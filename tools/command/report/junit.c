@@ -149,7 +149,7 @@ static void add_suite(struct sim_text *xml, const struct junit_suite *suite,
 char *junit_file(struct junit_suite *suites, size_t count, const char *node,
                  const struct strvec *substituted)
 {
-    char *implementation = implementation_words(node, substituted);
+    char *implementation = implementation_describe(node, substituted);
     struct junit_suite all = {.name = suites[count - 1].name};
     for (size_t i = 0; i < count; i++) {
         add_suite(&all.xml, &suites[i], implementation);

@@ -27,12 +27,12 @@ static char *join(char *fact, const char *purpose, char *command)
 static char *note_of(const char *path, const char *made, const char *origin,
                      const char *node, char *command)
 {
-    char *origin_words = implementation_words(origin, NULL);
-    char *node_words = implementation_words(node, NULL);
+    char *origin_text = implementation_describe(origin, NULL);
+    char *node_text = implementation_describe(node, NULL);
     char *fact = sim_format("%s was %s with %s, but this is a run of %s.",
-                            input_name(path), made, origin_words, node_words);
-    free(node_words);
-    free(origin_words);
+                            input_name(path), made, origin_text, node_text);
+    free(node_text);
+    free(origin_text);
     return join(fact, "use the implementation that failed", command);
 }
 

@@ -300,7 +300,7 @@ bool report_can_be_explained(const struct report *report)
 
 char *report_implementation(const struct runner_options *options)
 {
-    return implementation_words(
+    return implementation_describe(
         options->node, program_substituted(options->simulation.node_type));
 }
 

@@ -274,10 +274,10 @@ static void put_replay(struct sim_json_writer *json,
     const struct sim_parting *parting = &replay->parting;
     sim_json_open_object(json, "replay");
     char text[SIM_RECORDED_STEP_SIZE];
-    sim_json_put_text(json, "end", replay_word(replay->end));
+    sim_json_put_text(json, "end", replay_end_name(replay->end));
     sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
-    sim_json_put_text(json, "state", replay_words[replay_state(replay)].key);
+    sim_json_put_text(json, "state", replay_labels[replay_state(replay)].key);
     if (replay_state(replay) == REPLAY_STATE_FIXED) {
         sim_json_put_text(json, "evidence",
                           replay_rests_on_rate(replay) ? "rate" : "run");
@@ -478,9 +478,9 @@ void report_print_death_json(const struct death_report *report, FILE *out)
     }
     if (report->replay != NULL) {
         sim_json_open_object(json, "replay");
-        sim_json_put_text(json, "end", replay_word(report->replay->end));
+        sim_json_put_text(json, "end", replay_end_name(report->replay->end));
         sim_json_put_text(json, "state",
-                          replay_words[replay_state(report->replay)].key);
+                          replay_labels[replay_state(report->replay)].key);
         if (report->replay->binary_changed) {
             sim_json_put_bool(json, "binary_changed", true);
         }

@@ -33,14 +33,14 @@ static void print_label(FILE *out, const char *label)
 /* Prints "label  1 crash, 3 restarts". The part of a word after '|' is added
  * for numbers other than 1. */
 static void print_counts(FILE *out, const char *label, size_t count,
-                         const char *const *words, const uint64_t *numbers)
+                         const char *const *labels, const uint64_t *numbers)
 {
     print_label(out, label);
     for (size_t i = 0; i < count; i++) {
-        int stem = (int)strcspn(words[i], "|");
-        const char *end = words[i] + stem;
+        int stem = (int)strcspn(labels[i], "|");
+        const char *end = labels[i] + stem;
         fprintf(out, "%s%s %.*s", i > 0 ? ", " : "",
-                report_grouped(numbers[i]).text, stem, words[i]);
+                report_grouped(numbers[i]).text, stem, labels[i]);
         if (*end == '|' && numbers[i] != 1) {
             fputs(end + 1, out);
         }
@@ -202,7 +202,7 @@ static const char *print_features(FILE *out, const char *before,
                                   uint32_t features, const char *need)
 {
     for (uint32_t i = 0; i < 32; i++) {
-        const char *name = features_word(features & UINT32_C(1) << i);
+        const char *name = features_keyword(features & UINT32_C(1) << i);
         if (name != NULL) {
             fprintf(out, "%s%s (%s)", before, name, need);
             before = ", ";

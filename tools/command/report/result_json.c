@@ -4,7 +4,7 @@
 
 const char *result_json_verdict(const struct sim_result *result)
 {
-    static const char *const words[] = {
+    static const char *const labels[] = {
         [SIM_VERDICT_RUNNING] = "interrupted",
         [SIM_VERDICT_AS_EXPECTED] = "as_expected",
         [SIM_VERDICT_UNEXPECTED] = "unexpected",
@@ -12,7 +12,7 @@ const char *result_json_verdict(const struct sim_result *result)
         [SIM_VERDICT_STEP_LIMIT] = "step_limit",
         [SIM_VERDICT_TIME_LIMIT] = "time_limit",
     };
-    return words[result->verdict];
+    return labels[result->verdict];
 }
 
 void result_json_put_violation(struct sim_json_writer *json, const char *name,

@@ -3,7 +3,7 @@
 #include "sim/base/json_write.h"
 
 const struct run_count run_counts[RUN_COUNTS] = {
-#define RUN_COUNT(constant, key, words, value) {key, words},
+#define RUN_COUNT(constant, key, label, value) {key, label},
 #include "tools/command/report/run_counts.def"
 #undef RUN_COUNT
 };
@@ -11,7 +11,7 @@ const struct run_count run_counts[RUN_COUNTS] = {
 void run_counts_put(struct sim_json_writer *json,
                     const struct sim_result *result)
 {
-#define RUN_COUNT(constant, key, words, value)                                 \
+#define RUN_COUNT(constant, key, label, value)                                 \
     if (value) {                                                               \
         _Generic((value), bool                                                 \
                  : sim_json_put_bool, default                                  \

@@ -6,14 +6,14 @@
 #include "tools/command/cli/json_tree.h"
 
 enum {
-#define RUN_COUNT(constant, key, words, value) constant,
+#define RUN_COUNT(constant, key, label, value) constant,
 #include "tools/command/report/run_counts.def"
 #undef RUN_COUNT
     RUN_COUNTS
 };
 
 extern const struct run_count {
-    const char *key, *words;
+    const char *key, *label;
 } run_counts[RUN_COUNTS];
 
 /* Writes a run's counts into a worker's line. */

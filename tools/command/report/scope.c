@@ -12,7 +12,7 @@
 
 static const struct {
     uint32_t bit;
-    const char *name, *words;
+    const char *name, *label;
 } parts[] = {
     {SCOPE_READS, "reads", "its reads"},
     {SCOPE_ANSWERS, "answers", "its answers to clients"},
@@ -160,7 +160,7 @@ const char *scope_untested_part(const struct scope *scope, size_t number)
 {
     for (size_t i = 0; i < N_PARTS; i++) {
         if ((scope->untested & parts[i].bit) != 0 && number-- == 0) {
-            return parts[i].words;
+            return parts[i].label;
         }
     }
     return NULL;
@@ -210,7 +210,7 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
         left &= ~parts[i].bit;
         const char *joint = left == 0 ? " and " : ", ";
         sim_text_add(text, "%s%s%s", is_first ? "Not tested: " : joint,
-                     parts[i].words, left == 0 ? "." : "");
+                     parts[i].label, left == 0 ? "." : "");
     }
     if ((all & (SCOPE_APPENDS | SCOPE_DELETES)) != 0) {
         sim_text_put(text, " A service with `append` and `delete` shows an "

@@ -290,7 +290,7 @@ static bool run_one(struct part *part, const struct sim_scenario *scenario,
     const struct sim_result *end = sim_simulation_result(simulation);
     measure(part, simulation);
     find_stall(simulation, &times, run);
-    snprintf(run->message, sizeof run->message, "%s", failure_words(end));
+    snprintf(run->message, sizeof run->message, "%s", failure_message(end));
     run->stall = end->stall;
     failure_of(&failure, end, false);
     part->spent += run->cost;

@@ -46,7 +46,7 @@ struct failing_run {
     uint64_t actions; /* faults, and requests of clients and the operator */
     uint64_t cost;    /* for making it, in about the time of a step */
     uint64_t events;  /* that its process survived, if it did not; else 0 */
-    char message[SIM_VIOLATION_TEXT_SIZE]; /* failure_words() */
+    char message[SIM_VIOLATION_TEXT_SIZE]; /* failure_message() */
     enum sim_stall_kind stall;
 };
 

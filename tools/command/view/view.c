@@ -130,7 +130,7 @@ static void put_implementation(struct sim_json_writer *json,
 {
     const struct runner_options *runner = &subject->runner;
     struct sim_text note = {0};
-    char *name = implementation_words(runner->node, NULL);
+    char *name = implementation_describe(runner->node, NULL);
     char *words = report_implementation(runner);
     char *origin = origin_of_subject(subject, "view");
     if (program_substituted(runner->simulation.node_type)->count > 0) {

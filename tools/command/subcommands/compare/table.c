@@ -354,8 +354,8 @@ static void print_implementations(const struct compare *compare, bool markdown,
     struct grid *grid = grid_new(heads, 2);
     for (uint32_t n = 0; n < compare->options.n_nodes; n++) {
         const struct compare_node *node = &compare->options.nodes[n];
-        char *text =
-            implementation_words(node->word, program_substituted(node->type));
+        char *text = implementation_describe(node->word,
+                                             program_substituted(node->type));
         grid_add(grid, "%s", node->type->name);
         add_as_text(grid, text, markdown);
         free(text);

@@ -30,7 +30,7 @@
 #define USUAL_LINES 24u
 
 /* A line's words begin in this column. */
-#define WORDS_COLUMN 27u
+#define TEXT_COLUMN 27u
 
 /* These steps take about ten seconds. */
 #define STEPS_TO_DECIDE UINT64_C(20000000)
@@ -110,7 +110,7 @@ static void print_line(const struct sim_why_line *line, FILE *out)
             line->time_us / 1000000, line->time_us % 1000000, line->step,
             node_name.text);
     terminal_hang(out, line->breach ? TERMINAL_BAD : TERMINAL_PLAIN, line->text,
-                  WORDS_COLUMN, terminal_width(out));
+                  TEXT_COLUMN, terminal_width(out));
 }
 
 static void print_path(const struct sim_why_story *story, FILE *out)
@@ -149,19 +149,19 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
              " rule%s could not be checked for this node; 'raftsim run "
              "--rules' names %s.",
              n_off, n_off == 1 ? "" : "s", n_off == 1 ? "it" : "them");
-    const char *words =
+    const char *message =
         "No single step above breaks a rule of the paper or the "
         "dissertation; the steps violate the property together.";
     if (!scope_tests_state(&scope)) {
-        words = "No rule could be checked, because a " SIM_OPAQUE_NOUN
-                " hides its state.";
+        message = "No rule could be checked, because a " SIM_OPAQUE_NOUN
+                  " hides its state.";
     } else if (n_off > 0) {
-        words = text;
+        message = text;
     } else if (outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS][0] != '\0') {
-        words = "No step above breaks a rule of the paper or the "
-                "dissertation; the failure comes from what was in the way.";
+        message = "No step above breaks a rule of the paper or the "
+                  "dissertation; the failure comes from what was in the way.";
     }
-    print_paragraph("The rule", words, out);
+    print_paragraph("The rule", message, out);
 }
 
 /* Prints the rule, and which step breaks it. The step's own line says how. */
@@ -462,11 +462,12 @@ static void explain_as_text(const struct explanation *explanation,
     free(repeat);
 }
 
-static void explain_as_mermaid(const struct subject *subject, const char *words,
+static void explain_as_mermaid(const struct subject *subject,
+                               const char *message,
                                const struct sim_why_story *story, FILE *out)
 {
     char *implementation = report_implementation(&subject->runner);
-    explain_print_mermaid(words, implementation, story, out);
+    explain_print_mermaid(message, implementation, story, out);
     free(implementation);
 }
 
@@ -513,7 +514,7 @@ static enum exit_code explain(struct isolated_work *self)
         break;
     case AS_MERMAID:
         explain_as_mermaid(&explanation->subject,
-                           failure_words(&explanation->outcome.result),
+                           failure_message(&explanation->outcome.result),
                            is_explained ? &story : NULL, stdout);
         break;
     }
@@ -532,7 +533,7 @@ static enum exit_code explain_death(struct explanation *explanation)
 {
     const struct subject *subject = &explanation->subject;
     const struct artifact *artifact = &subject->artifact;
-    char words[DEATH_TEXT_SIZE];
+    char message[DEATH_TEXT_SIZE];
     struct death death;
     enum exit_code code;
     if (isolation_run(&explanation->base, &code, &death)) {
@@ -554,8 +555,8 @@ static enum exit_code explain_death(struct explanation *explanation)
         report_print_death_json(&report, stdout);
     } else if (explanation->format == AS_MERMAID) {
         explain_as_mermaid(subject,
-                           is_saved ? artifact_words(artifact, words)
-                                    : death_describe(&death, words),
+                           is_saved ? artifact_description(artifact, message)
+                                    : death_describe(&death, message),
                            NULL, stdout);
     } else if (is_saved) {
         death_print(artifact, &death.failure, implementation, stdout);
@@ -564,7 +565,7 @@ static enum exit_code explain_death(struct explanation *explanation)
         printf("%s, seed %" PRIu64
                ": %s (%s)\nTo see the steps before it: %s --trace -\n",
                input_name(subject->path), report.seed,
-               death_describe(&death, words), implementation, repeat);
+               death_describe(&death, message), implementation, repeat);
     }
     free(implementation);
     free(repeat);

@@ -99,7 +99,7 @@ static void print_line(const struct sim_why_line *line,
     }
 }
 
-void explain_print_mermaid(const char *words, const char *implementation,
+void explain_print_mermaid(const char *message, const char *implementation,
                            const struct sim_why_story *story, FILE *out)
 {
     struct sim_set nodes = nodes_of(story);
@@ -114,6 +114,6 @@ void explain_print_mermaid(const char *words, const char *implementation,
         print_line(&story->lines[i], &nodes, out);
     }
     print_over_all(&nodes, out);
-    print_note(words[0] != '\0' ? words : "The run went as expected.",
+    print_note(message[0] != '\0' ? message : "The run went as expected.",
                COLUMNS_OF_ALL, out);
 }

@@ -112,8 +112,8 @@ char *measure_implementations(const struct measurement *measurement)
     for (size_t i = 0;
          i < measurement->n_rows && measurement->rows[i].grid_index == 0; i++) {
         const struct run_request *request = &measurement->rows[i].request;
-        char *name = implementation_words(request->node,
-                                          program_substituted(request->type));
+        char *name = implementation_describe(
+            request->node, program_substituted(request->type));
         sim_text_add(&text, "%s%s", i > 0 ? " and " : "", name);
         free(name);
     }

@@ -49,19 +49,19 @@ static const struct option_row options[] = {
 };
 
 /* Prints the run's own words on its failure, or else the check. */
-static void print_failure(const struct replay *replay, const char *words)
+static void print_failure(const struct replay *replay, const char *message)
 {
     char text[FAILURE_TEXT_SIZE];
     terminal_wrap(stdout,
-                  words[0] != '\0' ? words
-                                   : failure_print(&replay->failure, text),
+                  message[0] != '\0' ? message
+                                     : failure_print(&replay->failure, text),
                   4, terminal_width(stdout));
 }
 
-/* `words` say how the run failed now; without a report, they are printed. */
+/* `message` say how the run failed now; without a report, they are printed. */
 static void print_end(const struct replaying *replaying, const char *path,
                       const struct artifact *artifact,
-                      const struct replay *replay, const char *words)
+                      const struct replay *replay, const char *message)
 {
     char *implementation = report_implementation(&replaying->runner);
     fputs(replaying->is_brief ? "" : "\n", stdout);
@@ -69,7 +69,7 @@ static void print_end(const struct replaying *replaying, const char *path,
     free(implementation);
     if (replaying->is_brief && replay_has_failure(replay->end)) {
         puts("  The failure of this run:");
-        print_failure(replay, words);
+        print_failure(replay, message);
     }
     origin_print(origin_of_node(replaying->runner.node,
                                 replaying->runner.simulation.node_type,
@@ -90,7 +90,7 @@ static void print_report(const struct replaying *replaying, const char *path,
         report_print(report, stdout);
     }
     print_end(replaying, path, artifact, replay,
-              replay->differs ? "" : failure_words(&report->outcome->result));
+              replay->differs ? "" : failure_message(&report->outcome->result));
 }
 
 /* Searches if need be, saves what it finds beside the file at `path`, and
@@ -115,12 +115,12 @@ static enum exit_code replay_artifact(struct replaying *replaying,
 {
     struct runner_outcome outcome;
     struct replay replay;
-    char words[FAILURE_TEXT_SIZE];
+    char message[FAILURE_TEXT_SIZE];
     if (artifact->recording == NULL && !replaying->request.json &&
         !replaying->is_brief) {
         printf("%s: no decisions are recorded (%s), so it is run again from "
                "its seed\n",
-               path, failure_print(&artifact->failure, words));
+               path, failure_print(&artifact->failure, message));
         fflush(stdout);
     }
     replay_run(artifact, &replaying->runner, &outcome, &replay);
@@ -213,13 +213,13 @@ static enum exit_code replay_death(struct replaying *replaying,
         free(repeat);
     } else {
         char *implementation = report_implementation(&replaying->runner);
-        char words[DEATH_TEXT_SIZE];
+        char message[DEATH_TEXT_SIZE];
         if (!replaying->is_brief) {
             death_print(artifact, &replay.failure, implementation, stdout);
         }
         free(implementation);
         print_end(replaying, path, artifact, &replay,
-                  death_describe(&death, words));
+                  death_describe(&death, message));
     }
     return EXIT_BROKEN;
 }
@@ -244,7 +244,7 @@ static enum exit_code debug_artifact(struct replaying *replaying,
         printf("The run failed after %s%s:\n",
                sim_count(outcome.result.steps, "step").text,
                replay.same_hash ? ", as recorded" : "");
-        print_failure(&replay, failure_words(&outcome.result));
+        print_failure(&replay, failure_message(&outcome.result));
     } else if (!outcome.interrupted) {
         printf("The run ended after %s, without a failure.\n",
                sim_count(outcome.result.steps, "step").text);
@@ -286,7 +286,7 @@ static void print_sum(const struct replaying *replaying, uint64_t n_files)
 {
     uint64_t n_left = n_files;
     fputs(sim_count(n_files, "saved failure").text, stdout);
-    replay_print_counts(replaying->counts, replay_words, stdout);
+    replay_print_counts(replaying->counts, replay_labels, stdout);
     for (size_t i = 0; i < REPLAY_STATES; i++) {
         n_left -= replaying->counts[i];
     }

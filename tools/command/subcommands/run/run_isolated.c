@@ -21,16 +21,16 @@ static void print_death(struct run *run, const struct death *death,
 {
     const char *path = run->state->path;
     uint64_t seed = run->state->seed;
-    char words[DEATH_TEXT_SIZE];
+    char message[DEATH_TEXT_SIZE];
     char title[32];
     memcpy(run->request.draws, run->state->draws, DRAWS_SIZE);
-    death_describe(death, words);
+    death_describe(death, message);
     if (run->request.failures != NULL && !is_allowed) {
         struct input_text made = run_request_made(
             &run->request, path, run->state->text, seed, run->request.draws);
         char *kept =
             artifact_keep_told(run->request.failures, path, &made, seed,
-                               &run->runner, &death->failure, words, "");
+                               &run->runner, &death->failure, message, "");
         run->state->failed = run->state->failed || kept == NULL;
         free(kept);
         free((char *)made.bytes);
@@ -51,10 +51,10 @@ static void print_death(struct run *run, const struct death *death,
             stdout);
     } else if (is_allowed) {
         printf("%s, %s: %s\nALLOWED: died is waived by --allow",
-               input_name(path), title, words);
+               input_name(path), title, message);
         report_end_verdict(&run->runner, stdout);
     } else {
-        printf("%s, %s: %s", input_name(path), title, words);
+        printf("%s, %s: %s", input_name(path), title, message);
         report_end_verdict(&run->runner, stdout);
         if (run->request.failures != NULL && !run->state->failed) {
             printf("The failure is saved in %s.\n", run->request.failures);
@@ -62,7 +62,7 @@ static void print_death(struct run *run, const struct death *death,
         printf("To see the steps before it: %s --trace -\n", repeat);
     }
     if (!is_allowed) {
-        failure_list_add(run->failures, path, title, words, repeat);
+        failure_list_add(run->failures, path, title, message, repeat);
     }
     free(repeat);
 }

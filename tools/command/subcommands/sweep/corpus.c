@@ -86,7 +86,7 @@ static bool read_one(const struct sweep_options *options,
                 may_replay(options, old->path, artifact.node);
     free(bytes);
     if (good) {
-        old->was = sim_strdup(artifact_words(&artifact, words));
+        old->was = sim_strdup(artifact_description(&artifact, words));
     }
     old->failure = artifact.failure;
     old->seed = artifact.seed;

@@ -21,10 +21,12 @@ const struct field sweep_report_fields[] = {
     {"node", FIELD_TEXT, AT(node),
      .misfit =
          "it ran another Raft implementation (--node) than the other reports"},
-    {"substituted", FIELD_WORDS, AT(substituted), FIELD_IF_SET | FIELD_CHECKED,
+    {"substituted", FIELD_STRINGS, AT(substituted),
+     FIELD_IF_SET | FIELD_CHECKED,
      .misfit = "its node was built with other libraries than that of the other "
                "reports"},
-    {"guesses", FIELD_WORDS, AT(guesses), FIELD_IF_SET, .merge = FIELD_GUESSES},
+    {"guesses", FIELD_STRINGS, AT(guesses), FIELD_IF_SET,
+     .merge = FIELD_GUESSES},
     {"double_check", FIELD_SEED, AT(double_check), FIELD_IF_SET | FIELD_CHECKED,
      .misfit =
          "it ran other seeds twice (--double-check) than the other reports"},
@@ -116,7 +118,7 @@ static void put_kept(struct sim_json_writer *writer,
     sim_json_put_hash(writer, "content", kept->content);
     sim_json_put_text(writer, "state",
                       sweep_kept_words[sweep_kept_state(kept)].key);
-    sim_json_put_text(writer, "end", replay_word(kept->replay.end));
+    sim_json_put_text(writer, "end", replay_end_name(kept->replay.end));
     if (kept->replay.diverged_at != 0) {
         sim_json_put_number(writer, "parted_at_step", kept->replay.diverged_at);
     }

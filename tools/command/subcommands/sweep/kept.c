@@ -10,7 +10,7 @@
 
 /* --- one ------------------------------------------------------------------ */
 
-const struct replay_words sweep_kept_words[REPLAY_STATES] = {
+const struct replay_labels sweep_kept_words[REPLAY_STATES] = {
     [REPLAY_STATE_STILL_FAILING] = {"still_failing", "still failing"},
     [REPLAY_STATE_FAILS_OTHERWISE] = {"fails_otherwise", "failing differently"},
     [REPLAY_STATE_FIXED] = {"fixed", "fixed"},

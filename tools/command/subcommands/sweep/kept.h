@@ -12,12 +12,12 @@
 #include "tools/command/failure/replay_state.h"
 
 struct sweep_kept {
-    char *file;          /* its name in the corpus */
-    uint64_t content;    /* a hash of the file's bytes */
-    char *was;           /* what went wrong when it was kept */
+    char *file;                 /* its name in the corpus */
+    uint64_t content;           /* a hash of the file's bytes */
+    char *was;                  /* what went wrong when it was kept */
     struct replay_facts replay; /* Its end is not REPLAY_INTERRUPTED. */
-    struct failed_run run;    /* as it ended now. Its `what` and `problem` are
-                                    empty if nothing goes wrong */
+    struct failed_run run;      /* as it ended now. Its `what` and `problem` are
+                                      empty if nothing goes wrong */
 };
 
 /* All zero: there is no corpus. */
@@ -32,7 +32,7 @@ struct sweep_corpus {
 enum replay_state sweep_kept_state(const struct sweep_kept *kept);
 
 /* These are the words of `sweep --corpus`, by state. */
-extern const struct replay_words sweep_kept_words[REPLAY_STATES];
+extern const struct replay_labels sweep_kept_words[REPLAY_STATES];
 
 /* Whether something goes wrong in it now, or it is outdated. */
 bool sweep_kept_fails(const struct sweep_kept *kept);

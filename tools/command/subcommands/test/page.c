@@ -51,7 +51,7 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
 {
     struct test_end end = test_end_of(verdict, 0);
     const struct test_look look = {.word = end.word, .style = end.style};
-    char *whose = implementation_words(verdict->node, &verdict->substituted);
+    char *whose = implementation_describe(verdict->node, &verdict->substituted);
     struct sim_text words = {0};
     html_add_start(html, "test");
     sim_text_add(html, "<title>%s: raftsim test</title>\n<style>\n%s</style>\n",

@@ -120,7 +120,7 @@ struct test_end test_end_of(const struct test_verdict *verdict, size_t width)
     if (end.above.size > 0) {
         sim_text_put(&end.above, ".");
     }
-    char *raft = implementation_words(verdict->node, &verdict->substituted);
+    char *raft = implementation_describe(verdict->node, &verdict->substituted);
     end.names_raft = has_room(&end, strlen(" ()") + strlen(raft));
     if (end.names_raft) {
         sim_text_add(&end.line, " (%s)", raft);

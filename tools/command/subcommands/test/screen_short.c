@@ -232,8 +232,8 @@ static void print_raft(const struct screen *screen, FILE *out)
     if (screen->end.names_raft) {
         return;
     }
-    char *node = implementation_words(verdict->node, NULL);
-    char *all = implementation_words(verdict->node, &verdict->substituted);
+    char *node = implementation_describe(verdict->node, NULL);
+    char *all = implementation_describe(verdict->node, &verdict->substituted);
     const char *rest = all + strlen(node);
     fprintf(out, "Tested: %s\n", node);
     if (rest[0] != '\0') {

@@ -25,7 +25,7 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
             i == RUN_COUNT_EXCUSED && !scope_tests_state(&verdict->scope);
         if (verdict->counts[i][topic] > 0) {
             sim_text_add(text, " (%" PRIu64 " %s%s)", verdict->counts[i][topic],
-                         run_counts[i].words,
+                         run_counts[i].label,
                          needs_early_write ? " or an early write" : "");
         }
     }
