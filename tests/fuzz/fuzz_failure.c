@@ -17,18 +17,18 @@ static void replay(struct artifact *artifact)
                                   .max_steps = artifact->max_steps,
                                   .max_time_us = artifact->max_time_us,
                                   .recording = artifact->recording};
-    struct replay told = {.end = REPLAY_OTHER,
-                          .follows = artifact->recording != NULL};
-    if (told.follows) {
+    struct replay printed = {.end = REPLAY_OTHER,
+                             .follows = artifact->recording != NULL};
+    if (printed.follows) {
         sim_recording_follow(artifact->recording);
     }
     struct sim_simulation *simulation =
         sim_simulation_new(artifact->scenario, &options);
     sim_simulation_advance(simulation, EVENTS);
-    if (told.follows) {
-        told.parting = artifact->recording->parting;
+    if (printed.follows) {
+        printed.parting = artifact->recording->parting;
     }
-    replay_print(artifact, &told, "a node", stdout);
+    replay_print(artifact, &printed, "a node", stdout);
     sim_simulation_free(simulation);
 }
 

@@ -23,7 +23,7 @@
 #define USES(what, path, line)                                                 \
     ITEM(what, "'text':'" path "',", FRAME("f", line))
 #define NAMES(what, path, to) ITEM(what, "'text':'" path "','to':'" to "',", "")
-#define TELLS(what, text, value, line)                                         \
+#define REPORTS(what, text, value, line)                                       \
     ITEM(what, "'text':'" text "','value':" #value ",", FRAME("f", line))
 #define SENDS(to, message, line)                                               \
     ITEM("send", "'value':" #to ",'message':" #message ",", FRAME("f", line))
@@ -113,16 +113,16 @@ static void expect_row(const struct row *row)
     struct source_trace trace = {.items = NULL};
     for (size_t i = 0; i < MAX_STEPS && row->steps[i].items != NULL; i++) {
         const struct step *step = &row->steps[i];
-        char *answer =
+        char *output =
             with_quotes(sim_format("{'watched':[%s{}]}", step->items));
         tracing_add_step(
             &trace,
             (struct traced_step){step->number, step->number,
                                  .node = step->node > 0 ? step->node : 1},
-            answer);
-        cr_assert_eq(trace.end[-1].what, TRACED_OTHER, "%s", answer);
-        cr_assert_eq(trace.end[-1].step.number, step->number, "%s", answer);
-        free(answer);
+            output);
+        cr_assert_eq(trace.end[-1].what, TRACED_OTHER, "%s", output);
+        cr_assert_eq(trace.end[-1].step.number, step->number, "%s", output);
+        free(output);
     }
     struct diagnosis made = diagnosis__find(row->blame, &trace);
     tracing_free(&trace);
@@ -208,16 +208,16 @@ Test(diagnosis, the_statement_is_the_one_that_made_the_change)
          "truncate 10"},
         {"a crash comes first",
          &vote,
-         {{5, .items = DID("vote", 2, 10) TELLS("raise", "KeyError", 0, 11)}},
+         {{5, .items = DID("vote", 2, 10) REPORTS("raise", "KeyError", 0, 11)}},
          "raise 11"},
         {"two nodes crash in one step, and the first ends the run",
          &vote,
-         {{5, .items = TELLS("raise", "KeyError", 0, 11)},
-          {5, .items = TELLS("raise", "OSError", 0, 12), 2}},
+         {{5, .items = REPORTS("raise", "KeyError", 0, 11)},
+          {5, .items = REPORTS("raise", "OSError", 0, 12), 2}},
          "raise 11"},
         {"the run has gone on after it",
          &vote,
-         {{4, .items = TELLS("raise", "KeyError", 0, 11)},
+         {{4, .items = REPORTS("raise", "KeyError", 0, 11)},
           {5, .items = DID("vote", 2, 10)}},
          "vote 10"},
     };
@@ -493,10 +493,10 @@ Test(diagnosis, a_vote_that_was_cleared)
 Test(diagnosis, the_threads_at_the_end)
 {
 #define AT_END .last_steps = {0, 2, 2}, .stuck_since_us = 3
-#define LOCKS TELLS("wait", "waits for a lock", 1, 10)
-#define SLEEPS TELLS("wait", "sleeps", 0, 11)
-#define HOLDS(line) TELLS("holds", "", 0, line)
-#define CATCHES(text, of_network) TELLS("catch", text, of_network, 12)
+#define LOCKS REPORTS("wait", "waits for a lock", 1, 10)
+#define SLEEPS REPORTS("wait", "sleeps", 0, 11)
+#define HOLDS(line) REPORTS("holds", "", 0, line)
+#define CATCHES(text, of_network) REPORTS("catch", text, of_network, 12)
     static const struct sim_blame stall = {AT_END};
     static const struct sim_blame found = {
         BLAMES(1, {SIM_STATE_CHANGE_VOTE, 2}), AT_END};

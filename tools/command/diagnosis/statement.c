@@ -328,31 +328,31 @@ static void add_earlier_apply(const struct search *search,
  * a client of the node's own port, that is the server's reply. Returns NULL if
  * the step has other answers, because the send may then be one of theirs. */
 static const struct traced_event *
-find_own_reply(const struct traced_event *answer)
+find_own_reply(const struct traced_event *response)
 {
     const struct traced_event *found = NULL;
-    const struct traced_event *at = answer;
+    const struct traced_event *at = response;
     while (at[-1].what != TRACED_STEP) {
         at--;
     }
     for (; at->what != TRACED_STEP; at++) {
-        if (at->what == answer->what && at != answer) {
+        if (at->what == response->what && at != response) {
             return NULL;
         }
         if (at->what == SIM_STATE_CHANGE_SEND && at->value == at->step.node &&
-            at->message == UINT64_MAX && at < answer) {
+            at->message == UINT64_MAX && at < response) {
             found = at;
         }
     }
     return found;
 }
 
-static void set_answer(const struct search *search,
-                       const struct traced_event *answer)
+static void set_response(const struct search *search,
+                         const struct traced_event *response)
 {
     struct diagnosis *diagnosis = search->diagnosis;
-    const struct traced_event *reply = find_own_reply(answer);
-    const struct traced_event *found = has_line(reply) ? reply : answer;
+    const struct traced_event *reply = find_own_reply(response);
+    const struct traced_event *found = has_line(reply) ? reply : response;
     if (!has_line(found)) {
         return;
     }
@@ -469,7 +469,7 @@ void diagnosis__find_statement(struct diagnosis *diagnosis,
         found = find_change(trace, blame->node, blame->from_step,
                             blame->change_step, change, blame->is_early);
         if (found != NULL && change->kind == SIM_STATE_CHANGE_RESPONSE) {
-            set_answer(&search, found);
+            set_response(&search, found);
             return;
         }
         if (!has_line(found)) {

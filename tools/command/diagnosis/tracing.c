@@ -88,9 +88,9 @@ static struct traced_event read_item(struct diagnosis_memory *memory,
 }
 
 void tracing_add_step(struct source_trace *trace, struct traced_step step,
-                      const char *answer)
+                      const char *output)
 {
-    cJSON *object = cJSON_Parse(answer);
+    cJSON *object = cJSON_Parse(output);
     const cJSON *list = json_member(object, "watched");
     const cJSON *item;
     if (cJSON_IsArray(list)) {
@@ -110,12 +110,12 @@ void tracing_add_step(struct source_trace *trace, struct traced_step step,
     cJSON_Delete(object);
 }
 
-static void take(struct program_tracer *self, uint32_t node, const char *answer)
+static void take(struct program_tracer *self, uint32_t node, const char *output)
 {
     struct replay *replay = (struct replay *)self;
     struct sim_whereabouts now = now_of(replay);
     tracing_add_step(&replay->trace,
-                     (struct traced_step){now.step, now.time_us, node}, answer);
+                     (struct traced_step){now.step, now.time_us, node}, output);
 }
 
 static bool has_steps_to_trace(const struct sim_blame *blame)

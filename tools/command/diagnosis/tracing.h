@@ -56,7 +56,7 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
 
 /* Adds a step with the items of a node's answer, if that has a list of them. */
 void tracing_add_step(struct source_trace *trace, struct traced_step step,
-                      const char *answer);
+                      const char *output);
 
 void tracing_free(struct source_trace *trace);
 

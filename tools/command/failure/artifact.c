@@ -327,10 +327,11 @@ const char *artifact_description(const struct artifact *artifact, char *room)
 {
     /* Of what a scenario expected, the places say more than one of the texts.
      */
-    bool told = artifact->text[0] != '\0' &&
-                artifact->failure.type != FAILURE_EXPECTATION &&
-                artifact->failure.type != FAILURE_DIED;
-    return told ? artifact->text : failure_print(&artifact->failure, room);
+    bool has_message = artifact->text[0] != '\0' &&
+                       artifact->failure.type != FAILURE_EXPECTATION &&
+                       artifact->failure.type != FAILURE_DIED;
+    return has_message ? artifact->text
+                       : failure_print(&artifact->failure, room);
 }
 
 void artifact_follow(const struct artifact *artifact,

@@ -58,7 +58,7 @@ struct artifact {
 /* Repeats a run that failed with `outcome` to record it, and saves it in
  * `directory`, which it creates if needed. Returns the path, to be freed, or
  * NULL after printing an error on stderr. It never leaves a partial file. */
-char *artifact_keep(const char *directory, const char *file,
+char *artifact_save(const char *directory, const char *file,
                     const struct input_text *text,
                     const struct runner_options *options,
                     const struct runner_outcome *outcome, bool differs);
@@ -66,11 +66,11 @@ char *artifact_keep(const char *directory, const char *file,
 /* Does the same, without decisions, for a run that cannot be repeated here,
  * such as one that ended its process. Each line of `last_steps` ends in a
  * newline. Only the run's limits and its node are taken from `limits`. */
-char *artifact_keep_told(const char *directory, const char *file,
-                         const struct input_text *text, uint64_t seed,
-                         const struct runner_options *limits,
-                         const struct failure *failure, const char *message,
-                         const char *last_steps);
+char *artifact_save_unrecorded(const char *directory, const char *file,
+                               const struct input_text *text, uint64_t seed,
+                               const struct runner_options *limits,
+                               const struct failure *failure,
+                               const char *message, const char *last_steps);
 
 /* Adds a rate to the file at `path`, or prints why it cannot. */
 void artifact_add_rate(const char *path, const struct rate *rate);

@@ -321,7 +321,7 @@ static void put_decisions(struct sim_json_writer *writer,
     sim_json_writer_clear(&decisions);
 }
 
-char *artifact_keep(const char *directory, const char *file,
+char *artifact_save(const char *directory, const char *file,
                     const struct input_text *text,
                     const struct runner_options *options,
                     const struct runner_outcome *outcome, bool differs)
@@ -364,11 +364,11 @@ char *artifact_keep(const char *directory, const char *file,
                   artifact_path(directory, file, text, seed, failure.what));
 }
 
-char *artifact_keep_told(const char *directory, const char *file,
-                         const struct input_text *text, uint64_t seed,
-                         const struct runner_options *limits,
-                         const struct failure *failure, const char *message,
-                         const char *last_steps)
+char *artifact_save_unrecorded(const char *directory, const char *file,
+                               const struct input_text *text, uint64_t seed,
+                               const struct runner_options *limits,
+                               const struct failure *failure,
+                               const char *message, const char *last_steps)
 {
     struct witness witness = {.base.line = witness_record};
     struct sim_json_writer writer = {.text = NULL};

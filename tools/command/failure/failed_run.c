@@ -72,8 +72,9 @@ char *failed_run_save(const struct failed_run *run,
     struct runner_options limits = {
         .simulation = run_request_simulation(request), .node = request->node};
     limits.simulation.node_type = request->type;
-    return artifact_keep_told(request->failures, path, text, run->seed, &limits,
-                              &run->id, run->problem, run->last_steps);
+    return artifact_save_unrecorded(request->failures, path, text, run->seed,
+                                    &limits, &run->id, run->problem,
+                                    run->last_steps);
 }
 
 char *failed_run_path_in(const struct failed_run *run, const char *folder,

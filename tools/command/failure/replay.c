@@ -217,10 +217,10 @@ static bool survives_and_fails(struct attempt *attempt, const char *directory,
     }
     search->found = true;
     search->type = FAILURE_DIED;
-    search->saved =
-        artifact_keep_told(directory, artifact->file, &artifact->expanded,
-                           search->seed, &attempt->options, &death.failure,
-                           death_describe(&death, description), "");
+    search->saved = artifact_save_unrecorded(
+        directory, artifact->file, &artifact->expanded, search->seed,
+        &attempt->options, &death.failure, death_describe(&death, description),
+        "");
     return false;
 }
 
@@ -249,7 +249,7 @@ static void try_seed(const struct artifact *artifact,
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;
             search->type = attempt.replay.failure.type;
-            search->saved = artifact_keep(
+            search->saved = artifact_save(
                 directory, artifact->file, &artifact->expanded,
                 &attempt.options, &attempt.outcome, attempt.replay.differs);
         }

@@ -15,7 +15,7 @@ static const struct {
     const char *name, *label;
 } parts[] = {
     {SCOPE_READS, "reads", "its reads"},
-    {SCOPE_ANSWERS, "answers", "its answers to clients"},
+    {SCOPE_RESPONSES, "answers", "its answers to clients"},
     {SCOPE_STATE_MACHINE, "state_machine", "its state machine"},
     {SCOPE_APPLY_ORDER, "apply_order", "the order in which it applies entries"},
     {SCOPE_STATE, "state", "its state"},
@@ -42,7 +42,7 @@ static uint32_t replaced_parts(const struct sim_node_type *type)
     if (node_is_builtin(type->name) && !program_is_type(type)) {
         return 0;
     }
-    return (traits.serves_writes ? 0u : SCOPE_ANSWERS) |
+    return (traits.serves_writes ? 0u : SCOPE_RESPONSES) |
            (traits.serves_reads ? 0u : SCOPE_STATE_MACHINE);
 }
 
@@ -121,7 +121,7 @@ const char *scope_limit(enum sim_property property,
         return traits.serves_reads ? NULL : "for its writes; raftsim reads";
     }
     if (property == SIM_LINEARIZABILITY && (untested & SCOPE_READS) != 0 &&
-        (untested & SCOPE_ANSWERS) != 0) {
+        (untested & SCOPE_RESPONSES) != 0) {
         return "for its log; raftsim reads and answers";
     }
     if (property == SIM_LINEARIZABILITY && is_inferred) {
@@ -221,8 +221,8 @@ void scope_add_untested(struct sim_text *text, const struct scope *scope)
         sim_text_add(text,
                      " raftsim puts the entries into a state machine of "
                      "its own, and answers the %s from that.",
-                     (scope->untested & SCOPE_ANSWERS) != 0 ? "clients"
-                                                            : "reads");
+                     (scope->untested & SCOPE_RESPONSES) != 0 ? "clients"
+                                                              : "reads");
     }
 }
 

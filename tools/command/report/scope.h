@@ -15,7 +15,7 @@
 /* A run may leave these parts of a service untested. */
 enum {
     SCOPE_READS = 1,
-    SCOPE_ANSWERS = 2, /* These are its answers to clients. */
+    SCOPE_RESPONSES = 2, /* These are its answers to clients. */
     SCOPE_STATE_MACHINE = 4,
     SCOPE_APPLY_ORDER = 8, /* Only a run can tell this. */
     SCOPE_STATE = 16, /* The node hides its commits, and so its whole state. */

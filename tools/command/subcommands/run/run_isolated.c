@@ -28,9 +28,9 @@ static void print_death(struct run *run, const struct death *death,
     if (run->request.failures != NULL && !is_allowed) {
         struct input_text made = run_request_made(
             &run->request, path, run->state->text, seed, run->request.draws);
-        char *kept =
-            artifact_keep_told(run->request.failures, path, &made, seed,
-                               &run->runner, &death->failure, message, "");
+        char *kept = artifact_save_unrecorded(run->request.failures, path,
+                                              &made, seed, &run->runner,
+                                              &death->failure, message, "");
         run->state->failed = run->state->failed || kept == NULL;
         free(kept);
         free((char *)made.bytes);

@@ -152,7 +152,7 @@ static char *save_failure(struct run *run, const char *path,
     }
     struct input_text made =
         draws_make(text, run->runner.simulation.seed, run->request.draws);
-    char *kept = artifact_keep(run->request.failures, path, &made, &run->runner,
+    char *kept = artifact_save(run->request.failures, path, &made, &run->runner,
                                report->outcome, report->differs);
     run->state->failed = run->state->failed || kept == NULL;
     free((char *)made.bytes);
