@@ -12,7 +12,7 @@
 #define RUN_HASH_SIZE 17u
 
 /* It says when a rule was first broken, and by which node. */
-struct run_breach {
+struct rule_violation {
     char rule[FAILURE_WHAT_SIZE];
     uint64_t time_us;
     uint32_t node;
@@ -25,8 +25,9 @@ struct failed_run {
     char hash[RUN_HASH_SIZE]; /* It covers all steps; a death has none. */
     char draws[DRAWS_SIZE];   /* See struct run_request. */
     int exit_code;            /* After DEATH_EXIT, the worker had this code. */
-    struct run_breach breaches[SIM_MAX_BREACHES]; /* See struct sim_result. */
-    uint32_t n_breaches;
+    struct rule_violation
+        rule_violations[SIM_MAX_BREACHES]; /* See struct sim_result. */
+    uint32_t n_rule_violations;
     enum sim_stall_kind stall;
     char *problem;  /* It is one line: "... was violated in step 8". */
     char *headline; /* It names a violation in a short line. */

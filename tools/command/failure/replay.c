@@ -101,7 +101,7 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         keeps_timeouts(&artifact->rate, simulation->node_type)) {
         replay->rate = artifact->rate;
     }
-    replay->breach_step = outcome->breach_step;
+    replay->violation_step = outcome->breach_step;
     failure_of(&replay->failure, &outcome->result, replay->differs);
     replay->same_hash = outcome->result.hash == artifact->hash;
     replay->raftsim_changed =
@@ -140,7 +140,8 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
         .diverged_at = diverged_at(&replay->parting),
         .found_again = search->found,
         .guilty_step = replay->root_cause.step,
-        .breaks_rule = replay->breach_step > 0 || search->breaches > 0,
+        .breaks_rule =
+            replay->violation_step > 0 || search->rule_violations > 0,
         .is_search_clean = search->runs > 0 && search->others == 0,
         .is_rate_gone =
             needed > 0 && search->passed >= needed && search->others == 0,
@@ -192,9 +193,9 @@ static enum exit_code make_attempt(struct isolated_work *self)
     uint64_t missed = (replay->rate.steps & ~struck.steps) |
                       (replay->rate.nemeses & ~struck.nemeses);
     bool misses_step = replay->end == REPLAY_PASSED && missed != 0;
-    return (enum exit_code)(replay->breach_step > 0 ? REPLAY_SAME
-                            : misses_step           ? REPLAY_INTERRUPTED
-                                                    : replay->end);
+    return (enum exit_code)(replay->violation_step > 0 ? REPLAY_SAME
+                            : misses_step              ? REPLAY_INTERRUPTED
+                                                       : replay->end);
 }
 
 /* Makes the attempt in a child process. Returns false if that has settled it,
@@ -245,7 +246,7 @@ static void try_seed(const struct artifact *artifact,
         enum replay_end end = (enum replay_end)make_attempt(&attempt.base);
         search->passed += end == REPLAY_PASSED ? 1 : 0;
         search->others += attempt.replay.end == REPLAY_OTHER ? 1 : 0;
-        search->breaches += attempt.replay.breach_step > 0 ? 1 : 0;
+        search->rule_violations += attempt.replay.violation_step > 0 ? 1 : 0;
         if (attempt.replay.end == REPLAY_SAME) {
             search->found = true;
             search->type = attempt.replay.failure.type;
@@ -387,9 +388,9 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
         sim_text_add(text, " %" PRIu64 " of them failed differently.",
                      search->others);
     }
-    if (!search->found && search->breaches > 0) {
+    if (!search->found && search->rule_violations > 0) {
         sim_text_add(text, " %" PRIu64 " of them broke the rule %s.",
-                     search->breaches, artifact->root_cause.rule);
+                     search->rule_violations, artifact->root_cause.rule);
     }
 }
 
@@ -415,11 +416,12 @@ static void add_root_cause(struct sim_text *text, const struct replay *replay)
                      ", so a fix changes the run from there on.",
                      root_cause->shown_in, root_cause->step);
     }
-    if (replay->breach_step > 0) {
+    if (replay->violation_step > 0) {
         sim_text_add(text,
                      " The run does not fail, but step %" PRIu64
                      " breaks the rule %s, as step %" PRIu64 " did before.",
-                     replay->breach_step, root_cause->rule, root_cause->step);
+                     replay->violation_step, root_cause->rule,
+                     root_cause->step);
     } else if (misses_guilty_step(replay)) {
         sim_text_add(text,
                      " The run does not fail, and keeps the rule %s, but it "

@@ -9,9 +9,9 @@
 
 /* A search tries other seeds for a failure whose run does not repeat. */
 struct replay_search {
-    uint64_t runs;     /* It is 0 if there was no search. */
-    uint64_t others;   /* So many runs failed another check. */
-    uint64_t breaches; /* So many runs broke the guilty step's rule. */
+    uint64_t runs;            /* It is 0 if there was no search. */
+    uint64_t others;          /* So many runs failed another check. */
+    uint64_t rule_violations; /* So many runs broke the guilty step's rule. */
     /* Runs that made the steps of the saved rate, and did not fail. */
     uint64_t passed;
     bool found;
@@ -26,9 +26,9 @@ struct replay {
     bool follows;           /* The file has decisions to follow. */
     struct sim_parting parting;
     struct root_cause root_cause; /* It is the file's. */
-    uint64_t breach_step; /* It first broke that rule now; 0 means none. */
-    struct rate rate;     /* The file's, if it holds for this node. */
-    bool same_hash;       /* It was the very same run. */
+    uint64_t violation_step; /* It first broke that rule now; 0 means none. */
+    struct rate rate;        /* The file's, if it holds for this node. */
+    bool same_hash;          /* It was the very same run. */
     /* raftsim has changed for this node since the file was saved. */
     bool raftsim_changed;
     bool binary_changed; /* The node names another build than the file. */

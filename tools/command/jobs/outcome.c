@@ -100,15 +100,15 @@ static void read_breaches(const cJSON *list, struct failed_run *failure)
     const cJSON *item;
     cJSON_ArrayForEach(item, list)
     {
-        struct run_breach breach = {.node = SIM_NONE};
+        struct rule_violation breach = {.node = SIM_NONE};
         uint64_t node = SIM_NONE;
         copy_text(item, "rule", breach.rule, sizeof breach.rule);
-        if (failure->n_breaches < SIM_MAX_BREACHES &&
+        if (failure->n_rule_violations < SIM_MAX_BREACHES &&
             json_number(json_member(item, "time_us"), &breach.time_us) &&
             json_number(json_member(item, "node"), &node) &&
             node <= SIM_MAX_NODES) {
             breach.node = (uint32_t)node;
-            failure->breaches[failure->n_breaches++] = breach;
+            failure->rule_violations[failure->n_rule_violations++] = breach;
         }
     }
 }

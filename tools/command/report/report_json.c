@@ -235,8 +235,8 @@ static void put_failure(struct sim_json_writer *json,
     sim_json_close_object(json);
 }
 
-static void put_breaches(struct sim_json_writer *json,
-                         const struct sim_result *result)
+static void put_rule_violations(struct sim_json_writer *json,
+                                const struct sim_result *result)
 {
     sim_json_open_list(json, "breaches");
     for (uint32_t i = 0; i < result->n_breaches; i++) {
@@ -258,8 +258,8 @@ static void put_search(struct sim_json_writer *json,
     if (search->others > 0) {
         sim_json_put_number(json, "failed_otherwise", search->others);
     }
-    if (search->breaches > 0) {
-        sim_json_put_number(json, "broke_rule", search->breaches);
+    if (search->rule_violations > 0) {
+        sim_json_put_number(json, "broke_rule", search->rule_violations);
     }
     if (search->found) {
         sim_json_put_seed(json, "seed", search->seed);
@@ -291,8 +291,9 @@ static void put_replay(struct sim_json_writer *json,
     if (replay->root_cause.step > 0) {
         sim_json_put_number(json, "guilty_step", replay->root_cause.step);
     }
-    if (replay->breach_step > 0) {
-        sim_json_put_number(json, "breaks_rule_in_step", replay->breach_step);
+    if (replay->violation_step > 0) {
+        sim_json_put_number(json, "breaks_rule_in_step",
+                            replay->violation_step);
     }
     if (replay->search.runs > 0) {
         put_search(json, &replay->search);
@@ -380,7 +381,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     failure_of(&failure, result, report->differs);
     put_failure(json, &failure);
     if (result->n_breaches > 0) {
-        put_breaches(json, result);
+        put_rule_violations(json, result);
     }
     json_put_if_any(json, "kept", report->kept);
     if (report->replay != NULL) {

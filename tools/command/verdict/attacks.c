@@ -103,8 +103,8 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
 }
 
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct run_breach *violation, const char *attack,
-                        uint32_t rival)
+                        const struct rule_violation *violation,
+                        const char *attack, uint32_t rival)
 {
     struct sim_scenario *scenario =
         sim_scenario_parse(base, strlen(base), &seed, NULL);

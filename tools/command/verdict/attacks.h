@@ -41,7 +41,7 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule);
  * violation, from 0; a single node is its own rival. Returns NULL if there are
  * not so many, or if the attack does not fit into the scenario. */
 char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct run_breach *violation, const char *attack,
-                        uint32_t rival);
+                        const struct rule_violation *violation,
+                        const char *attack, uint32_t rival);
 
 #endif

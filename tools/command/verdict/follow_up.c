@@ -26,7 +26,7 @@
 struct attack_origin {
     struct test_source source;
     uint64_t seed;
-    struct run_breach violation;
+    struct rule_violation violation;
 };
 
 /* A rule that runs have broken. Only the first that a run breaks makes a
@@ -56,7 +56,7 @@ struct attack_series {
 /* Adds the run, unless there is no room or its scenario has an origin. */
 static void add_origin(struct attack_origin *origins, uint32_t *count,
                        uint32_t room, const struct test_source *source,
-                       uint64_t seed, const struct run_breach *violation)
+                       uint64_t seed, const struct rule_violation *violation)
 {
     bool is_new = true;
     for (uint32_t i = 0; i < *count; i++) {
@@ -139,8 +139,8 @@ void test_note_broken_rules(struct test *test, const struct test_source *source,
                             const struct outcome *outcome)
 {
     const struct failed_run *failure = outcome->failure;
-    for (uint32_t i = 0; i < failure->n_breaches; i++) {
-        const struct run_breach *violation = &failure->breaches[i];
+    for (uint32_t i = 0; i < failure->n_rule_violations; i++) {
+        const struct rule_violation *violation = &failure->rule_violations[i];
         if (!strvec_has(&test->request.allow, violation->rule)) {
             struct test_broken_rule *broken =
                 broken_rule_of(test, violation->rule, failure->id.rule);
@@ -294,12 +294,12 @@ static bool take_attack(struct test_stage *self,
     struct outcome counted = *outcome;
     enum test_result result =
         failure != NULL ? test_result_of(&failure->id) : TEST_PASSED;
-    for (uint32_t i = 0; result == TEST_DEVIATES && i < failure->n_breaches;
-         i++) {
+    for (uint32_t i = 0;
+         result == TEST_DEVIATES && i < failure->n_rule_violations; i++) {
         if (source->file == NULL &&
-            strcmp(failure->breaches[i].rule, series->rule) == 0) {
+            strcmp(failure->rule_violations[i].rule, series->rule) == 0) {
             add_origin(series->staged, &series->n_staged, MAX_ORIGINS, source,
-                       outcome->seed, &failure->breaches[i]);
+                       outcome->seed, &failure->rule_violations[i]);
         }
     }
     if (result == TEST_UNSAFE) {

@@ -156,8 +156,9 @@ void test_take_run(struct test *test, const struct test_source *source,
             sim_format("%s %s", sentence, test_topics[topic].note);
         free(sentence);
     }
-    if (finding.result == TEST_UNSAFE && outcome->failure->n_breaches > 0) {
-        memcpy(finding.first_rule, outcome->failure->breaches[0].rule,
+    if (finding.result == TEST_UNSAFE &&
+        outcome->failure->n_rule_violations > 0) {
+        memcpy(finding.first_rule, outcome->failure->rule_violations[0].rule,
                sizeof finding.first_rule);
     }
     finding.runs[topic] = 1;

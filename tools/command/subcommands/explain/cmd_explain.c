@@ -137,7 +137,8 @@ static void print_paragraph(const char *title, const char *text, FILE *out)
 }
 
 /* Says that no step breaks a rule, as far as the rules could be checked. */
-static void print_no_breach(const struct explanation *explanation, FILE *out)
+static void print_no_rule_broken(const struct explanation *explanation,
+                                 FILE *out)
 {
     const struct runner_outcome *outcome = &explanation->outcome;
     struct scope scope = scope_of_run(
@@ -168,17 +169,17 @@ static void print_no_breach(const struct explanation *explanation, FILE *out)
 static void print_rule(const struct sim_why_story *story, bool is_violated,
                        FILE *out)
 {
-    const struct sim_why_line *breach = &story->breach;
+    const struct sim_why_line *violation = &story->breach;
     struct sim_text text = {0};
     sim_text_put(&text, story->rule);
     if (story->has_breach) {
         sim_text_add(&text, " Node %" PRIu32 " breaks it in step %" PRIu64,
-                     breach->node, breach->step);
+                     violation->node, violation->step);
         if (is_violated && !story->breach_on_path) {
             sim_text_put(&text, ", which was not traced to the violation");
         }
         if (!story->told) {
-            sim_text_add(&text, ": it %s", breach->text);
+            sim_text_add(&text, ": it %s", violation->text);
         }
         sim_text_put(&text, ".");
     }
@@ -321,7 +322,7 @@ static void print_story(const struct explanation *explanation,
     if (story->has_breach || (result->violated && story->rule != NULL)) {
         print_rule(story, result->violated, out);
     } else if (result->violated) {
-        print_no_breach(explanation, out);
+        print_no_rule_broken(explanation, out);
     }
 }
 

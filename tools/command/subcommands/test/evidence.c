@@ -131,8 +131,9 @@ static bool shows_defect(const struct failed_run *run,
                          const struct artifact *artifact)
 {
     bool shows = failure_equal(&run->id, &artifact->failure);
-    for (uint32_t i = 0; i < run->n_breaches; i++) {
-        shows |= strcmp(run->breaches[i].rule, artifact->root_cause.rule) == 0;
+    for (uint32_t i = 0; i < run->n_rule_violations; i++) {
+        shows |= strcmp(run->rule_violations[i].rule,
+                        artifact->root_cause.rule) == 0;
     }
     return shows;
 }
