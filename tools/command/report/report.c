@@ -394,14 +394,14 @@ void report_print(const struct report *report, FILE *out)
     if (description != NULL && !report->is_quiet) {
         terminal_wrap(out, description, 2, terminal_width(out));
     }
-    /* If a node broke the run off, its figures would only hide the error. */
+    /* If a node broke the run off, its metrics would only hide the error. */
     if (!runner_is_ended_by_node(result) && !report->is_quiet) {
         fputc('\n', out);
-        report_print_figures(report, out);
+        report_print_metrics(report, out);
         print_properties(out, report);
     }
     if (report->options->situations && report->options->simulation.checks) {
-        report_print_situations(result, out);
+        report_print_coverage(result, out);
     }
     print_last_steps(out, report);
     if (!report->is_quiet || report_is_too_idle(report)) {

@@ -80,10 +80,10 @@ void report_order_unmet(const struct sim_result *result,
                         uint32_t order[SIM_MAX_UNMET]);
 
 /* Prints each coverage point, and how often the run reached it. */
-void report_print_situations(const struct sim_result *result, FILE *out);
+void report_print_coverage(const struct sim_result *result, FILE *out);
 
 /* Returns how many coverage points a run reached. */
-uint32_t report_situations_reached(const struct sim_result *result);
+uint32_t report_points_reached(const struct sim_result *result);
 
 /* Prints the summary for programs: one JSON object on one line. */
 void report_print_json(const struct report *report, FILE *out);
@@ -118,11 +118,11 @@ bool report_can_be_explained(const struct report *report);
 /* Prints the remarks on what tested nothing, if any, under a title. */
 void report_print_remarks(const struct sim_remarks *remarks, FILE *out);
 
-/* The figures begin in this column, after two spaces and their labels. */
+/* The metrics begin in this column, after two spaces and their labels. */
 #define REPORT_INDENT 17
 
-/* Prints the column of figures (report_metrics.c). */
-void report_print_figures(const struct report *report, FILE *out);
+/* Prints the column of metrics (report_metrics.c). */
+void report_print_metrics(const struct report *report, FILE *out);
 
 /* These print what the seed drew (report_drawn.c): as lines of that column, as
  * comments at the head of a trace, and as a member of the line of JSON. */

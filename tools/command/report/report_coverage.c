@@ -1,10 +1,10 @@
-/* The situations that a run reached, for people. */
+/* The coverage points that a run reached, for people. */
 #include <inttypes.h>
 
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 
-uint32_t report_situations_reached(const struct sim_result *result)
+uint32_t report_points_reached(const struct sim_result *result)
 {
     uint32_t reached = 0;
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
@@ -13,7 +13,7 @@ uint32_t report_situations_reached(const struct sim_result *result)
     return reached;
 }
 
-void report_print_situations(const struct sim_result *result, FILE *out)
+void report_print_coverage(const struct sim_result *result, FILE *out)
 {
     fprintf(out, "\n  %-60s%18s\n", "coverage point", "times reached");
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {

@@ -34,7 +34,7 @@ static void put_reads(struct sim_json_writer *json,
     sim_json_put_number(json, "reads_timed_out", reads->timed_out);
 }
 
-static void put_figures(struct sim_json_writer *json,
+static void put_metrics(struct sim_json_writer *json,
                         const struct runner_outcome *outcome)
 {
     const struct sim_result *r = &outcome->result;
@@ -193,8 +193,8 @@ static void put_scope(struct sim_json_writer *json, const struct report *report)
     }
 }
 
-static void put_situations(struct sim_json_writer *json,
-                           const struct sim_result *result)
+static void put_coverage(struct sim_json_writer *json,
+                         const struct sim_result *result)
 {
     sim_json_open_object(json, "situations");
     for (unsigned i = 0; i < SIM_SITUATION_COUNT; i++) {
@@ -435,7 +435,7 @@ void report_print_json(const struct report *report, FILE *out)
         sim_json_put_bool(json, "raftsim_changed", true);
     }
     put_lacks(json, report);
-    put_figures(json, report->outcome);
+    put_metrics(json, report->outcome);
     if (!report->options->is_brief) {
         put_waits(json, result, report->scenario->nodes);
     }
@@ -443,7 +443,7 @@ void report_print_json(const struct report *report, FILE *out)
     put_properties(json, report, result);
     put_scope(json, report);
     if (!report->options->is_brief) {
-        put_situations(json, result);
+        put_coverage(json, result);
         report_put_drawn(json, report->scenario);
     }
     if (report->samples != NULL) {

@@ -1,4 +1,4 @@
-/* Prints the figures of a report, with a column of labels. */
+/* Prints the metrics of a report, with a column of labels. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -103,8 +103,8 @@ static void print_cluster(FILE *out, const struct sim_scenario *scenario,
     fputc('\n', out);
 }
 
-/* Prints the figures of optional features, if the run has any. */
-static void print_figures_of_features(FILE *out, const struct sim_result *r)
+/* Prints the metrics of optional features, if the run has any. */
+static void print_metrics_of_features(FILE *out, const struct sim_result *r)
 {
     if (r->configurations > 0) {
         print_counts(out, "members", 1,
@@ -246,8 +246,8 @@ static void print_lacks(FILE *out, const struct report *report)
 static void print_coverage(FILE *out, const struct sim_result *r)
 {
     print_label(out, "coverage");
-    fprintf(out, "%" PRIu32 " of %d points reached\n",
-            report_situations_reached(r), SIM_SITUATION_COUNT);
+    fprintf(out, "%" PRIu32 " of %d points reached\n", report_points_reached(r),
+            SIM_SITUATION_COUNT);
 }
 
 static void print_hash(FILE *out, const struct report *report)
@@ -266,7 +266,7 @@ static void print_hash(FILE *out, const struct report *report)
     }
 }
 
-void report_print_figures(const struct report *report, FILE *out)
+void report_print_metrics(const struct report *report, FILE *out)
 {
     const struct sim_scenario *scenario = report->scenario;
     const struct runner_outcome *outcome = report->outcome;
@@ -284,7 +284,7 @@ void report_print_figures(const struct report *report, FILE *out)
     if (shows_state) {
         print_state(out, r);
     }
-    print_figures_of_features(out, r);
+    print_metrics_of_features(out, r);
     print_counts(
         out, "clients", 4,
         (const char *const[]){"command|s", "answered", "read|s", "session|s"},
