@@ -26,7 +26,7 @@
 #define MAX_DECISIONS_BYTES ((size_t)128 << 20)
 
 /* How many of the steps that led to a failure are told. */
-#define STORY_STEPS 40u
+#define TRACE_STEPS 40u
 
 #ifdef __clang__
 #define COMPILER "clang " __clang_version__
@@ -36,42 +36,41 @@
 
 /* --- what happened -------------------------------------------------------- */
 
-/* Of a story, the lines about the world that a fault or a nemesis caused, and
+/* Of a trace, the lines about the world that a fault or a nemesis caused, and
  * the last steps. */
-struct witness {
+struct trace_tail {
     struct sim_trace_sink base;
     struct sim_json_writer faults; /* items of a list */
-    char *last[STORY_STEPS * 4];   /* lines, the latest at `next` - 1 */
+    char *last[TRACE_STEPS * 4];   /* lines, the latest at `next` - 1 */
     size_t next;
     const struct sim_simulation *simulation; /* once it is there */
     uint64_t last_step; /* of the run; what comes after it is left out */
 };
 
-static void witness_line(struct witness *witness, const char *line)
+static void add_line(struct trace_tail *tail, const char *line)
 {
-    size_t index = witness->next++ % (sizeof witness->last / sizeof(char *));
-    free(witness->last[index]);
-    witness->last[index] = sim_strdup(line);
-    if (witness->simulation != NULL &&
-        sim_simulation_traces_fault(witness->simulation)) {
-        sim_json_put_text(&witness->faults, NULL, line);
+    size_t index = tail->next++ % (sizeof tail->last / sizeof(char *));
+    free(tail->last[index]);
+    tail->last[index] = sim_strdup(line);
+    if (tail->simulation != NULL &&
+        sim_simulation_traces_fault(tail->simulation)) {
+        sim_json_put_text(&tail->faults, NULL, line);
     }
 }
 
-static void witness_record(struct sim_trace_sink *base, const char *text,
-                           size_t size)
+static void add_lines(struct sim_trace_sink *base, const char *text,
+                      size_t size)
 {
-    struct witness *witness = (struct witness *)base;
-    if (witness->simulation != NULL &&
-        sim_simulation_whereabouts(witness->simulation).step >
-            witness->last_step) {
+    struct trace_tail *tail = (struct trace_tail *)base;
+    if (tail->simulation != NULL &&
+        sim_simulation_whereabouts(tail->simulation).step > tail->last_step) {
         return;
     }
     while (size > 0) {
         const char *end = memchr(text, '\n', size);
         size_t length = end == NULL ? size : (size_t)(end - text);
         char *line = sim_format("%.*s", (int)length, text);
-        witness_line(witness, line);
+        add_line(tail, line);
         free(line);
         length += end == NULL ? 0 : 1;
         text += length;
@@ -79,24 +78,24 @@ static void witness_record(struct sim_trace_sink *base, const char *text,
     }
 }
 
-static void put_last_steps(const struct witness *witness,
+static void put_last_steps(const struct trace_tail *tail,
                            struct sim_json_writer *writer)
 {
-    size_t room = sizeof witness->last / sizeof(char *);
-    size_t first = witness->next > room ? witness->next - room : 0;
+    size_t room = sizeof tail->last / sizeof(char *);
+    size_t first = tail->next > room ? tail->next - room : 0;
     sim_json_open_list(writer, "last_steps");
-    for (size_t i = first; i < witness->next; i++) {
-        sim_json_put_text(writer, NULL, witness->last[i % room]);
+    for (size_t i = first; i < tail->next; i++) {
+        sim_json_put_text(writer, NULL, tail->last[i % room]);
     }
     sim_json_close_list(writer);
 }
 
-static void witness_clear(struct witness *witness)
+static void clear_tail(struct trace_tail *tail)
 {
-    for (size_t i = 0; i < sizeof witness->last / sizeof(char *); i++) {
-        free(witness->last[i]);
+    for (size_t i = 0; i < sizeof tail->last / sizeof(char *); i++) {
+        free(tail->last[i]);
     }
-    sim_json_writer_clear(&witness->faults);
+    sim_json_writer_clear(&tail->faults);
 }
 
 /* --- the file ------------------------------------------------------------- */
@@ -261,18 +260,18 @@ static void put_scenario(struct sim_json_writer *writer,
     free(expanded);
 }
 
-/* The run once more, with its decisions and its story; if it does not repeat,
+/* The run once more, with its decisions and its trace; if it does not repeat,
  * for not much longer than it was. Returns its guilty step. */
 static struct root_cause record(const struct sim_scenario *scenario,
                                 const struct runner_options *options,
                                 const struct sim_result *first,
                                 struct sim_recording *recording,
-                                struct witness *witness,
+                                struct trace_tail *tail,
                                 struct sim_result *result)
 {
     struct sim_options again = options->simulation;
     again.recording = recording;
-    again.trace = &witness->base;
+    again.trace = &tail->base;
     again.trace_format = SIM_TRACE_STORY;
     again.trace_from_step = 0;
     again.explain = root_cause_is_affordable(scenario, first);
@@ -282,8 +281,8 @@ static struct root_cause record(const struct sim_scenario *scenario,
     struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;
-    witness->simulation = simulation;
-    witness->last_step = broken ? UINT64_MAX : first->steps;
+    tail->simulation = simulation;
+    tail->last_step = broken ? UINT64_MAX : first->steps;
     while (sim_simulation_advance(simulation, UINT64_MAX) ==
            SIM_VERDICT_RUNNING) {
     }
@@ -330,12 +329,12 @@ char *artifact_save(const char *directory, const char *file,
     struct sim_scenario *scenario =
         sim_scenario_parse(text->bytes, text->size, &seed, NULL);
     struct sim_recording *recording = sim_recording_new();
-    struct witness witness = {.base.line = witness_record};
+    struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
     struct sim_result result;
     struct failure failure;
-    struct root_cause root_cause = record(scenario, options, &outcome->result,
-                                          recording, &witness, &result);
+    struct root_cause root_cause =
+        record(scenario, options, &outcome->result, recording, &tail, &result);
     bool repeats = !differs && (result.hash == outcome->result.hash ||
                                 runner_is_ended_by_node(&outcome->result));
     failure_of(&failure, &outcome->result, !repeats);
@@ -349,15 +348,14 @@ char *artifact_save(const char *directory, const char *file,
         put_root_cause(&writer, &root_cause);
     }
     sim_json_open_list(&writer, "faults");
-    if (witness.faults.size > 0) {
-        sim_json_put_raw(&writer, NULL, witness.faults.text,
-                         witness.faults.size);
+    if (tail.faults.size > 0) {
+        sim_json_put_raw(&writer, NULL, tail.faults.text, tail.faults.size);
     }
     sim_json_close_list(&writer);
-    put_last_steps(&witness, &writer);
+    put_last_steps(&tail, &writer);
     put_scenario(&writer, text, seed);
     put_decisions(&writer, recording);
-    witness_clear(&witness);
+    clear_tail(&tail);
     sim_recording_free(recording);
     sim_scenario_free(scenario);
     return finish(directory, &writer,
@@ -370,13 +368,13 @@ char *artifact_save_unrecorded(const char *directory, const char *file,
                                const struct failure *failure,
                                const char *message, const char *last_steps)
 {
-    struct witness witness = {.base.line = witness_record};
+    struct trace_tail tail = {.base.line = add_lines};
     struct sim_json_writer writer = {.text = NULL};
-    witness_record(&witness.base, last_steps, strlen(last_steps));
+    add_lines(&tail.base, last_steps, strlen(last_steps));
     begin(&writer, file, seed, limits, failure, message);
-    put_last_steps(&witness, &writer);
+    put_last_steps(&tail, &writer);
     put_scenario(&writer, text, seed);
-    witness_clear(&witness);
+    clear_tail(&tail);
     return finish(directory, &writer,
                   artifact_path(directory, file, text, seed, failure->what));
 }

@@ -27,11 +27,11 @@ struct root_cause root_cause_find(struct sim_simulation *simulation)
     const struct sim_result *result = sim_simulation_result(simulation);
     struct sim_blame blame = {.rule = result->rule,
                               .led_there = result->rule != NULL};
-    struct sim_why_story story;
+    struct sim_why_story narrative;
     struct root_cause root_cause = {0};
-    if (sim_simulation_tell_why(simulation, 0, &story)) {
-        sim_simulation_blame(simulation, &story, &blame);
-        sim_why_story_free(&story);
+    if (sim_simulation_tell_why(simulation, 0, &narrative)) {
+        sim_simulation_blame(simulation, &narrative, &blame);
+        sim_why_story_free(&narrative);
     }
     const char *rule = blame.led_there ? blame.rule : NULL;
     if (!blame.led_there && result->violated &&

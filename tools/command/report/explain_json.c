@@ -44,19 +44,19 @@ static void put_line(struct sim_json_writer *json, const char *name,
     sim_json_close_object(json);
 }
 
-static void put_story(struct sim_json_writer *json,
-                      const struct sim_why_story *story)
+static void put_narrative(struct sim_json_writer *json,
+                          const struct sim_why_story *narrative)
 {
-    sim_json_put_bool(json, "traced", story->told);
+    sim_json_put_bool(json, "traced", narrative->told);
     sim_json_open_list(json, "steps");
-    for (size_t i = 0; i < story->n_lines; i++) {
-        put_line(json, NULL, &story->lines[i]);
+    for (size_t i = 0; i < narrative->n_lines; i++) {
+        put_line(json, NULL, &narrative->lines[i]);
     }
     sim_json_close_list(json);
-    sim_json_put_number(json, "steps_left_out", story->n_left_out);
-    put_text_or_null(json, "rule", story->rule);
-    if (story->has_breach) {
-        put_line(json, "first_breach", &story->breach);
+    sim_json_put_number(json, "steps_left_out", narrative->n_left_out);
+    put_text_or_null(json, "rule", narrative->rule);
+    if (narrative->has_breach) {
+        put_line(json, "first_breach", &narrative->breach);
     } else {
         sim_json_put_null(json, "first_breach");
     }
@@ -81,7 +81,7 @@ static void put_inevitability(struct sim_json_writer *json,
 
 void explain_put_members(struct sim_json_writer *json, const char *path,
                          const struct runner_outcome *outcome,
-                         const struct sim_why_story *story,
+                         const struct sim_why_story *narrative,
                          const struct sim_remarks *remarks,
                          const struct inevitability *inevitability,
                          const char *repeat)
@@ -108,8 +108,8 @@ void explain_put_members(struct sim_json_writer *json, const char *path,
         sim_json_put_text(json, "in_the_way",
                           outcome->obstacles[SIM_OBSTACLE_TO_PROGRESS]);
     }
-    if (story != NULL) {
-        put_story(json, story);
+    if (narrative != NULL) {
+        put_narrative(json, narrative);
     }
     if (remarks != NULL) {
         result_json_put_remarks(json, "remarks", remarks);

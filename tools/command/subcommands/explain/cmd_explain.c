@@ -113,18 +113,18 @@ static void print_line(const struct sim_why_line *line, FILE *out)
                   TEXT_COLUMN, terminal_width(out));
 }
 
-static void print_path(const struct sim_why_story *story, FILE *out)
+static void print_path(const struct sim_why_story *narrative, FILE *out)
 {
     fprintf(out, "\n%13s %8s  node\n", "time, s", "step");
-    for (size_t i = 0; i < story->n_lines; i++) {
-        print_line(&story->lines[i], out);
+    for (size_t i = 0; i < narrative->n_lines; i++) {
+        print_line(&narrative->lines[i], out);
     }
-    if (story->n_left_out > 0) {
+    if (narrative->n_left_out > 0) {
         fprintf(out,
                 "\n  %zu less relevant line%s %s left out; --all shows %s.\n",
-                story->n_left_out, story->n_left_out == 1 ? "" : "s",
-                story->n_left_out == 1 ? "is" : "are",
-                story->n_left_out == 1 ? "it" : "them");
+                narrative->n_left_out, narrative->n_left_out == 1 ? "" : "s",
+                narrative->n_left_out == 1 ? "is" : "are",
+                narrative->n_left_out == 1 ? "it" : "them");
     }
 }
 
@@ -166,19 +166,19 @@ static void print_no_rule_broken(const struct explanation *explanation,
 }
 
 /* Prints the rule, and which step breaks it. The step's own line says how. */
-static void print_rule(const struct sim_why_story *story, bool is_violated,
+static void print_rule(const struct sim_why_story *narrative, bool is_violated,
                        FILE *out)
 {
-    const struct sim_why_line *violation = &story->breach;
+    const struct sim_why_line *violation = &narrative->breach;
     struct sim_text text = {0};
-    sim_text_put(&text, story->rule);
-    if (story->has_breach) {
+    sim_text_put(&text, narrative->rule);
+    if (narrative->has_breach) {
         sim_text_add(&text, " Node %" PRIu32 " breaks it in step %" PRIu64,
                      violation->node, violation->step);
-        if (is_violated && !story->breach_on_path) {
+        if (is_violated && !narrative->breach_on_path) {
             sim_text_put(&text, ", which was not traced to the violation");
         }
-        if (!story->told) {
+        if (!narrative->told) {
             sim_text_add(&text, ": it %s", violation->text);
         }
         sim_text_put(&text, ".");
@@ -207,14 +207,15 @@ static void print_headline(const struct explanation *explanation, FILE *out)
 
 /* Prints the property too, unless a rule says what should have happened. */
 static void print_violation(const struct runner_outcome *outcome,
-                            const struct sim_why_story *story, FILE *out)
+                            const struct sim_why_story *narrative, FILE *out)
 {
     const struct sim_violation *violation = &outcome->result.violation;
     struct sim_phrase title =
         sim_phrase("What was violated, in step %" PRIu64, violation->step);
     print_paragraph(title.text, violation->text, out);
     report_print_obstacle(outcome, SIM_OBSTACLE_TO_PROGRESS, out);
-    if (story->rule == NULL || (story->has_breach && !story->breach_on_path)) {
+    if (narrative->rule == NULL ||
+        (narrative->has_breach && !narrative->breach_on_path)) {
         print_paragraph("The property says",
                         sim_property_text(violation->property), out);
     }
@@ -227,14 +228,14 @@ static void print_last_steps(const struct explanation *explanation, FILE *out)
     if (explanation->subject.artifact.recording != NULL) {
         sim_recording_follow(explanation->subject.artifact.recording);
     }
-    char *story = runner_last_steps(
+    char *narrative = runner_last_steps(
         explanation->subject.scenario, &explanation->subject.runner,
         &explanation->outcome, REPORT_LAST_STEPS, &differs);
     fputs("\n  The failure could not be traced back; these are the last "
           "steps:\n\n",
           out);
-    fputs(story != NULL ? story : "", out);
-    free(story);
+    fputs(narrative != NULL ? narrative : "", out);
+    free(narrative);
 }
 
 /* Returns whether the expectation needs no words: the violation came before it
@@ -276,40 +277,40 @@ static void print_unmet(const struct runner_outcome *outcome, FILE *out)
 }
 
 static void print_missed(const struct explanation *explanation,
-                         const struct sim_why_story *story, FILE *out)
+                         const struct sim_why_story *narrative, FILE *out)
 {
     if (explanation->outcome.result.rule != NULL) {
         print_headline(explanation, out);
     }
-    if (story->told) {
-        print_path(story, out);
+    if (narrative->told) {
+        print_path(narrative, out);
     }
     if (has_unmet(&explanation->outcome.result)) {
         print_unmet(&explanation->outcome, out);
     }
-    if (story->rule != NULL) {
-        print_rule(story, false, out);
+    if (narrative->rule != NULL) {
+        print_rule(narrative, false, out);
     }
 }
 
-static void print_story(const struct explanation *explanation,
-                        const struct sim_why_story *story, FILE *out)
+static void print_narrative(const struct explanation *explanation,
+                            const struct sim_why_story *narrative, FILE *out)
 {
     const struct sim_result *result = &explanation->outcome.result;
     if (!result->violated && result->verdict != SIM_VERDICT_CONTRACT) {
-        print_missed(explanation, story, out);
+        print_missed(explanation, narrative, out);
         return;
     }
     if (result->violated) {
         print_headline(explanation, out);
     }
-    if (story->told) {
-        print_path(story, out);
+    if (narrative->told) {
+        print_path(narrative, out);
     } else {
         print_last_steps(explanation, out);
     }
     if (result->violated) {
-        print_violation(&explanation->outcome, story, out);
+        print_violation(&explanation->outcome, narrative, out);
     } else {
         print_paragraph(result->headline[0] != '\0'
                             ? result->headline
@@ -319,8 +320,9 @@ static void print_story(const struct explanation *explanation,
     if (has_unmet(result)) {
         print_unmet(&explanation->outcome, out);
     }
-    if (story->has_breach || (result->violated && story->rule != NULL)) {
-        print_rule(story, result->violated, out);
+    if (narrative->has_breach ||
+        (result->violated && narrative->rule != NULL)) {
+        print_rule(narrative, result->violated, out);
     } else if (result->violated) {
         print_no_rule_broken(explanation, out);
     }
@@ -429,13 +431,13 @@ static void print_nothing(const struct explanation *explanation, FILE *out)
 /* --- the run -------------------------------------------------------------- */
 
 static void explain_as_json(const struct explanation *explanation,
-                            const struct sim_why_story *story, FILE *out)
+                            const struct sim_why_story *narrative, FILE *out)
 {
     struct sim_json_writer json = {.text = NULL};
     char *repeat = subject_repeat(&explanation->subject);
     sim_json_open_object(&json, NULL);
     explain_put_members(&json, explanation->subject.path, &explanation->outcome,
-                        story, explanation->subject.runner.remarks,
+                        narrative, explanation->subject.runner.remarks,
                         &explanation->inevitability, repeat);
     diagnosis_put(&json, &explanation->diagnosis);
     report_put_implementation(&json, &explanation->subject.runner);
@@ -444,15 +446,15 @@ static void explain_as_json(const struct explanation *explanation,
 }
 
 static void explain_as_text(const struct explanation *explanation,
-                            const struct sim_why_story *story, FILE *out)
+                            const struct sim_why_story *narrative, FILE *out)
 {
     print_title(explanation, out);
-    if (story == NULL) {
+    if (narrative == NULL) {
         print_nothing(explanation, out);
         report_print_remarks(&explanation->remarks, out);
         return;
     }
-    print_story(explanation, story, out);
+    print_narrative(explanation, narrative, out);
     print_source(&explanation->diagnosis, explanation->all, out);
     if (explanation->when) {
         print_inevitability(&explanation->inevitability, out);
@@ -465,10 +467,10 @@ static void explain_as_text(const struct explanation *explanation,
 
 static void explain_as_mermaid(const struct subject *subject,
                                const char *message,
-                               const struct sim_why_story *story, FILE *out)
+                               const struct sim_why_story *narrative, FILE *out)
 {
     char *implementation = report_implementation(&subject->runner);
-    explain_print_mermaid(message, implementation, story, out);
+    explain_print_mermaid(message, implementation, narrative, out);
     free(implementation);
 }
 
@@ -486,7 +488,7 @@ static enum exit_code explain(struct isolated_work *self)
 {
     struct explanation *explanation = (struct explanation *)self;
     struct progress_bar bar;
-    struct sim_why_story story;
+    struct sim_why_story narrative;
     runner_catch_interrupt();
     progress_bar_start(&bar);
     explanation->subject.runner.remarks =
@@ -494,7 +496,7 @@ static enum exit_code explain(struct isolated_work *self)
                                                        : NULL;
     bool is_explained = runner_explain(
         explanation->subject.scenario, &explanation->subject.runner, &bar,
-        explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &story);
+        explanation->all ? 0 : USUAL_LINES, &explanation->outcome, &narrative);
     if (explanation->format != AS_MERMAID) {
         explanation->diagnosis =
             diagnosis_make(explanation->subject.scenario,
@@ -508,19 +510,19 @@ static enum exit_code explain(struct isolated_work *self)
     }
     switch (explanation->format) {
     case AS_TEXT:
-        explain_as_text(explanation, is_explained ? &story : NULL, stdout);
+        explain_as_text(explanation, is_explained ? &narrative : NULL, stdout);
         break;
     case AS_JSON:
-        explain_as_json(explanation, is_explained ? &story : NULL, stdout);
+        explain_as_json(explanation, is_explained ? &narrative : NULL, stdout);
         break;
     case AS_MERMAID:
         explain_as_mermaid(&explanation->subject,
                            failure_message(&explanation->outcome.result),
-                           is_explained ? &story : NULL, stdout);
+                           is_explained ? &narrative : NULL, stdout);
         break;
     }
     if (is_explained) {
-        sim_why_story_free(&story);
+        sim_why_story_free(&narrative);
     }
     diagnosis_clear(&explanation->diagnosis);
     return exit_code_of(&explanation->outcome.result);

@@ -39,11 +39,11 @@ static void print_note(const char *text, size_t columns, FILE *out)
 
 /* --- participants --------------------------------------------------------- */
 
-static struct sim_set nodes_of(const struct sim_why_story *story)
+static struct sim_set nodes_of(const struct sim_why_story *narrative)
 {
     struct sim_set nodes = {{0}};
-    for (size_t i = 0; story != NULL && i < story->n_lines; i++) {
-        const struct sim_why_line *line = &story->lines[i];
+    for (size_t i = 0; narrative != NULL && i < narrative->n_lines; i++) {
+        const struct sim_why_line *line = &narrative->lines[i];
         if (line->node != SIM_NONE) {
             sim_set_add(&nodes, line->node);
         }
@@ -100,9 +100,9 @@ static void print_line(const struct sim_why_line *line,
 }
 
 void explain_print_mermaid(const char *message, const char *implementation,
-                           const struct sim_why_story *story, FILE *out)
+                           const struct sim_why_story *narrative, FILE *out)
 {
-    struct sim_set nodes = nodes_of(story);
+    struct sim_set nodes = nodes_of(narrative);
     fputs("sequenceDiagram\n", out);
     SIM_SET_FOR_EACH (node, &nodes) {
         fprintf(out, "    participant n%" PRIu32 " as node %" PRIu32 "\n", node,
@@ -110,8 +110,8 @@ void explain_print_mermaid(const char *message, const char *implementation,
     }
     print_over_all(&nodes, out);
     print_note(implementation, COLUMNS_OF_ALL, out);
-    for (size_t i = 0; story != NULL && i < story->n_lines; i++) {
-        print_line(&story->lines[i], &nodes, out);
+    for (size_t i = 0; narrative != NULL && i < narrative->n_lines; i++) {
+        print_line(&narrative->lines[i], &nodes, out);
     }
     print_over_all(&nodes, out);
     print_note(message[0] != '\0' ? message : "The run went as expected.",

@@ -9,8 +9,8 @@
 
 /* Prints the nodes side by side with the steps from top to bottom.
  * `implementation` stands above them, and `message`, what went wrong or "",
- * below. `story` may be NULL. */
+ * below. `narrative` may be NULL. */
 void explain_print_mermaid(const char *message, const char *implementation,
-                           const struct sim_why_story *story, FILE *out);
+                           const struct sim_why_story *narrative, FILE *out);
 
 #endif

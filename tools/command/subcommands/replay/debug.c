@@ -60,10 +60,10 @@ static enum exit_code find(struct isolated_work *self)
     struct finding *finding = (struct finding *)self;
     const struct sim_scenario *scenario = finding->artifact->scenario;
     struct runner_outcome outcome;
-    struct sim_why_story story;
+    struct sim_why_story narrative;
     if (runner_explain(scenario, &finding->options, NULL, 0, &outcome,
-                       &story)) {
-        sim_why_story_free(&story);
+                       &narrative)) {
+        sim_why_story_free(&narrative);
     }
     struct diagnosis diagnosis =
         diagnosis_make(scenario, &finding->options, &outcome);
