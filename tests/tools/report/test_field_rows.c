@@ -20,15 +20,15 @@ static const struct field rows[] = {
     {"runs", FIELD_NUMBER, AT(runs), FIELD_REQUIRED, .merge = FIELD_SUM},
     {"longest", FIELD_NUMBER, AT(longest), FIELD_IF_SET, .merge = FIELD_MAX},
     {"limit", FIELD_NUMBER, AT(limit), FIELD_IF_SET | FIELD_CHECKED, .unset = 9,
-     .misfit = "limit"},
+     .mismatch = "limit"},
     {"seed", FIELD_SEED, AT(seed), FIELD_IF_SET},
     {"hash", FIELD_HASH, AT(hash), FIELD_IF_SET},
     {"any", FIELD_FLAG, AT(any), FIELD_IF_SET, .merge = FIELD_ANY},
     {"all", FIELD_FLAG, AT(all), FIELD_IF_SET, .merge = FIELD_ALL},
-    {"line", FIELD_LINE, AT(line), FIELD_IF_SET, .misfit = "line"},
+    {"line", FIELD_LINE, AT(line), FIELD_IF_SET, .mismatch = "line"},
     {"name", FIELD_CHARS, AT(name), FIELD_IF_SET},
     {"words", FIELD_STRINGS, AT(strings), FIELD_IF_SET | FIELD_CHECKED,
-     .misfit = "words"},
+     .mismatch = "words"},
     {"features", FIELD_FEATURES, AT(features), FIELD_IF_SET,
      .merge = FIELD_ANY},
     {0},
@@ -101,14 +101,14 @@ Test(field_rows, merge_alike_in_both_orders)
         struct sample b;
         cr_assert(parse(texts[first], &a));
         cr_assert(parse(texts[1 - first], &b));
-        cr_expect_null(field_rows_misfit(rows, &a, &b));
+        cr_expect_null(field_rows_mismatch(rows, &a, &b));
         field_rows_merge(rows, &a, &b);
         expect_written(&a, "{\"runs\":3,\"longest\":5,\"any\":true,"
                            "\"features\":[\"snapshots\"]}");
     }
 }
 
-Test(field_rows, name_the_first_misfit)
+Test(field_rows, name_the_first_mismatch)
 {
     static const char *const list[][2] = {
         {"{\"runs\":1,\"limit\":8,\"line\":\"b\"}", "limit"},
@@ -121,7 +121,7 @@ Test(field_rows, name_the_first_misfit)
     for (size_t i = 0; i < sizeof list / sizeof *list; i++) {
         struct sample b;
         cr_assert(parse(list[i][0], &b));
-        cr_expect_str_eq(field_rows_misfit(rows, &a, &b), list[i][1]);
+        cr_expect_str_eq(field_rows_mismatch(rows, &a, &b), list[i][1]);
         clear(&b);
     }
     clear(&a);

@@ -206,13 +206,13 @@ bool field_rows_read(const cJSON *object, const struct field *rows, void *owner)
 
 /* --- merging -------------------------------------------------------------- */
 
-const char *field_rows_misfit(const struct field *rows, const void *owner,
-                              const void *other)
+const char *field_rows_mismatch(const struct field *rows, const void *owner,
+                                const void *other)
 {
     for (const struct field *row = rows; row->key != NULL; row++) {
-        if (row->misfit != NULL &&
+        if (row->mismatch != NULL &&
             !is_same(row, field_of(row, owner), field_of(row, other))) {
-            return row->misfit;
+            return row->mismatch;
         }
     }
     return NULL;

@@ -56,7 +56,7 @@ struct field {
     uint64_t unset; /* FIELD_IF_SET leaves this number out. */
     enum field_merge merge;
     /* If the row has this message, reports that differ here are not merged. */
-    const char *misfit;
+    const char *mismatch;
 };
 
 #define FIELD_AT(type, field)                                                  \
@@ -78,9 +78,9 @@ void field_rows_put_object(struct sim_json_writer *json, const char *key,
 bool field_rows_read(const cJSON *object, const struct field *rows,
                      void *owner);
 
-/* Returns the first `misfit` of a row in which the two differ, or NULL. */
-const char *field_rows_misfit(const struct field *rows, const void *owner,
-                              const void *other);
+/* Returns the first `mismatch` of a row in which the two differ, or NULL. */
+const char *field_rows_mismatch(const struct field *rows, const void *owner,
+                                const void *other);
 
 /* Merges the fields of `other` into those of `owner`. */
 void field_rows_merge(const struct field *rows, void *owner, const void *other);

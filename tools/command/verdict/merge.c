@@ -7,7 +7,7 @@ static const char *mismatch(const struct test_verdict *verdict,
                             const struct test_verdict *other)
 {
     const char *problem =
-        field_rows_misfit(test_verdict_fields, verdict, other);
+        field_rows_mismatch(test_verdict_fields, verdict, other);
     /* A different floor is reported first, unless a different node explains it.
      */
     if (problem != test_other_node && memcmp(verdict->required, other->required,

@@ -19,23 +19,24 @@
 const struct field sweep_report_fields[] = {
     {"by_time", FIELD_FLAG, AT(by_time)},
     {"node", FIELD_TEXT, AT(node),
-     .misfit =
+     .mismatch =
          "it ran another Raft implementation (--node) than the other reports"},
     {"substituted", FIELD_STRINGS, AT(substituted),
      FIELD_IF_SET | FIELD_CHECKED,
-     .misfit = "its node was built with other libraries than that of the other "
-               "reports"},
+     .mismatch =
+         "its node was built with other libraries than that of the other "
+         "reports"},
     {"guesses", FIELD_STRINGS, AT(guesses), FIELD_IF_SET,
      .merge = FIELD_GUESSES},
     {"double_check", FIELD_SEED, AT(double_check), FIELD_IF_SET | FIELD_CHECKED,
-     .misfit =
+     .mismatch =
          "it ran other seeds twice (--double-check) than the other reports"},
     {"guided", FIELD_FLAG, AT(guided), FIELD_IF_SET,
-     .misfit =
+     .mismatch =
          "a guided sweep (--guided) cannot be joined with one that is not"},
     {"single", FIELD_FLAG, AT(single), FIELD_IF_SET,
-     .misfit = "its nodes are programs, and those of the other reports are "
-               "not, or the other way round"},
+     .mismatch = "its nodes are programs, and those of the other reports are "
+                 "not, or the other way round"},
     {0},
 };
 
@@ -45,19 +46,19 @@ static const char other_limits[] =
 
 const struct field sweep_limit_fields[] = {
     {"steps", FIELD_NUMBER, AT(max_steps), FIELD_IF_SET | FIELD_CHECKED,
-     .unset = SIM_UNLIMITED, .misfit = other_limits},
+     .unset = SIM_UNLIMITED, .mismatch = other_limits},
     {"virtual_time_us", FIELD_NUMBER, AT(max_time_us),
-     FIELD_IF_SET | FIELD_CHECKED, .misfit = other_limits},
+     FIELD_IF_SET | FIELD_CHECKED, .mismatch = other_limits},
     {0},
 };
 
 /* The scenario's path is printed after each misfit. */
 const struct field sweep_scenario_fields[] = {
     {"path", FIELD_TEXT, SCENARIO_AT(path), FIELD_REQUIRED,
-     .misfit =
+     .mismatch =
          "the other reports do not have this scenario at this position: "},
     {"hash", FIELD_HASH, SCENARIO_AT(hash), FIELD_REQUIRED,
-     .misfit = "the scenario file differs from that of the other reports: "},
+     .mismatch = "the scenario file differs from that of the other reports: "},
     {"shrunk_with", FIELD_TEXT, SCENARIO_AT(shrunk_with), FIELD_IF_SET},
     {"lacks", FIELD_FEATURES, SCENARIO_AT(lacks), FIELD_IF_SET,
      .merge = FIELD_ANY},

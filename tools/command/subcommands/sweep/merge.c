@@ -24,8 +24,8 @@ static bool same_scenarios(const struct sweep_report *report,
     }
     for (uint32_t i = 0; i < report->n_scenarios; i++) {
         const struct sweep_scenario *b = &other->scenarios[i];
-        const char *problem =
-            field_rows_misfit(sweep_scenario_fields, &report->scenarios[i], b);
+        const char *problem = field_rows_mismatch(sweep_scenario_fields,
+                                                  &report->scenarios[i], b);
         if (problem != NULL) {
             return refuse(path, problem, b->path);
         }
@@ -37,9 +37,10 @@ static bool same_scenarios(const struct sweep_report *report,
 static const char *misfit(const struct sweep_report *report,
                           const struct sweep_report *other)
 {
-    const char *problem = field_rows_misfit(sweep_limit_fields, report, other);
+    const char *problem =
+        field_rows_mismatch(sweep_limit_fields, report, other);
     if (problem == NULL) {
-        problem = field_rows_misfit(sweep_report_fields, report, other);
+        problem = field_rows_mismatch(sweep_report_fields, report, other);
     }
     if (problem != NULL) {
         return problem;
