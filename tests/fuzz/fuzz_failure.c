@@ -18,15 +18,15 @@ static void replay(struct artifact *artifact)
                                   .max_time_us = artifact->max_time_us,
                                   .recording = artifact->recording};
     struct replay printed = {.end = REPLAY_OTHER,
-                             .follows = artifact->recording != NULL};
-    if (printed.follows) {
+                             .has_recording = artifact->recording != NULL};
+    if (printed.has_recording) {
         sim_recording_follow(artifact->recording);
     }
     struct sim_simulation *simulation =
         sim_simulation_new(artifact->scenario, &options);
     sim_simulation_advance(simulation, EVENTS);
-    if (printed.follows) {
-        printed.parting = artifact->recording->parting;
+    if (printed.has_recording) {
+        printed.divergence = artifact->recording->parting;
     }
     replay_print(artifact, &printed, "a node", stdout);
     sim_simulation_free(simulation);

@@ -78,12 +78,14 @@ Test(failure, an_old_name_matches_and_waives_what_it_stood_for)
     struct failure ended;
     struct failure other;
     struct strvec names = {0};
-    failure_from(&old, "contract", "contract.step_refused_input", "");
-    failure_from(&term, "snapshot_of_committed",
-                 "snapshot_of_committed.snapshot_has_wrong_term", "");
-    failure_from(&ended, "contract", "node.ended", "");
-    failure_from(&other, "snapshot_of_committed",
-                 "snapshot_of_committed.snapshot_went_back", "");
+    failure_read_identifier(&old, "contract", "contract.step_refused_input",
+                            "");
+    failure_read_identifier(&term, "snapshot_of_committed",
+                            "snapshot_of_committed.snapshot_has_wrong_term",
+                            "");
+    failure_read_identifier(&ended, "contract", "node.ended", "");
+    failure_read_identifier(&other, "snapshot_of_committed",
+                            "snapshot_of_committed.snapshot_went_back", "");
     cr_expect_str_eq(ended.check, "node.ended");
     cr_expect_not(failure_equal(&old, &term), "today's checks differ");
     cr_expect_not(failure_equal(&ended, &old));

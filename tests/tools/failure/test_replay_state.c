@@ -71,7 +71,7 @@ Test(replay_state, without_a_guilty_step_only_the_same_run_shows_a_fix)
 Test(replay_state, a_fix_passes_the_guilty_step_and_a_clean_search)
 {
     const struct replay_facts fix = {.end = REPLAY_PASSED,
-                                     .follows = true,
+                                     .has_recording = true,
                                      .diverged_at = 8,
                                      .guilty_step = 7,
                                      .is_search_clean = true};

@@ -133,21 +133,21 @@ struct source_trace tracing_replay(const struct sim_scenario *scenario,
 {
     const struct sim_result *first = &outcome->result;
     struct replay replay = {{wants, take}, &outcome->blame, .simulation = NULL};
-    struct sim_options again = options->simulation;
-    bool has_ending = program_watches_ends(again.node_type) &&
+    struct sim_options rerun = options->simulation;
+    bool has_ending = program_watches_ends(rerun.node_type) &&
                       first->verdict != SIM_VERDICT_AS_EXPECTED;
     replay.last_step = has_ending ? first->steps : UINT64_MAX;
     if (first->is_silent ||
-        !(has_ending || (program_watches(again.node_type) &&
+        !(has_ending || (program_watches(rerun.node_type) &&
                          has_steps_to_trace(&outcome->blame)))) {
         return replay.trace;
     }
-    again.trace = NULL;
-    if (again.recording != NULL) {
-        sim_recording_follow(again.recording);
+    rerun.trace = NULL;
+    if (rerun.recording != NULL) {
+        sim_recording_follow(rerun.recording);
     }
     program_set_tracer(&replay.base);
-    replay.simulation = sim_simulation_new(scenario, &again);
+    replay.simulation = sim_simulation_new(scenario, &rerun);
     while (sim_simulation_advance(replay.simulation, SLICE_STEPS) ==
                SIM_VERDICT_RUNNING &&
            !runner_is_interrupted()) {

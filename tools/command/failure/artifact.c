@@ -14,27 +14,27 @@
 #include "tools/command/load/node.h"
 #include "tools/command/program/program.h"
 
-static bool is_one(struct sim_json *json, const struct input_text *text)
+static bool open_failure(struct sim_json *json, const struct input_text *text)
 {
     return sim_json_open(json, text->bytes, text->size) &&
            sim_json_member(json, sim_json_top(json), "format") != NULL &&
            sim_json_member(json, sim_json_top(json), "failure") != NULL;
 }
 
-bool artifact_is_one(const struct input_text *text)
+bool artifact_recognize(const struct input_text *text)
 {
     /* A damaged one is still one, so that its reader names the damage. */
     if (file_kind_of(text->bytes, text->size) == FILE_FAILURE) {
         return true;
     }
     struct sim_json json;
-    bool is = is_one(&json, text);
+    bool is = open_failure(&json, text);
     sim_json_close(&json, NULL);
     return is;
 }
 
-static bool says(struct sim_json *json, const struct sim_json_value *object,
-                 const char *name, const char *text)
+static bool has_text(struct sim_json *json, const struct sim_json_value *object,
+                     const char *name, const char *text)
 {
     const struct sim_json_value *value = sim_json_member(json, object, name);
     const char *said = value == NULL ? NULL : sim_json_string(value);
@@ -63,14 +63,15 @@ static bool equals_compact(const struct sim_json *json,
     return *expanded == '\0';
 }
 
-bool artifact_is_of(const struct input_text *text, const char *file,
-                    const char *expanded, const char *what)
+bool artifact_matches(const struct input_text *text, const char *file,
+                      const char *expanded, const char *what)
 {
     struct sim_json json;
     bool is =
-        is_one(&json, text) && says(&json, sim_json_top(&json), "file", file) &&
-        says(&json, sim_json_member(&json, sim_json_top(&json), "failure"),
-             "what", what) &&
+        open_failure(&json, text) &&
+        has_text(&json, sim_json_top(&json), "file", file) &&
+        has_text(&json, sim_json_member(&json, sim_json_top(&json), "failure"),
+                 "what", what) &&
         equals_compact(&json,
                        sim_json_member(&json, sim_json_top(&json), "scenario"),
                        expanded);
@@ -334,8 +335,8 @@ const char *artifact_description(const struct artifact *artifact, char *room)
                        : failure_print(&artifact->failure, room);
 }
 
-void artifact_follow(const struct artifact *artifact,
-                     struct sim_options *options)
+void artifact_prepare_replay(const struct artifact *artifact,
+                             struct sim_options *options)
 {
     options->seed = artifact->seed;
     options->max_steps = artifact->max_steps;

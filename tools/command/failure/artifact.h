@@ -77,7 +77,7 @@ void artifact_add_rate(const char *path, const struct rate *rate);
 
 /* Returns whether files can probably be saved there, and prints on stderr if
  * they cannot. It creates nothing. */
-bool artifact_probe(const char *directory);
+bool artifact_check_folder(const char *directory);
 
 /* Returns DIRECTORY/NAME-SEED.json, to be freed. NAME is `file` without folders
  * and ".json", and `text` is its content. If that path holds anything but such
@@ -95,12 +95,12 @@ const char *artifact_name(const char *file, size_t *size);
 bool artifact_read(const char *path, struct artifact *artifact);
 
 /* Returns whether the text is meant as a saved failure, not as a scenario. */
-bool artifact_is_one(const struct input_text *text);
+bool artifact_recognize(const struct input_text *text);
 
 /* Returns whether it is a failure of type `what` (failure/failure.h) of the
  * scenario in `file`, which its seed expands to `expanded`. */
-bool artifact_is_of(const struct input_text *text, const char *file,
-                    const char *expanded, const char *what);
+bool artifact_matches(const struct input_text *text, const char *file,
+                      const char *expanded, const char *what);
 
 /* Parses the text as artifact_read() does. */
 bool artifact_parse(const char *path, const struct input_text *text,
@@ -111,8 +111,8 @@ bool artifact_parse(const char *path, const struct input_text *text,
 const char *artifact_description(const struct artifact *artifact, char *room);
 
 /* Sets the options so that their next run is the saved one. */
-void artifact_follow(const struct artifact *artifact,
-                     struct sim_options *options);
+void artifact_prepare_replay(const struct artifact *artifact,
+                             struct sim_options *options);
 
 /* Returns whether the node failed at its very first input. */
 bool artifact_fails_at_start(const struct artifact *artifact);

@@ -126,7 +126,7 @@ static bool may_replace(const char *path, const char *file,
     char *bytes = input_read_any(path, &text.size);
     text.bytes = bytes;
     char *expanded = sim_scenario_expand(scenario->bytes, scenario->size, seed);
-    bool may = bytes != NULL && artifact_is_of(&text, file, expanded, what);
+    bool may = bytes != NULL && artifact_matches(&text, file, expanded, what);
     free(expanded);
     free(bytes);
     return may;
@@ -169,7 +169,7 @@ static bool make_directory(const char *directory)
     return false;
 }
 
-bool artifact_probe(const char *directory)
+bool artifact_check_folder(const char *directory)
 {
     struct stat there;
     bool is_there = stat(directory, &there) == 0;
@@ -269,16 +269,16 @@ static struct root_cause record(const struct sim_scenario *scenario,
                                 struct trace_tail *tail,
                                 struct sim_result *result)
 {
-    struct sim_options again = options->simulation;
-    again.recording = recording;
-    again.trace = &tail->base;
-    again.trace_format = SIM_TRACE_STORY;
-    again.trace_from_step = 0;
-    again.explain = root_cause_is_affordable(scenario, first);
-    if (again.max_steps > first->steps + 1000) {
-        again.max_steps = first->steps + 1000;
+    struct sim_options rerun = options->simulation;
+    rerun.recording = recording;
+    rerun.trace = &tail->base;
+    rerun.trace_format = SIM_TRACE_STORY;
+    rerun.trace_from_step = 0;
+    rerun.explain = root_cause_is_affordable(scenario, first);
+    if (rerun.max_steps > first->steps + 1000) {
+        rerun.max_steps = first->steps + 1000;
     }
-    struct sim_simulation *simulation = sim_simulation_new(scenario, &again);
+    struct sim_simulation *simulation = sim_simulation_new(scenario, &rerun);
     /* The requests after a run matter only if something was broken there. */
     bool broken = first->violated || first->verdict == SIM_VERDICT_CONTRACT;
     tail->simulation = simulation;
@@ -288,7 +288,7 @@ static struct root_cause record(const struct sim_scenario *scenario,
     }
     *result = *sim_simulation_result(simulation);
     struct root_cause root_cause =
-        again.explain ? root_cause_find(simulation) : (struct root_cause){0};
+        rerun.explain ? root_cause_find(simulation) : (struct root_cause){0};
     sim_simulation_free(simulation);
     return root_cause;
 }

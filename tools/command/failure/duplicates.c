@@ -18,8 +18,8 @@ static struct duplicate_group *find(struct duplicates *duplicates,
         struct duplicate_group *one = &duplicates->groups[i];
         if (strcmp(one->path, path) == 0 &&
             strcmp(failure_name(&one->failure), failure_name(failure)) == 0 &&
-            strcmp(failure_exactly(&one->failure), failure_exactly(failure)) ==
-                0) {
+            strcmp(failure_identifier(&one->failure),
+                   failure_identifier(failure)) == 0) {
             return one;
         }
     }
@@ -90,7 +90,7 @@ void duplicates_clear(struct duplicates *duplicates)
 static char *enough_line(const char *path, const struct failure *failure)
 {
     return sim_format("\n%s\t%s\t%s\n", path, failure_name(failure),
-                      failure_exactly(failure));
+                      failure_identifier(failure));
 }
 
 void duplicates_announce_enough(const char *path, const struct failure *failure)

@@ -55,7 +55,8 @@ bool failed_run_same_end(const struct failed_run *a, const struct failed_run *b)
 
 void failed_run_join(struct failed_run *run, const struct failed_run *other)
 {
-    if (strcmp(failure_exactly(&other->id), failure_exactly(&run->id)) < 0) {
+    if (strcmp(failure_identifier(&other->id), failure_identifier(&run->id)) <
+        0) {
         run->id = other->id;
     }
     for (size_t i = 0; i < N_TEXTS; i++) {

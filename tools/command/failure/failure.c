@@ -128,7 +128,7 @@ const char *failure_name(const struct failure *failure)
     return failure->rule[0] != '\0' ? failure->rule : failure->what;
 }
 
-const char *failure_exactly(const struct failure *failure)
+const char *failure_identifier(const struct failure *failure)
 {
     return failure->check[0] != '\0' ? failure->check : failure->kind;
 }

@@ -128,7 +128,7 @@ const char *failure_name(const struct failure *failure);
 
 /* Returns the text that tells failures of the same name apart: the identifier
  * of the check, or else the kind. */
-const char *failure_exactly(const struct failure *failure);
+const char *failure_identifier(const struct failure *failure);
 
 /* Returns the narrowest name that --allow takes: the check, rule or `what`. */
 const char *failure_check_name(const struct failure *failure);
@@ -146,10 +146,10 @@ void failure_remark_allowed(const struct failure *failure,
 void failure_read(struct failure *failure, const char *what, const char *check,
                   const char *kind, const char *rule);
 
-/* Does the same for a report, which has failure_exactly() in place of check and
- * kind. */
-void failure_from(struct failure *failure, const char *what,
-                  const char *exactly, const char *rule);
+/* Does the same for a report, which has failure_identifier() in place of check
+ * and kind. */
+void failure_read_identifier(struct failure *failure, const char *what,
+                             const char *identifier, const char *rule);
 
 /* Reads the words that were saved with a failure. Releases named a crash after
  * any line with "rror" in it; such a failure matches every crash. */

@@ -203,15 +203,15 @@ void failure_read(struct failure *failure, const char *what, const char *check,
     }
 }
 
-void failure_from(struct failure *failure, const char *what,
-                  const char *exactly, const char *rule)
+void failure_read_identifier(struct failure *failure, const char *what,
+                             const char *identifier, const char *rule)
 {
     size_t size = strlen(what);
     bool is_check =
-        (strncmp(exactly, what, size) == 0 && exactly[size] == '.') ||
-        sim_check_named(exactly) != SIM_CHECK_COUNT;
-    failure_read(failure, what, is_check ? exactly : "",
-                 is_check ? "" : exactly, rule);
+        (strncmp(identifier, what, size) == 0 && identifier[size] == '.') ||
+        sim_check_named(identifier) != SIM_CHECK_COUNT;
+    failure_read(failure, what, is_check ? identifier : "",
+                 is_check ? "" : identifier, rule);
 }
 
 /* Reads words such as "node 1: the program ended with exit code 1: LINE". */

@@ -79,12 +79,12 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
     struct sim_options *simulation = &options->simulation;
     bool twice = artifact->failure.type == FAILURE_NOT_REPEATABLE;
     struct sim_recording *followed = twice ? NULL : artifact->recording;
-    *replay = (struct replay){.follows = followed != NULL,
+    *replay = (struct replay){.has_recording = followed != NULL,
                               .twice = twice,
                               .root_cause = artifact->root_cause};
     options->rule =
         artifact->root_cause.rule[0] != '\0' ? artifact->root_cause.rule : NULL;
-    artifact_follow(artifact, simulation);
+    artifact_prepare_replay(artifact, simulation);
     program_report_hangs();
     simulation->recording = followed;
     if (twice) {
@@ -121,13 +121,14 @@ void replay_run(struct artifact *artifact, struct runner_options *options,
         }
     }
     if (followed != NULL) {
-        replay->parting = followed->parting;
+        replay->divergence = followed->parting;
     }
 }
 
-static uint64_t diverged_at(const struct sim_parting *parting)
+static uint64_t diverged_at(const struct sim_parting *divergence)
 {
-    return parting->parted && parting->has_recorded ? parting->step : 0;
+    return divergence->parted && divergence->has_recorded ? divergence->step
+                                                          : 0;
 }
 
 static enum replay_state state_of(const struct replay *replay, bool uses_rate)
@@ -136,8 +137,8 @@ static enum replay_state state_of(const struct replay *replay, bool uses_rate)
     const struct replay_search *search = &replay->search;
     return replay_decide(&(struct replay_facts){
         .end = replay->end,
-        .follows = replay->follows,
-        .diverged_at = diverged_at(&replay->parting),
+        .has_recording = replay->has_recording,
+        .diverged_at = diverged_at(&replay->divergence),
         .found_again = search->found,
         .guilty_step = replay->root_cause.step,
         .breaks_rule =
@@ -281,9 +282,9 @@ void replay_search(const struct artifact *artifact,
 {
     struct replay_search *search = &replay->search;
     struct progress_bar bar;
-    bool fails_on_same_way = replay->end == REPLAY_OTHER && replay->follows &&
-                             !replay->raftsim_changed &&
-                             diverged_at(&replay->parting) == 0;
+    bool fails_on_same_way =
+        replay->end == REPLAY_OTHER && replay->has_recording &&
+        !replay->raftsim_changed && diverged_at(&replay->divergence) == 0;
     /* A search could only find a hang by hanging. */
     if (fails_on_same_way || replay->end == REPLAY_SAME ||
         failure_is_hang(&artifact->failure)) {
@@ -313,10 +314,10 @@ void replay_search(const struct artifact *artifact,
 enum exit_code replay_exit_code(const struct replay *replay,
                                 enum exit_code code)
 {
-    bool is_doubted =
+    bool fails_undecided =
         replay->end == REPLAY_OUTDATED ||
         (replay->is_strict && replay_is_undecided(replay_state(replay)));
-    enum exit_code least = is_doubted ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
+    enum exit_code least = fails_undecided ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;
     if (replay->end == REPLAY_INTERRUPTED) {
         least = EXIT_INTERRUPTED;
     } else if (replay->search.found) {
@@ -339,27 +340,27 @@ static void print_step(const char *label, bool has,
             has ? sim_recorded_step_print(step, text) : "the end of the run");
 }
 
-static void print_parting(const struct replay *replay, FILE *out)
+static void print_divergence(const struct replay *replay, FILE *out)
 {
-    const struct sim_parting *parting = &replay->parting;
+    const struct sim_parting *divergence = &replay->divergence;
     if (replay->twice) {
         fputs("  The failure was a run that was not reproducible, so it was "
               "run twice from its\n  seed and compared step by step.\n",
               out);
-    } else if (!replay->follows) {
+    } else if (!replay->has_recording) {
         fputs("  The file records no decisions, so the run was repeated from "
               "its seed.\n",
               out);
-    } else if (parting->parted && !parting->has_recorded) {
+    } else if (divergence->parted && !divergence->has_recorded) {
         fputs("  The run followed the recording to its end, and went on.\n",
               out);
-    } else if (parting->parted) {
+    } else if (divergence->parted) {
         fprintf(out,
                 "  The run diverged from the recording at step %" PRIu64
                 " (time in us, node, input):\n",
-                parting->step);
-        print_step("recorded", true, &parting->recorded, out);
-        print_step("now     ", parting->has_here, &parting->here, out);
+                divergence->step);
+        print_step("recorded", true, &divergence->recorded, out);
+        print_step("now     ", divergence->has_here, &divergence->here, out);
     } else if (replay->same_hash) {
         fputs("  The run is identical to the recorded one, byte for byte.\n",
               out);
@@ -396,7 +397,7 @@ static void add_search(struct sim_text *text, const struct artifact *artifact,
 
 static bool misses_guilty_step(const struct replay *replay)
 {
-    uint64_t diverged = diverged_at(&replay->parting);
+    uint64_t diverged = diverged_at(&replay->divergence);
     return diverged != 0 && diverged <= replay->root_cause.step;
 }
 
@@ -465,8 +466,8 @@ static bool add_rate(struct sim_text *text, const struct artifact *artifact,
 }
 
 /* Prints what the answer rests on, and what to do if there is none. */
-static void print_grounds(const struct artifact *artifact,
-                          const struct replay *replay, FILE *out)
+static void print_evidence(const struct artifact *artifact,
+                           const struct replay *replay, FILE *out)
 {
     const struct replay_search *search = &replay->search;
     struct sim_text text = {0};
@@ -516,8 +517,9 @@ static const char *how_fixed(const struct replay *replay)
     if (replay->root_cause.rule[0] != '\0') {
         return "FIXED: the run now keeps the rule";
     }
-    return replay->parting.parted ? "FIXED: the run went past the failing step"
-                                  : "FIXED: the same steps no longer fail";
+    return replay->divergence.parted
+               ? "FIXED: the run went past the failing step"
+               : "FIXED: the same steps no longer fail";
 }
 
 static void print_state(const struct replay *replay, FILE *out)
@@ -566,9 +568,9 @@ void replay_print(const struct artifact *artifact, const struct replay *replay,
     bool rests_on_rule = replay->root_cause.step != 0 &&
                          state_of(replay, false) == REPLAY_STATE_FIXED;
     if (!replay->raftsim_changed && !rests_on_rule) {
-        print_parting(replay, out);
+        print_divergence(replay, out);
     }
-    print_grounds(artifact, replay, out);
+    print_evidence(artifact, replay, out);
     if (replay->end != REPLAY_SAME) {
         fputs("  The recorded failure was:\n", out);
         terminal_wrap(out, artifact_description(artifact, text), 4,

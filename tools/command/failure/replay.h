@@ -23,8 +23,8 @@ struct replay_search {
 struct replay {
     enum replay_end end;
     struct failure failure; /* This run has failed so, if at all. */
-    bool follows;           /* The file has decisions to follow. */
-    struct sim_parting parting;
+    bool has_recording;     /* The file has decisions to follow. */
+    struct sim_parting divergence;
     struct root_cause root_cause; /* It is the file's. */
     uint64_t violation_step; /* It first broke that rule now; 0 means none. */
     struct rate rate;        /* The file's, if it holds for this node. */

@@ -33,7 +33,7 @@ enum replay_state replay_decide(const struct replay_facts *facts)
                    ? REPLAY_STATE_FIXED
                    : REPLAY_STATE_DIVERGED;
     }
-    return facts->follows ? REPLAY_STATE_FIXED : REPLAY_STATE_UNRECORDED;
+    return facts->has_recording ? REPLAY_STATE_FIXED : REPLAY_STATE_UNRECORDED;
 }
 
 bool replay_is_undecided(enum replay_state state)

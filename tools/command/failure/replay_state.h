@@ -20,7 +20,8 @@ enum replay_end {
 
 struct replay_facts {
     enum replay_end end;
-    bool follows; /* The file has decisions and steps, which the run follows. */
+    bool has_recording; /* The file has decisions and steps, which the run
+                           follows. */
     /* This is the first recorded step that the run did not make, or 0. A run
      * that goes on after the end of its recording has not diverged. */
     uint64_t diverged_at;

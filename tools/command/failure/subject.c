@@ -17,7 +17,7 @@ static bool read_failure(struct subject *subject, const struct input_text *text)
         return false;
     }
     subject->scenario = artifact->scenario;
-    artifact_follow(artifact, &subject->runner.simulation);
+    artifact_prepare_replay(artifact, &subject->runner.simulation);
     return true;
 }
 
@@ -53,7 +53,7 @@ enum exit_code subject_read(struct subject *subject,
         return EXIT_BAD_INPUT;
     }
     text.bytes = bytes;
-    bool is_failure = artifact_is_one(&text);
+    bool is_failure = artifact_recognize(&text);
     enum exit_code code = EXIT_AS_EXPECTED;
     if (!is_failure) { /* A portable scenario depends on its node. */
         code = run_request_load(&subject->request, NULL, subject->path, line,

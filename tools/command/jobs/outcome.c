@@ -154,7 +154,7 @@ static struct replay_facts read_replay(const cJSON *item)
     const cJSON *parted = json_member(item, "parted_at_step");
     struct replay_facts facts = {
         .end = replay_end_named(json_text_or_empty(item, "end")),
-        .follows =
+        .has_recording =
             parted != NULL || cJSON_IsTrue(json_member(item, "followed")),
         .breaks_rule = json_member(item, "breaks_rule_in_step") != NULL};
     if (json_text(item, "recorded") != NULL) {

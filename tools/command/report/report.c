@@ -31,7 +31,7 @@ static enum exit_code code_of_run(const struct report *report)
                : failure_exit_code(failure_type_of(result));
 }
 
-bool report_is_too_idle(const struct report *report)
+bool report_fails_strict(const struct report *report)
 {
     struct remark_counts counts = {0};
     if (!report->strict || report->remarks == NULL ||
@@ -48,7 +48,7 @@ bool report_is_too_idle(const struct report *report)
 enum exit_code report_exit_code(const struct report *report)
 {
     enum exit_code code =
-        report_is_too_idle(report) ? EXIT_UNEXPECTED : code_of_run(report);
+        report_fails_strict(report) ? EXIT_UNEXPECTED : code_of_run(report);
     return report->replay != NULL ? replay_exit_code(report->replay, code)
                                   : code;
 }
@@ -80,7 +80,7 @@ static void print_property(FILE *out, const struct report *report,
     } else if (evaluated == 0) {
         terminal_print(out, TERMINAL_CAUTION, " never evaluated");
     } else {
-        fprintf(out, "%16s", report_grouped(evaluated).text);
+        fprintf(out, "%16s", report_with_commas(evaluated).text);
         if (limit != NULL && !violated) {
             fprintf(out, "\n%16s%s", "", limit);
         }
@@ -335,7 +335,7 @@ static void print_verdict(FILE *out, const struct report *report)
                        "INTERRUPTED: undecided; this covers the run so far");
         break;
     case SIM_VERDICT_AS_EXPECTED:
-        if (report_is_too_idle(report)) {
+        if (report_fails_strict(report)) {
             terminal_print(out, TERMINAL_BAD,
                            "FAILED: a part of the scenario tested nothing, or "
                            "not what it seems to (--strict)");
@@ -404,7 +404,7 @@ void report_print(const struct report *report, FILE *out)
         report_print_coverage(result, out);
     }
     print_last_steps(out, report);
-    if (!report->is_quiet || report_is_too_idle(report)) {
+    if (!report->is_quiet || report_fails_strict(report)) {
         report_print_remarks(report->remarks, out);
     }
     if (!report->is_quiet || report_exit_code(report) != EXIT_AS_EXPECTED) {
@@ -416,13 +416,13 @@ void report_print(const struct report *report, FILE *out)
     print_verdict(out, report);
     report_end_verdict(report->options, out);
     if (report_exit_code(report) != EXIT_AS_EXPECTED) {
-        const char *again = report->reads_stream ? " with the same input" : "";
-        fprintf(out, "To reproduce it%s: %s\n", again, report->repeat);
+        const char *rerun = report->reads_stream ? " with the same input" : "";
+        fprintf(out, "To reproduce it%s: %s\n", rerun, report->repeat);
         if (report_can_be_explained(report)) {
-            fprintf(out, "To explain it%s: %s\n", again, report->explain);
+            fprintf(out, "To explain it%s: %s\n", rerun, report->explain);
         }
     }
-    if (report->kept != NULL) {
-        fprintf(out, "Saved in: %s\n", report->kept);
+    if (report->saved_path != NULL) {
+        fprintf(out, "Saved in: %s\n", report->saved_path);
     }
 }

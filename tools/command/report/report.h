@@ -31,7 +31,8 @@ struct report {
     const char *explain; /* This command explains a violation. */
     bool reads_stream;   /* Both commands read a stream, such as stdin. */
     const char *origin;  /* It is the note of origin.h, or NULL. */
-    const char *kept;    /* The run is saved in this file, unless it is NULL. */
+    const char
+        *saved_path; /* The run is saved in this file, unless it is NULL. */
     const struct replay *replay; /* It is NULL unless a failure was replayed. */
     /* They say what the run did not test, or are NULL if that is unknown. */
     const struct sim_remarks *remarks;
@@ -45,7 +46,7 @@ struct report {
 enum exit_code report_exit_code(const struct report *report);
 
 /* Returns whether a run that is as expected fails because of its remarks. */
-bool report_is_too_idle(const struct report *report);
+bool report_fails_strict(const struct report *report);
 
 /* Returns the words for the implementation that runs, to be freed. */
 char *report_implementation(const struct runner_options *options);
@@ -135,10 +136,10 @@ void report_put_drawn(struct sim_json_writer *json,
 void report_print_waits(const struct sim_result *result, FILE *out);
 
 /* Returns whether clients waited for an operation of this kind. */
-bool report_was_asked_for(const struct sim_result *result, uint32_t kind);
+bool report_has_waits(const struct sim_result *result, uint32_t kind);
 
 /* Returns 1234567 as "1,234,567". */
-struct sim_quantity report_grouped(uint64_t number);
+struct sim_quantity report_with_commas(uint64_t number);
 
 /* Prints how the two runs of a double check differ, for people. */
 void report_print_difference(const struct sim_difference *difference,

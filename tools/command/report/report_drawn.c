@@ -69,20 +69,20 @@ static void put_value(struct sim_json_writer *json,
                       const struct sim_drawn *drawn)
 {
     size_t from = json->size;
-    size_t kept = from;
+    size_t saved_path = from;
     bool is_quoted = false;
     sim_json_put_raw(json, drawn->path, drawn->value, strlen(drawn->value));
     for (size_t i = from; i < json->size; i++) {
         char character = json->text[i];
         if (character == '\\') {
-            json->text[kept++] = json->text[i++];
+            json->text[saved_path++] = json->text[i++];
         }
         is_quoted = is_quoted != (character == '"');
         if (is_quoted || (unsigned char)character > ' ') {
-            json->text[kept++] = json->text[i];
+            json->text[saved_path++] = json->text[i];
         }
     }
-    json->size = kept;
+    json->size = saved_path;
 }
 
 void report_put_drawn(struct sim_json_writer *json,

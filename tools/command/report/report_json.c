@@ -117,7 +117,7 @@ static void put_waits(struct sim_json_writer *json,
 {
     sim_json_open_object(json, "latencies");
     for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
-        if (report_was_asked_for(result, kind)) {
+        if (report_has_waits(result, kind)) {
             sim_json_open_object(json, sim_waits_for_name(kind));
             sim_json_put_number(json, "answers", result->latencies[kind].count);
             put_latency(json, &result->latencies[kind]);
@@ -271,11 +271,12 @@ static void put_search(struct sim_json_writer *json,
 static void put_replay(struct sim_json_writer *json,
                        const struct replay *replay)
 {
-    const struct sim_parting *parting = &replay->parting;
+    const struct sim_parting *divergence = &replay->divergence;
     sim_json_open_object(json, "replay");
     char text[SIM_RECORDED_STEP_SIZE];
     sim_json_put_text(json, "end", replay_end_name(replay->end));
-    sim_json_put_bool(json, "followed", replay->follows && !parting->parted);
+    sim_json_put_bool(json, "followed",
+                      replay->has_recording && !divergence->parted);
     sim_json_put_bool(json, "same_hash", replay->same_hash);
     sim_json_put_text(json, "state", replay_labels[replay_state(replay)].key);
     if (replay_state(replay) == REPLAY_STATE_FIXED) {
@@ -298,16 +299,16 @@ static void put_replay(struct sim_json_writer *json,
     if (replay->search.runs > 0) {
         put_search(json, &replay->search);
     }
-    if (parting->parted) {
-        sim_json_put_number(json, "parted_at_step", parting->step);
+    if (divergence->parted) {
+        sim_json_put_number(json, "parted_at_step", divergence->step);
     }
-    if (parting->parted && parting->has_recorded) {
+    if (divergence->parted && divergence->has_recorded) {
         sim_json_put_text(json, "recorded",
-                          sim_recorded_step_print(&parting->recorded, text));
+                          sim_recorded_step_print(&divergence->recorded, text));
     }
-    if (parting->parted && parting->has_here) {
+    if (divergence->parted && divergence->has_here) {
         sim_json_put_text(json, "here",
-                          sim_recorded_step_print(&parting->here, text));
+                          sim_recorded_step_print(&divergence->here, text));
     }
     sim_json_close_object(json);
 }
@@ -383,7 +384,7 @@ static void put_end(struct sim_json_writer *json, const struct report *report)
     if (result->n_breaches > 0) {
         put_rule_violations(json, result);
     }
-    json_put_if_any(json, "kept", report->kept);
+    json_put_if_any(json, "kept", report->saved_path);
     if (report->replay != NULL) {
         put_replay(json, report->replay);
     }
@@ -413,7 +414,7 @@ void report_print_json(const struct report *report, FILE *out)
     }
     sim_json_put_seed(json, "seed", result->seed);
     const char *verdict = result_json_verdict(result);
-    if (report_is_too_idle(report)) {
+    if (report_fails_strict(report)) {
         verdict = "tested_nothing";
     } else if (report->is_allowed) {
         verdict = "allowed";

@@ -10,7 +10,7 @@
 #include "tools/command/report/report.h"
 #include "tools/command/report/scope.h"
 
-struct sim_quantity report_grouped(uint64_t number)
+struct sim_quantity report_with_commas(uint64_t number)
 {
     struct sim_quantity grouped = {""};
     char digits[sizeof grouped.text];
@@ -40,7 +40,7 @@ static void print_counts(FILE *out, const char *label, size_t count,
         int stem = (int)strcspn(labels[i], "|");
         const char *end = labels[i] + stem;
         fprintf(out, "%s%s %.*s", i > 0 ? ", " : "",
-                report_grouped(numbers[i]).text, stem, labels[i]);
+                report_with_commas(numbers[i]).text, stem, labels[i]);
         if (*end == '|' && numbers[i] != 1) {
             fputs(end + 1, out);
         }
@@ -52,8 +52,9 @@ static void print_speed(FILE *out, const struct runner_outcome *outcome)
 {
     uint64_t wall_us = outcome->wall_us > 0 ? outcome->wall_us : 1;
     print_label(out, "wall time");
-    fprintf(out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
-            report_grouped(outcome->result.steps * 1000000u / wall_us).text);
+    fprintf(
+        out, "%s, %s steps a second\n", sim_seconds(outcome->wall_us).text,
+        report_with_commas(outcome->result.steps * 1000000u / wall_us).text);
 }
 
 /* Prints whether pre-vote and check-quorum are on, as far as the node has them.
@@ -173,7 +174,7 @@ static void print_availability(FILE *out, const struct sim_result *r)
         fputs(r->unrecovered > 0 ? ";\n                 before that, " : "; ",
               out);
         fprintf(out, "%s recover%s, longest %s",
-                report_grouped(r->recoveries).text,
+                report_with_commas(r->recoveries).text,
                 r->recoveries == 1 ? "y" : "ies",
                 sim_seconds(r->longest_recovery_us).text);
     }
@@ -190,8 +191,8 @@ static void print_availability(FILE *out, const struct sim_result *r)
 static void print_state(FILE *out, const struct sim_result *r)
 {
     print_label(out, "leaders");
-    fprintf(out, "%s elected, ", report_grouped(r->elections).text);
-    fprintf(out, "highest term %s\n", report_grouped(r->highest_term).text);
+    fprintf(out, "%s elected, ", report_with_commas(r->elections).text);
+    fprintf(out, "highest term %s\n", report_with_commas(r->highest_term).text);
     print_availability(out, r);
     print_counts(out, "commits", 1, (const char *const[]){"entries"},
                  (const uint64_t[]){r->commits});
@@ -280,7 +281,7 @@ void report_print_metrics(const struct report *report, FILE *out)
     print_lacks(out, report);
     print_label(out, "virtual time");
     fprintf(out, "%s in %s steps\n", sim_seconds(r->time_us).text,
-            report_grouped(r->steps).text);
+            report_with_commas(r->steps).text);
     if (shows_state) {
         print_state(out, r);
     }

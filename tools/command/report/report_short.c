@@ -38,7 +38,7 @@ void report_problem(const struct report *report, char text[REPORT_PROBLEM_SIZE])
         snprintf(text, room, "undecided, stopped by --max-virtual-time");
     } else if (result->verdict == SIM_VERDICT_RUNNING) {
         snprintf(text, room, "undecided, interrupted");
-    } else if (report_is_too_idle(report)) {
+    } else if (report_fails_strict(report)) {
         snprintf(text, room,
                  "a part of the scenario tested nothing, or not what it seems "
                  "to");

@@ -4,7 +4,7 @@
 #include "tools/command/cli/terminal.h"
 #include "tools/command/report/report.h"
 
-bool report_was_asked_for(const struct sim_result *result, uint32_t kind)
+bool report_has_waits(const struct sim_result *result, uint32_t kind)
 {
     return result->latencies[kind].count > 0 ||
            result->longest_without_us[kind] > 0;
@@ -15,7 +15,7 @@ void report_print_waits(const struct sim_result *result, FILE *out)
     bool any = false;
     for (uint32_t kind = 0; kind < SIM_WAITS_FOR_COUNT; kind++) {
         const struct sim_latency *latency = &result->latencies[kind];
-        if (!report_was_asked_for(result, kind)) {
+        if (!report_has_waits(result, kind)) {
             continue;
         }
         if (!any) {
@@ -48,7 +48,7 @@ void report_print_waits(const struct sim_result *result, FILE *out)
             "%s entries were still not committed at the end. So it is not "
             "known whether the cluster still makes progress: the command that "
             "would show it waits behind them",
-            report_grouped(result->backlog).text);
+            report_with_commas(result->backlog).text);
         fprintf(out, "  %-*s", REPORT_INDENT - 2, "backlog");
         terminal_hang(out, TERMINAL_PLAIN, text, REPORT_INDENT,
                       terminal_width(out));

@@ -124,7 +124,7 @@ static void put_finding(struct sim_json_writer *json,
     sim_json_put_text(json, "result", test_looks[finding->result].name);
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
-    sim_json_put_text(json, "kind", failure_exactly(&finding->id));
+    sim_json_put_text(json, "kind", failure_identifier(&finding->id));
     const struct field *rest =
         field_rows_put(json, finding_fields, finding, "scenario");
     sim_json_put_bool(json, "fails", test_finding_fails(verdict, finding));
@@ -212,9 +212,10 @@ static bool read_finding(struct test_verdict *verdict, const cJSON *item)
     struct test_example *example = &finding.example;
     const char *what = json_text_or_empty(item, "what");
     const char *kind = json_text_or_empty(item, "kind");
-    failure_from(&finding.id, what, kind, "");
+    failure_read_identifier(&finding.id, what, kind, "");
     if (finding.id.type == FAILURE_EXPECTATION) {
-        failure_from(&finding.id, what, kind, json_text_or_empty(item, "rule"));
+        failure_read_identifier(&finding.id, what, kind,
+                                json_text_or_empty(item, "rule"));
     }
     finding.result = test_result_of(&finding.id);
     bool good = field_rows_read(item, finding_fields, &finding) &&

@@ -117,7 +117,7 @@ void test_take_run(struct test *test, const struct test_source *source,
         for (size_t i = 0; i < RUN_COUNTS; i++) {
             /* A composed run tests much besides the fault that may stay. */
             bool needs_no_fault =
-                i == RUN_COUNT_EXCUSED && kind == TOPIC_COMPOSED;
+                i == RUN_COUNT_NO_LASTING_FAULT && kind == TOPIC_COMPOSED;
             verdict->counts[i][topic] +=
                 needs_no_fault ? outcome->was_idle : outcome->counts[i];
         }

@@ -127,7 +127,8 @@ enum test_result test_topic_result(const struct test_verdict *verdict,
                                    uint32_t topic)
 {
     enum test_result worst =
-        verdict->runs[topic] > verdict->counts[RUN_COUNT_EXCUSED][topic]
+        verdict->runs[topic] >
+                verdict->counts[RUN_COUNT_NO_LASTING_FAULT][topic]
             ? TEST_PASSED
             : TEST_NOT_TESTED;
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -234,7 +235,7 @@ test_why_undecided(const struct test_verdict *verdict)
         }
     }
     if (!scope_tests_state(&verdict->scope) && verdict->shards.count == 1 &&
-        2 * test_sum(verdict->counts[RUN_COUNT_EXCUSED]) >
+        2 * test_sum(verdict->counts[RUN_COUNT_NO_LASTING_FAULT]) >
             test_verdict_runs(verdict)) {
         return TEST_SERVED_TOO_LATE;
     }

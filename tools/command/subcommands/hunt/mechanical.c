@@ -176,7 +176,7 @@ static void note_failure(struct mechanical_mutant *mutant,
                  (int)sizeof mutant->found_by - 1,
                  id->rule[0] != '\0' || id->kind[0] == '\0'
                      ? failure_name(id)
-                     : failure_exactly(id));
+                     : failure_identifier(id));
     }
 }
 

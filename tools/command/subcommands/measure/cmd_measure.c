@@ -127,7 +127,7 @@ static bool check(const struct command *command)
         {"--json", command->paths[JSON], FILE_MEASURED},
         {"--html", command->paths[HTML], FILE_MEASURED_PAGE}};
     return output_check_all(files, N_OUTPUTS) &&
-           artifact_probe(measurement->failures) &&
+           artifact_check_folder(measurement->failures) &&
            driver_can_afford(measurement->plan.n_workers);
 }
 

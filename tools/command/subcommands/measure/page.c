@@ -37,7 +37,7 @@ static void put_taken(struct page *page, const char *before, char *text,
 static void put_count(struct page *page, const char *before, uint64_t count,
                       const char *after)
 {
-    put_text(page, before, report_grouped(count).text, after);
+    put_text(page, before, report_with_commas(count).text, after);
 }
 
 static void put_label(struct page *page, const struct row *row)

@@ -95,8 +95,9 @@ static void print_report(const struct replaying *replaying, const char *path,
 
 /* Searches if need be, saves what it finds beside the file at `path`, and
  * counts the result. */
-static void settle(const struct replaying *replaying, const char *path,
-                   const struct artifact *artifact, struct replay *replay)
+static void search_and_count(const struct replaying *replaying,
+                             const char *path, const struct artifact *artifact,
+                             struct replay *replay)
 {
     const struct option_number *runs = &replaying->request.search;
     char *copy = sim_strdup(path);
@@ -147,7 +148,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
     char *last_steps = NULL;
     if (!replay.differs && (outcome.result.violated ||
                             outcome.result.verdict == SIM_VERDICT_CONTRACT)) {
-        if (replay.follows) {
+        if (replay.has_recording) {
             sim_recording_follow(artifact->recording);
         }
         last_steps =
@@ -158,7 +159,7 @@ static enum exit_code replay_artifact(struct replaying *replaying,
         }
     }
     report.last_steps = last_steps;
-    settle(replaying, path, artifact, &replay);
+    search_and_count(replaying, path, artifact, &replay);
     print_report(replaying, path, artifact, &replay, &report);
     enum exit_code code = report_exit_code(&report);
     free(last_steps);
@@ -187,7 +188,7 @@ static enum exit_code replay_death(struct replaying *replaying,
                                    struct artifact *artifact, const char *path)
 {
     struct replay_work work = {{run_in_child}, replaying, artifact, path};
-    struct replay replay = {.follows = false};
+    struct replay replay = {.has_recording = false};
     struct death death;
     enum exit_code code;
     if (isolation_run(&work.base, &code, &death)) {

@@ -91,7 +91,7 @@ static enum exit_code find_stop(struct program_breakpoint *stop,
         child_share(sizeof(struct found))};
     struct death death;
     enum exit_code code = EXIT_AS_EXPECTED;
-    artifact_follow(artifact, &finding.options.simulation);
+    artifact_prepare_replay(artifact, &finding.options.simulation);
     finding.options.simulation.explain = true;
     if (!isolation_is_needed_for(artifact, options) ||
         program_is_type(options->simulation.node_type)) {

@@ -141,7 +141,7 @@ struct file_work {
     const struct sim_scenario *scenario;
 };
 
-static enum exit_code run_noted(struct isolated_work *self)
+static enum exit_code run_current(struct isolated_work *self)
 {
     struct file_work *work = (struct file_work *)self;
     const struct run_state *state = work->run->state;
@@ -176,9 +176,10 @@ static enum exit_code run_file(struct run *run, const char *const *files, int i)
         if (i > 0 && !run->request.json && !run->request.quiet) {
             putchar('\n');
         }
-        run_keep_origin(run, files[i], scenario);
-        struct file_work work = {{run_noted}, run, scenario};
-        run_note(run, files[i], &text, seed != NULL ? *seed : scenario->seed);
+        run_add_origin(run, files[i], scenario);
+        struct file_work work = {{run_current}, run, scenario};
+        run_set_current(run, files[i], &text,
+                        seed != NULL ? *seed : scenario->seed);
         run_isolated(run, &work.base, &code);
     }
     sim_scenario_free(scenario);

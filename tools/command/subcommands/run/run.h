@@ -60,8 +60,8 @@ char *run_origin(const struct run *run, const char *path,
                  const struct sim_scenario *scenario);
 
 /* Keeps that note for run_print_origins(), which prints before the totals. */
-void run_keep_origin(struct run *run, const char *path,
-                     const struct sim_scenario *scenario);
+void run_add_origin(struct run *run, const char *path,
+                    const struct sim_scenario *scenario);
 void run_print_origins(const struct run *run);
 
 /* Returns whether little more than the verdict of each run is printed. */
@@ -76,8 +76,8 @@ enum exit_code run_scenario(struct run *run, const char *path,
 /* --- run_isolated.c ------------------------------------------------------- */
 
 /* Notes the run that begins, with the draws of the request. */
-void run_note(struct run *run, const char *path, const struct input_text *text,
-              uint64_t seed);
+void run_set_current(struct run *run, const char *path,
+                     const struct input_text *text, uint64_t seed);
 
 /* Does work that makes runs, in a child process if a node might end it. Returns
  * false if one did. The run that was noted last, which there has to be, is then

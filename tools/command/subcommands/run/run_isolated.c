@@ -7,8 +7,8 @@
 #include "tools/command/cli/input.h"
 #include "tools/command/subcommands/run/run.h"
 
-void run_note(struct run *run, const char *path, const struct input_text *text,
-              uint64_t seed)
+void run_set_current(struct run *run, const char *path,
+                     const struct input_text *text, uint64_t seed)
 {
     run->state->path = path;
     run->state->text = text;
@@ -28,11 +28,11 @@ static void print_death(struct run *run, const struct death *death,
     if (run->request.failures != NULL && !is_allowed) {
         struct input_text made = run_request_made(
             &run->request, path, run->state->text, seed, run->request.draws);
-        char *kept = artifact_save_unrecorded(run->request.failures, path,
-                                              &made, seed, &run->runner,
-                                              &death->failure, message, "");
-        run->state->failed = run->state->failed || kept == NULL;
-        free(kept);
+        char *saved_path = artifact_save_unrecorded(
+            run->request.failures, path, &made, seed, &run->runner,
+            &death->failure, message, "");
+        run->state->failed = run->state->failed || saved_path == NULL;
+        free(saved_path);
         free((char *)made.bytes);
     }
     struct run_request single = run_request_single(

@@ -62,8 +62,8 @@ char *run_origin(const struct run *run, const char *path,
                               scenario);
 }
 
-void run_keep_origin(struct run *run, const char *path,
-                     const struct sim_scenario *scenario)
+void run_add_origin(struct run *run, const char *path,
+                    const struct sim_scenario *scenario)
 {
     char *note = run_origin(run, path, scenario);
     if (note != NULL) {
@@ -146,17 +146,18 @@ static char *save_failure(struct run *run, const char *path,
                           const struct report *report)
 {
     enum exit_code code = report_exit_code(report);
-    if (run->request.failures == NULL || report_is_too_idle(report) ||
+    if (run->request.failures == NULL || report_fails_strict(report) ||
         (code != EXIT_UNEXPECTED && code != EXIT_BROKEN)) {
         return NULL;
     }
     struct input_text made =
         draws_make(text, run->runner.simulation.seed, run->request.draws);
-    char *kept = artifact_save(run->request.failures, path, &made, &run->runner,
-                               report->outcome, report->differs);
-    run->state->failed = run->state->failed || kept == NULL;
+    char *saved_path =
+        artifact_save(run->request.failures, path, &made, &run->runner,
+                      report->outcome, report->differs);
+    run->state->failed = run->state->failed || saved_path == NULL;
     free((char *)made.bytes);
-    return kept;
+    return saved_path;
 }
 
 /* Prints the report with the commands that repeat the run. They use the saved
@@ -167,9 +168,9 @@ static void print_with_commands(struct run *run, struct report *report,
     bool is_stream = scenario_files_is_stream(report->path);
     char *repeat;
     char *explain;
-    if (is_stream && report->kept != NULL && !run->request.json) {
-        repeat = quoting_command(run->program, "replay", report->kept);
-        explain = quoting_command(run->program, "explain", report->kept);
+    if (is_stream && report->saved_path != NULL && !run->request.json) {
+        repeat = quoting_command(run->program, "replay", report->saved_path);
+        explain = quoting_command(run->program, "explain", report->saved_path);
     } else {
         struct run_request single =
             run_request_single(&run->request, run->runner.simulation.seed,
@@ -180,7 +181,7 @@ static void print_with_commands(struct run *run, struct report *report,
             run_request_command(&single, run->program, "explain", report->path);
         report->reads_stream = is_stream;
     }
-    if (report_is_too_idle(report)) {
+    if (report_fails_strict(report)) {
         char *strict = sim_format("%s --strict", repeat);
         free(repeat);
         repeat = strict;
@@ -229,8 +230,8 @@ bool run_is_brief(const struct run *run)
 /* Runs a failure again, to see that it repeats and to find its obstacles.
  * Returns its last steps, to be freed. A stall of programs can take a minute,
  * so a brief report has only its beginning checked. */
-static char *run_again(const struct run *run, struct report *report,
-                       struct runner_outcome *outcome)
+static char *rerun_failure(const struct run *run, struct report *report,
+                           struct runner_outcome *outcome)
 {
     const struct sim_result *result = &outcome->result;
     enum exit_code code = report_exit_code(report);
@@ -238,7 +239,7 @@ static char *run_again(const struct run *run, struct report *report,
     if ((run->many && !run->request.json) || report->differs) {
         return NULL;
     }
-    if (!report_is_too_idle(report) &&
+    if (!report_fails_strict(report) &&
         (code == EXIT_BROKEN ||
          (code == EXIT_UNEXPECTED && result->violated))) {
         if (run_is_brief(run) && result->violated &&
@@ -302,17 +303,17 @@ enum exit_code run_scenario(struct run *run, const char *path,
         remark_counts_add_run(run->counts, &remarks, seed);
     }
     guide_learn(run->guide, &outcome.result);
-    char *last_steps = run_again(run, &report, &outcome);
+    char *last_steps = rerun_failure(run, &report, &outcome);
     report.last_steps = last_steps;
     bool surplus = is_surplus(run, path, &report);
-    char *kept = surplus ? NULL : save_failure(run, path, text, &report);
-    report.kept = kept;
+    char *saved_path = surplus ? NULL : save_failure(run, path, text, &report);
+    report.saved_path = saved_path;
     /* Repeats of the run come before this, so none counts for the next run. */
     struct lines lines = program_take_lines(simulation->node_type);
     report.lines = run->request.lines ? &lines : NULL;
     print_with_commands(run, &report, surplus);
     enum exit_code code = report_exit_code(&report);
-    free(kept);
+    free(saved_path);
     free(last_steps);
     sim_remarks_clear(&remarks);
     sim_samples_clear(&samples);

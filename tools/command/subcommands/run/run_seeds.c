@@ -11,8 +11,8 @@ struct seed_loop {
     struct isolated_work base;
     struct run *run;
     const char *const *files;
-    struct input_text *texts;         /* read once: one may be standard input */
-    struct sim_scenario_text **taken; /* the same, parsed; NULL: not JSON */
+    struct input_text *texts; /* read once: one may be standard input */
+    struct sim_scenario_text **parsed; /* the same, parsed; NULL: not JSON */
     bool *composes; /* for each file: its text is read anew for each seed */
     int n_files;
     struct remark_counts *counts; /* for each file */
@@ -66,12 +66,12 @@ static bool read_file(struct seed_loop *loop, int i, uint64_t seed)
     if (bytes == NULL) {
         return false;
     }
-    sim_scenario_text_free(loop->taken[i]);
+    sim_scenario_text_free(loop->parsed[i]);
     free((char *)loop->texts[i].bytes);
     loop->texts[i] = (struct input_text){.bytes = bytes, .size = size};
-    loop->taken[i] = sim_scenario_text_new(bytes, size);
+    loop->parsed[i] = sim_scenario_text_new(bytes, size);
     if (!run_is_brief(loop->run) || loop->run->request.trace != NULL) {
-        sim_scenario_text_note_drawn(loop->taken[i]);
+        sim_scenario_text_note_drawn(loop->parsed[i]);
     }
     return true;
 }
@@ -90,8 +90,8 @@ static struct sim_scenario *begin_run(struct seed_loop *loop, int i,
     struct run *run = loop->run;
     run->guide = loop->guides[i];
     struct sim_scenario *scenario =
-        guide_scenario(run->guide, loop->taken[i], seed, &run->request);
-    run_note(run, loop->files[i], &loop->texts[i], seed);
+        guide_scenario(run->guide, loop->parsed[i], seed, &run->request);
+    run_set_current(run, loop->files[i], &loop->texts[i], seed);
     return scenario;
 }
 
@@ -138,7 +138,7 @@ static enum exit_code run_one(struct seed_loop *loop, int i, uint64_t seed)
         run_open_trace(run)) {
         run->counts = &loop->counts[i];
         if (seed == loop->seeds.first) {
-            run_keep_origin(run, loop->files[i], scenario);
+            run_add_origin(run, loop->files[i], scenario);
         }
         code =
             run_scenario(run, loop->files[i], &loop->texts[i], scenario, seed);
@@ -324,7 +324,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
                                                      : 1,
                              UINT64_MAX};
     loop.texts = sim_calloc((size_t)count, sizeof *loop.texts);
-    loop.taken = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
+    loop.parsed = sim_calloc((size_t)count, sizeof(struct sim_scenario_text *));
     loop.composes = sim_calloc((size_t)count, sizeof *loop.composes);
     loop.counts = sim_calloc((size_t)count, sizeof *loop.counts);
     loop.guides = sim_calloc((size_t)count, sizeof(void *));
@@ -335,12 +335,12 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     run->bar.wanted = run->bar.wanted && !run->request.quiet;
     runner_catch_interrupt();
     *run->state = (struct run_state){.failed = false};
-    run_note(run, files[0], &loop.texts[0], loop.seeds.first);
+    run_set_current(run, files[0], &loop.texts[0], loop.seeds.first);
     if (read_all(&loop) && !run_isolated(run, &loop.base, &code)) {
         print_end_by_death(run);
     }
     for (int i = 0; i < count; i++) {
-        sim_scenario_text_free(loop.taken[i]);
+        sim_scenario_text_free(loop.parsed[i]);
         free((char *)loop.texts[i].bytes);
         remark_counts_clear(&loop.counts[i]);
         guide_free(loop.guides[i]);
@@ -348,7 +348,7 @@ enum exit_code run_seeds(struct run *run, const char *const *files, int count)
     free(loop.guides);
     free(loop.counts);
     free(loop.composes);
-    free(loop.taken);
+    free(loop.parsed);
     free(loop.texts);
     free(run->first_repeat);
     free(run->first_explain);

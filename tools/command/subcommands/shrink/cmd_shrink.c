@@ -253,7 +253,7 @@ static enum exit_code read_input(struct command *command, const char *path)
     }
     text.bytes = bytes;
     command->file = input_name(path);
-    if (!artifact_is_one(&text)) {
+    if (!artifact_recognize(&text)) {
         /* This comes first, because a portable scenario depends on its node. */
         code = choose_node(command, NULL, path);
         if (code == EXIT_AS_EXPECTED) {

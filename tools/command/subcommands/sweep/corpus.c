@@ -73,7 +73,7 @@ static bool read_one(const struct sweep_options *options,
     }
     text.bytes = bytes;
     old->content = sim_hash_of(bytes, text.size);
-    if (!artifact_is_one(&text)) {
+    if (!artifact_recognize(&text)) {
         free(bytes);
         fprintf(stderr,
                 "raftsim: %s is not a saved failure; remove it from the "

@@ -100,7 +100,7 @@ static void put_run(struct sim_json_writer *writer,
         sim_json_put_text(writer, "what", failure->id.what);
         sim_json_put_text(writer, "problem", failure->problem);
     }
-    json_put_if_any(writer, "kind", failure_exactly(&failure->id));
+    json_put_if_any(writer, "kind", failure_identifier(&failure->id));
     json_put_if_any(writer, "rule", failure->id.rule);
     json_put_if_any(writer, "detail", failure->detail);
     if (failure->hash[0] != '\0') {
@@ -285,8 +285,9 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
           !json_number(json_member(item, "steps"), &read.steps)))) {
         return false;
     }
-    failure_from(&read.id, fails ? what : "", json_text_or_empty(item, "kind"),
-                 rule != NULL ? rule : "");
+    failure_read_identifier(&read.id, fails ? what : "",
+                            json_text_or_empty(item, "kind"),
+                            rule != NULL ? rule : "");
     snprintf(read.hash, sizeof read.hash, "%s", hash != NULL ? hash : "");
     read.problem = cJSON_GetStringValue(json_member(item, "problem"));
     read.detail = cJSON_GetStringValue(json_member(item, "detail"));
@@ -318,7 +319,7 @@ static bool read_kept(struct sweep_corpus *corpus, const cJSON *item)
     const char *was = json_text(item, "was");
     const cJSON *parted = json_member(item, "parted_at_step");
     kept.replay.end = replay_end_named(json_text_or_empty(item, "end"));
-    kept.replay.follows =
+    kept.replay.has_recording =
         strcmp(json_text_or_empty(item, "state"),
                sweep_kept_words[REPLAY_STATE_UNRECORDED].key) != 0;
     kept.replay.breaks_rule = cJSON_IsTrue(json_member(item, "breaks_rule"));

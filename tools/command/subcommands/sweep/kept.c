@@ -233,7 +233,8 @@ void sweep_corpus_join(struct sweep_corpus *corpus,
         if (one != NULL) {
             failed_run_join(&one->run, &two->run);
             /* Reports of older releases say "fixed" in place of "undecided". */
-            one->replay.follows = one->replay.follows && two->replay.follows;
+            one->replay.has_recording =
+                one->replay.has_recording && two->replay.has_recording;
             one->replay.breaks_rule |= two->replay.breaks_rule;
         } else {
             sweep_corpus_add(corpus, copy_kept(two));

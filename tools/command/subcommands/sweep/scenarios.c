@@ -54,7 +54,7 @@ bool sweep_init(struct sweep *sweep, const struct sweep_options *options)
             return false;
         }
     }
-    return artifact_probe(options->request.failures) &&
+    return artifact_check_folder(options->request.failures) &&
            sweep__read_corpus(sweep) &&
            driver_can_afford(options->plan.n_workers);
 }

@@ -173,7 +173,8 @@ static bool check(const struct test *test, const struct command_line *line)
             "test", "test takes no file; name your Raft with --node, or run a "
                     "scenario with 'raftsim sweep'");
     }
-    return has_scenarios(test) && artifact_probe(test->request.failures) &&
+    return has_scenarios(test) &&
+           artifact_check_folder(test->request.failures) &&
            report_files_check(&test->files, FILE_VERDICT) &&
            (test->pages == NULL || can_write_pages(test)) &&
            driver_can_afford(test->workers.n_workers);

@@ -12,7 +12,7 @@
 
 void test_add_count(struct sim_text *text, uint64_t count, const char *noun)
 {
-    sim_text_add(text, "%s %s%s", report_grouped(count).text, noun,
+    sim_text_add(text, "%s %s%s", report_with_commas(count).text, noun,
                  count == 1 ? "" : "s");
 }
 

@@ -74,7 +74,7 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out)
             fprintf(out, "%-51s", sim_property_title((enum sim_property)i));
             terminal_print(out, look->style, look->word);
             fprintf(out, "%*s\n", 28 - (int)strlen(look->word),
-                    report_grouped(verdict->properties.evaluated[i]).text);
+                    report_with_commas(verdict->properties.evaluated[i]).text);
         }
     }
     fputc('\n', out);

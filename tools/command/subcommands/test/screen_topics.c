@@ -21,8 +21,8 @@ static void add_runs(struct sim_text *text, const struct test_verdict *verdict,
         sim_text_put(text, " (without a scenario that --set does not fit)");
     }
     for (size_t i = 0; i < RUN_COUNTS; i++) {
-        bool needs_early_write =
-            i == RUN_COUNT_EXCUSED && !scope_tests_state(&verdict->scope);
+        bool needs_early_write = i == RUN_COUNT_NO_LASTING_FAULT &&
+                                 !scope_tests_state(&verdict->scope);
         if (verdict->counts[i][topic] > 0) {
             sim_text_add(text, " (%" PRIu64 " %s%s)", verdict->counts[i][topic],
                          run_counts[i].label,

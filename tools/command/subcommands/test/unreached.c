@@ -13,7 +13,7 @@
 /* The share is rounded down, so that only all lines make 100%. */
 static void add_share(struct sim_text *text, struct lines_count count)
 {
-    sim_text_add(text, "%s of ", report_grouped(count.ran).text);
+    sim_text_add(text, "%s of ", report_with_commas(count.ran).text);
     test_add_count(text, count.code, "line");
     sim_text_add(text, " (%" PRIu64 "%%)",
                  count.code > 0 ? 100 * count.ran / count.code : 0);
