@@ -87,12 +87,12 @@ Test(compose, each_seed_gives_a_valid_scenario_that_the_node_supports)
 }
 
 /* Returns how many of the first seeds have a scenario with these words. */
-static unsigned count_seeds(uint64_t count, const char *words)
+static unsigned count_seeds(uint64_t count, const char *text)
 {
     unsigned found = 0;
     for (uint64_t seed = 1; seed <= count; seed++) {
         struct composition composition = composition_new(UINT64_MAX, seed);
-        found += strstr(composition.scenario, words) != NULL;
+        found += strstr(composition.scenario, text) != NULL;
         composition_clear(&composition);
     }
     return found;
@@ -127,10 +127,10 @@ Test(compose, every_prelude_is_drawn)
     for (size_t i = 0; i < compose_preludes.count; i++) {
         const struct compose_fault *faults = preludes[i].faults;
         if (faults[1].row.name != NULL) {
-            char *words = sim_format(": %s, then %s", faults[0].row.name,
-                                     faults[1].row.name);
-            cr_expect_gt(count_seeds(150, words), 1, "%s", words);
-            free(words);
+            char *text = sim_format(": %s, then %s", faults[0].row.name,
+                                    faults[1].row.name);
+            cr_expect_gt(count_seeds(150, text), 1, "%s", text);
+            free(text);
         }
     }
 }

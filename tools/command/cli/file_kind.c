@@ -14,7 +14,7 @@
 #define HEAD_SIZE 1024u
 
 /* Longer keys and strings of JSON are cut off before they are compared. */
-#define WORD_SIZE 32u
+#define STRING_SIZE 32u
 
 static const struct form {
     const char *name;
@@ -97,16 +97,16 @@ static const struct sign {
 #define N_SIGNS (sizeof signs / sizeof *signs)
 
 /* Reads the rest of a string whose opening quote has been read. */
-static void read_word(FILE *file, char word[WORD_SIZE])
+static void read_string(FILE *file, char value[STRING_SIZE])
 {
     size_t size = 0;
     for (int byte = getc(file); byte != EOF && byte != '"'; byte = getc(file)) {
         byte = byte == '\\' ? getc(file) : byte;
-        if (size + 1 < WORD_SIZE) {
-            word[size++] = (char)byte;
+        if (size + 1 < STRING_SIZE) {
+            value[size++] = (char)byte;
         }
     }
-    word[size] = '\0';
+    value[size] = '\0';
 }
 
 /* Reads the rest of an object whose brace has been read. It builds no tree and
@@ -115,8 +115,8 @@ static enum file_kind kind_of_object(FILE *file)
 {
     bool has_key[N_SIGNS] = {false};
     bool has_beside[N_SIGNS] = {false};
-    char key[WORD_SIZE] = "";
-    char word[WORD_SIZE] = "";
+    char key[STRING_SIZE] = "";
+    char value[STRING_SIZE] = "";
     bool is_value = false;
     int byte;
     for (size_t depth = 1; depth > 0 && (byte = getc(file)) != EOF;) {
@@ -127,11 +127,11 @@ static enum file_kind kind_of_object(FILE *file)
         } else if (depth == 1 && (byte == ':' || byte == ',')) {
             is_value = byte == ':';
         } else if (byte == '"') {
-            read_word(file, is_value ? word : key);
+            read_string(file, is_value ? value : key);
             for (size_t i = 0; i < N_SIGNS && depth == 1; i++) {
                 const struct sign *sign = &signs[i];
                 has_key[i] |= is_value && strcmp(key, sign->key) == 0 &&
-                              fnmatch(sign->pattern, word, 0) == 0;
+                              fnmatch(sign->pattern, value, 0) == 0;
                 has_beside[i] |=
                     sign->beside == NULL || strcmp(key, sign->beside) == 0;
             }

@@ -469,10 +469,10 @@ static void add_sequence(struct composer *composer)
 
 /* Adds a part for a step that is written already. */
 static void name_step(struct composer *composer, uint32_t index,
-                      const char *words)
+                      const char *text)
 {
     struct sim_text name = add_part(composer, false);
-    sim_text_put(&name, words);
+    sim_text_put(&name, text);
     composer->result.parts[composer->result.n_parts - 1].index = index;
 }
 

@@ -193,14 +193,14 @@ static bool can_explain(const struct failed_run *failure)
 }
 
 /* Prints the command for the file of the first failure that it can work on. */
-static void print_command(const struct sweep *sweep, const char *word,
+static void print_command(const struct sweep *sweep, const char *name,
                           bool (*can)(const struct failed_run *failure),
                           FILE *out)
 {
     const char *path = sweep_first_saved(sweep, can);
     if (path != NULL) {
-        char *command = quoting_command(sweep->options.program, word, path);
-        fprintf(out, "To %s the first failure: %s\n", word, command);
+        char *command = quoting_command(sweep->options.program, name, path);
+        fprintf(out, "To %s the first failure: %s\n", name, command);
         free(command);
     }
 }

@@ -81,12 +81,12 @@ static bool read_one(const struct sweep_options *options,
                 old->path);
         return false;
     }
-    char words[FAILURE_TEXT_SIZE];
+    char buffer[FAILURE_TEXT_SIZE];
     bool good = artifact_parse(old->path, &text, &artifact) &&
                 may_replay(options, old->path, artifact.node);
     free(bytes);
     if (good) {
-        old->was = sim_strdup(artifact_description(&artifact, words));
+        old->was = sim_strdup(artifact_description(&artifact, buffer));
     }
     old->failure = artifact.failure;
     old->seed = artifact.seed;

@@ -259,7 +259,7 @@ static bool read_ranges(const cJSON *list, struct ranges *ranges)
 #define HASH_DIGITS "0123456789abcdef"
 
 /* Returns whether it consists of these characters, and fits into `room`. */
-static bool is_word(const char *text, size_t room, const char *characters)
+static bool consists_of(const char *text, size_t room, const char *characters)
 {
     size_t size = strspn(text, characters);
     return size > 0 && size < room && text[size] == '\0';
@@ -275,13 +275,13 @@ static bool read_run(struct failed_run *run, const cJSON *item, bool fails)
     struct failed_run read = {.seed = 0};
     if (!json_seed(json_member(item, "seed"), &read.seed) ||
         (what != NULL) != fails ||
-        (what != NULL && !is_word(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
-        (rule != NULL && !is_word(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        (what != NULL && !consists_of(what, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
+        (rule != NULL && !consists_of(rule, FAILURE_WHAT_SIZE, NAME_LETTERS)) ||
         json_text(item, "repeat") == NULL ||
         !quoting_is_safe_repeat(json_text(item, "repeat")) ||
         (json_text(item, "problem") != NULL) != fails ||
         (hash != NULL &&
-         (!is_word(hash, sizeof read.hash, HASH_DIGITS) ||
+         (!consists_of(hash, sizeof read.hash, HASH_DIGITS) ||
           !json_number(json_member(item, "steps"), &read.steps)))) {
         return false;
     }

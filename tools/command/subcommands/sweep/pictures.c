@@ -27,8 +27,8 @@ bool sweep_make_pages(const struct sweep *sweep, const char *folder)
             const struct failed_run *failure = &scenario->failures[k];
             if (is_drawable(failure)) {
                 char *page = failed_run_path_in(failure, folder, ".html");
-                const char *words[] = {"view", "--output", page, NULL};
-                subcommand_add(&view, words, failure->saved);
+                const char *argv_start[] = {"view", "--output", page, NULL};
+                subcommand_add(&view, argv_start, failure->saved);
                 free(page);
             }
         }
@@ -42,11 +42,12 @@ bool sweep_make_pages(const struct sweep *sweep, const char *folder)
 
 char *sweep_draw_first(const struct sweep *sweep)
 {
-    static const char *const words[] = {"explain", "--format", "mermaid", NULL};
+    static const char *const argv_start[] = {"explain", "--format", "mermaid",
+                                             NULL};
     const char *path = sweep_first_saved(sweep, is_drawable);
     struct subcommand explain = begin(sweep);
     if (path != NULL) {
-        subcommand_add(&explain, words, path);
+        subcommand_add(&explain, argv_start, path);
     }
     subcommand_run(&explain);
     if (explain.has_error) {

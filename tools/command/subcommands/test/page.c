@@ -19,14 +19,14 @@ static const char *const classes[] = {
 
 /* Appends the words between two tags unless there are none, and empties them.
  */
-static void add_words(struct sim_text *html, const char *before,
-                      struct sim_text *words, const char *after)
+static void take_text(struct sim_text *html, const char *before,
+                      struct sim_text *text, const char *after)
 {
-    if (words->size > 0) {
-        html_add_text(html, before, words->bytes, after);
+    if (text->size > 0) {
+        html_add_text(html, before, text->bytes, after);
     }
-    free(words->bytes);
-    *words = (struct sim_text){0};
+    free(text->bytes);
+    *text = (struct sim_text){0};
 }
 
 static void add_look(struct sim_text *html, const struct test_look *look)
@@ -52,18 +52,18 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
     struct test_end end = test_end_of(verdict, 0);
     const struct test_look look = {.word = end.word, .style = end.style};
     char *whose = implementation_describe(verdict->node, &verdict->substituted);
-    struct sim_text words = {0};
+    struct sim_text text = {0};
     html_add_start(html, "test");
     sim_text_add(html, "<title>%s: raftsim test</title>\n<style>\n%s</style>\n",
                  look.word, test_page_style);
     sim_text_put(html, "<header>\n<h1>");
     add_look(html, &look);
-    add_words(html, "", &end.line, "</h1>\n");
+    take_text(html, "", &end.line, "</h1>\n");
     html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
-    add_words(html, "<p>", &end.above, "</p>\n");
+    take_text(html, "<p>", &end.above, "</p>\n");
     add_shards(html, verdict);
-    test_add_why_undecided(&words, verdict);
-    add_words(html, "<p>", &words, "</p>\n");
+    test_add_why_undecided(&text, verdict);
+    take_text(html, "<p>", &text, "</p>\n");
     sim_text_put(html, "</header>\n");
     test_end_clear(&end);
     free(whose);
@@ -186,12 +186,12 @@ static void add_properties(struct sim_text *html,
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         enum test_property_result result = test_property_result(verdict, i);
         if (result != TEST_NOT_EVALUATED) {
-            struct sim_text words = {0};
+            struct sim_text text = {0};
             html_add_text(html, "<tr><th>",
                           sim_property_title((enum sim_property)i), "<td>");
             add_look(html, &test_property_looks[result]);
-            test_add_count(&words, verdict->properties.evaluated[i], "time");
-            add_words(html, "<td>evaluated ", &words, "</tr>\n");
+            test_add_count(&text, verdict->properties.evaluated[i], "time");
+            take_text(html, "<td>evaluated ", &text, "</tr>\n");
         }
     }
     sim_text_put(html, "</table>\n");
@@ -203,11 +203,11 @@ static void add_topics(struct sim_text *html,
     sim_text_put(html, "<h2>Topics</h2>\n<table class=\"topics\">\n");
     for (uint32_t topic = 0; topic < test_n_topics; topic++) {
         if (test_is_listed(verdict, topic)) {
-            struct sim_text words = {0};
+            struct sim_text text = {0};
             sim_text_add(html, "<tr><th>%s<td>", test_topics[topic].name);
             add_look(html, &test_looks[test_topic_result(verdict, topic)]);
-            test_add_topic(&words, verdict, topic);
-            add_words(html, "<td>", &words, "");
+            test_add_topic(&text, verdict, topic);
+            take_text(html, "<td>", &text, "");
             html_add_text(html, "<td>", test_topics[topic].about, "</tr>\n");
         }
     }
@@ -215,7 +215,7 @@ static void add_topics(struct sim_text *html,
     struct sim_text pairs = {0};
     test_add_pairs(&pairs, verdict);
     if (pairs.size > 0) {
-        add_words(html, "<p>", &pairs, "</p>\n");
+        take_text(html, "<p>", &pairs, "</p>\n");
     }
 }
 
@@ -240,7 +240,7 @@ static void add_caveats(struct sim_text *html,
             html,
             "<details><summary>%s of Raft could not be checked</summary>\n",
             sim_count(n_rules_off, "rule").text);
-        add_words(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
+        take_text(html, "<p class=\"caveat\">", &rules, "</p></details>\n");
     }
     strvec_free(&caveats);
 }
