@@ -30,17 +30,18 @@ static bool is_same_exchange(const struct test_finding *a,
 /* Returns the finding's place in the source, or else the first one that is
  * known for its rule; or NULL. */
 static const struct diagnosis_location *
-place_of(const struct test_verdict *verdict, const struct test_finding *finding)
+location_of(const struct test_verdict *verdict,
+            const struct test_finding *finding)
 {
-    const struct diagnosis_location *place =
+    const struct diagnosis_location *location =
         diagnosis_guilty_location(&finding->example.diagnosis);
-    for (size_t i = 0; place == NULL && i < verdict->n_findings; i++) {
+    for (size_t i = 0; location == NULL && i < verdict->n_findings; i++) {
         if (is_same_rule(&verdict->findings[i], finding)) {
-            place = diagnosis_guilty_location(
+            location = diagnosis_guilty_location(
                 &verdict->findings[i].example.diagnosis);
         }
     }
-    return place;
+    return location;
 }
 
 /* One statement, such as that of a setter, may serve two defects. They then
@@ -49,8 +50,8 @@ static bool is_same_cause(const struct test_verdict *verdict,
                           const struct test_finding *first,
                           const struct test_finding *later)
 {
-    const struct diagnosis_location *a = place_of(verdict, first);
-    const struct diagnosis_location *b = place_of(verdict, later);
+    const struct diagnosis_location *a = location_of(verdict, first);
+    const struct diagnosis_location *b = location_of(verdict, later);
     if (b == NULL) {
         return later->example.rule != NULL ? is_same_rule(first, later)
                                            : is_same_exchange(first, later);
@@ -70,7 +71,8 @@ static bool fails(const struct test_finding *finding, enum sim_check check)
 static bool is_traced(const struct test_verdict *verdict,
                       const struct test_finding *finding)
 {
-    return finding->example.rule != NULL || place_of(verdict, finding) != NULL;
+    return finding->example.rule != NULL ||
+           location_of(verdict, finding) != NULL;
 }
 
 /* Returns whether `plain` stalls as `hard` does, and as often, but needs no

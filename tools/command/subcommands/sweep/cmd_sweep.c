@@ -98,7 +98,7 @@ static const struct option_row options[] = {
 };
 
 /* Chooses the seeds, from --start-from if given. Returns false on an error. */
-static bool place_seeds(struct command *command)
+static bool choose_seeds(struct command *command)
 {
     struct sweep_options *sweep = &command->sweep;
     if (!command->seeds.given && sweep->plan.time_us == 0) {
@@ -177,7 +177,7 @@ static bool prepare(struct command *command, const struct command_line *line)
     }
     command->sweep.scenarios = command->scenarios.items;
     command->sweep.n_scenarios = (uint32_t)command->scenarios.count;
-    return check_scenarios(&command->sweep) && place_seeds(command) &&
+    return check_scenarios(&command->sweep) && choose_seeds(command) &&
            report_files_check(&command->files, FILE_SWEEP_REPORT) &&
            (command->pages == NULL || subcommand_prepare_pages(command->pages));
 }

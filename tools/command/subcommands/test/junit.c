@@ -36,14 +36,14 @@ static const struct test_finding *failure_in(const struct test_verdict *verdict,
 }
 
 /* Lets the case link to the source of a finding, if that is known. */
-static void set_place(struct junit_case *one,
-                      const struct test_finding *finding)
+static void set_location(struct junit_case *one,
+                         const struct test_finding *finding)
 {
-    const struct diagnosis_location *place =
+    const struct diagnosis_location *location =
         diagnosis_guilty_location(&finding->example.diagnosis);
-    if (place != NULL) {
-        one->file = place->frames->file;
-        one->line = place->frames->line;
+    if (location != NULL) {
+        one->file = location->frames->file;
+        one->line = location->frames->line;
     }
 }
 
@@ -53,7 +53,7 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     const struct test_finding *failure = failure_in(verdict, topic);
     struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
-        set_place(&one, failure);
+        set_location(&one, failure);
         one.failure = test_looks[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
@@ -71,7 +71,7 @@ static void add_warning(struct junit_suite *suite,
     struct sim_phrase name = sim_phrase("safety rule %s", finding->id.rule);
     struct junit_case one = {.name = name.text};
     char *warning = test_warning(finding);
-    set_place(&one, finding);
+    set_location(&one, finding);
     sim_text_put(&one.message, warning);
     junit_add(suite, one);
     free(warning);

@@ -99,19 +99,20 @@ static void add_source(struct sim_text *html,
     sim_text_put(html, "</figure>\n");
 }
 
-static void add_place(struct sim_text *html, const struct diagnosis *diagnosis)
+static void add_location(struct sim_text *html,
+                         const struct diagnosis *diagnosis)
 {
-    const struct diagnosis_location *place =
+    const struct diagnosis_location *location =
         diagnosis_first_location(diagnosis);
-    if (place == NULL) {
+    if (location == NULL) {
         return;
     }
     bool is_statement =
         diagnosis->led_there && diagnosis->statement.location.text != NULL;
     html_add_text(html, "<p>",
-                  is_statement ? place->text : "A thread is stuck here",
+                  is_statement ? location->text : "A thread is stuck here",
                   ":</p>\n");
-    add_source(html, place->frames);
+    add_source(html, location->frames);
     const struct diagnosis_location *held = &diagnosis->statement.preemption;
     if (is_statement && held->n_frames > 0) {
         html_add_text(html, "<p>", held->text, ":</p>\n");
@@ -169,7 +170,7 @@ static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
     if (cause->example.faults != NULL) {
         html_add_text(html, "<p>Faults: ", cause->example.faults, "</p>\n");
     }
-    add_place(html, &cause->example.diagnosis);
+    add_location(html, &cause->example.diagnosis);
     add_files(html, verdict, cause, program);
     sim_text_put(html, "</article>\n");
 }

@@ -16,10 +16,10 @@ static void annotate(const struct test_verdict *verdict, const char *program,
             verdict, &finding->example, program,
             finding->result == TEST_UNDECIDED ? "replay" : "explain");
         const char *title = failure_check_name(&finding->id);
-        const struct diagnosis_location *place =
+        const struct diagnosis_location *location =
             diagnosis_guilty_location(&finding->example.diagnosis);
-        const char *file = place != NULL ? place->frames->file : NULL;
-        uint64_t line = place != NULL ? place->frames->line : 0;
+        const char *file = location != NULL ? location->frames->file : NULL;
+        uint64_t line = location != NULL ? location->frames->line : 0;
         if (test_is_warning(verdict, finding)) {
             char *warning = test_warning(finding);
             github_annotate("warning", file, line, title, warning, command,

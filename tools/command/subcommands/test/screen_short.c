@@ -81,7 +81,7 @@ static void print_briefly(const struct screen *screen,
                           FILE *out)
 {
     const struct test_example *example = &cause->example;
-    const struct diagnosis_location *place =
+    const struct diagnosis_location *location =
         diagnosis_first_location(&example->diagnosis);
     print_title(cause, out);
     if (cause->is_allowed) {
@@ -90,12 +90,12 @@ static void print_briefly(const struct screen *screen,
     if (has_sentence) {
         print_sentence(cause, out);
     }
-    if (place != NULL) {
+    if (location != NULL) {
         fprintf(out, "%*s%s %s:%" PRIu64 "\n", INDENT, "",
                 example->diagnosis.statement.kind == SIM_STATE_CHANGE_RESPONSE
                     ? "Answered at"
                     : "At",
-                place->frames->file, place->frames->line);
+                location->frames->file, location->frames->line);
     }
     if (!test_is_warning(screen->verdict, cause)) {
         print_faults(cause, INDENT, out);

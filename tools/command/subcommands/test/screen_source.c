@@ -5,14 +5,14 @@
 #include "tools/command/subcommands/test/screen.h"
 
 #define ALL SIZE_MAX
-#define PLACES 8u
+#define LOCATIONS 8u
 
 /* The first cut that fits is taken. The guilty statement always stays. */
 static const struct cut {
     size_t frames;         /* A place keeps so many of its frames. */
     size_t context;        /* So many lines stay on each side of a statement. */
     size_t around_callers; /* So many stay on each side of a call. */
-    size_t places;         /* So many places or threads stay. */
+    size_t locations;      /* So many places or threads stay. */
     size_t lines;          /* So many of each node's last lines stay. */
 } cuts[] = {
     {ALL, ALL, ALL, ALL, ALL}, {2, ALL, 2, ALL, 3}, {2, ALL, 0, ALL, 3},
@@ -38,16 +38,19 @@ static void narrow(struct diagnosis_frame *frame, size_t context)
 }
 
 /* Gives the place frames of its own, which the caller frees. */
-static void cut_place(struct diagnosis_location *place, const struct cut *cut)
+static void cut_location(struct diagnosis_location *location,
+                         const struct cut *cut)
 {
-    const struct diagnosis_frame *whole = place->frames;
-    if (place->n_frames > cut->frames) {
-        place->n_frames = cut->frames;
+    const struct diagnosis_frame *whole = location->frames;
+    if (location->n_frames > cut->frames) {
+        location->n_frames = cut->frames;
     }
-    place->frames = sim_calloc(place->n_frames + 1, sizeof *place->frames);
-    for (size_t i = 0; i < place->n_frames; i++) {
-        place->frames[i] = whole[i];
-        narrow(&place->frames[i], i == 0 ? cut->context : cut->around_callers);
+    location->frames =
+        sim_calloc(location->n_frames + 1, sizeof *location->frames);
+    for (size_t i = 0; i < location->n_frames; i++) {
+        location->frames[i] = whole[i];
+        narrow(&location->frames[i],
+               i == 0 ? cut->context : cut->around_callers);
     }
 }
 
@@ -55,19 +58,19 @@ static void print_statement(struct diagnosis diagnosis, const struct cut *cut,
                             FILE *out)
 {
     struct diagnosis_statement *all = &diagnosis.statement;
-    struct diagnosis_location *places[PLACES] = {
+    struct diagnosis_location *locations[LOCATIONS] = {
         &all->location, &all->preemption,     &all->earlier, &all->decision,
         &all->reply,    &all->reply_decision, &all->write,   &all->read};
     size_t count = 0;
-    for (size_t i = 0; i < PLACES; i++) {
-        if (places[i]->text != NULL && ++count > cut->places) {
-            places[i]->text = NULL;
+    for (size_t i = 0; i < LOCATIONS; i++) {
+        if (locations[i]->text != NULL && ++count > cut->locations) {
+            locations[i]->text = NULL;
         }
-        cut_place(places[i], cut);
+        cut_location(locations[i], cut);
     }
     diagnosis_print_statement(&diagnosis, out);
-    for (size_t i = 0; i < PLACES; i++) {
-        free(places[i]->frames);
+    for (size_t i = 0; i < LOCATIONS; i++) {
+        free(locations[i]->frames);
     }
 }
 
@@ -75,14 +78,14 @@ static void print_threads(struct diagnosis diagnosis, const struct cut *cut,
                           FILE *out)
 {
     const struct diagnosis_thread *whole = diagnosis.threads;
-    if (diagnosis.n_threads > cut->places) {
-        diagnosis.n_threads = cut->places;
+    if (diagnosis.n_threads > cut->locations) {
+        diagnosis.n_threads = cut->locations;
     }
     diagnosis.threads = sim_calloc(diagnosis.n_threads + 1, sizeof *whole);
     for (size_t i = 0; i < diagnosis.n_threads; i++) {
         diagnosis.threads[i] = whole[i];
-        cut_place(&diagnosis.threads[i].location, cut);
-        cut_place(&diagnosis.threads[i].holder, cut);
+        cut_location(&diagnosis.threads[i].location, cut);
+        cut_location(&diagnosis.threads[i].holder, cut);
     }
     diagnosis_print_threads(&diagnosis, false, out);
     for (size_t i = 0; i < diagnosis.n_threads; i++) {
