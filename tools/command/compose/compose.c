@@ -16,7 +16,7 @@
 /* The first fault begins when a leader has served some commands. Nodes that
  * hide their state cannot be made to campaign at once. */
 #define FIRST_FAULT_MS 200u
-#define FIRST_FAULT_BY_ANSWERS_MS 600u
+#define FIRST_FAULT_WITHOUT_STATE_MS 600u
 
 /* The next fault begins this long after the one before. */
 #define MIN_WINDOW_MS 150u
@@ -360,7 +360,7 @@ static void start_at_event(struct composer *composer,
     /* Without state, answers have to show first that the cluster works. */
     uint64_t from_ms = (composer->support & COMPOSE_STATE) != 0
                            ? 0
-                           : FIRST_FAULT_BY_ANSWERS_MS;
+                           : FIRST_FAULT_WITHOUT_STATE_MS;
     struct sim_text name = add_part(composer, true);
     add_name(&name, &aimed);
     sim_text_add(&name, " %s", event->row.name);
@@ -486,7 +486,7 @@ static void add_script(struct composer *composer,
         draw_row(composer, &compose_preludes);
     bool shows_state = (composer->support & COMPOSE_STATE) != 0;
     uint64_t first_ms =
-        shows_state ? FIRST_FAULT_MS : FIRST_FAULT_BY_ANSWERS_MS;
+        shows_state ? FIRST_FAULT_MS : FIRST_FAULT_WITHOUT_STATE_MS;
     draw_sequence(composer, first_ms + prelude->for_ms);
     uint32_t ending_index = add_ending(composer, ending, rotates);
     if (shows_state) {

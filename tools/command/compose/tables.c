@@ -91,7 +91,7 @@ const struct compose_table compose_faults = TABLE(faults);
 /* A read can only be stale at a leader that was replaced and does not know it.
  * Three faults of any kinds rarely leave one, because its followers need peace
  * to elect another. */
-#define LATE_ANSWERS                                                           \
+#define LATE_REPLIES                                                           \
     FAULT(DELAY, GROWS, "growing delay to the leader", ANY, 0,                 \
           "'link': {'from': 'followers', 'to': 'leader', 'delay': $T}")
 
@@ -116,13 +116,13 @@ const struct compose_table compose_faults = TABLE(faults);
 
 static const struct compose_prelude preludes[] = {
     {.row = {.weight = 2}},
-    PRELUDE(READS, 2, 1700, 1000, LATE_ANSWERS,
+    PRELUDE(READS, 2, 1700, 1000, LATE_REPLIES,
             FAULT(CUT, LINGERS, "cut from the leader", ANY, 0,
                   "'cut': {'from': 'leader', 'to': 'rest'}")),
     PRELUDE(
-        READS, 1, 1700, 1000, LATE_ANSWERS,
+        READS, 1, 1700, 1000, LATE_REPLIES,
         FAULT(PAUSE, ENDS, "pause of the leader", ANY, 0, "'pause': 'leader'")),
-    PRELUDE(READS | SIM_FEATURE_TRANSFER, 1, 1700, 1000, LATE_ANSWERS,
+    PRELUDE(READS | SIM_FEATURE_TRANSFER, 1, 1700, 1000, LATE_REPLIES,
             FAULT(TRANSFER, INSTANT, "transfer", ANY, 0,
                   "'transfer': 'a follower'")),
     PRELUDE(WRITES, 2, 800, 0, LAGGING_LOG),

@@ -150,8 +150,8 @@ static uint64_t count_bits(uint32_t bits)
     return count;
 }
 
-static void list_gaps_by_answers(struct strvec *gaps, const struct scope *scope,
-                                 uint32_t lacks)
+static void list_gaps_without_state(struct strvec *gaps,
+                                    const struct scope *scope, uint32_t lacks)
 {
     strvec_add(gaps, "the %svotes and logs that the server hides",
                scope->claims_term ? "" : "roles, terms, ");
@@ -186,7 +186,7 @@ static void list_gaps(struct strvec *gaps, const struct test_verdict *verdict)
         }
     }
     if (!scope_tests_state(scope)) {
-        list_gaps_by_answers(gaps, scope, lacks);
+        list_gaps_without_state(gaps, scope, lacks);
     } else {
         const char *part;
         for (size_t i = 0; (part = scope_untested_part(scope, i)) != NULL;
