@@ -157,7 +157,7 @@ static void add_summary(const struct sweep_report *report)
     github_close_summary(file);
 }
 
-void sweep_tell_github(const struct sweep_report *report, FILE *out)
+void sweep_report_to_github(const struct sweep_report *report, FILE *out)
 {
     for (size_t i = 0; i < report->corpus.count; i++) {
         if (sweep_kept_fails(&report->corpus.items[i])) {

@@ -229,7 +229,7 @@ bool sweep_publish(const struct report_files *files,
                                                         files->merged)) &&
             good;
     }
-    sweep_tell_github(report, report_files_out(files));
+    sweep_report_to_github(report, report_files_out(files));
     return good;
 }
 

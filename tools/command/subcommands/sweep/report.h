@@ -188,6 +188,6 @@ bool sweep_publish(const struct report_files *files,
 /* If GitHub runs the command, prints annotations to `out`, and a summary into
  * the file that GitHub names, or a line on stderr if that cannot be written
  * (github.c). */
-void sweep_tell_github(const struct sweep_report *report, FILE *out);
+void sweep_report_to_github(const struct sweep_report *report, FILE *out);
 
 #endif

@@ -57,8 +57,8 @@ static void add_left_out(struct sim_text *text,
     }
 }
 
-static void add_orders(struct sim_text *text,
-                       const struct test_verdict *verdict)
+static void add_admin_requests(struct sim_text *text,
+                               const struct test_verdict *verdict)
 {
     uint32_t declared = PROGRAM_ADMIN_FEATURES & ~verdict->lacks;
     scope_add_missing(text, &verdict->scope,
@@ -89,7 +89,7 @@ struct strvec test_caveats(const struct test_verdict *verdict, bool has_rules)
         scope_add_missing(&text, &verdict->scope,
                           verdict->lacks & ~(uint32_t)SIM_FEATURE_FILES);
     } else if (verdict->scope.claims_lead) {
-        add_orders(&text, verdict);
+        add_admin_requests(&text, verdict);
     }
     take_caveat(&caveats, &text);
     scope_add_untested(&text, &verdict->scope);
