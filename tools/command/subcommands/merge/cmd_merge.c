@@ -124,7 +124,7 @@ static enum exit_code merge_sweeps(const struct command *command,
     struct sweep_report all = {0};
     enum exit_code code = EXIT_BAD_INPUT;
     if (parse_sweep(&all, reports)) {
-        sweep_report_settle(&all);
+        sweep_report_finalize(&all);
         code = EXIT_AS_EXPECTED;
     }
     while (code == EXIT_AS_EXPECTED && read_next(reports)) {

@@ -242,6 +242,6 @@ enum exit_code sweep_report_merge(struct sweep_report *report,
         join_digests(scenario, &other->scenarios[i]);
     }
     join_shards(report, other);
-    sweep_report_settle(report);
+    sweep_report_finalize(report);
     return EXIT_AS_EXPECTED;
 }

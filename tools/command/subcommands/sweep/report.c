@@ -166,7 +166,7 @@ enum exit_code sweep_report_code(const struct sweep_report *report)
 
 /* --- the life of a report ------------------------------------------------- */
 
-void sweep_report_settle(struct sweep_report *report)
+void sweep_report_finalize(struct sweep_report *report)
 {
     if (report->shards.count > 1 && sweep_report_is_complete(report)) {
         report->shards = shards_one(1, 1);

@@ -108,7 +108,7 @@ enum exit_code sweep_report_code(const struct sweep_report *report);
 
 /* Makes a report that has all shards into that of an unsharded sweep. Call it
  * when nothing more is added. */
-void sweep_report_settle(struct sweep_report *report);
+void sweep_report_finalize(struct sweep_report *report);
 
 /* Frees the report. One that is all zero is empty. */
 void sweep_report_clear(struct sweep_report *report);

@@ -55,8 +55,8 @@ static void save_death(struct plan *self, size_t item,
  * the sweep: a worker does not know of all earlier failures when it saves one.
  * A death has its last steps by now. Returns the path of the file, to be freed;
  * NULL if there is none. */
-static char *settle_file(struct sweeper *sweeper, size_t item,
-                         const struct outcome *outcome, bool is_surplus)
+static char *keep_or_remove_file(struct sweeper *sweeper, size_t item,
+                                 const struct outcome *outcome, bool is_surplus)
 {
     const struct failed_run *failure = outcome->failure;
     struct input_text text = run_request_made(
@@ -113,7 +113,7 @@ static void take_failure(struct sweeper *sweeper, size_t item,
     if (!is_surplus) {
         progress_bar_clear(&driver->bar);
     }
-    failure.saved = settle_file(sweeper, item, outcome, is_surplus);
+    failure.saved = keep_or_remove_file(sweeper, item, outcome, is_surplus);
     if (!is_surplus) {
         sweep_print_failure(scenario, &failure, options->out);
     }
@@ -199,7 +199,7 @@ void sweep_run(struct sweep *sweep)
     sweeper.plan.progress = options->request.quiet ? PLAN_QUIET : PLAN_LINES;
     sweep->end = plan_run(&sweeper.plan);
     sweep__look_for_changes(sweep);
-    sweep_report_settle(&sweep->report);
+    sweep_report_finalize(&sweep->report);
     duplicates_clear(&sweeper.duplicates);
     strvec_free(&sweeper.before);
     free(items);
