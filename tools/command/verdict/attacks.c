@@ -54,14 +54,14 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule)
 /* --- grafting ------------------------------------------------------------- */
 
 /* NOLINTNEXTLINE(misc-no-recursion): JSON is nested. */
-static void cast_nodes(cJSON *item, uint32_t offender, uint32_t rival)
+static void substitute_nodes(cJSON *item, uint32_t offender, uint32_t rival)
 {
     assert(item != NULL);
     if (cJSON_IsNumber(item)) {
         cJSON_SetNumberValue(item, item->valueint == 1 ? offender : rival);
     }
     for (cJSON *each = item->child; each != NULL; each = each->next) {
-        cast_nodes(each, offender, rival);
+        substitute_nodes(each, offender, rival);
     }
 }
 
@@ -102,9 +102,9 @@ static char *print_if_valid(cJSON *tree, uint64_t seed, uint64_t duration_us)
     return text;
 }
 
-char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct rule_violation *violation,
-                        const char *attack, uint32_t rival)
+char *test_attack_append(const char *base, uint64_t seed,
+                         const struct rule_violation *violation,
+                         const char *attack, uint32_t rival)
 {
     struct sim_scenario *scenario =
         sim_scenario_parse(base, strlen(base), &seed, NULL);
@@ -131,7 +131,7 @@ char *test_attack_graft(const char *base, uint64_t seed,
     {
         if (is_fair(each, scenario)) {
             cJSON *step = cJSON_Duplicate(each, true);
-            cast_nodes(step, violation->node, rival_node);
+            substitute_nodes(step, violation->node, rival_node);
             set_text(step, "at",
                      sim_duration(from_us + duration_at(each, "at")).text);
             cJSON_AddItemToArray(faults, step);

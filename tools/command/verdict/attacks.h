@@ -23,9 +23,9 @@
 
 struct test_attack {
     const char *name;
-    uint32_t
-        stage_nodes; /* the fewest that a staged one needs; 0: not staged */
-    uint32_t needs;  /* SIM_FEATURE_... that a staged one needs */
+    uint32_t new_cluster_nodes; /* the fewest that a staged one needs; 0: not
+                                   staged */
+    uint32_t needs;             /* SIM_FEATURE_... that a staged one needs */
     /* The rules that it is for. Without any, it is for every rule. */
     const char *rules[TEST_MAX_ATTACKED_RULES];
 };
@@ -40,8 +40,8 @@ bool test_attack_is_for(const struct test_attack *attack, const char *rule);
  * texts are valid scenarios. `rival` counts the nodes but the one of the
  * violation, from 0; a single node is its own rival. Returns NULL if there are
  * not so many, or if the attack does not fit into the scenario. */
-char *test_attack_graft(const char *base, uint64_t seed,
-                        const struct rule_violation *violation,
-                        const char *attack, uint32_t rival);
+char *test_attack_append(const char *base, uint64_t seed,
+                         const struct rule_violation *violation,
+                         const char *attack, uint32_t rival);
 
 #endif

@@ -15,7 +15,7 @@
 /* At most this many nodes get the part of the rival. */
 #define MAX_RIVALS 4u
 
-#define STAGED_SEEDS 3u
+#define NEW_CLUSTER_SEEDS 3u
 
 /* This many runs that broke a rule are attacked, each of another scenario. The
  * runs of programs take too long for more than two. */
@@ -47,8 +47,8 @@ struct attack_series {
     bool has_harmed;
     struct failure harm;
     /* The first run of each staged attack that broke the rule again. */
-    struct attack_origin staged[MAX_ORIGINS];
-    uint32_t n_staged;
+    struct attack_origin new_origins[MAX_ORIGINS];
+    uint32_t n_new_origins;
 };
 
 /* --- origins -------------------------------------------------------------- */
@@ -221,9 +221,10 @@ char *test_read_adapted(const struct test *test,
 
 /* --- attacks -------------------------------------------------------------- */
 
-static bool add_grafts_of(struct attack_series *series,
-                          const struct attack_origin *origin, const char *base,
-                          const struct test_attack *attack)
+static bool add_appended_attack(struct attack_series *series,
+                                const struct attack_origin *origin,
+                                const char *base,
+                                const struct test_attack *attack)
 {
     struct test *test = series->stage.test;
     struct test_source source = {test_topic_of(TOPIC_FOLLOW_UP),
@@ -231,8 +232,8 @@ static bool add_grafts_of(struct attack_series *series,
     char *plan = test_read_adapted(test, &source, origin->seed, false);
     bool good = plan != NULL;
     for (uint32_t rival = 0; good && rival < MAX_RIVALS; rival++) {
-        char *text = test_attack_graft(base, origin->seed, &origin->violation,
-                                       plan, rival);
+        char *text = test_attack_append(base, origin->seed, &origin->violation,
+                                        plan, rival);
         source.file =
             text != NULL ? test_write_scratch(test, attack->name, text) : NULL;
         good = text == NULL || source.file != NULL;
@@ -247,38 +248,39 @@ static bool add_grafts_of(struct attack_series *series,
 
 /* Adds the attacks that begin at the violation. If a file cannot be read or
  * written, it gives up the test. */
-static void add_grafts(struct attack_series *series,
-                       const struct attack_origin *origin)
+static void add_appended_attacks(struct attack_series *series,
+                                 const struct attack_origin *origin)
 {
     struct test *test = series->stage.test;
     char *base = test_read_adapted(test, &origin->source, origin->seed, true);
     bool good = base != NULL;
     for (size_t i = 0; good && i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
-        if (attack->stage_nodes == 0 &&
+        if (attack->new_cluster_nodes == 0 &&
             test_attack_is_for(attack, series->rule)) {
-            good = add_grafts_of(series, origin, base, attack);
+            good = add_appended_attack(series, origin, base, attack);
         }
     }
     test->end = good ? test->end : DRIVER_GIVEN_UP;
     free(base);
 }
 
-static void add_staged(struct attack_series *series)
+static void add_new_cluster_attacks(struct attack_series *series)
 {
     uint32_t topic = test_topic_of(TOPIC_FOLLOW_UP);
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
         const struct test_entry entry = {
-            {attack->name, attack->needs, .min_nodes = attack->stage_nodes},
+            {attack->name, attack->needs,
+             .min_nodes = attack->new_cluster_nodes},
             .topic = topic};
-        if (attack->stage_nodes > 0 &&
+        if (attack->new_cluster_nodes > 0 &&
             test_attack_is_for(attack, series->rule) &&
             test_plan_check(&series->stage.test->plan, &entry) ==
                 TEST_NOT_OMITTED) {
             test_stage_add(&series->stage,
                            (struct test_source){topic, .name = attack->name}, 1,
-                           STAGED_SEEDS);
+                           NEW_CLUSTER_SEEDS);
         }
     }
 }
@@ -298,8 +300,8 @@ static bool take_attack(struct test_stage *self,
          result == TEST_DEVIATES && i < failure->n_rule_violations; i++) {
         if (source->file == NULL &&
             strcmp(failure->rule_violations[i].rule, series->rule) == 0) {
-            add_origin(series->staged, &series->n_staged, MAX_ORIGINS, source,
-                       outcome->seed, &failure->rule_violations[i]);
+            add_origin(series->new_origins, &series->n_new_origins, MAX_ORIGINS,
+                       source, outcome->seed, &failure->rule_violations[i]);
         }
     }
     if (result == TEST_UNSAFE) {
@@ -325,10 +327,10 @@ static bool attack(struct test *test, struct attack_series *series,
     /* An origin may be a long run of a swarm. */
     series->stage.plan.silence_us = test->workers.silence_us;
     if (origins == NULL) {
-        add_staged(series);
+        add_new_cluster_attacks(series);
     }
     for (uint32_t i = 0; i < count; i++) {
-        add_grafts(series, &origins[i]);
+        add_appended_attacks(series, &origins[i]);
     }
     return test_stage_run(&series->stage) || series->has_harmed;
 }
@@ -339,8 +341,9 @@ static void attack_rule(struct test *test, struct test_broken_rule *broken)
     uint32_t done = broken->n_attacked;
     if (attack(test, &series, broken->origins + done,
                broken->n_origins - done) &&
-        (done > 0 || (attack(test, &series, NULL, 0) &&
-                      attack(test, &series, series.staged, series.n_staged)))) {
+        (done > 0 ||
+         (attack(test, &series, NULL, 0) &&
+          attack(test, &series, series.new_origins, series.n_new_origins)))) {
         broken->n_attacked = broken->n_origins;
     }
     broken->has_harmed = series.has_harmed;

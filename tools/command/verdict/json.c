@@ -52,7 +52,7 @@ static const struct field finding_fields[] = {
     {"allowed", FIELD_FLAG, FINDING_AT(is_allowed)},
     {"scenario", FIELD_LINE, FINDING_AT(example.scenario), FIELD_REQUIRED},
     {"place", FIELD_NUMBER, FINDING_AT(example.position), FIELD_REQUIRED},
-    {"staged", FIELD_FLAG, FINDING_AT(example.is_staged), FIELD_IF_SET},
+    {"staged", FIELD_FLAG, FINDING_AT(example.is_on_new_cluster), FIELD_IF_SET},
     {"seed", FIELD_SEED, FINDING_AT(example.run.seed), FIELD_REQUIRED},
     {"steps", FIELD_NUMBER, FINDING_AT(example.run.steps), FIELD_REQUIRED},
     {"headline", FIELD_LINE, FINDING_AT(example.run.headline), FIELD_IF_SET},

@@ -144,7 +144,7 @@ void test_take_run(struct test *test, const struct test_source *source,
                     .faults = faults,
                     .rule = id->rule[0] != '\0' ? sim_strdup(id->rule) : NULL,
                     .file = source->file,
-                    .is_staged =
+                    .is_on_new_cluster =
                         kind == TOPIC_FOLLOW_UP && source->file == NULL}};
     if (finding.result == TEST_UNDECIDED) {
         failed_run_set(&finding.example.run.headline,

@@ -72,7 +72,7 @@ struct test_example {
     /* If an attack made the scenario, this is its path. It is not owned, and is
      * in no report. */
     const char *file;
-    bool is_staged; /* It is an attack that has a shipped scenario. */
+    bool is_on_new_cluster; /* It is an attack that has a shipped scenario. */
 };
 
 /* A follow-up is the series of attacks on a deviation (attacks.h). */

@@ -208,7 +208,8 @@ static void print_attacks(FILE *out)
     for (size_t i = 0; i < test_n_attacks; i++) {
         const struct test_attack *attack = &test_attacks[i];
         fprintf(out, "| `%s` | %s | %s", attack->name,
-                attack->stage_nodes > 0 ? "on a new cluster" : "at the breach",
+                attack->new_cluster_nodes > 0 ? "on a new cluster"
+                                              : "at the breach",
                 attack->rules[0] == NULL ? "all" : "");
         for (size_t k = 0;
              k < TEST_MAX_ATTACKED_RULES && attack->rules[k] != NULL; k++) {

@@ -51,7 +51,8 @@ char *test_repeat_command(const struct test_verdict *verdict,
     const struct test_example *example = &finding->example;
     struct run_request request = {.node = verdict->node};
     uint32_t topic = example->topic;
-    if (test_topics[topic].kind == TOPIC_FOLLOW_UP && !example->is_staged) {
+    if (test_topics[topic].kind == TOPIC_FOLLOW_UP &&
+        !example->is_on_new_cluster) {
         return example->run.saved != NULL
                    ? run_request_command(&request, program, "replay",
                                          example->run.saved)
