@@ -96,8 +96,9 @@ static bool stalls_anyway(const struct test_finding *plain,
 /* Returns the finding itself, unless its cause is not known. The first one with
  * the same harm then stands in for it, one with a known cause if there is any.
  */
-static const struct test_finding *stand_in(const struct test_verdict *verdict,
-                                           const struct test_finding *finding)
+static const struct test_finding *
+representative_of(const struct test_verdict *verdict,
+                  const struct test_finding *finding)
 {
     const struct test_finding *found = finding;
     for (size_t i = 0; i < verdict->n_findings && !is_traced(verdict, found);
@@ -120,7 +121,7 @@ static const struct test_finding *stand_in(const struct test_verdict *verdict,
 static const struct test_finding *cause_of(const struct test_verdict *verdict,
                                            const struct test_finding *finding)
 {
-    finding = stand_in(verdict, finding);
+    finding = representative_of(verdict, finding);
     const struct test_finding *first = verdict->findings;
     while (first != finding) {
         if (!finding->is_allowed && is_same_cause(verdict, first, finding)) {

@@ -86,11 +86,11 @@ static void put_topic(struct sim_json_writer *json,
     enum test_result result = test_topic_result(verdict, topic);
     struct sim_text reason = {0};
     if (result == TEST_NOT_TESTED) {
-        test_add_reason(&reason, verdict, topic);
+        test_add_why_untested(&reason, verdict, topic);
     }
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "name", test_topics[topic].name);
-    sim_json_put_text(json, "result", test_looks[result].name);
+    sim_json_put_text(json, "result", test_labels[result].name);
     sim_json_put_number(json, "runs", verdict->runs[topic]);
     sim_json_put_number(json, "floor", verdict->required[topic]);
     for (size_t i = 0; i < RUN_COUNTS; i++) {
@@ -121,7 +121,7 @@ static void put_finding(struct sim_json_writer *json,
 {
     const struct test_example *example = &finding->example;
     sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "result", test_looks[finding->result].name);
+    sim_json_put_text(json, "result", test_labels[finding->result].name);
     sim_json_put_text(json, "check", failure_check_name(&finding->id));
     sim_json_put_text(json, "what", finding->id.what);
     sim_json_put_text(json, "kind", failure_identifier(&finding->id));
@@ -166,7 +166,7 @@ char *test_verdict_json(const struct test_verdict *verdict)
     const char *word = test_verdict_failures(verdict) > 0 ? "failed" : "passed";
     sim_json_put_text(json, "verdict",
                       test_verdict_is_undecided(verdict) ? "undecided" : word);
-    sim_json_put_number(json, "exit_code", test_verdict_code(verdict));
+    sim_json_put_number(json, "exit_code", test_verdict_exit_code(verdict));
     sim_json_put_number(json, "runs", test_verdict_runs(verdict));
     sim_json_open_object(json, "floor");
     sim_json_put_number(json, "runs", test_sum(verdict->required));

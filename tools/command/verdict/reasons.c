@@ -25,8 +25,8 @@ const struct test_omission_text test_omission_texts[TEST_OMISSIONS] = {
     [OMITTED_FOR_SET] = {"set", "--set does not fit its scenarios"},
 };
 
-void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
-                     uint32_t topic)
+void test_add_why_untested(struct sim_text *text,
+                           const struct test_verdict *verdict, uint32_t topic)
 {
     enum test_omission skipped = verdict->skipped[topic];
     bool is_swarms = test_topics[topic].kind == TOPIC_SWARMS;
@@ -82,7 +82,7 @@ void test_add_why_undecided(struct sim_text *text,
                      required);
         if (verdict->shards.count > 1) {
             sim_text_add(text, ", %" PRIu64 " of them here",
-                         test_required_here(verdict));
+                         test_required_of_shards(verdict));
         }
         sim_text_add(text,
                      ", but the budget ended after %" PRIu64

@@ -11,8 +11,8 @@ extern const struct test_omission_text {
 } test_omission_texts[TEST_OMISSIONS];
 
 /* Appends why a topic has no runs. */
-void test_add_reason(struct sim_text *text, const struct test_verdict *verdict,
-                     uint32_t topic);
+void test_add_why_untested(struct sim_text *text,
+                           const struct test_verdict *verdict, uint32_t topic);
 
 /* Appends why the test is undecided, and what to do about it. */
 void test_add_why_undecided(struct sim_text *text,

@@ -36,8 +36,8 @@ static void add_slice(struct test_schedule *schedule, struct test_slice slice)
 static uint64_t share_of(uint64_t n_dealt, uint64_t count, uint32_t shard,
                          uint32_t shards)
 {
-    return test_share(n_dealt + count, shard, shards) -
-           test_share(n_dealt, shard, shards);
+    return test_shard_runs(n_dealt + count, shard, shards) -
+           test_shard_runs(n_dealt, shard, shards);
 }
 
 struct test_schedule test_schedule_required(const struct test_plan *plan,
@@ -89,7 +89,7 @@ static struct test_slice further_seeds(const struct test_plan *plan,
                                .batch_size = SCRIPT_BATCH_SIZE};
     if (test_topics[entry->topic].kind == TOPIC_SWARMS) {
         slice.first_seed = first_seed;
-        slice.batch_size = test_swarm_share(entry->scenario.name);
+        slice.batch_size = test_swarm_batch_size(entry->scenario.name);
         slice.turns.period =
             is_program ? SWARM_PERIOD_OF_PROGRAM : SWARM_PERIOD;
     } else if (entry->scenario.rank == TEST_COMPOSED) {

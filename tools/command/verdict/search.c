@@ -157,7 +157,7 @@ bool test_search(struct test *test)
         budget->runs = test->plan.required_runs;
     }
     test->progress.n_runs =
-        test_share(budget->runs, budget->shard, budget->shards);
+        test_shard_runs(budget->runs, budget->shard, budget->shards);
     run_required(test);
     run_rounds(test);
     test_follow_up(test);

@@ -241,23 +241,23 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
 
 /* A swarm that draws much gains from more seeds, but a script gains little. A
  * defect of leases takes hundreds of seeds to cause a stale read. */
-#define USUAL_SHARE 7u
+#define DEFAULT_BATCH_SIZE 7u
 
 static const struct {
     const char *name;
-    uint32_t share;
-} shares[] = {
+    uint32_t size;
+} batch_sizes[] = {
     {"swarm", 25},          {"swarm-followers", 1}, {"swarm-leases", 30},
     {"swarm-megabytes", 2}, {"swarm-minority", 3},  {"swarm-transfers", 1},
     {"swarm-joiners", 2},   {"swarm-returns", 1},
 };
 
-uint32_t test_swarm_share(const char *name)
+uint32_t test_swarm_batch_size(const char *name)
 {
-    for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {
-        if (strcmp(name, shares[i].name) == 0) {
-            return shares[i].share;
+    for (size_t i = 0; i < sizeof batch_sizes / sizeof *batch_sizes; i++) {
+        if (strcmp(name, batch_sizes[i].name) == 0) {
+            return batch_sizes[i].size;
         }
     }
-    return USUAL_SHARE;
+    return DEFAULT_BATCH_SIZE;
 }

@@ -88,6 +88,6 @@ uint32_t test_required_seeds(const struct test_scenario *scenario,
                              bool has_composed_runs);
 
 /* Returns how many seeds a swarm runs at each of its turns. */
-uint32_t test_swarm_share(const char *name);
+uint32_t test_swarm_batch_size(const char *name);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "sim/base/memory.h"
 
-const struct test_look test_looks[TEST_RESULTS] = {
+const struct test_label test_labels[TEST_RESULTS] = {
     [TEST_NOT_TESTED] = {"not_tested", "not tested", TERMINAL_PLAIN},
     [TEST_PASSED] = {"passed", "passed", TERMINAL_GOOD},
     [TEST_ALLOWED] = {"allowed", "allowed", TERMINAL_CAUTION},
@@ -17,7 +17,7 @@ const struct test_look test_looks[TEST_RESULTS] = {
     [TEST_UNSAFE] = {"unsafe", "UNSAFE", TERMINAL_BAD},
 };
 
-const struct test_look test_property_looks[TEST_PROPERTY_RESULTS] = {
+const struct test_label test_property_labels[TEST_PROPERTY_RESULTS] = {
     [TEST_NOT_EVALUATED] = {"not_evaluated", "not evaluated", TERMINAL_PLAIN},
     [TEST_HELD] = {"held", "held", TERMINAL_GOOD},
     [TEST_HELD_PARTLY] = {"held_partly", "partly tested", TERMINAL_CAUTION},
@@ -175,18 +175,18 @@ uint64_t test_verdict_runs(const struct test_verdict *verdict)
            verdict->runs[test_topic_of(TOPIC_FOLLOW_UP)];
 }
 
-uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards)
+uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards)
 {
     return runs / shards + (shard <= runs % shards ? 1 : 0);
 }
 
-uint64_t test_required_here(const struct test_verdict *verdict)
+uint64_t test_required_of_shards(const struct test_verdict *verdict)
 {
     uint64_t due = 0;
     for (uint32_t i = 1; i <= verdict->shards.count; i++) {
         if (verdict->shards.has[i]) {
-            due += test_share(test_sum(verdict->required), i,
-                              verdict->shards.count);
+            due += test_shard_runs(test_sum(verdict->required), i,
+                                   verdict->shards.count);
         }
     }
     return due;
@@ -223,7 +223,7 @@ test_why_undecided(const struct test_verdict *verdict)
     if (test_sum(verdict->required) == 0) {
         return TEST_OLD_REPORT;
     }
-    if (verdict->required_made < test_required_here(verdict)) {
+    if (verdict->required_made < test_required_of_shards(verdict)) {
         return TEST_REQUIRED_UNFINISHED;
     }
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -248,7 +248,7 @@ bool test_verdict_is_undecided(const struct test_verdict *verdict)
 }
 
 /* Puts a defect of the Raft before a failure of its process. */
-enum exit_code test_verdict_code(const struct test_verdict *verdict)
+enum exit_code test_verdict_exit_code(const struct test_verdict *verdict)
 {
     enum exit_code code =
         test_verdict_is_undecided(verdict) ? EXIT_UNEXPECTED : EXIT_AS_EXPECTED;

@@ -162,10 +162,10 @@ struct test_verdict {
 };
 
 /* Each result has a name in reports, and a word and a style on the screen. */
-extern const struct test_look {
+extern const struct test_label {
     const char *name, *word;
     enum terminal_style style;
-} test_looks[TEST_RESULTS], test_property_looks[TEST_PROPERTY_RESULTS];
+} test_labels[TEST_RESULTS], test_property_labels[TEST_PROPERTY_RESULTS];
 
 /* Returns what a failure says of a Raft. */
 enum test_result test_result_of(const struct failure *failure);
@@ -224,10 +224,10 @@ uint64_t test_verdict_runs(const struct test_verdict *verdict);
 
 /* Returns how many of the first `runs` runs of a test go to a shard, counted
  * from 1. */
-uint64_t test_share(uint64_t runs, uint32_t shard, uint32_t shards);
+uint64_t test_shard_runs(uint64_t runs, uint32_t shard, uint32_t shards);
 
 /* Returns how many runs of the floor belong to the shards that are present. */
-uint64_t test_required_here(const struct test_verdict *verdict);
+uint64_t test_required_of_shards(const struct test_verdict *verdict);
 
 /* Returns whether it is a deviation with attacks still to be made. One that is
  * waived has them if its runs broke another rule as well. */
@@ -253,7 +253,7 @@ enum test_undecided_reason
 test_why_undecided(const struct test_verdict *verdict);
 bool test_verdict_is_undecided(const struct test_verdict *verdict);
 
-enum exit_code test_verdict_code(const struct test_verdict *verdict);
+enum exit_code test_verdict_exit_code(const struct test_verdict *verdict);
 
 /* --- the report (json.c) -------------------------------------------------- */
 

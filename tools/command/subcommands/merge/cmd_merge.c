@@ -167,7 +167,7 @@ static enum exit_code merge_tests(const struct command *command,
             test_print_short(&all, program, false, out);
         }
         if (test_publish(&all, &command->files, program)) {
-            code = test_verdict_code(&all);
+            code = test_verdict_exit_code(&all);
         }
     }
     test_verdict_clear(&all);

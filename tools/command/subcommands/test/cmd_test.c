@@ -266,7 +266,7 @@ static void advise_on_time(const struct test *test)
     if (verdict->required_made > 0) {
         /* Larger clusters come later, and take longer. */
         uint64_t needs_us = 2 * (wall_clock_us() - test->bar.started_us) *
-                            test_required_here(verdict) /
+                            test_required_of_shards(verdict) /
                             verdict->required_made;
         fprintf(
             stderr,
@@ -284,7 +284,7 @@ static void advise_on_time(const struct test *test)
 
 /* Returns whether a limit on commands that the file does not state may explain
  * the findings, and prints it. No such limit excuses what is unsafe. */
-static bool may_come_of_limit(const struct test *test)
+static bool is_explained_by_limit(const struct test *test)
 {
     const struct test_verdict *verdict = &test->verdict;
     for (size_t i = 0; i < verdict->n_findings; i++) {
@@ -303,7 +303,7 @@ static enum exit_code go(struct test *test)
     begin(test);
     bool has_searched = test_search(test);
     progress_bar_clear(&test->bar);
-    if (!has_searched || may_come_of_limit(test)) {
+    if (!has_searched || is_explained_by_limit(test)) {
         return EXIT_BAD_INPUT;
     }
     verdict->settings = hash_settings(test);
@@ -334,7 +334,7 @@ static enum exit_code go(struct test *test)
     if (runner_is_interrupted()) {
         return EXIT_INTERRUPTED;
     }
-    return good ? test_verdict_code(verdict) : EXIT_BAD_INPUT;
+    return good ? test_verdict_exit_code(verdict) : EXIT_BAD_INPUT;
 }
 
 /* Returns whether a kit builds the node, which can outlast the test. */

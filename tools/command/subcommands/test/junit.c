@@ -54,10 +54,10 @@ static struct junit_case case_of_topic(const struct test_verdict *verdict,
     struct junit_case one = {.name = test_topics[topic].name};
     if (failure != NULL) {
         set_location(&one, failure);
-        one.failure = test_looks[failure->result].name;
+        one.failure = test_labels[failure->result].name;
         sim_text_put(&one.message, failure->example.text);
     } else if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
-        test_add_reason(&one.message, verdict, topic);
+        test_add_why_untested(&one.message, verdict, topic);
     }
     add_causes(&one.text, verdict, topic, program);
     return one;
@@ -86,7 +86,7 @@ static void add_properties(struct junit_suite *suite,
             junit_add_property(
                 suite, sim_property_title((enum sim_property)i),
                 sim_phrase(
-                    "%s; evaluated %s", test_property_looks[result].word,
+                    "%s; evaluated %s", test_property_labels[result].word,
                     sim_count(verdict->properties.evaluated[i], "time").text)
                     .text);
         }

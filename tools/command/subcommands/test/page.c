@@ -29,10 +29,10 @@ static void take_text(struct sim_text *html, const char *before,
     *text = (struct sim_text){0};
 }
 
-static void add_look(struct sim_text *html, const struct test_look *look)
+static void add_label(struct sim_text *html, const struct test_label *label)
 {
-    sim_text_add(html, "<b class=\"%s\">%s</b>", classes[look->style],
-                 look->word);
+    sim_text_add(html, "<b class=\"%s\">%s</b>", classes[label->style],
+                 label->word);
 }
 
 static void add_shards(struct sim_text *html,
@@ -49,15 +49,15 @@ static void add_shards(struct sim_text *html,
 
 static void add_head(struct sim_text *html, const struct test_verdict *verdict)
 {
-    struct test_end end = test_end_of(verdict, 0);
-    const struct test_look look = {.word = end.word, .style = end.style};
+    struct test_last_line end = test_last_line_of(verdict, 0);
+    const struct test_label label = {.word = end.word, .style = end.style};
     char *whose = implementation_describe(verdict->node, &verdict->substituted);
     struct sim_text text = {0};
     html_add_start(html, "test");
     sim_text_add(html, "<title>%s: raftsim test</title>\n<style>\n%s</style>\n",
-                 look.word, test_page_style);
+                 label.word, test_page_style);
     sim_text_put(html, "<header>\n<h1>");
-    add_look(html, &look);
+    add_label(html, &label);
     take_text(html, "", &end.line, "</h1>\n");
     html_add_text(html, "<p class=\"muted\">raftsim test (", whose, ")</p>\n");
     take_text(html, "<p>", &end.above, "</p>\n");
@@ -65,7 +65,7 @@ static void add_head(struct sim_text *html, const struct test_verdict *verdict)
     test_add_why_undecided(&text, verdict);
     take_text(html, "<p>", &text, "</p>\n");
     sim_text_put(html, "</header>\n");
-    test_end_clear(&end);
+    test_last_line_clear(&end);
     free(whose);
 }
 
@@ -145,7 +145,7 @@ static void add_files(struct sim_text *html, const struct test_verdict *verdict,
     if (example->run.saved != NULL) {
         char *command = test_command_for(
             verdict, example, program,
-            test_is_only_replayed(cause) ? "replay" : "explain");
+            test_is_unexplainable(cause) ? "replay" : "explain");
         char *repeat = test_repeat_command(verdict, cause, program);
         html_add_text(html, "<dl><dt>Repeat<dd><code>", repeat, "</code>\n");
         free(repeat);
@@ -159,11 +159,11 @@ static void add_files(struct sim_text *html, const struct test_verdict *verdict,
 static void add_cause(struct sim_text *html, const struct test_verdict *verdict,
                       const struct test_finding *cause, const char *program)
 {
-    const struct test_look *look =
-        &test_looks[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    const struct test_label *label =
+        &test_labels[cause->is_allowed ? TEST_ALLOWED : cause->result];
     sim_text_add(html, "<article class=\"%s\">\n<p class=\"muted\">[%zu] ",
-                 classes[look->style], test_cause_number(verdict, cause));
-    add_look(html, look);
+                 classes[label->style], test_cause_number(verdict, cause));
+    add_label(html, label);
     html_add_text(html, ": ", failure_check_name(&cause->id), "</p>\n");
     html_add_text(html, "<h2>", test_title_of(cause), "</h2>\n");
     html_add_text(html, "<p>", cause->example.text, "</p>\n");
@@ -190,7 +190,7 @@ static void add_properties(struct sim_text *html,
             struct sim_text text = {0};
             html_add_text(html, "<tr><th>",
                           sim_property_title((enum sim_property)i), "<td>");
-            add_look(html, &test_property_looks[result]);
+            add_label(html, &test_property_labels[result]);
             test_add_count(&text, verdict->properties.evaluated[i], "time");
             take_text(html, "<td>evaluated ", &text, "</tr>\n");
         }
@@ -206,7 +206,7 @@ static void add_topics(struct sim_text *html,
         if (test_is_listed(verdict, topic)) {
             struct sim_text text = {0};
             sim_text_add(html, "<tr><th>%s<td>", test_topics[topic].name);
-            add_look(html, &test_looks[test_topic_result(verdict, topic)]);
+            add_label(html, &test_labels[test_topic_result(verdict, topic)]);
             test_add_topic(&text, verdict, topic);
             take_text(html, "<td>", &text, "");
             html_add_text(html, "<td>", test_topics[topic].about, "</tr>\n");

@@ -77,13 +77,13 @@ void test_print(const struct test_verdict *verdict, const char *program,
     test_print_topics(verdict, out);
     fputc('\n', out);
     test_print_pairs(verdict, out);
-    test_print_reached(&verdict->lines, true, out);
+    test_print_line_coverage(&verdict->lines, true, out);
     test_print_scope(verdict, out);
     implementation_print_guesses(&verdict->guesses, out);
     test_print_shards(verdict, out);
     test_add_why_undecided(&reason, verdict);
     test_print_paragraph(&reason, 0, out);
-    struct test_end end = test_end_of(verdict, SIZE_MAX);
-    test_print_end(&end, out);
-    test_end_clear(&end);
+    struct test_last_line end = test_last_line_of(verdict, SIZE_MAX);
+    test_print_last_line(&end, out);
+    test_last_line_clear(&end);
 }

@@ -46,8 +46,9 @@ void test_print_preview(const struct test_verdict *verdict,
 
 /* Appends sentences that name the properties that held: at most `most` of those
  * that were tested wholly, and as many of the others. */
-void test_add_held(struct sim_text *text, const struct test_verdict *verdict,
-                   uint32_t most);
+void test_add_held_properties(struct sim_text *text,
+                              const struct test_verdict *verdict,
+                              uint32_t most);
 
 /* Prints the table of the properties that were evaluated, if there is any. */
 void test_print_properties(const struct test_verdict *verdict, FILE *out);
@@ -61,7 +62,7 @@ void test_print_source(const struct diagnosis *diagnosis, size_t rows,
 
 /* --- screen_end.c --------------------------------------------------------- */
 
-struct test_end {
+struct test_last_line {
     size_t width;     /* The last line has so many columns. */
     const char *word; /* It begins with this word. */
     enum terminal_style style;
@@ -70,9 +71,10 @@ struct test_end {
     bool names_raft;       /* It had room for the implementation. */
 };
 
-struct test_end test_end_of(const struct test_verdict *verdict, size_t width);
-void test_print_end(const struct test_end *end, FILE *out);
-void test_end_clear(struct test_end *end);
+struct test_last_line test_last_line_of(const struct test_verdict *verdict,
+                                        size_t width);
+void test_print_last_line(const struct test_last_line *end, FILE *out);
+void test_last_line_clear(struct test_last_line *end);
 
 /* --- screen_cause.c ------------------------------------------------------- */
 
@@ -87,7 +89,7 @@ bool test_is_warning(const struct test_verdict *verdict,
                      const struct test_finding *finding);
 
 /* Returns whether `explain` can say nothing about it. */
-bool test_is_only_replayed(const struct test_finding *finding);
+bool test_is_unexplainable(const struct test_finding *finding);
 
 /* Returns what CI shows for such a finding, to be freed. */
 char *test_warning(const struct test_finding *finding);
@@ -127,7 +129,8 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
 
 /* Prints the share of the lines that have run, and perhaps where the others
  * are. Both this and the next add nothing for a node that tells no lines. */
-void test_print_reached(const struct lines *lines, bool has_blocks, FILE *out);
+void test_print_line_coverage(const struct lines *lines, bool has_blocks,
+                              FILE *out);
 
 /* Appends the page's section on them, with their text from the files. */
 void test_add_unreached(struct sim_text *html, const struct lines *lines);

@@ -102,7 +102,7 @@ static void print_size(const struct test_example *example, FILE *out)
     }
 }
 
-bool test_is_only_replayed(const struct test_finding *finding)
+bool test_is_unexplainable(const struct test_finding *finding)
 {
     return finding->id.type == FAILURE_NOT_REPEATABLE ||
            finding->result == TEST_UNDECIDED || failure_is_hang(&finding->id);
@@ -124,7 +124,7 @@ static void print_files(const struct test_verdict *verdict,
     print_fact("shrunk", example->shrunk, out);
     print_size(example, out);
     print_fact("page", example->page, out);
-    if (test_is_only_replayed(cause)) {
+    if (test_is_unexplainable(cause)) {
         print_command(verdict, example, program, "replay", out);
         return;
     }
@@ -190,7 +190,7 @@ void test_print_cause(const struct test_verdict *verdict,
     }
     test_add_count(&text, runs, "run");
     fprintf(out, "[%zu] ", test_cause_number(verdict, cause));
-    terminal_print(out, test_looks[result].style, test_looks[result].word);
+    terminal_print(out, test_labels[result].style, test_labels[result].word);
     fprintf(out, "%s: %s, in %s\n",
             result == TEST_DEVIATES ? " from the paper" : "",
             failure_check_name(&cause->id), text.bytes);

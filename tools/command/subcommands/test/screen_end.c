@@ -6,12 +6,12 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/subcommands/test/screen.h"
 
-static bool has_room(const struct test_end *end, size_t size)
+static bool has_room(const struct test_last_line *end, size_t size)
 {
     return strlen(end->word) + end->line.size + size <= end->width;
 }
 
-static void add_remark(struct test_end *end, const char *remark)
+static void add_remark(struct test_last_line *end, const char *remark)
 {
     if (has_room(end, strlen("; ") + strlen(remark))) {
         sim_text_add(&end->line, "; %s", remark);
@@ -21,8 +21,8 @@ static void add_remark(struct test_end *end, const char *remark)
     }
 }
 
-static void add_counted(struct test_end *end, size_t count, const char *noun,
-                        const char *rest)
+static void add_counted(struct test_last_line *end, size_t count,
+                        const char *noun, const char *rest)
 {
     if (count > 0) {
         add_remark(end,
@@ -31,7 +31,7 @@ static void add_counted(struct test_end *end, size_t count, const char *noun,
 }
 
 /* A pass names a broken safety rule in its last line, however long that is. */
-static void add_deviations(struct test_end *end,
+static void add_deviations(struct test_last_line *end,
                            const struct test_verdict *verdict)
 {
     size_t count = 0;
@@ -51,7 +51,8 @@ static void add_deviations(struct test_end *end,
     }
 }
 
-static void add_waived(struct test_end *end, const struct test_verdict *verdict)
+static void add_waived(struct test_last_line *end,
+                       const struct test_verdict *verdict)
 {
     size_t count = 0;
     uint64_t cut_runs = 0; /* A waived check ended so many runs. */
@@ -73,7 +74,8 @@ static void add_waived(struct test_end *end, const struct test_verdict *verdict)
     free(rest.bytes);
 }
 
-static void add_gaps(struct test_end *end, const struct test_verdict *verdict)
+static void add_gaps(struct test_last_line *end,
+                     const struct test_verdict *verdict)
 {
     size_t unreached = 0;
     bool lacks_tolerance = false;
@@ -96,10 +98,11 @@ static void add_gaps(struct test_end *end, const struct test_verdict *verdict)
     }
 }
 
-struct test_end test_end_of(const struct test_verdict *verdict, size_t width)
+struct test_last_line test_last_line_of(const struct test_verdict *verdict,
+                                        size_t width)
 {
     size_t failures = test_verdict_failures(verdict);
-    struct test_end end = {.width = width};
+    struct test_last_line end = {.width = width};
     sim_text_put(&end.line, ": ");
     if (failures > 0) {
         end.word = "FAILED";
@@ -129,7 +132,7 @@ struct test_end test_end_of(const struct test_verdict *verdict, size_t width)
     return end;
 }
 
-void test_print_end(const struct test_end *end, FILE *out)
+void test_print_last_line(const struct test_last_line *end, FILE *out)
 {
     if (end->above.size > 0) {
         terminal_wrap(out, end->above.bytes, 0, terminal_width(out));
@@ -138,7 +141,7 @@ void test_print_end(const struct test_end *end, FILE *out)
     fprintf(out, "%s\n", end->line.bytes);
 }
 
-void test_end_clear(struct test_end *end)
+void test_last_line_clear(struct test_last_line *end)
 {
     free(end->above.bytes);
     free(end->line.bytes);

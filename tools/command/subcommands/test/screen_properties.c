@@ -46,8 +46,8 @@ static void add_names(struct sim_text *text, const struct test_verdict *verdict,
     }
 }
 
-void test_add_held(struct sim_text *text, const struct test_verdict *verdict,
-                   uint32_t most)
+void test_add_held_properties(struct sim_text *text,
+                              const struct test_verdict *verdict, uint32_t most)
 {
     if (count_with(verdict, TEST_HELD) > 0) {
         sim_text_put(text, " These properties held: ");
@@ -69,11 +69,11 @@ void test_print_properties(const struct test_verdict *verdict, FILE *out)
     fprintf(out, "%-63s%16s\n", "property", "times evaluated");
     for (uint32_t i = 0; i < sim_property_count(); i++) {
         enum test_property_result result = test_property_result(verdict, i);
-        const struct test_look *look = &test_property_looks[result];
+        const struct test_label *label = &test_property_labels[result];
         if (result != TEST_NOT_EVALUATED) {
             fprintf(out, "%-51s", sim_property_title((enum sim_property)i));
-            terminal_print(out, look->style, look->word);
-            fprintf(out, "%*s\n", 28 - (int)strlen(look->word),
+            terminal_print(out, label->style, label->word);
+            fprintf(out, "%*s\n", 28 - (int)strlen(label->word),
                     report_with_commas(verdict->properties.evaluated[i]).text);
         }
     }

@@ -22,7 +22,7 @@ struct screen {
     const struct test_verdict *verdict;
     const char *program;
     bool is_quiet;
-    struct test_end end;
+    struct test_last_line end;
 };
 
 /* --- causes --------------------------------------------------------------- */
@@ -42,12 +42,12 @@ const char *test_title_of(const struct test_finding *cause)
 
 static void print_title(const struct test_finding *cause, FILE *out)
 {
-    const struct test_look *look =
-        &test_looks[cause->is_allowed ? TEST_ALLOWED : cause->result];
-    terminal_print(out, look->style, look->word);
+    const struct test_label *label =
+        &test_labels[cause->is_allowed ? TEST_ALLOWED : cause->result];
+    terminal_print(out, label->style, label->word);
     fputs(": ", out);
     terminal_hang(out, TERMINAL_TITLE, test_title_of(cause),
-                  (unsigned)strlen(look->word) + 2, terminal_width(out));
+                  (unsigned)strlen(label->word) + 2, terminal_width(out));
 }
 
 static void print_sentence(const struct test_finding *cause, FILE *out)
@@ -166,11 +166,11 @@ static void print_next(const struct screen *screen,
     if (example->run.saved != NULL) {
         char *command = test_command_for(
             screen->verdict, example, screen->program,
-            test_is_only_replayed(cause) ? "replay" : "explain");
+            test_is_unexplainable(cause) ? "replay" : "explain");
         fprintf(out, "Next: %s\n", command);
         free(command);
     }
-    test_print_end(&screen->end, out);
+    test_print_last_line(&screen->end, out);
 }
 
 /* Prints a cause with its source in so many rows, or without it in 0. */
@@ -287,7 +287,8 @@ static void print_held(const struct test_verdict *verdict, bool has_all_names,
                             : "The answers passed every check in ");
     test_add_count(&text, count, "topic");
     sim_text_put(&text, ".");
-    test_add_held(&text, verdict, has_all_names ? UINT32_MAX : FEW_PROPERTIES);
+    test_add_held_properties(&text, verdict,
+                             has_all_names ? UINT32_MAX : FEW_PROPERTIES);
     test_print_paragraph(&text, 0, out);
 }
 
@@ -325,7 +326,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
         if (!test_verdict_is_undecided(verdict)) {
             print_held(verdict, brevity == 0, out);
             test_print_pairs(verdict, out);
-            test_print_reached(&verdict->lines, false, out);
+            test_print_line_coverage(&verdict->lines, false, out);
             test_print_scope_briefly(verdict, out);
         }
         implementation_print_guesses(&verdict->guesses, out);
@@ -333,7 +334,7 @@ static void print_unfailed(const struct screen *screen, size_t brevity,
     }
     test_add_why_undecided(&reason, verdict);
     test_print_paragraph(&reason, 0, out);
-    test_print_end(&screen->end, out);
+    test_print_last_line(&screen->end, out);
 }
 
 static size_t brevity_for(const struct screen *screen)
@@ -354,25 +355,25 @@ void test_print_short_causes(const struct test_verdict *verdict,
                              const char *program, bool is_quiet, FILE *out)
 {
     struct screen screen = {verdict, program, is_quiet,
-                            test_end_of(verdict, terminal_width(out))};
+                            test_last_line_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
         print_failed(&screen, out);
     }
-    test_end_clear(&screen.end);
+    test_last_line_clear(&screen.end);
 }
 
 void test_print_short_rest(const struct test_verdict *verdict,
                            const char *program, bool is_quiet, FILE *out)
 {
     struct screen screen = {verdict, program, is_quiet,
-                            test_end_of(verdict, terminal_width(out))};
+                            test_last_line_of(verdict, terminal_width(out))};
     if (test_verdict_failures(verdict) > 0) {
         print_others_shrunk(verdict, worst_of(verdict), out);
         print_next(&screen, worst_of(verdict), out);
     } else {
         print_unfailed(&screen, brevity_for(&screen), out);
     }
-    test_end_clear(&screen.end);
+    test_last_line_clear(&screen.end);
 }
 
 void test_print_short(const struct test_verdict *verdict, const char *program,

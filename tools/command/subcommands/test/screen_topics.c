@@ -60,7 +60,7 @@ void test_add_topic(struct sim_text *text, const struct test_verdict *verdict,
                     uint32_t topic)
 {
     if (test_topic_result(verdict, topic) == TEST_NOT_TESTED) {
-        test_add_reason(text, verdict, topic);
+        test_add_why_untested(text, verdict, topic);
     } else {
         add_runs(text, verdict, topic);
     }
@@ -73,8 +73,8 @@ static void print_topic(const struct test_verdict *verdict, uint32_t topic,
     struct sim_text text = {0};
     test_add_topic(&text, verdict, topic);
     fprintf(out, "%-*s", NAME_WIDTH, test_topics[topic].name);
-    terminal_print(out, test_looks[result].style, test_looks[result].word);
-    fprintf(out, "%*s", RESULT_WIDTH - (int)strlen(test_looks[result].word),
+    terminal_print(out, test_labels[result].style, test_labels[result].word);
+    fprintf(out, "%*s", RESULT_WIDTH - (int)strlen(test_labels[result].word),
             "");
     terminal_hang(out, TERMINAL_PLAIN, text.bytes, NAME_WIDTH + RESULT_WIDTH,
                   terminal_width(out));

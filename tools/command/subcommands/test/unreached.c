@@ -28,7 +28,8 @@ static void add_total(struct sim_text *text, const struct lines *lines)
     }
 }
 
-void test_print_reached(const struct lines *lines, bool has_blocks, FILE *out)
+void test_print_line_coverage(const struct lines *lines, bool has_blocks,
+                              FILE *out)
 {
     struct sim_text text = {0};
     add_total(&text, lines);
