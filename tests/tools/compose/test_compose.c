@@ -15,7 +15,7 @@
 /* These have even and odd numbers of kinds. */
 static const uint64_t supports[] = {
     0, COMPOSE_STATE, COMPOSE_STATE | COMPOSE_READS | SIM_FEATURE_SNAPSHOTS,
-    COMPOSE_FIVE | COMPOSE_DRIFT | SIM_FEATURE_TRANSFER, UINT64_MAX};
+    COMPOSE_FIVE_NODES | COMPOSE_DRIFT | SIM_FEATURE_TRANSFER, UINT64_MAX};
 
 #define N_SUPPORTS (sizeof supports / sizeof *supports)
 
@@ -60,7 +60,7 @@ static void expect_valid(uint64_t support, uint64_t seed)
     cr_assert_not_null(scenario, "%s", text);
     cr_expect_eq(scenario->seed, seed);
     cr_expect_not(sim_scenario_loses_writes(scenario), "%s", text);
-    cr_expect((support & COMPOSE_FIVE) != 0 || scenario->nodes == 3);
+    cr_expect((support & COMPOSE_FIVE_NODES) != 0 || scenario->nodes == 3);
     uint32_t uses = sim_scenario_asks(scenario) | sim_scenario_uses(scenario);
     cr_expect_eq(uses & OPTIONAL & ~support, 0, "%s", text);
     cr_expect((support & COMPOSE_LARGE) != 0 ||

@@ -18,7 +18,7 @@
 
 static const struct form {
     const char *name;
-    const char *use;
+    const char *advice;
     /* A file that is not JSON begins with lines that match one of these. */
     const char *begins[MAX_PATTERNS];
 } forms[] = {
@@ -72,11 +72,11 @@ static const struct form {
 
 /* A file of JSON has the kind of the first row that its first object matches.
  * That object needs a string under `key` that matches `pattern`, and a member
- * named `beside` if the row has one. */
-static const struct sign {
+ * named `other_key` if the row has one. */
+static const struct signature {
     enum file_kind kind;
-    const char *key, *pattern, *beside;
-} signs[] = {
+    const char *key, *pattern, *other_key;
+} signatures[] = {
     {FILE_SWEEP_REPORT, "format", "raftsim sweep", NULL},
     {FILE_VERDICT, "format", "raftsim test", NULL},
     {FILE_MEASURED, "format", "raftsim measure", NULL},
@@ -94,7 +94,7 @@ static const struct sign {
     {FILE_NATIVE, "command", "*", "election_timeout_ms"},
 };
 
-#define N_SIGNS (sizeof signs / sizeof *signs)
+#define N_SIGNATURES (sizeof signatures / sizeof *signatures)
 
 /* Reads the rest of a string whose opening quote has been read. */
 static void read_string(FILE *file, char value[STRING_SIZE])
@@ -113,8 +113,8 @@ static void read_string(FILE *file, char value[STRING_SIZE])
  * checks no syntax, because the file may be large, damaged or cut off. */
 static enum file_kind kind_of_object(FILE *file)
 {
-    bool has_key[N_SIGNS] = {false};
-    bool has_beside[N_SIGNS] = {false};
+    bool has_key[N_SIGNATURES] = {false};
+    bool has_other_key[N_SIGNATURES] = {false};
     char key[STRING_SIZE] = "";
     char value[STRING_SIZE] = "";
     bool is_value = false;
@@ -128,18 +128,18 @@ static enum file_kind kind_of_object(FILE *file)
             is_value = byte == ':';
         } else if (byte == '"') {
             read_string(file, is_value ? value : key);
-            for (size_t i = 0; i < N_SIGNS && depth == 1; i++) {
-                const struct sign *sign = &signs[i];
-                has_key[i] |= is_value && strcmp(key, sign->key) == 0 &&
-                              fnmatch(sign->pattern, value, 0) == 0;
-                has_beside[i] |=
-                    sign->beside == NULL || strcmp(key, sign->beside) == 0;
+            for (size_t i = 0; i < N_SIGNATURES && depth == 1; i++) {
+                const struct signature *signature = &signatures[i];
+                has_key[i] |= is_value && strcmp(key, signature->key) == 0 &&
+                              fnmatch(signature->pattern, value, 0) == 0;
+                has_other_key[i] |= signature->other_key == NULL ||
+                                    strcmp(key, signature->other_key) == 0;
             }
         }
     }
-    for (size_t i = 0; i < N_SIGNS; i++) {
-        if (has_key[i] && has_beside[i]) {
-            return signs[i].kind;
+    for (size_t i = 0; i < N_SIGNATURES; i++) {
+        if (has_key[i] && has_other_key[i]) {
+            return signatures[i].kind;
         }
     }
     return FILE_OTHER;
@@ -208,5 +208,5 @@ const char *file_kind_name(enum file_kind kind)
 
 const char *file_kind_advice(enum file_kind kind)
 {
-    return forms[kind].use;
+    return forms[kind].advice;
 }

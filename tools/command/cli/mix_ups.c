@@ -350,7 +350,7 @@ static bool lacks_value(const struct search *search,
 
 /* Returns whether the value looks like an amount where a path is expected, or
  * the reverse. */
-static bool is_odd(const struct option_row *row, const char *value)
+static bool is_of_other_kind(const struct option_row *row, const char *value)
 {
     if (is_path(row)) {
         return is_duration(value) || (is_number(value) && !is_input(value));
@@ -366,7 +366,7 @@ static char *wrong_value(struct search *search, const struct option_use *use)
     const char *value = use->value;
     if (!(lacks_value(search, use) &&
           note_meaning(search, spelling, takes_nothing, NULL))) {
-        if (value == NULL || !is_odd(use->row, value) ||
+        if (value == NULL || !is_of_other_kind(use->row, value) ||
             !note_meaning(search, spelling, takes, value)) {
             return NULL;
         }
@@ -385,7 +385,7 @@ static char *wrong_value(struct search *search, const struct option_use *use)
 }
 
 /* Finds "-seed", which would be read as "-s eed", and "--seed 1..5". */
-static char *slip(struct search *search, const struct option_use *use)
+static char *find_typo(struct search *search, const struct option_use *use)
 {
     int size = (int)strcspn(use->word, "=");
     struct sim_phrase name = sim_phrase("%.*s", size - 1, use->word + 1);
@@ -415,7 +415,7 @@ static char *setting_as_operand(struct search *search, const char *word)
 static char *check_option(struct search *search, const struct option_use *use,
                           const char *next)
 {
-    char *error = slip(search, use);
+    char *error = find_typo(search, use);
     if (error != NULL) {
         return error;
     }

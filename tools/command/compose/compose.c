@@ -70,7 +70,7 @@ uint64_t compose_support(const struct sim_node_type *type)
     return type->features | (traits.makes_calls ? COMPOSE_TIME_OF_DAY : 0) |
            (traits.hides_commits ? 0 : COMPOSE_STATE | COMPOSE_LARGE) |
            (is_steady ? 0 : COMPOSE_DRIFT) |
-           (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE : 0) |
+           (max_nodes == 0 || max_nodes >= 5 ? COMPOSE_FIVE_NODES : 0) |
            (has_reads ? COMPOSE_READS : 0);
 }
 
@@ -345,7 +345,7 @@ draw_for_event(struct composer *composer, const struct compose_event *event)
     bool is_usual = sim_prng_below(&composer->prng, 4) > 0;
     for (;;) {
         const struct compose_fault *fault = draw_row(composer, &compose_faults);
-        if (!is_usual || fault->kind == event->usual) {
+        if (!is_usual || fault->kind == event->usual_kind) {
             return fault;
         }
     }
@@ -370,7 +370,7 @@ static void start_at_event(struct composer *composer,
                  event->row.json, from_ms, until_ms);
     add_action(nemeses, &aimed);
     if (aimed.fault->span != COMPOSE_INSTANT) {
-        sim_text_add(nemeses, ", 'for': %s", event->lasts);
+        sim_text_add(nemeses, ", 'for': %s", event->duration);
     }
     sim_text_put(nemeses, "}, ");
 }
@@ -411,13 +411,13 @@ static uint32_t add_ending(struct composer *composer,
                            const struct compose_ending *ending, bool rotates)
 {
     const char *step = ending->row.json;
-    if (ending->is_for_good) { /* The crash may have to wait for a leader. */
+    if (ending->is_permanent) { /* The crash may have to wait for a leader. */
         add_step_at(composer, composer->ending_ms, step);
         add_step(composer, "'after': '0s', 'heal': 'network'");
         return 0;
     }
     add_step_at(composer, composer->ending_ms, "'heal': 'all'");
-    if (ending->waits) {
+    if (ending->has_trigger) {
         add_step(composer, step);
     } else if (step != NULL) {
         add_step_at(composer, composer->ending_ms, step);
@@ -459,11 +459,12 @@ static void add_sequence(struct composer *composer)
             start_ms;
         uint64_t for_ms =
             sim_prng_between(prng, window_ms / 4, window_ms * 3 / 2);
-        bool lingers =
+        bool lasts_to_ending =
             fault->span == COMPOSE_GROWS ||
-            (fault->span == COMPOSE_LINGERS && sim_prng_below(prng, 3) > 0);
+            (fault->span == COMPOSE_MAY_LAST && sim_prng_below(prng, 3) > 0);
         start_at_time(composer, fault, start_ms,
-                      lingers ? composer->ending_ms : start_ms + for_ms);
+                      lasts_to_ending ? composer->ending_ms
+                                      : start_ms + for_ms);
     }
 }
 
@@ -503,12 +504,12 @@ static void add_script(struct composer *composer,
 /* Nodes that hide their state all begin as voters, so none is a stranger. */
 static void add_cluster(struct composer *composer, struct sim_text *text)
 {
-    bool has_stranger =
+    bool has_non_member =
         composer->changes_members && (composer->support & COMPOSE_STATE) != 0;
     const struct compose_size *size = draw_row(composer, &compose_sizes);
     sim_text_add(text, "'nodes': %" PRIu32 ", %s",
-                 has_stranger && size->nodes == 3 ? 4 : size->nodes,
-                 has_stranger ? "'members': [1, 2, 3], " : "");
+                 has_non_member && size->nodes == 3 ? 4 : size->nodes,
+                 has_non_member ? "'members': [1, 2, 3], " : "");
 }
 
 /* Returns the text with " in place of each '. */
@@ -542,7 +543,7 @@ static char *write_scenario(struct composer *composer, uint64_t seed,
                  "[0, 0, 2]}}, "
                  "'workload': {%s, 'full_size': true, 'timeout': '100ms'",
                  workload->snapshots_every, workload->row.json);
-    if (!ending->is_for_good) {
+    if (!ending->is_permanent) {
         sim_text_add(&text, ", 'stop': '%" PRIu64 "ms'", composer->ending_ms);
     }
     sim_text_add(&text,
@@ -550,7 +551,7 @@ static char *write_scenario(struct composer *composer, uint64_t seed,
                  "{'despite_faults': %s, 'progress_within': '60s', "
                  "'keeps_promises': true}}",
                  composer->script.bytes, composer->nemeses.bytes,
-                 ending->is_for_good || rotates ? "true" : "false");
+                 ending->is_permanent || rotates ? "true" : "false");
     return take_as_json(&text);
 }
 
@@ -564,10 +565,10 @@ struct composition composition_new(uint64_t support, uint64_t seed)
         deal_workload(composer.support, seed);
     composer.support |= workload->aim;
     const struct compose_ending *ending = draw_row(&composer, &compose_endings);
-    bool rotates = !ending->is_for_good && workload->aim != COMPOSE_FOR_READS;
+    bool rotates = !ending->is_permanent && workload->aim != COMPOSE_FOR_READS;
     add_script(&composer, ending, rotates);
     add_events(&composer,
-               composer.ending_ms + (ending->is_for_good ? 0 : AFTERMATH_MS));
+               composer.ending_ms + (ending->is_permanent ? 0 : AFTERMATH_MS));
     composer.result.scenario =
         write_scenario(&composer, seed, workload, ending, rotates);
     free(composer.script.bytes);

@@ -25,7 +25,8 @@
 /* What a node must support for a row, besides the bits SIM_FEATURE_... */
 #define COMPOSE_STATE (UINT64_C(1) << 32) /* It shows its role and its log. */
 #define COMPOSE_DRIFT (UINT64_C(1) << 33) /* Its clocks may be wrong. */
-#define COMPOSE_FIVE (UINT64_C(1) << 34)  /* It runs on up to five nodes. */
+#define COMPOSE_FIVE_NODES                                                     \
+    (UINT64_C(1) << 34)                   /* It runs on up to five nodes. */
 #define COMPOSE_READS (UINT64_C(1) << 35) /* It reads without the log. */
 #define COMPOSE_LARGE                                                          \
     (UINT64_C(1) << 36) /* It shows its state, and takes large values. */

@@ -14,7 +14,7 @@
 #define ANY 0
 #define STATE COMPOSE_STATE
 #define SNAPSHOTS SIM_FEATURE_SNAPSHOTS
-#define MEMBERS (SIM_FEATURE_MEMBERS | COMPOSE_FIVE)
+#define MEMBERS (SIM_FEATURE_MEMBERS | COMPOSE_FIVE_NODES)
 #define JOINT (MEMBERS | STATE | SIM_FEATURE_JOINT)
 #define ELECTIONS COMPOSE_FOR_ELECTIONS
 #define READS COMPOSE_FOR_READS
@@ -28,14 +28,14 @@
     }
 
 static const struct compose_fault faults[] = {
-    FAULT(ISOLATION, LINGERS, "isolation", ANY, 5, "'isolate': $N"),
-    FAULT(PARTITION, LINGERS, "partition of the leader with the clients", ANY,
+    FAULT(ISOLATION, MAY_LAST, "isolation", ANY, 5, "'isolate': $N"),
+    FAULT(PARTITION, MAY_LAST, "partition of the leader with the clients", ANY,
           1, "'partition': [['minority with leader', 'clients'], 'rest']"),
-    FAULT(PARTITION, LINGERS, "bridge by way", ANY, 0, "'bridge': $N"),
-    FAULT(CUT, LINGERS, "cut", ANY, 3, "'cut': {$L}"),
-    FAULT(DELAY, LINGERS, "delay", ANY, 2, "'link': {$L, 'delay': $T}"),
+    FAULT(PARTITION, MAY_LAST, "bridge by way", ANY, 0, "'bridge': $N"),
+    FAULT(CUT, MAY_LAST, "cut", ANY, 3, "'cut': {$L}"),
+    FAULT(DELAY, MAY_LAST, "delay", ANY, 2, "'link': {$L, 'delay': $T}"),
     FAULT(DELAY, GROWS, "growing delay", ANY, 0, "'link': {$L, 'delay': $T}"),
-    FAULT(LOSS, LINGERS, "loss", ANY, 1,
+    FAULT(LOSS, MAY_LAST, "loss", ANY, 1,
           "'link': {$L, 'drop': '40%', 'duplicate': '20%', 'delay': "
           "'1ms..30ms'}"),
     FAULT(LOSS, ENDS, "reordering", ANY, 1,
@@ -43,11 +43,11 @@ static const struct compose_fault faults[] = {
     FAULT(CLOG, ENDS, "clog", ANY, 3, "'clog': {$L}"),
     FAULT(PAUSE, ENDS, "pause", ANY, 2, "'pause': $N"),
     FAULT(CRASH, ENDS, "crash", ANY, 5, "'crash': $N"),
-    FAULT(CRASH, LINGERS, "crash of a follower", ANY, 0,
+    FAULT(CRASH, MAY_LAST, "crash of a follower", ANY, 0,
           "'crash': 'a follower'"),
     FAULT(OUTAGE, ENDS, "crash of all", ANY, 2, "'crash': 'all'"),
     FAULT(OUTAGE, ENDS, "clean stop", ANY, 0, "'stop': $N"),
-    FAULT(DISK, LINGERS, "slow disk", ANY, 1,
+    FAULT(DISK, MAY_LAST, "slow disk", ANY, 1,
           "'disk': {'nodes': $N, 'fsync': $T}"),
     FAULT(DISK, ENDS, "hanging disk", ANY, 0,
           "'disk': {'nodes': $N, 'hangs': true}"),
@@ -62,9 +62,9 @@ static const struct compose_fault faults[] = {
           "'expire_timer': 'a follower'"),
     FAULT(TIMER, INSTANT, "early timeout of the previous leader",
           STATE | ELECTIONS, 3, "'expire_timer': 'previous leader'"),
-    FAULT(TIMER, LINGERS, "fast clock", COMPOSE_DRIFT, 0,
+    FAULT(TIMER, MAY_LAST, "fast clock", COMPOSE_DRIFT, 0,
           "'clock': {'nodes': $N, 'rate': '200%'}"),
-    FAULT(TIMER, LINGERS, "slow clock", COMPOSE_DRIFT, 0,
+    FAULT(TIMER, MAY_LAST, "slow clock", COMPOSE_DRIFT, 0,
           "'clock': {'nodes': $N, 'rate': '-80%'}"),
     FAULT(TIMER, INSTANT, "step back in the time of day", COMPOSE_TIME_OF_DAY,
           0, "'clock': {'nodes': $N, 'jump': '-2s'}"),
@@ -98,11 +98,12 @@ const struct compose_table compose_faults = TABLE(faults);
 /* Catching up, installing and truncating need a log that is behind the leader's
  * or has diverged from it, and the faults at those events need them often. */
 #define LAGGING_LOG                                                            \
-    FAULT(CRASH, LINGERS, "crash of a follower", ANY, 0,                       \
+    FAULT(CRASH, MAY_LAST, "crash of a follower", ANY, 0,                      \
           "'crash': 'a follower'")
 #define DIVERGED_LOG                                                           \
-    FAULT(PARTITION, LINGERS, "partition of the leader with the clients", ANY, \
-          0, "'partition': [['minority with leader', 'clients'], 'rest']")
+    FAULT(PARTITION, MAY_LAST, "partition of the leader with the clients",     \
+          ANY, 0,                                                              \
+          "'partition': [['minority with leader', 'clients'], 'rest']")
 #define SNAPSHOT_OF_ALL                                                        \
     FAULT(SNAPSHOT, INSTANT, "snapshot of all", ANY, 0, "'compact': 'all'")
 
@@ -117,7 +118,7 @@ const struct compose_table compose_faults = TABLE(faults);
 static const struct compose_prelude preludes[] = {
     {.row = {.weight = 2}},
     PRELUDE(READS, 2, 1700, 1000, LATE_REPLIES,
-            FAULT(CUT, LINGERS, "cut from the leader", ANY, 0,
+            FAULT(CUT, MAY_LAST, "cut from the leader", ANY, 0,
                   "'cut': {'from': 'leader', 'to': 'rest'}")),
     PRELUDE(
         READS, 1, 1700, 1000, LATE_REPLIES,
@@ -176,9 +177,9 @@ const uint32_t compose_strengths_ms[COMPOSE_STRENGTHS] = {40, 120, 200, 400,
 
 /* --- events --------------------------------------------------------------- */
 
-#define EVENT(usual, lasts, name, needs, percent, json)                        \
+#define EVENT(usual_kind, duration, name, needs, percent, json)                \
     {                                                                          \
-        {name, needs, percent, json}, COMPOSE_##usual, lasts                   \
+        {name, needs, percent, json}, COMPOSE_##usual_kind, duration           \
     }
 
 #define SHORT "'1ms..30ms'"
@@ -263,9 +264,9 @@ const struct compose_table compose_workloads = TABLE(workloads);
 
 static const struct compose_size sizes[] = {
     {{.weight = 9}, 3},
-    {{.needs = COMPOSE_FIVE, .weight = 1}, 4},
-    {{.needs = COMPOSE_FIVE, .weight = 1}, 5},
-    {{.needs = COMPOSE_FIVE | ELECTIONS, .weight = 2}, 5},
+    {{.needs = COMPOSE_FIVE_NODES, .weight = 1}, 4},
+    {{.needs = COMPOSE_FIVE_NODES, .weight = 1}, 5},
+    {{.needs = COMPOSE_FIVE_NODES | ELECTIONS, .weight = 2}, 5},
 };
 
 const struct compose_table compose_sizes = TABLE(sizes);
@@ -291,19 +292,19 @@ const char compose_probes[] =
 static const struct compose_ending endings[] = {
     {.row = {"all heals", ANY, 3, NULL}},
     {{"the leader stays down", ANY, 1, "'crash': 'minority with leader'"},
-     .is_for_good = true},
+     .is_permanent = true},
     {{"the leader stays down", ELECTIONS, 7, "'crash': 'minority with leader'"},
-     .is_for_good = true},
+     .is_permanent = true},
     {{"a minority stays down", ANY, 1, "'crash': 'minority'"},
-     .is_for_good = true},
+     .is_permanent = true},
     {{"a minority stays silent", ELECTIONS, 2, "'pause': 'minority'"},
-     .is_for_good = true},
+     .is_permanent = true},
     {{"the power fails", ANY, 1, "'crash': 'all', 'for': '1ms..100ms'"},
      .loses_unsynced = true},
     {{"the power fails after the recovery", WRITES, 3,
       "'when': {'progress': 'any'}, 'crash': 'all', 'for': '1ms'"},
      .loses_unsynced = true,
-     .waits = true},
+     .has_trigger = true},
 };
 
 const struct compose_table compose_endings = TABLE(endings);

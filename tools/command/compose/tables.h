@@ -51,10 +51,10 @@ enum compose_kind {
 };
 
 enum compose_span {
-    COMPOSE_INSTANT, /* The action takes no "for". */
-    COMPOSE_ENDS,    /* It ends by itself, perhaps while later faults act. */
-    COMPOSE_LINGERS, /* It may also last until the ending. */
-    COMPOSE_GROWS,   /* It lasts until then, and its strength rises in steps. */
+    COMPOSE_INSTANT,  /* The action takes no "for". */
+    COMPOSE_ENDS,     /* It ends by itself, perhaps while later faults act. */
+    COMPOSE_MAY_LAST, /* It may also last until the ending. */
+    COMPOSE_GROWS, /* It lasts until then, and its strength rises in steps. */
 };
 
 /* The table is ordered by kind. A weight only counts for a start at an event.
@@ -77,8 +77,8 @@ struct compose_prelude {
  * percent that a run has a fault at this event. */
 struct compose_event {
     struct compose_row row;
-    enum compose_kind usual; /* The kind of most of those faults. */
-    const char *lasts;       /* Their "for". */
+    enum compose_kind usual_kind; /* The kind of most of those faults. */
+    const char *duration;         /* Their "for". */
 };
 
 struct compose_workload {
@@ -92,8 +92,8 @@ struct compose_workload {
 struct compose_ending {
     struct compose_row row;
     bool loses_unsynced; /* Every crash of the run is a power failure. */
-    bool is_for_good;    /* The step is never undone. */
-    bool waits;          /* The step says when it happens. */
+    bool is_permanent;   /* The step is never undone. */
+    bool has_trigger;    /* The step says when it happens. */
 };
 
 struct compose_size {

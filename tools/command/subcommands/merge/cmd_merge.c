@@ -59,7 +59,7 @@ static enum exit_code print_report(const struct sweep_report *all,
         code = EXIT_UNEXPECTED;
     }
     if (files->strict) {
-        code = sweep_judge_idle(all, code, out);
+        code = sweep_strict_exit_code(all, code, out);
     }
     if (!sweep_publish(files, all) && code < EXIT_BAD_INPUT) {
         code = EXIT_BAD_INPUT;

@@ -258,7 +258,7 @@ static enum exit_code check_idle(const struct sweep *sweep, enum exit_code code)
     if (sweep->options.request.quiet) { /* Otherwise the summary has it. */
         sweep_print_idle(&sweep->report, sweep->options.out);
     }
-    return sweep_judge_idle(&sweep->report, code, sweep->options.out);
+    return sweep_strict_exit_code(&sweep->report, code, sweep->options.out);
 }
 
 /* Makes the pictures. Returns false, after printing why, if a page fails. */

@@ -18,7 +18,7 @@
 #include "tools/command/load/node.h"
 #include "tools/command/subcommands/sweep/sweep.h"
 
-struct sweep_old_failure {
+struct sweep_corpus_file {
     char *name, *path;
     uint64_t content; /* It is a hash of the file's bytes. */
     struct failure failure;
@@ -63,7 +63,7 @@ static bool may_replay(const struct sweep_options *options, const char *path,
 }
 
 static bool read_one(const struct sweep_options *options,
-                     struct sweep_old_failure *old)
+                     struct sweep_corpus_file *old)
 {
     struct artifact artifact;
     struct input_text text;
@@ -94,7 +94,7 @@ static bool read_one(const struct sweep_options *options,
     return good;
 }
 
-static void free_one(struct sweep_old_failure *old)
+static void free_one(struct sweep_corpus_file *old)
 {
     free(old->name);
     free(old->path);
@@ -105,7 +105,7 @@ static void leave_out_allowed(struct sweep *sweep)
 {
     size_t kept = 0;
     for (size_t i = 0; i < sweep->n_corpus; i++) {
-        struct sweep_old_failure *old = &sweep->corpus[i];
+        struct sweep_corpus_file *old = &sweep->corpus[i];
         if (failure_is_allowed(&old->failure, &sweep->options.request.allow)) {
             fprintf(sweep->options.out,
                     "corpus, %s: not replayed, because it is waived by "
@@ -157,7 +157,7 @@ static void take_replay(struct plan *self, const struct plan_batch *batch,
                         struct driver *driver)
 {
     struct sweep *sweep = ((struct replayer *)self)->sweep;
-    const struct sweep_old_failure *old = &sweep->corpus[batch->item];
+    const struct sweep_corpus_file *old = &sweep->corpus[batch->item];
     const struct outcome *outcome = &batch->outcomes[0];
     if (batch->n_outcomes == 0) {
         return;
@@ -186,7 +186,7 @@ enum driver_end sweep__replay_corpus(struct sweep *sweep)
     const struct sweep_options *options = &sweep->options;
     struct plan_item *items = sim_calloc(sweep->n_corpus + 1, sizeof *items);
     for (size_t i = 0; i < sweep->n_corpus; i++) {
-        const struct sweep_old_failure *old = &sweep->corpus[i];
+        const struct sweep_corpus_file *old = &sweep->corpus[i];
         items[i] = (struct plan_item){options->request, options->type,
                                       old->path, .replays = true};
         /* A search would not fit into the limits of one seed. */

@@ -41,8 +41,8 @@ void sweep_print_idle(const struct sweep_report *report, FILE *out)
     }
 }
 
-enum exit_code sweep_judge_idle(const struct sweep_report *report,
-                                enum exit_code code, FILE *out)
+enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
+                                      enum exit_code code, FILE *out)
 {
     if (!is_idle(report)) {
         return code;

@@ -168,8 +168,8 @@ bool sweep_scenario_is_idle(const struct sweep_report *report,
 void sweep_print_idle(const struct sweep_report *report, FILE *out);
 
 /* Returns what --strict makes of the exit code `code`, and says so (idle.c). */
-enum exit_code sweep_judge_idle(const struct sweep_report *report,
-                                enum exit_code code, FILE *out);
+enum exit_code sweep_strict_exit_code(const struct sweep_report *report,
+                                      enum exit_code code, FILE *out);
 
 /* Prints which shards and seeds are missing, if any (summary.c). */
 void sweep_print_missing(const struct sweep_report *report, FILE *out);

@@ -29,11 +29,11 @@ struct sweep_options {
     FILE *out;           /* Failures are printed here. */
 };
 
-struct sweep_old_failure;
+struct sweep_corpus_file;
 
 struct sweep {
     struct sweep_options options;
-    struct sweep_old_failure *corpus; /* They are replayed in name order. */
+    struct sweep_corpus_file *corpus; /* They are replayed in name order. */
     size_t n_corpus;
     struct sweep_report report;
     struct input_text *texts; /* The scenarios had these at the start. */
