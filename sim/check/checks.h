@@ -8,7 +8,6 @@
 
 #include "sim/check/checker.h"
 #include "sim/check/evidence.h"
-#include "sim/node/exemptions.h"
 
 /* The released enum sim_property has no constants for these. */
 #define SIM_SETTINGS_OBEYED SIM_PROPERTY_COUNT
@@ -63,9 +62,5 @@ const char *sim_checker_failed_name(const struct sim_checker *checker);
  * the node received it, it did so in `term`, which is 0 at a start. */
 bool sim_checker_unknown_snapshot(struct sim_checker *checker, uint32_t node,
                                   struct sim_position last, uint64_t term);
-
-/* Gives the node this excuse, until it crashes. */
-void sim_checker_exempt(struct sim_checker *checker, uint32_t node,
-                        enum sim_exemption exemption);
 
 #endif

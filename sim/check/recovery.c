@@ -31,7 +31,7 @@ void checker__release_log(struct sim_checker *checker, uint32_t id, sim_tip tip)
     const struct sim_log_tree *tree = checker->tree;
     sim_tip *log = &checker->nodes[id].promised_log;
     if (!sim_log_tree_contains(tree, tip, *log)) {
-        checker->nodes[id].exemptions &= (uint8_t)~SIM_EXEMPT_FAILED_WRITE;
+        checker->nodes[id].exempt.failed_write = false;
     }
     *log =
         sim_log_tree_ancestor(tree, tip, sim_log_tree_common(tree, tip, *log));
@@ -44,7 +44,7 @@ static bool covers(const struct sim_checker *checker,
     return found.term > wanted.term ||
            (found.term == wanted.term &&
             (wanted.vote == SIM_NONE || found.vote == wanted.vote ||
-             checker->traits.hides_vote));
+             checker->exempt.hidden_vote));
 }
 
 bool checker__is_vote_needed(const struct sim_checker *checker, uint32_t id,
@@ -54,8 +54,8 @@ bool checker__is_vote_needed(const struct sim_checker *checker, uint32_t id,
     const struct checker_election *election =
         checker__election(checker, vote.term);
     if (candidate->votes_term != vote.term || election == NULL ||
-        election->node != vote.vote || checker->members_at_commit ||
-        checker->traits.hides_vote) {
+        election->node != vote.vote || checker->exempt.members_at_commit ||
+        checker->exempt.hidden_vote) {
         return false;
     }
     struct sim_set votes = checker__votes(checker, vote.vote, vote.term);
@@ -145,7 +145,7 @@ void sim_checker_forgive(struct sim_checker *checker, uint32_t id, sim_tip tip)
     node->promised = (struct sim_hard_state){.term = 0};
     node->promised_log = SIM_ROOT;
     node->asked_term = 0;
-    node->is_forgiven = true;
+    node->exempt.damaged_file = true;
 }
 
 void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
@@ -156,7 +156,7 @@ void sim_checker_recover(struct sim_checker *checker, uint32_t id, sim_tip tip,
         return;
     }
     if (node->vote.vote != SIM_NONE && !covers(checker, found, node->vote) &&
-        !node->is_forgiven) {
+        !node->exempt.damaged_file) {
         withdraw_vote(checker, id);
     }
     checker->n_recoveries += node->promised.term > 0;

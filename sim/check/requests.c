@@ -215,12 +215,12 @@ void checker__take_request(struct sim_checker *checker,
 {
     checker->request = checker->sees_all_requests ? seen->input : NULL;
     checker->accepts = false;
-    if (checker->traits.answers_later) {
+    if (checker->exempt.unknown_index) {
         note_taken(checker, seen);
     }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
         note_postponed(checker, seen);
-        if (checker->traits.has_threads) { /* SIM_NONE has those of all. */
+        if (checker->exempt.interleaving) { /* SIM_NONE has those of all. */
             postpone(&checker->changes[SIM_NONE], 0,
                      seen->input->change.members);
         }
@@ -248,7 +248,7 @@ void checker__take_request(struct sim_checker *checker,
     checker->accepts =
         (seen->input->kind == SIM_INPUT_PROPOSAL ||
          seen->input->kind == SIM_INPUT_SESSION) &&
-        (checker->accepted.index > 0 || !checker->traits.answers_later);
+        (checker->accepted.index > 0 || !checker->exempt.unknown_index);
 }
 
 bool checker__accepts(struct sim_checker *checker, uint32_t id)

@@ -172,7 +172,7 @@ static void take_accepted(struct sim_settings *settings,
     const struct sim_log_tree *tree = settings->checker->tree;
     enum sim_input_kind input = seen->input->kind;
     if (input == SIM_INPUT_TRANSFER &&
-        !settings->checker->traits.batches_events) {
+        !settings->checker->exempt.late_outputs) {
         node->transfer_to = seen->input->transfer.to;
     } else if (input == SIM_INPUT_PROPOSAL &&
                promises(settings, SIM_PROMISES_UNCOMMITTED_LIMIT)) {

@@ -10,7 +10,7 @@
 void settings__take_candidate(struct sim_settings *settings,
                               const struct sim_observation *seen)
 {
-    const struct sim_traits *traits = &settings->checker->traits;
+    const struct sim_checker *checker = settings->checker;
     const struct sim_message *request = seen->message;
     struct settings_asker *asker =
         &settings->nodes[seen->node].askers[seen->input->message.from];
@@ -20,14 +20,14 @@ void settings__take_candidate(struct sim_settings *settings,
             sim_position_compare(request->place, asker->last) == 0;
         return;
     }
-    uint64_t waiting = traits->batches_events ? asker->unanswered : 0;
+    uint64_t waiting = checker->exempt.late_outputs ? asker->unanswered : 0;
     *asker = (struct settings_asker){
         .unanswered = waiting + 1,
         .fair_term = waiting > 0 ? asker->fair_term : 0,
         .last = request->place,
         .own = seen->before->last,
         .is_behind =
-            !traits->hides_log &&
+            !checker->exempt.hidden_log &&
             sim_position_compare(request->place, seen->before->last) < 0 &&
             sim_position_compare(request->place, seen->after->last) < 0};
     if (!asker->is_behind && request->term > asker->fair_term) {

@@ -310,7 +310,7 @@ const char *why__rule_of_service(const struct why_walk *walk,
     if (misread == SIM_MISREAD_CAME_BACK) {
         return DELETES_LAST;
     }
-    if (walk->rec->machines[last->result.node].traits.has_stale_reads) {
+    if (walk->rec->machines[last->result.node].traits.exempt.stale_reads) {
         return "A read that may be stale still returns only what was written. "
                "A write that is answered with OK has to last, so a cluster "
                "that works has to return it in the end, or a newer value.";

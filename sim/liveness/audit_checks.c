@@ -459,7 +459,7 @@ static uint64_t burst_us(const struct sim_audit *audit)
 {
     bool is_over =
         sim_clients_outstanding(audit->clients) == 0 &&
-        has_converged(audit, audit->cluster->traits.appends_own_entries);
+        has_converged(audit, audit->cluster->traits.exempt.own_entries);
     return is_over ? audit->cluster->now_us - audit->attempt_us + 1 : 0;
 }
 

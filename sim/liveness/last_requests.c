@@ -69,7 +69,7 @@ static bool read_next(struct sim_audit *audit)
     audit->reader = action.client;
     sim_cluster_carry_out(audit->cluster, &action);
     set_deadline(audit);
-    if (audit->cluster->traits.has_stale_reads) {
+    if (audit->cluster->traits.exempt.stale_reads) {
         /* Until the first deadline, an old value only makes it ask again. */
         audit->deadline_us += audit->deadline_us - audit->began_us;
     }
@@ -81,7 +81,7 @@ bool sim_audit_reads_back(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
     if (audit->has_read_back ||
-        !(cluster->traits.hides_commits || cluster->traits.has_stale_reads ||
+        !(cluster->traits.hides_commits || cluster->traits.exempt.stale_reads ||
           sim_clients_leave_lasting_state(audit->clients)) ||
         cluster->scenario->expect.progress_within_us == SIM_UNLIMITED) {
         return false;

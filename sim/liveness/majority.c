@@ -107,7 +107,7 @@ static struct survey survey_of(const struct sim_cluster *cluster,
         .clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK)};
     struct sim_set usable = {0};
     for (uint32_t node = 1; node <= cluster->n; node++) {
-        if (cluster->machines[node].has_damaged_file) {
+        if (cluster->machines[node].exempt.damaged_file) {
             sim_set_add(&survey.disks, node);
         }
         if (sim_set_has(nodes, node) && sim_cluster_runs(cluster, node) &&
@@ -245,7 +245,7 @@ static bool may_time_out(const struct survey *survey, uint32_t node)
 {
     const struct sim_cluster *cluster = survey->cluster;
     uint64_t trip_us = round_trip_us(survey, node);
-    return (cluster->traits.has_threads || cluster->traits.timeouts_us > 0) &&
+    return cluster->traits.exempt.call_timeouts &&
            (sim_set_has(&survey->disks, node) || trip_us >= ENDLESS_US ||
             sim_faults_felt_us(cluster, trip_us) > SHORT_ROUND_TRIP_US);
 }

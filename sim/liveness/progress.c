@@ -81,7 +81,7 @@ static bool has_to_follow(const struct sim_progress *progress, uint32_t node)
     struct sim_set members = sim_configuration_members(cluster->members);
     const struct sim_tolerance *tolerance = &progress->tolerance;
     return sim_set_has(&members, node) && !cluster->machines[node].refused &&
-           !cluster->machines[node].has_damaged_file &&
+           !cluster->machines[node].exempt.damaged_file &&
            (!tolerance->is_demanded ||
             sim_set_has(&tolerance->following, node));
 }
@@ -132,7 +132,7 @@ static const char *why_unconverged(const struct sim_progress *progress)
  * command from its state machine, so for it that is as far as any node has. */
 static uint64_t index_to_reach(const struct sim_cluster *cluster)
 {
-    if (!cluster->traits.skips_empty_entries) {
+    if (!cluster->traits.exempt.skipped_entries) {
         return cluster->committed;
     }
     uint64_t index = 0;

@@ -1,20 +1,30 @@
-/* An excuse is an event since a node's last start that exempts it from a part
- * of a check. traits.h has what a kind of node is always excused from.
+/* An exemption relaxes a check or a rule for some nodes, because a correct Raft
+ * of their kind, or in their situation, would fail it. Each row of
+ * exemptions.def becomes a field of one of the two structs here.
  *
- * The world reports an excuse with observers__exempt(). It then lasts until the
- * node crashes, in the field `exemptions` of the checker's node and of each
- * record. */
+ * A property or a rule that cannot be checked at all is not an exemption: it is
+ * reported as not checked (sim/check/properties.c, sim/rules/off.h). */
 #ifndef SIM_EXEMPTIONS_H
 #define SIM_EXEMPTIONS_H
 
-enum sim_exemption {
-    /* The node has been told that a write failed. It may take back the end of
-     * its log, unless it has acknowledged that in a readable message, or no
-     * majority is left with what is committed. */
-    SIM_EXEMPT_FAILED_WRITE = 1 << 0,
-    /* The program has ended in this step, as it may after a fault of its disk.
-     * If that was its start, it has not restored its snapshot. */
-    SIM_EXEMPT_ENDED = 1 << 1,
+#include <stdbool.h>
+
+/* The exemptions of all nodes of a type. They are a part of its traits. */
+struct sim_type_exemptions {
+#define OF_TYPE(name, ...) bool name;
+#define AFTER_EVENT(...)
+#include "sim/node/exemptions.def"
+#undef OF_TYPE
+#undef AFTER_EVENT
+};
+
+/* The exemptions that events have given one node. */
+struct sim_node_exemptions {
+#define OF_TYPE(...)
+#define AFTER_EVENT(name, ...) bool name : 1;
+#include "sim/node/exemptions.def"
+#undef OF_TYPE
+#undef AFTER_EVENT
 };
 
 #endif

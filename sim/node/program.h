@@ -23,6 +23,7 @@
 
 #include "sim/base/intern.h"
 #include "sim/node.h"
+#include "sim/node/exemptions.h"
 
 enum sim_storage {
     /* Its adapter stores what it shows, and waits for that. */
@@ -134,7 +135,6 @@ struct sim_service_counts {
     uint64_t term;
     uint32_t done;          /* It is the sum of those of all claims. */
     struct sim_set removed; /* Orders have asked to remove these nodes. */
-    struct sim_set outside; /* These may be removed, or have yet to join. */
     uint32_t changing; /* The open order adds or removes it, or is SIM_NONE. */
 };
 
@@ -167,6 +167,7 @@ struct sim_program_start {
     /* The run's longest sleep or timeout, in virtual time, which the node may
      * raise. It stays 0 if the nodes do not tell theirs. */
     uint64_t *longest_wait_us;
+    const struct sim_node_exemptions *exempt; /* Always up to date. */
     uint32_t *threads; /* The node keeps their number here, if it tells it. */
 };
 
@@ -190,7 +191,7 @@ struct sim_program_end {
 
 struct sim_program {
     enum sim_storage storage;
-    /* These are the traits of the same names in sim/node/traits.h. */
+    /* See the traits of the same names in sim/node/traits.h. */
     bool hides_vote, hides_log, hides_messages, hides_commits, hides_role;
     bool claims_lead, claims_term, lacks_learners;
     bool makes_calls, has_scratch_files;

@@ -2,25 +2,12 @@
 
 #include "sim/node/program.h"
 
-struct sim_traits sim_traits_of(const struct sim_node_type *type)
+static struct sim_traits traits_of_program(const struct sim_node_type *type)
 {
-    if (type == NULL) {
-        return (struct sim_traits){.batches_events = false};
-    }
-    bool batches_events = (type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0;
-    const struct sim_program *program = sim_program_of(type);
-    if (program == NULL) {
-        return (struct sim_traits){.batches_events = batches_events,
-                                   .hides_messages = type->classify == NULL};
-    }
+    const struct sim_program *program = type->program;
     return (struct sim_traits){
-        .batches_events = batches_events,
-        .has_threads = batches_events,
-        .answers_later = true,
-        .appends_own_entries = true,
-        .skips_empty_entries = true,
+        .has_threads = (type->assumes & SIM_ASSUMES_LATE_MESSAGES) != 0,
         .owns_storage = program->storage != SIM_STORAGE_LENT,
-        .carries_votes = true,
         .hides_vote = program->hides_vote,
         .hides_log = program->hides_log,
         .hides_commits = program->hides_commits,
@@ -42,8 +29,23 @@ struct sim_traits sim_traits_of(const struct sim_node_type *type)
         .serves_reads = program->serves_reads,
         .serves_appends = program->serves_appends,
         .serves_deletes = program->serves_deletes,
-        .has_stale_reads = program->has_stale_reads,
         .has_text_outputs = true,
         .timeouts_us = program->timeouts_us,
     };
+}
+
+struct sim_traits sim_traits_of(const struct sim_node_type *type)
+{
+    if (type == NULL) {
+        return (struct sim_traits){.has_threads = false};
+    }
+    bool is_program = sim_program_of(type) != NULL;
+    struct sim_traits traits =
+        is_program
+            ? traits_of_program(type)
+            : (struct sim_traits){.hides_messages = type->classify == NULL};
+#define OF_TYPE(name, granted, ...) traits.exempt.name = (granted);
+#define AFTER_EVENT(...)
+#include "sim/node/exemptions.def"
+    return traits;
 }

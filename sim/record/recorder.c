@@ -226,14 +226,14 @@ void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
 }
 
 void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
-                         enum sim_exemption exemption)
+                         struct sim_node_exemptions exempt)
 {
-    rec->machines[node].exemptions |= (uint8_t)exemption;
+    rec->machines[node].exempt = exempt;
 }
 
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write)
 {
-    rec->machines[node].exemptions = 0;
+    rec->machines[node].exempt = (struct sim_node_exemptions){0};
     struct rec_record *record = add(rec, REC_CRASH, node);
     assert(record->before != REC_NONE);
     record->by_write = by_write;
@@ -370,7 +370,7 @@ SIM_FLAT void sim_recorder_step(struct sim_recorder *rec,
         seen->input->written.write_id >= machine->hard_state_write) {
         machine->hard_state_write = 0;
     }
-    record->exemptions = machine->exemptions;
+    record->exempt = machine->exempt;
     record->in_session = seen->input->kind == SIM_INPUT_PROPOSAL &&
                          seen->input->proposal.session != 0;
     if (seen->input->kind == SIM_INPUT_TRANSFER) {

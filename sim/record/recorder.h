@@ -54,7 +54,7 @@ struct rec_record {
     enum sim_input_kind input : 4; /* Only a STEP has an input. */
     uint8_t node;                  /* An EVENT has SIM_NONE. */
     bool by_write : 1;             /* A failed write caused the CRASH. */
-    /* The fields from here to `exemptions` are for a STEP. */
+    /* The fields from here to `exempt` are for a STEP. */
     bool lease : 1;      /* The READ may be answered by lease. */
     bool accepted : 1;   /* The request was accepted. */
     bool put_off : 1;    /* It was rejected with SIM_LATER. */
@@ -62,7 +62,7 @@ struct rec_record {
     bool in_session : 1; /* The PROPOSAL belongs to a session. */
     /* The node has not been notified yet that its hard state is durable. */
     bool is_unreported : 1;
-    uint8_t exemptions; /* A sum of enum sim_exemption. */
+    struct sim_node_exemptions exempt;
 
     /* Of the node's earlier records, `before` is the last START, CRASH or STEP,
      * and `stored` is the last START or DURABLE. Each may be REC_NONE. */
@@ -107,7 +107,7 @@ struct rec_machine {
     const struct sim_node_options *options; /* NULL if unknown. */
     /* The latest write of the hard state, until it is reported as durable. */
     uint64_t hard_state_write;
-    uint8_t exemptions; /* A sum of enum sim_exemption. */
+    struct sim_node_exemptions exempt;
 };
 
 enum rec_outcome {
@@ -205,9 +205,9 @@ void sim_recorder_step(struct sim_recorder *rec,
 void sim_recorder_durable(struct sim_recorder *rec, uint32_t node,
                           sim_tip durable, struct sim_hard_state hard_state);
 
-/* Gives the node's steps this excuse, until it crashes. */
+/* Gives the node's steps these exemptions, until it crashes. */
 void sim_recorder_exempt(struct sim_recorder *rec, uint32_t node,
-                         enum sim_exemption exemption);
+                         struct sim_node_exemptions exempt);
 
 /* Records that `node` is about to crash. `by_write` blames a failed write. */
 void sim_recorder_crash(struct sim_recorder *rec, uint32_t node, bool by_write);

@@ -38,8 +38,7 @@ static bool applies_uncommitted(const struct rule_step *s)
 /* Returns whether the node shows a commit only when it applies the entry. */
 static bool hides_commits(const struct rule_step *s)
 {
-    const struct sim_node_type *type = s->rec->machines[s->r->node].type;
-    return type != NULL && (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
+    return s->machine->traits.exempt.hidden_commit_index;
 }
 
 /* Returns whether the node may have committed long before, in any role, and
@@ -47,7 +46,7 @@ static bool hides_commits(const struct rule_step *s)
 static bool applies_late(const struct rule_step *s)
 {
     return hides_commits(s) && (s->r->input == SIM_INPUT_WRITTEN ||
-                                s->machine->traits.batches_events);
+                                s->machine->traits.exempt.late_outputs);
 }
 
 /* Returns the commit index that the message of the step allows a follower. A
@@ -99,7 +98,7 @@ static bool learned_as_follower(const struct rule_step *s)
  * batches events, it may also have learned it from an unreadable message. */
 static bool repeats_commit(const struct rule_step *s)
 {
-    if (!s->machine->traits.batches_events) {
+    if (!s->machine->traits.exempt.late_outputs) {
         return hides_commits(s) && learned_as_follower(s);
     }
     for (uint32_t i = s->record; i-- > 0;) {
@@ -243,7 +242,7 @@ static bool snapshots_uncommitted(const struct rule_step *s)
     uint64_t index = s->r->rare->snapshot.index;
     bool is_sent = rules__receives(s, SIM_MESSAGE_INSTALL_REQUEST) &&
                    s->input->message.place.index == index;
-    return !is_sent && !s->machine->traits.batches_events &&
+    return !is_sent && !s->machine->traits.exempt.late_outputs &&
            is_uncommitted(s, index);
 }
 
@@ -291,7 +290,7 @@ SIM_RARE static bool are_skipped(const struct rule_step *s, uint64_t from,
                                  uint64_t to)
 {
     const struct sim_log_tree *tree = s->rec->tree;
-    for (; s->machine->traits.skips_empty_entries && to > from; to--) {
+    for (; s->machine->traits.exempt.skipped_entries && to > from; to--) {
         sim_tip tip = sim_log_tree_ancestor(tree, s->r->tip, to);
         if (tip == SIM_NO_TIP ||
             sim_log_tree_entry(tree, tip).kind != SIM_ENTRY_INTERNAL) {
@@ -305,8 +304,7 @@ static bool begins_with_other_state(const struct rule_step *s)
 {
     uint64_t had = s->before->snapshot.index;
     if (s->r->input != SIM_INPUT_START ||
-        are_skipped(s, s->r->rare->restored.index, had) ||
-        (s->r->exemptions & SIM_EXEMPT_ENDED) != 0) {
+        are_skipped(s, s->r->rare->restored.index, had) || s->r->exempt.ended) {
         return false;
     }
     sim_show_index(s->evidence, "it starts from the state at",

@@ -118,7 +118,7 @@ asks_with_older_log(const struct rule_step *s, const struct rec_message *grant)
     const struct rec_message *latest = NULL;
     struct sim_position own = s->after->last;
     int64_t owed = pre_votes_owed(rec, s->record, grant->to);
-    for (uint32_t at = s->r->before; s->machine->traits.batches_events &&
+    for (uint32_t at = s->r->before; s->machine->traits.exempt.late_outputs &&
                                      sim_rec_get(rec, at)->kind == REC_STEP;
          at = sim_rec_get(rec, at)->before) {
         owed += pre_votes_owed(rec, at, grant->to);

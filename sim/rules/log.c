@@ -73,7 +73,7 @@ static int count_responses(const struct sim_recorder *rec, uint32_t record)
 static bool has_open_request(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
-    if (!s->machine->traits.has_threads) {
+    if (!s->machine->traits.exempt.interleaving) {
         return false;
     }
     int open = 0;
@@ -161,7 +161,7 @@ static bool keeps_conflict(const struct rule_step *s)
 {
     const struct sim_recorder *rec = s->rec;
     sim_tip expected = s->request.expected;
-    if (expected == SIM_NO_TIP || s->machine->traits.batches_events ||
+    if (expected == SIM_NO_TIP || s->machine->traits.exempt.late_outputs ||
         sim_log_tree_contains(rec->tree, s->r->tip, expected) ||
         !takes_request(s)) {
         return false;
@@ -206,7 +206,7 @@ static bool appends_more(const struct rule_step *s)
 /* Returns whether the node only takes back what its disk has refused. */
 static bool takes_back(const struct rule_step *s)
 {
-    return (s->r->exemptions & SIM_EXEMPT_FAILED_WRITE) != 0 &&
+    return s->r->exempt.failed_write &&
            sim_log_tree_contains(s->rec->tree, s->tip_before, s->r->tip);
 }
 

@@ -40,11 +40,11 @@ bool rules__lacks_vote(const struct rule_message *m)
     uint64_t term = sent->message.term;
     const struct sim_traits *traits = &m->rec->machines[sent->from].traits;
     if (asks && disk.term == term && disk.vote == SIM_NONE &&
-        traits->owns_storage) {
+        traits->exempt.own_vote) {
         return false; /* It is still writing its own vote, which is allowed. */
     }
     bool is_late = disk.term > term && (m->made->view.hard_state.term == term ||
-                                        traits->batches_events);
+                                        traits->exempt.late_outputs);
     return !is_late &&
            (disk.term != term || disk.vote != (asks ? sent->from : sent->to));
 }
@@ -63,7 +63,7 @@ static bool promises_entries(const struct rule_message *m)
 {
     return sim_rec_is_acknowledgement(&m->sent->message) &&
            m->sent->message.match_index > 0 &&
-           !m->rec->machines[m->sent->from].traits.batches_events;
+           !m->rec->machines[m->sent->from].traits.exempt.late_outputs;
 }
 
 /* Returns whether the log `tip` has the entry that the message acknowledges. */

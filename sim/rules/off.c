@@ -47,15 +47,15 @@ static uint32_t complete(uint32_t reasons)
 static uint32_t reasons_of(const struct sim_node_type *type)
 {
     struct sim_traits traits = sim_traits_of(type);
-    bool hides_commit = (type->shows & SIM_SHOWS_COMMIT_INDEX) == 0;
+    bool hides_commit = traits.exempt.hidden_commit_index;
     bool hides_members = (type->shows & SIM_SHOWS_CONFIGURATION) == 0;
     return when(traits.hides_log, SIM_OFF_HIDES_LOG) |
-           when(traits.batches_events, SIM_OFF_LATE_MESSAGES) |
+           when(traits.exempt.late_outputs, SIM_OFF_LATE_MESSAGES) |
            when((type->assumes & SIM_ASSUMES_TICKS) != 0, SIM_OFF_TICKS) |
-           when((type->assumes & SIM_ASSUMES_MEMBERS_AT_COMMIT) != 0,
-                SIM_OFF_MEMBERS_AT_COMMIT) |
+           when(traits.exempt.members_at_commit, SIM_OFF_MEMBERS_AT_COMMIT) |
            when(hides_commit, SIM_OFF_HIDES_COMMIT) |
-           when(hides_commit && traits.batches_events, SIM_OFF_LATE_COMMITS) |
+           when(hides_commit && traits.exempt.late_outputs,
+                SIM_OFF_LATE_COMMITS) |
            when(hides_members && (type->features & SIM_FEATURE_MEMBERS) != 0,
                 SIM_OFF_HIDES_MEMBERS) |
            when(traits.hides_images &&

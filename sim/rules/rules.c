@@ -44,8 +44,7 @@ bool rules__grants(const struct rule_step *s, enum sim_message_kind kind)
 static inline bool breaks_in_step(const struct sim_rule *rule,
                                   const struct rule_step *s)
 {
-    if (s->r->exemptions != 0 && rule->is_exempt != NULL &&
-        rule->is_exempt(s)) {
+    if (rule->is_exempt != NULL && rule->is_exempt(s)) {
         return false;
     }
     return (rule->step != NULL && rule->step(s)) ||
@@ -116,7 +115,7 @@ static inline struct rule_step step_of(const struct sim_recorder *rec,
         .tip_before = sim_rec_tip_before(rec, record),
         .input = sim_rec_input(rec, record),
         .machine = &rec->machines[r->node],
-        .is_indirect = rec->machines[r->node].traits.batches_events ||
+        .is_indirect = rec->machines[r->node].traits.exempt.late_outputs ||
                        rec->has_opaque_messages,
         .how = how,
     };

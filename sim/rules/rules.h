@@ -52,8 +52,8 @@ struct sim_rule {
     /* This checks a message as it leaves. */
     bool (*message)(const struct rule_message *);
 
-    /* Returns whether the step's excuses (sim/node/exemptions.h) spare it
-     * `step` and `by_states`. A rule without excuses has NULL. */
+    /* Returns whether an exemption (sim/node/exemptions.def) spares the step
+     * both `step` and `by_states`. It may be NULL. */
     bool (*is_exempt)(const struct rule_step *);
 
     /* A step fails these checks of sim/check/ only by breaking the rule. */

@@ -90,7 +90,8 @@ static bool may_have_voted(const struct sim_recorder *rec, uint32_t voter,
         has_other =
             has_other || (had.term == vote.term && had.vote != SIM_NONE);
     }
-    return (has_left && !has_other) || rec->machines[voter].traits.hides_vote;
+    return (has_left && !has_other) ||
+           rec->machines[voter].traits.exempt.hidden_vote;
 }
 
 /* Returns whether the voter has answered a candidate that it had no reason to
@@ -123,7 +124,7 @@ bool rules__may_have_won(const struct sim_recorder *rec, uint32_t record,
     struct sim_set votes = {{0}};
     sim_set_add(&votes, node);
     if (members == NULL || sim_configuration_is_quorum(members, &votes) ||
-        sim_rec_assumes(rec, node, SIM_ASSUMES_MEMBERS_AT_COMMIT)) {
+        rec->machines[node].traits.exempt.members_at_commit) {
         return true;
     }
     for (uint32_t at = record; at != REC_NONE && rec->has_readable_messages;

@@ -110,7 +110,8 @@ static bool ignores_higher_term(const struct rule_step *s)
     uint64_t term = s->after->hard_state.term;
     return s->input != NULL && s->input->message.term > term &&
            reveals_term(s) &&
-           (!s->machine->traits.batches_events || answers_newer_leader(s)) &&
+           (!s->machine->traits.exempt.late_outputs ||
+            answers_newer_leader(s)) &&
            rules__report(s->how,
                          ", and stays in term %" PRIu64
                          ", though the message from %" PRIu32
@@ -159,7 +160,7 @@ static bool proves_vote(const struct sim_recorder *rec, uint32_t record,
 static bool may_be_left_over(const struct rule_step *s)
 {
     struct sim_hard_state had = s->before->hard_state;
-    if (!s->machine->traits.carries_votes) {
+    if (!s->machine->traits.exempt.carried_vote) {
         return false;
     }
     for (uint32_t at = s->r->before;
@@ -203,7 +204,7 @@ static bool has_unrequested_vote(const struct rule_step *s)
     struct sim_hard_state had = s->before->hard_state;
     struct sim_hard_state has = s->after->hard_state;
     return has.term > had.term && has.vote != SIM_NONE &&
-           has.vote != s->r->node && !s->machine->traits.batches_events &&
+           has.vote != s->r->node && !s->machine->traits.exempt.late_outputs &&
            (s->input == NULL || s->input->from != has.vote) &&
            rules__report(s->how,
                          ", and %s for %" PRIu32
@@ -224,7 +225,7 @@ static bool votes_for_older_log(const struct rule_step *s)
     return rules__receives(s, SIM_MESSAGE_VOTE_REQUEST) &&
            (had.term != has.term || had.vote != has.vote) &&
            has.vote == s->input->from &&
-           (has.vote != had.vote || !s->machine->traits.carries_votes ||
+           (has.vote != had.vote || !s->machine->traits.exempt.carried_vote ||
             proves_vote(s->rec, s->record, has)) &&
            sim_position_compare(s->input->message.place, s->before->last) < 0 &&
            sim_position_compare(s->input->message.place, s->after->last) < 0 &&
@@ -334,7 +335,7 @@ static void say_copies(const struct rule_step *s)
 
 static bool miscounts_votes(const struct rule_step *s)
 {
-    bool is_late = s->machine->traits.batches_events;
+    bool is_late = s->machine->traits.exempt.late_outputs;
     uint64_t term = s->after->hard_state.term;
     if (s->after->role != SIM_LEADER) {
         return s->after->role == SIM_CANDIDATE && !is_late &&

@@ -97,7 +97,7 @@ sim_lost_write_find(const struct sim_cluster *cluster,
         !sim_set_has(&lost.crashed, lost.write->result.node)) {
         lost.crash = NULL;
     }
-    if (lost.write != NULL && cluster->traits.has_stale_reads) {
+    if (lost.write != NULL && cluster->traits.exempt.stale_reads) {
         lost.is_clear = true;
         lost.waited_us = cluster->scenario->expect.progress_within_us;
         return lost;

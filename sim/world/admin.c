@@ -94,7 +94,7 @@ struct sim_admin_response cluster__admin_change(struct sim_cluster *cluster,
     /* The result may come in the same step. */
     admin->n_attempts++;
     sim_set_add(&served->removed, served->changing);
-    sim_set_add(&served->outside, served->changing);
+    cluster->machines[served->changing].exempt.removed = true;
     count_on(cluster, members);
     cluster__step(cluster, node, input);
     struct sim_admin_response response = step_of(cluster)->response;
@@ -149,7 +149,7 @@ static void follow_joiner(struct sim_cluster *cluster)
     const struct sim_machine *machine = &cluster->machines[admin->joiner];
     uint64_t timeout_us = cluster->scenario->raft.election_timeout_max_us;
     if (machine->incarnation != admin->joiner_incarnation ||
-        machine->has_exited ||
+        machine->exempt.exited ||
         cluster->now_us - admin->last_us > 2 * timeout_us) {
         admin->joiner_incarnation = machine->incarnation;
         admin->since_us = cluster->now_us;
@@ -197,7 +197,7 @@ void cluster__take_admin_results(struct sim_cluster *cluster, uint32_t node,
         admin->sure = cluster->machines[1].members;
         if (claim.outcome == SIM_OUTCOME_REFUSED &&
             sim_set_has(&admin->sure.voters, served->changing)) {
-            sim_set_remove(&served->outside, served->changing);
+            cluster->machines[served->changing].exempt.removed = false;
         }
         served->changing = SIM_NONE;
     }

@@ -4,7 +4,6 @@
 #ifndef SIM_WORLD_OBSERVERS_H
 #define SIM_WORLD_OBSERVERS_H
 
-#include "sim/node/exemptions.h"
 #include "sim/node/program.h"
 #include "sim/world/cluster.h"
 
@@ -25,9 +24,8 @@ void observers__step(struct sim_cluster *cluster,
                      const struct sim_observation *seen);
 void observers__drop_step(struct sim_cluster *cluster);
 
-/* Reports what excuses the node for the rest of its incarnation. */
-void observers__exempt(struct sim_cluster *cluster, uint32_t node,
-                       enum sim_exemption exemption);
+/* Reports the machine's exemptions after a failed write, or its end. */
+void observers__exempt(struct sim_cluster *cluster, uint32_t node);
 
 /* Reports that the node said at that time that it leads the term. */
 void observers__claim(struct sim_cluster *cluster, uint32_t node, uint64_t term,

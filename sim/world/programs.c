@@ -84,6 +84,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         .served = &cluster->counts.served,
         .longest_wait_us = &cluster->counts.longest_wait_us,
         .threads = &machine->threads,
+        .exempt = &machine->exempt,
         .applies = &cluster->counts.applies};
     struct sim_image found;
     if (cluster->scenario->preempts &&
@@ -91,7 +92,7 @@ bool cluster__begin_program(struct sim_cluster *cluster, uint32_t node,
         start.preempts_until_us = sim_clock_local_from_virtual(
             &machine->clock, cluster->scenario->duration_us);
     }
-    machine->has_exited = false;
+    machine->exempt.exited = false;
     machine->threads = 0;
     if (machine->kernel != NULL) {
         cluster__update_day(cluster, node);
@@ -170,8 +171,8 @@ void cluster__look_for_exit(struct sim_cluster *cluster, uint32_t node)
 {
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_program_end end = cluster->type->program->end(machine->node);
-    if (end.has_exited && !machine->has_exited) {
-        machine->has_exited = true;
+    if (end.has_exited && !machine->exempt.exited) {
+        machine->exempt.exited = true;
         machine->exits++;
         sim_cluster_report(cluster,
                            &(struct sim_world_event){.kind = SIM_WORLD_EXIT,

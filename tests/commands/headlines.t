@@ -76,9 +76,9 @@ A restart that drops what was synced is not told so.
   at self.log = Log(before, term + N)
   The last message before that was sent in step N by node N, which is its
   at self.file.flush()
-  $ unwrap <out | pick -o 'installed a snapshot from leader N|contract|your file or glue shows'
+  $ unwrap <out | pick -o 'installed a snapshot from leader N|contract|the node shows to raftsim'
   installed a snapshot from leader N
-  your file or glue shows
+  the node shows to raftsim
 
 ## A file that shows the current term as that of the snapshot is asked about (all)
 

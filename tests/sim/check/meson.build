@@ -13,5 +13,5 @@ units += {'sim_check': files(
   'test_checker_sessions.c',
   'test_checker_snapshot.c',
   'test_checks.c',
-  'test_traits.c',
+  'test_exemptions.c',
 )}

@@ -162,7 +162,8 @@ static struct stage play_all(const char *const *events)
     for (uint32_t node = 1; node <= 3; node++) {
         sim_recorder_set_node(stage.rec, node, &sim_raft_node_type, NULL);
         stage.rec->machines[node].traits = (struct sim_traits){
-            .batches_events = true, .has_threads = true, .owns_storage = true};
+            .exempt = {
+                .late_outputs = true, .interleaving = true, .own_vote = true}};
         sim_recorder_boot(stage.rec, node, SIM_ROOT, empty.hard_state, &empty,
                           0);
     }

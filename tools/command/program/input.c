@@ -25,8 +25,7 @@ static void put_now(struct program_node *node, uint64_t us)
     if (node->is_traced) {
         sim_json_put_bool(&node->line, "watch", true);
     }
-    if (node->served != NULL &&
-        sim_set_has(&node->served->outside, node->options.id)) {
+    if (node->exempt != NULL && node->exempt->removed) {
         sim_json_put_bool(&node->line, "removed", true);
     }
     program__put_debug(node);

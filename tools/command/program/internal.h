@@ -236,6 +236,7 @@ struct program_node {
     struct program_request *requests;
     size_t n_requests, requests_capacity;
     struct program_repeats repeats;
+    const struct sim_node_exemptions *exempt; /* NULL outside a run. */
     struct sim_service_counts *served; /* They count for the whole run. */
     struct program_streak empty_reads;
     /* Whether a call may have failed because of the file, by `is_read`. */

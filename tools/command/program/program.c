@@ -94,6 +94,7 @@ static bool begin(struct sim_node *base, const struct sim_program_start *start,
     node->kernel = start->kernel;
     node->applies = start->applies;
     node->served = start->served;
+    node->exempt = start->exempt;
     node->longest_wait_us = start->longest_wait_us;
     node->threads = start->threads;
     node->speed = speed_of(node->program, start->usual);

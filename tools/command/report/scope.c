@@ -52,7 +52,7 @@ struct scope scope_of(const struct sim_node_type *type)
     return (struct scope){
         .untested =
             replaced |
-            (sim_traits_of(type).has_stale_reads ? SCOPE_FRESH_READS : 0u) |
+            (sim_traits_of(type).exempt.stale_reads ? SCOPE_FRESH_READS : 0u) |
             (sim_traits_of(type).hides_commits ? SCOPE_STATE : 0u) |
             (has_feature(type, SIM_FEATURE_READS) ? 0u : SCOPE_READS),
         .rules_off = sim_off_for_type(type),
@@ -114,7 +114,7 @@ const char *scope_limit(enum sim_property property,
         !has_feature(type, SIM_FEATURE_SESSIONS)) {
         return "for its log; raftsim drops repeated commands";
     }
-    if (property == SIM_LINEARIZABILITY && traits.has_stale_reads) {
+    if (property == SIM_LINEARIZABILITY && traits.exempt.stale_reads) {
         return "for its writes; its reads may be stale";
     }
     if (property == SIM_LINEARIZABILITY && traits.serves_writes) {
