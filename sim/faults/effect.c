@@ -58,7 +58,7 @@ static bool sets_usual_disk(const struct sim_injector *injector,
     const struct sim_action *action = fault->action;
     struct sim_disk_of_node usual =
         sim_scenario_disk(injector->cluster->scenario, node);
-    return injector__latest_action(injector, SIM_ACTION_DISK, node) == NULL &&
+    return injector__latest(injector, SETS_DISK, node) == NULL &&
            !action->full && !action->hangs &&
            (!action->has_write || is_same(&action->write, usual.write)) &&
            (!action->has_fsync || is_same(&action->fsync, usual.fsync)) &&

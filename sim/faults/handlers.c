@@ -14,7 +14,7 @@ static bool crash(struct sim_injector *injector,
 
 static void start_again(struct sim_injector *injector, uint32_t node)
 {
-    if (injector__latest_action(injector, SIM_ACTION_CRASH, node) == NULL) {
+    if (injector__latest(injector, SETS_DOWN, node) == NULL) {
         injector__stay(injector, node);
         sim_cluster_start(injector->cluster, node);
     }
@@ -25,8 +25,8 @@ static void start_again(struct sim_injector *injector, uint32_t node)
 static bool restart(struct sim_injector *injector,
                     const struct sim_action *action, uint32_t node)
 {
-    injector__release(injector, SIM_ACTION_CRASH, node);
-    injector__release(injector, SIM_ACTION_PAUSE, node);
+    injector__release(injector, SETS_DOWN, node);
+    injector__release(injector, SETS_PAUSED, node);
     injector__stay(injector, node);
     bool was_up = crash(injector, action, node);
     return sim_cluster_start(injector->cluster, node) || was_up;
@@ -48,7 +48,7 @@ static bool pause_node(struct sim_injector *injector,
 
 static void end_pause(struct sim_injector *injector, uint32_t node)
 {
-    if (injector__latest_action(injector, SIM_ACTION_PAUSE, node) == NULL) {
+    if (injector__latest(injector, SETS_PAUSED, node) == NULL) {
         sim_cluster_resume(injector->cluster, node);
     }
 }
@@ -57,7 +57,7 @@ static bool resume(struct sim_injector *injector,
                    const struct sim_action *action, uint32_t node)
 {
     (void)action;
-    injector__release(injector, SIM_ACTION_PAUSE, node);
+    injector__release(injector, SETS_PAUSED, node);
     return sim_cluster_resume(injector->cluster, node);
 }
 
@@ -93,7 +93,7 @@ static void mend_clock(struct sim_injector *injector, uint32_t node)
 int32_t injector__clock_rate(const struct sim_injector *injector, uint32_t node)
 {
     const struct sim_action *latest =
-        injector__latest_action(injector, SIM_ACTION_CLOCK, node);
+        injector__latest(injector, SETS_CLOCK, node);
     return latest != NULL ? latest->rate_ppm
                           : injector->cluster->machines[node].usual_rate_ppm;
 }
@@ -114,38 +114,21 @@ static void mix_disk(struct sim_injector *injector, uint32_t node)
 {
     struct sim_cluster *cluster = injector->cluster;
     struct sim_disk_of_node usual = sim_scenario_disk(cluster->scenario, node);
-    const struct sim_distribution *write = usual.write;
-    const struct sim_distribution *fsync = usual.fsync;
-    uint32_t error_ppm = cluster->errors_ended ? 0 : usual.fsync_error_ppm;
-    bool full = false;
-    bool hangs = false;
-    uint64_t write_serial = 0;
-    uint64_t fsync_serial = 0;
-    uint64_t error_serial = 0;
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *fault = &injector->items[i];
-        if (!injector__affects(fault, SIM_ACTION_DISK, node)) {
-            continue;
-        }
-        if (fault->action->has_write && fault->serial > write_serial) {
-            write = &fault->action->write;
-            write_serial = fault->serial;
-        }
-        if (fault->action->has_fsync && fault->serial > fsync_serial) {
-            fsync = &fault->action->fsync;
-            fsync_serial = fault->serial;
-        }
-        if (fault->action->has_fsync_errors && fault->serial > error_serial) {
-            error_ppm = fault->action->fsync_error_ppm;
-            error_serial = fault->serial;
-        }
-        full = full || fault->action->full;
-        hangs = hangs || fault->action->hangs;
-    }
+    const struct sim_action *write =
+        injector__latest(injector, SETS_WRITE_LATENCY, node);
+    const struct sim_action *fsync =
+        injector__latest(injector, SETS_FSYNC_LATENCY, node);
+    const struct sim_action *errors =
+        injector__latest(injector, SETS_FSYNC_ERRORS, node);
+    uint32_t usual_ppm = cluster->errors_ended ? 0 : usual.fsync_error_ppm;
     struct sim_disk *disk = cluster->machines[node].disk;
-    sim_disk_set_latency(disk, write, fsync);
-    sim_disk_set_errors(disk, error_ppm, full);
-    sim_disk_set_hung(disk, hangs);
+    sim_disk_set_latency(disk, write != NULL ? &write->write : usual.write,
+                         fsync != NULL ? &fsync->fsync : usual.fsync);
+    sim_disk_set_errors(disk,
+                        errors != NULL ? errors->fsync_error_ppm : usual_ppm,
+                        injector__latest(injector, SETS_FULL, node) != NULL);
+    sim_disk_set_hung(disk,
+                      injector__latest(injector, SETS_HUNG, node) != NULL);
     sim_cluster_restart_batch(cluster, node);
 }
 
@@ -166,7 +149,7 @@ static void mend_disk(struct sim_injector *injector, uint32_t node)
     sim_cluster_retire(injector->cluster, node);
     if (machine->node == NULL && machine->stopped &&
         !sim_disk_is_full(machine->disk) &&
-        injector__latest_action(injector, SIM_ACTION_CRASH, node) == NULL) {
+        injector__latest(injector, SETS_DOWN, node) == NULL) {
         sim_cluster_start(injector->cluster, node);
     }
 }

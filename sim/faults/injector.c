@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/faults/injector_internal.h"
 
 struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
@@ -14,6 +15,8 @@ struct sim_injector *sim_injector_new(struct sim_cluster *cluster,
     injector->notes =
         sim_calloc((size_t)scenario->n_faults + scenario->n_nemeses,
                    sizeof *injector->notes);
+    injector->stacks = sim_calloc(cluster->n + 1, sizeof *injector->stacks);
+
     sim_cluster_attach(cluster, &injector->context);
     return injector;
 }
@@ -31,6 +34,13 @@ void sim_injector_free(struct sim_injector *injector)
     for (uint32_t i = 0; i < injector->n_items; i++) {
         free(injector->items[i].event);
     }
+    for (uint32_t node = 0; node <= injector->cluster->n; node++) {
+        for (enum node_setting setting = 0; setting < NODE_SETTINGS;
+             setting++) {
+            free(injector->stacks[node][setting].items);
+        }
+    }
+    free(injector->stacks);
     free(injector->reach.links);
     free(injector->items);
     free(injector->notes);
@@ -60,54 +70,85 @@ uint32_t sim_injector_count(const struct sim_injector *injector)
 
 bool sim_injector_has_links(const struct sim_injector *injector)
 {
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        if (is_on_links(&injector->items[i])) {
-            return true;
-        }
-    }
-    return false;
+    return injector->n_on_links > 0;
 }
 
-struct sim_set sim_injector_nodes(const struct sim_injector *injector,
-                                  enum sim_action_kind kind)
+struct sim_set sim_injector_faulty_disks(const struct sim_injector *injector)
 {
-    struct sim_set nodes = {0};
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *fault = &injector->items[i];
-        if (fault->action != NULL && fault->action->kind == kind) {
-            struct sim_set more = sim_world_event_nodes(fault->event);
-            nodes = sim_set_union(&nodes, &more);
-        }
-    }
-    return nodes;
+    return injector->nodes[SETS_DISK];
 }
 
-bool injector__affects(const struct active_fault *fault,
-                       enum sim_action_kind kind, uint32_t node)
+struct sim_set sim_injector_faulty_clocks(const struct sim_injector *injector)
 {
-    if (fault->action == NULL ||
-        (fault->action->kind != kind &&
-         (sim_action_effect(fault->action) != SIM_EFFECT_DOWN ||
-          sim_action_types[kind].effect != SIM_EFFECT_DOWN))) {
-        return false;
-    }
-    struct sim_set nodes = sim_world_event_nodes(fault->event);
-    return sim_set_has(&nodes, node);
+    return injector->nodes[SETS_CLOCK];
 }
 
-const struct sim_action *
-injector__latest_action(const struct sim_injector *injector,
-                        enum sim_action_kind kind, uint32_t node)
+/* Returns a bit for each node_setting of the action. */
+static uint32_t settings_of(const struct sim_action *action)
 {
-    const struct active_fault *latest = NULL;
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        const struct active_fault *fault = &injector->items[i];
-        if (injector__affects(fault, kind, node) &&
-            (latest == NULL || fault->serial > latest->serial)) {
-            latest = fault;
+    if (action->kind == SIM_ACTION_DISK) {
+        return 1u << SETS_DISK |
+               (uint32_t)action->has_write << SETS_WRITE_LATENCY |
+               (uint32_t)action->has_fsync << SETS_FSYNC_LATENCY |
+               (uint32_t)action->has_fsync_errors << SETS_FSYNC_ERRORS |
+               (uint32_t)action->full << SETS_FULL |
+               (uint32_t)action->hangs << SETS_HUNG;
+    }
+    return action->kind == SIM_ACTION_CLOCK   ? 1u << SETS_CLOCK
+           : action->kind == SIM_ACTION_PAUSE ? 1u << SETS_PAUSED
+           : halts(action)                    ? 1u << SETS_DOWN
+                                              : 0;
+}
+
+/* Returns NULL if the fault has ended. */
+static struct active_fault *fault_of(const struct sim_injector *injector,
+                                     struct stacked_fault stacked)
+{
+    struct active_fault *fault = &injector->items[stacked.slot];
+    return fault->action != NULL && fault->serial == stacked.serial ? fault
+                                                                    : NULL;
+}
+
+const struct sim_action *injector__latest(const struct sim_injector *injector,
+                                          enum node_setting setting,
+                                          uint32_t node)
+{
+    const struct fault_stack *stack = &injector->stacks[node][setting];
+    return stack->count > 0
+               ? fault_of(injector, stack->items[stack->count - 1])->action
+               : NULL;
+}
+
+/* Adds the fault in the slot to the stacks of its nodes, or takes it off them
+ * if it has ended. */
+static void update_stacks(struct sim_injector *injector, uint32_t slot,
+                          uint32_t settings)
+{
+    const struct active_fault *fault = &injector->items[slot];
+    for (enum node_setting setting = 0; settings >> setting != 0; setting++) {
+        for (uint32_t i = 0;
+             (settings >> setting & 1u) != 0 && i < fault->event->n_nodes;
+             i++) {
+            uint32_t node = fault->event->nodes[i];
+            struct fault_stack *stack = &injector->stacks[node][setting];
+            if (fault->action != NULL) {
+                stack->until_us = sim_max(
+                    stack->count > 0 ? stack->until_us : 0, fault->until_us);
+                stack->items = sim_grow(stack->items, &stack->capacity,
+                                        stack->count + 1, sizeof *stack->items);
+                stack->items[stack->count++] =
+                    (struct stacked_fault){slot, fault->serial};
+                sim_set_add(&injector->nodes[setting], node);
+            }
+            while (stack->count > 0 &&
+                   fault_of(injector, stack->items[stack->count - 1]) == NULL) {
+                stack->count--;
+            }
+            if (stack->count == 0) {
+                sim_set_remove(&injector->nodes[setting], node);
+            }
         }
     }
-    return latest != NULL ? latest->action : NULL;
 }
 
 /* Gives the fault the first free slot. Healing undoes faults in the order of
@@ -115,7 +156,7 @@ injector__latest_action(const struct sim_injector *injector,
 static void remember(struct sim_injector *injector,
                      const struct active_fault *fault)
 {
-    uint32_t slot = 0;
+    uint32_t slot = injector->first_free;
     while (slot < injector->n_items && injector->items[slot].action != NULL) {
         slot++;
     }
@@ -128,7 +169,10 @@ static void remember(struct sim_injector *injector,
     }
     injector->items[slot] = *fault;
     injector->items[slot].event = sim_world_event_copy(fault->event);
+    injector->first_free = slot + 1;
     injector->n_active += halts(fault->action) ? 0 : 1;
+    injector->n_on_links += is_on_links(fault);
+    update_stacks(injector, slot, settings_of(fault->action));
     if (fault->until_us != SIM_UNLIMITED) {
         sim_event_queue_push(injector->cluster->queue, fault->until_us,
                              SIM_QUEUE_UNDO, slot, fault->serial);
@@ -137,17 +181,26 @@ static void remember(struct sim_injector *injector,
 
 static void free_slot(struct sim_injector *injector, struct active_fault *fault)
 {
+    uint32_t slot = (uint32_t)(fault - injector->items);
+    uint32_t settings = settings_of(fault->action);
     injector__judge_effect(injector, fault);
+    injector->first_free = (uint32_t)sim_min(injector->first_free, slot);
     injector->n_active -= halts(fault->action) ? 0 : 1;
+    injector->n_on_links -= is_on_links(fault);
     fault->action = NULL;
+    update_stacks(injector, slot, settings);
 }
 
-void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
+void injector__release(struct sim_injector *injector, enum node_setting setting,
                        uint32_t node)
 {
-    for (uint32_t i = 0; i < injector->n_items; i++) {
-        struct active_fault *fault = &injector->items[i];
-        if (!injector__affects(fault, kind, node)) {
+    assert(setting == SETS_DOWN || setting == SETS_PAUSED);
+    struct fault_stack *stack = &injector->stacks[node][setting];
+    sim_set_remove(&injector->nodes[setting], node);
+    while (stack->count > 0) {
+        struct active_fault *fault =
+            fault_of(injector, stack->items[--stack->count]);
+        if (fault == NULL) {
             continue;
         }
         struct sim_world_event *event = fault->event;
@@ -167,22 +220,18 @@ void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
 /* --- applying ------------------------------------------------------------- */
 
 /* Returns whether a machine that is down or paused stays so for longer by this
- * fault than by all others. */
+ * fault than by all others. Call it before the fault is remembered. */
 static bool prolongs(const struct sim_injector *injector,
                      const struct active_fault *fault)
 {
     const struct sim_action *action = fault->action;
+    bool pauses = action->kind == SIM_ACTION_PAUSE;
     for (uint32_t i = 0; halts(action) && i < fault->event->n_nodes; i++) {
         uint32_t node = fault->event->nodes[i];
-        bool longer = sim_action_effect(action) == SIM_EFFECT_DOWN ||
-                      injector->cluster->machines[node].paused;
-        for (uint32_t slot = 0; slot < injector->n_items; slot++) {
-            const struct active_fault *other = &injector->items[slot];
-            longer = longer && (!injector__affects(other, action->kind, node) ||
-                                other->serial == fault->serial ||
-                                other->until_us < fault->until_us);
-        }
-        if (longer) {
+        const struct fault_stack *others =
+            &injector->stacks[node][pauses ? SETS_PAUSED : SETS_DOWN];
+        if ((!pauses || injector->cluster->machines[node].paused) &&
+            (others->count == 0 || others->until_us < fault->until_us)) {
             return true;
         }
     }
@@ -243,6 +292,7 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
                                         : cluster->now_us + *duration_us,
     };
     uint32_t reached = is_on_links(&fault) ? event.n_links : event.n_nodes;
+    bool is_longer = prolongs(injector, &fault);
     injector__note(injector, &fault);
     if (reached > 0 && sim_action_lasts(action)) {
         remember(injector, &fault);
@@ -251,8 +301,7 @@ enum sim_fault_outcome sim_injector_apply(struct sim_injector *injector,
     bool effect = take_effect(injector, &fault);
     injector->context.action = NULL;
     if (!effect) {
-        return prolongs(injector, &fault) ? SIM_FAULT_PROLONGED
-                                          : SIM_FAULT_NO_EFFECT;
+        return is_longer ? SIM_FAULT_PROLONGED : SIM_FAULT_NO_EFFECT;
     }
     sim_reach_record(reach, action, cluster, duration_us);
     return SIM_FAULT_DONE;
@@ -296,7 +345,7 @@ bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
 
 void injector__heal_network(struct sim_injector *injector)
 {
-    for (uint32_t i = 0; i < injector->n_items; i++) {
+    for (uint32_t i = 0; injector->n_on_links > 0; i++) {
         if (is_on_links(&injector->items[i])) {
             free_slot(injector, &injector->items[i]);
         }

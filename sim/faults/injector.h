@@ -52,9 +52,9 @@ bool sim_injector_undo(struct sim_injector *injector, uint32_t slot,
 /* Ends all faults, and starts or resumes every machine. */
 void sim_injector_heal(struct sim_injector *injector);
 
-/* Returns the nodes that have a fault of this kind, such as SIM_ACTION_DISK. */
-struct sim_set sim_injector_nodes(const struct sim_injector *injector,
-                                  enum sim_action_kind kind);
+/* Return the nodes that have a fault of the disk, or of the clock. */
+struct sim_set sim_injector_faulty_disks(const struct sim_injector *injector);
+struct sim_set sim_injector_faulty_clocks(const struct sim_injector *injector);
 
 /* Returns whether the node is handing over its leadership, to go down after
  * that. */

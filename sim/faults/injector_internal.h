@@ -34,6 +34,32 @@ struct active_fault {
     struct fault_use used;  /* their counts when it began */
 };
 
+/* What a lasting fault can do to a node. The latest fault decides each. */
+enum node_setting {
+    SETS_DOWN,
+    SETS_PAUSED,
+    SETS_CLOCK,
+    SETS_DISK, /* A fault of the disk may also have those below. */
+    SETS_WRITE_LATENCY,
+    SETS_FSYNC_LATENCY,
+    SETS_FSYNC_ERRORS,
+    SETS_FULL,
+    SETS_HUNG,
+    NODE_SETTINGS
+};
+
+/* The faults with one setting at one node, oldest first. A fault that ends
+ * stays until it is the last, so thousands of faults cost O(1) each.
+ * Invariant: the last one has not ended. */
+struct fault_stack {
+    struct stacked_fault {
+        uint32_t slot;
+        uint64_t serial;
+    } * items;
+    size_t count, capacity;
+    uint64_t until_us; /* The latest end of any of them. */
+};
+
 struct sim_injector {
     struct sim_cluster *cluster;
     struct sim_clients *clients;
@@ -41,7 +67,10 @@ struct sim_injector {
     struct active_fault *items; /* the faults that last */
     size_t capacity;
     uint32_t n_items;
-    uint32_t n_active;
+    uint32_t first_free; /* Invariant: no lower slot is free. */
+    uint32_t n_active, n_on_links;
+    struct fault_stack (*stacks)[NODE_SETTINGS]; /* The index is the node. */
+    struct sim_set nodes[NODE_SETTINGS]; /* Those whose stack is not empty. */
     uint64_t last_serial;
     struct sim_reach reach; /* the targets of the fault being applied */
     uint64_t leaving[SIM_MAX_NODES + 1]; /* when each node goes down, even if
@@ -67,18 +96,13 @@ struct fault_handler {
 /* Returns the handler of an action that is not the operator's. */
 const struct fault_handler *injector__handler(const struct sim_action *action);
 
-/* Returns whether the fault in this slot is of that kind and lasts at the node.
- * A crash and a stop are of one kind. */
-bool injector__affects(const struct active_fault *fault,
-                       enum sim_action_kind kind, uint32_t node);
-
-/* Returns the action of the latest such fault, or NULL. */
-const struct sim_action *
-injector__latest_action(const struct sim_injector *injector,
-                        enum sim_action_kind kind, uint32_t node);
+/* Returns the action of the node's latest fault with the setting, or NULL. */
+const struct sim_action *injector__latest(const struct sim_injector *injector,
+                                          enum node_setting setting,
+                                          uint32_t node);
 
 /* Takes a node that is brought back out of all such faults. */
-void injector__release(struct sim_injector *injector, enum sim_action_kind kind,
+void injector__release(struct sim_injector *injector, enum node_setting setting,
                        uint32_t node);
 
 /* Returns the rate of the node's clock by the faults, or else the scenario. */

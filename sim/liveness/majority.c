@@ -101,10 +101,9 @@ static struct survey survey_of(const struct sim_cluster *cluster,
                                const struct sim_injector *injector,
                                const struct sim_set *nodes)
 {
-    struct survey survey = {
-        .cluster = cluster,
-        .disks = sim_injector_nodes(injector, SIM_ACTION_DISK),
-        .clocks = sim_injector_nodes(injector, SIM_ACTION_CLOCK)};
+    struct survey survey = {.cluster = cluster,
+                            .disks = sim_injector_faulty_disks(injector),
+                            .clocks = sim_injector_faulty_clocks(injector)};
     struct sim_set usable = {0};
     for (uint32_t node = 1; node <= cluster->n; node++) {
         if (cluster->machines[node].exempt.damaged_file) {

@@ -12,10 +12,8 @@ static uint32_t when(bool is_so, enum sim_state state)
 static void note_machines(const struct sim_stall_observer *observer,
                           struct sim_epoch *epoch)
 {
-    struct sim_set disks =
-        sim_injector_nodes(observer->injector, SIM_ACTION_DISK);
-    struct sim_set clocks =
-        sim_injector_nodes(observer->injector, SIM_ACTION_CLOCK);
+    struct sim_set disks = sim_injector_faulty_disks(observer->injector);
+    struct sim_set clocks = sim_injector_faulty_clocks(observer->injector);
     for (uint32_t node = 1; node <= epoch->n; node++) {
         const struct sim_machine *machine = &observer->cluster->machines[node];
         bool up = machine->node != NULL;
