@@ -20,6 +20,9 @@ enum sim_check {
     SIM_CHECK_COUNT
 };
 
+/* Returns the title without its source, such as "Election Safety". */
+const char *sim_property_heading(enum sim_property property);
+
 /* Returns the identifier, such as "election_safety.second_leader_in_term". */
 const char *sim_check_name(enum sim_check check);
 

@@ -2,19 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/check/checks.h"
 #include "tools/command/report/report.h"
 #include "tools/command/subcommands/test/screen.h"
 
 /* Appends the title of a property without its source in parentheses. */
-static void add_name(struct sim_text *text, uint32_t property)
-{
-    const char *title = sim_property_title((enum sim_property)property);
-    const char *source = strstr(title, " (");
-    sim_text_add(text, "%.*s",
-                 (int)(source != NULL ? source - title : (long)strlen(title)),
-                 title);
-}
-
 static uint32_t count_with(const struct test_verdict *verdict,
                            enum test_property_result result)
 {
@@ -38,7 +30,7 @@ static void add_names(struct sim_text *text, const struct test_verdict *verdict,
             sim_text_put(text, n_named == 1       ? ""
                                : n_named == count ? " and "
                                                   : ", ");
-            add_name(text, i);
+            sim_text_put(text, sim_property_heading((enum sim_property)i));
         }
     }
     if (n_named < count) {
