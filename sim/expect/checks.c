@@ -1,4 +1,5 @@
 /* The check of each key of a time window. */
+#include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,6 +15,7 @@ void expect__note(struct sim_expect_tracker *tracker,
                   struct sim_symptom symptom, const struct late *late,
                   const char *format, ...)
 {
+    assert(tracker->n_awaited <= tracker->n_missed);
     if (tracker->n_missed == SIM_EXPECT_MAX_MISSES) {
         return;
     }
@@ -70,7 +72,10 @@ static void check_count(struct sim_expect_tracker *tracker,
                         const struct sim_expect_sample *sample)
 {
     uint64_t before = expect__count(&state->start, count->field);
-    uint64_t seen = expect__count(sample, count->field) - before;
+    uint64_t after = expect__count(sample, count->field);
+    /* A program that has refused to start may start after all. */
+    assert(before <= after || count->too_few == SIM_SYMPTOM_FEW_REFUSED_STARTS);
+    uint64_t seen = after > before ? after - before : 0;
     if (seen < count->at_least) {
         struct late late = {.kind = LATE_COUNT,
                             .what = count->what,
@@ -101,6 +106,7 @@ static void check_terms(struct sim_expect_tracker *tracker,
                         const struct window_state *state,
                         const struct sim_expect_sample *sample)
 {
+    assert(state->start.highest_term <= sample->highest_term);
     uint64_t seen = sample->highest_term - state->start.highest_term;
     if (seen > state->window->terms_at_most) {
         expect__note(tracker, state, "/terms_at_most",
@@ -214,6 +220,7 @@ static void check_log(struct sim_expect_tracker *tracker,
                       const struct window_state *state, uint64_t end_us,
                       uint32_t i, const struct sim_expect_sample *sample)
 {
+    assert(i < state->window->n_logs);
     const struct sim_expect_log *log = &state->window->logs[i];
     struct late late = {
         .kind = LATE_LOG, .window = state->window, .log = i, .due_us = end_us};
@@ -257,6 +264,8 @@ void expect__check(struct sim_expect_tracker *tracker,
                    const struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample)
 {
+    assert(state->phase != AHEAD);
+    assert(state->window->from_us <= end_us);
     const struct sim_expect_window *window = state->window;
     uint64_t answers = state->answers != NULL ? state->answers->at_least : 0;
     const struct count counts[] = {

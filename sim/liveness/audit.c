@@ -2,6 +2,7 @@
  * passes or its time is over. */
 #include "sim/liveness/audit.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "sim/base/text.h"
@@ -58,6 +59,7 @@ static bool find_node(struct sim_audit *audit,
 /* Goes on to the next node of the check, or else to the next check. */
 static void go_on(struct sim_audit *audit)
 {
+    assert(audit__checks[audit->row].state != NULL);
     const struct sim_cluster *cluster = audit->cluster;
     const struct liveness_check *check = &audit__checks[audit->row];
     /* These checks need to know the leader, and that each running node works.
@@ -100,6 +102,7 @@ static void blame_straggler(struct sim_audit *audit,
                             const struct liveness_check *check, uint32_t node,
                             struct sim_text *text)
 {
+    assert(audit->cluster->leader != SIM_NONE);
     struct sim_cluster *cluster = audit->cluster;
     uint64_t last = cluster->machines[node].view.last.index;
     uint64_t applied = cluster->machines[cluster->leader].last_applied;
@@ -158,6 +161,8 @@ static void fail(struct sim_audit *audit, const struct liveness_check *check)
 
 static void attempt(struct sim_audit *audit, const struct liveness_check *check)
 {
+    assert(!audit->is_open);
+    assert(check->max_attempts == 0 || audit->attempts < check->max_attempts);
     struct sim_cluster *cluster = audit->cluster;
     if (check->is_for == NULL && cluster->leader != SIM_NONE) {
         audit->node = cluster->leader;
@@ -181,6 +186,7 @@ static void attempt(struct sim_audit *audit, const struct liveness_check *check)
 static void close_attempt(struct sim_audit *audit,
                           const struct liveness_check *check)
 {
+    assert(audit->is_open);
     const struct sim_cluster *cluster = audit->cluster;
     audit->is_open = false;
     if (audit->attempts == check->max_attempts && check->give_up == NULL) {
@@ -199,6 +205,7 @@ static void close_attempt(struct sim_audit *audit,
 static void pass_deadline(struct sim_audit *audit,
                           const struct liveness_check *check)
 {
+    assert(audit->due_us <= audit->began_us);
     const struct sim_cluster *cluster = audit->cluster;
     if (cluster->counts.elections != audit->seen ||
         sim_backlog_is_draining(&audit->queued_behind, cluster) ||

@@ -13,6 +13,8 @@
  * entries are still being committed, a request waits behind them, and its time
  * begins anew.
  */
+#include <assert.h>
+
 #include "sim/clients/service.h"
 #include "sim/liveness/audit_checks.h"
 
@@ -123,6 +125,7 @@ static bool is_offered(const struct sim_cluster *cluster,
 /* Asks for `request`, or for the next one after it that the nodes offer. */
 static void ask(struct sim_audit *audit, enum sim_probe_request request)
 {
+    assert(request <= SIM_PROBE_REQUEST_COUNT);
     struct sim_cluster *cluster = audit->cluster;
     while (!is_offered(cluster, request)) {
         request++;

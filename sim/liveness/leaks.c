@@ -1,5 +1,6 @@
 #include "sim/liveness/leaks.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "sim/base/numbers.h"
@@ -131,6 +132,8 @@ static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
 static bool end_period(struct sim_growth *growth, uint32_t count,
                        uint64_t least_change, uint64_t now_us)
 {
+    assert(growth->lowest <= growth->last);
+    assert(growth->first <= growth->last);
     bool grows = count >= growth->last + least_change;
     bool falls = count + least_change <= growth->lowest;
     growth->last = count;

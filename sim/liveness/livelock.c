@@ -1,5 +1,7 @@
 #include "sim/liveness/livelock.h"
 
+#include <assert.h>
+
 #include "sim/base/numbers.h"
 #include "sim/liveness/majority.h"
 
@@ -111,6 +113,8 @@ static bool may_be_flood(const struct sim_cluster *cluster, uint64_t still_us,
 bool sim_livelock_look(struct sim_livelock *livelock,
                        const struct sim_cluster *cluster)
 {
+    assert(livelock->waits_from_us <= livelock->since_us);
+    assert(livelock->messages <= cluster->counts.messages_delivered);
     struct sim_livelock now = sample(cluster, livelock->waits_from_us);
     if (now.position != livelock->position) {
         *livelock = now;
@@ -153,6 +157,7 @@ uint64_t sim_laggard_position(const struct sim_machine *machine)
 static struct sim_laggard sample_node(const struct sim_cluster *cluster,
                                       uint32_t node)
 {
+    assert(node <= cluster->n);
     const struct sim_machine *machine = &cluster->machines[node];
     return (struct sim_laggard){
         node, cluster->now_us, sim_laggard_position(machine),

@@ -1,5 +1,6 @@
 #include "sim/liveness/majority.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "sim/faults/faults.h"
@@ -254,6 +255,7 @@ static bool may_time_out(const struct survey *survey, uint32_t node)
 static bool classify_node(struct sim_tolerance *tolerance,
                           const struct survey *survey, uint32_t node)
 {
+    assert(!sim_set_has(&survey->core, node));
     const struct sim_cluster *cluster = survey->cluster;
     const struct sim_node_options *raft = &cluster->scenario->raft;
     if (is_absent(survey, node)) {
@@ -329,6 +331,9 @@ bool sim_majority_tolerates_faults(struct sim_tolerance *tolerance)
         works = sim_set_has(&survey.core, node) ||
                 classify_node(tolerance, &survey, node);
     }
+    struct sim_set only_serving =
+        sim_set_without(&tolerance->serving, &tolerance->following);
+    assert(sim_set_is_empty(&only_serving));
     tolerance->is_demanded = works && has_quorum(tolerance);
     return tolerance->is_demanded;
 }

@@ -1,5 +1,6 @@
 #include "sim/liveness/progress.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -27,12 +28,15 @@ uint64_t sim_progress_waited_us(const struct sim_progress *progress)
 
 static void stop_waiting(struct sim_progress *progress)
 {
+    assert(progress->since_us <= progress->cluster->now_us);
     progress->waited_us = sim_progress_waited_us(progress);
     progress->waits = false;
 }
 
 static void begin(struct sim_progress *progress)
 {
+    assert(progress->cluster->scenario->expect.progress_within_us !=
+           SIM_UNLIMITED);
     struct sim_cluster *cluster = progress->cluster;
     stop_waiting(progress);
     progress->waits = true;
@@ -70,6 +74,7 @@ static void reach(struct sim_progress *progress)
 /* Ends the wait without a result. */
 static void call_off(struct sim_progress *progress)
 {
+    assert(progress->waits);
     stop_waiting(progress);
     sim_trace_wait_off(progress->cluster->trace, now(progress),
                        progress->number);
@@ -237,6 +242,8 @@ static void look_for_livelock(struct sim_progress *progress)
 /* Samples answers and commits when the last quarter of the wait begins. */
 static void look_at_time(struct sim_progress *progress)
 {
+    assert(progress->waits);
+    assert(!progress->is_late);
     uint64_t within_us = progress->cluster->scenario->expect.progress_within_us;
     progress->next_look_us = progress->since_us + within_us - within_us / 4;
     if (progress->cluster->now_us < progress->next_look_us) {
@@ -308,6 +315,7 @@ void sim_progress_look(struct sim_progress *progress, bool undone)
 
 static uint64_t last_of_straggler(const struct sim_progress *progress)
 {
+    assert(find_straggler(progress) != SIM_NONE);
     return progress->cluster->machines[find_straggler(progress)]
         .view.last.index;
 }
@@ -467,6 +475,7 @@ static void name_stall(const struct sim_progress *progress)
 void sim_progress_fail(struct sim_progress *progress, enum sim_check check,
                        struct sim_symptom symptom, struct sim_text *text)
 {
+    assert(sim_check_property(check) == SIM_PROGRESS);
     struct sim_cluster *cluster = progress->cluster;
     symptom.time.until_us = cluster->now_us;
     symptom.count = 1;
@@ -532,6 +541,8 @@ static bool is_waiting(const struct sim_progress *progress, uint64_t number)
 
 void sim_progress_deadline(struct sim_progress *progress, uint64_t number)
 {
+    assert(number <= progress->number);
+    assert(progress->repeats <= MAX_REPEATS);
     if (is_waiting(progress, number) && has_to_begin_anew(progress)) {
         call_off(progress);
         begin(progress);

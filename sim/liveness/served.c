@@ -1,5 +1,6 @@
 #include "sim/liveness/served.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "sim/base/text.h"
@@ -85,6 +86,7 @@ static void look_at_elections(struct sim_served *served)
 
 static void look_at_clients(struct sim_served *served)
 {
+    assert(served->since_us <= served->progress->cluster->now_us);
     static const char *const requests[] = {
         [SIM_REQUEST_COMMAND] = "command",
         [SIM_REQUEST_SESSION] = "session",

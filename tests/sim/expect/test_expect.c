@@ -330,6 +330,19 @@ Test(expect, a_stretch_counts_from_its_start)
                "rise by at most 3, but it rose from 30 to 34\n");
 }
 
+Test(expect, a_node_that_starts_after_all_is_not_a_refused_start)
+{
+    struct sim_expect_window during[] = {window_of(1 * S, 2 * S)};
+    during[0].refused_starts_at_least = 1;
+    struct sim_expect expect = expect_of(during, 1);
+    struct sim_expect_tracker *tracker = sim_expect_new(&expect, NULL);
+    sim_expect_advance(tracker, 1 * S,
+                       &(struct sim_expect_sample){.refused_starts = 1});
+    expect_end(tracker, 2 * S, &(struct sim_expect_sample){0}, NULL,
+               "/expect/during/0/refused_starts_at_least: expected at least 1 "
+               "refused start, saw 0\n");
+}
+
 /* A leader counts for a stretch if it lives at its start or appears in it. */
 Test(expect, a_leader_in_time_within_a_stretch)
 {
@@ -580,7 +593,10 @@ Test(expect, logs_by_the_terms_of_their_entries)
          3,
          "/expect/log/1: expected node 2 to hold an entry of term 4 at index "
          "3, but found term 5\n"},
-        {{0}, 9, 3, "/expect/log/1: expected a log at node 2, but it is down\n"},
+        {{0},
+         9,
+         3,
+         "/expect/log/1: expected a log at node 2, but it is down\n"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sim_log_tree *tree = sim_log_tree_new();
