@@ -177,7 +177,7 @@ void injector__judge_effect(const struct sim_injector *injector,
     }
 }
 
-void injector__judge_effects(const struct sim_injector *injector)
+void sim_injector_judge_effects(const struct sim_injector *injector)
 {
     for (uint32_t i = 0; i < injector->n_items; i++) {
         if (injector->items[i].action != NULL) {
@@ -189,7 +189,6 @@ void injector__judge_effects(const struct sim_injector *injector)
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action)
 {
-    injector__judge_effects(injector);
     const struct fault_note *note = note_of(injector, action);
     return note == NULL || note->had_effect ? NULL : note->idle;
 }

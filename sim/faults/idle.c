@@ -109,6 +109,7 @@ void sim_faults_remark(struct sim_faults *faults, bool whole,
                        struct sim_remarks *remarks)
 {
     const struct sim_scenario *scenario = faults->cluster->scenario;
+    sim_injector_judge_effects(faults->injector);
     for (uint32_t i = 0; i < scenario->n_faults; i++) {
         remark_step(faults, i, whole, remarks);
     }

@@ -357,7 +357,7 @@ void injector__heal_network(struct sim_injector *injector)
 
 void sim_injector_heal(struct sim_injector *injector)
 {
-    injector__judge_effects(injector);
+    sim_injector_judge_effects(injector);
     injector__heal_network(injector);
     for (uint32_t i = 0; i < injector->n_items; i++) {
         if (injector->items[i].action != NULL) {

@@ -64,9 +64,12 @@ bool sim_injector_is_stopping(const struct sim_injector *injector,
 /* Returns whether links are cut, held or changed. */
 bool sim_injector_has_links(const struct sim_injector *injector);
 
+/* Decides whether each fault that still lasts has made a difference. Call it
+ * after the run, because an effect that begins later is not noticed. */
+void sim_injector_judge_effects(const struct sim_injector *injector);
+
 /* Returns as a static text why this action of a step or a nemesis took effect
- * but made no difference to any node; else NULL. Call it after the run, because
- * an effect that begins after the call is not noticed. */
+ * but made no difference to any node; else NULL. */
 const char *sim_injector_why_idle(const struct sim_injector *injector,
                                   const struct sim_action *action);
 

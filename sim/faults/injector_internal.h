@@ -123,9 +123,8 @@ void injector__stay(struct sim_injector *injector, uint32_t node);
 /* Notes a fault that begins, before it has a slot or has changed anything. */
 void injector__note(struct sim_injector *injector, struct active_fault *fault);
 
-/* Decide whether one fault, or each, made a difference, before it is undone. */
+/* Decides whether the fault made a difference, before it is undone. */
 void injector__judge_effect(const struct sim_injector *injector,
                             struct active_fault *fault);
-void injector__judge_effects(const struct sim_injector *injector);
 
 #endif
