@@ -1,6 +1,5 @@
 command_sources += files(
   'acts.c',
-  'control.c',
   'describe.c',
   'edits.c',
   'expectations.c',

@@ -396,12 +396,6 @@ static struct task_pool *task_pool_of(struct oracle *oracle)
     return oracle->pool;
 }
 
-void oracle_close(struct oracle *oracle)
-{
-    task_pool_free(oracle->pool);
-    oracle->pool = NULL;
-}
-
 /* Returns false if the oracle has to stop before the task has ended. */
 static bool wait_for(struct oracle *oracle, const struct worker_task *task)
 {

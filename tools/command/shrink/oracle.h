@@ -105,7 +105,4 @@ bool oracle_is_out_of_runs(const struct oracle *oracle);
 /* Returns whether the time or the runs are used up, or an interrupt came. */
 bool oracle_is_done(const struct oracle *oracle);
 
-/* Ends the workers, and the processes of their nodes. */
-void oracle_close(struct oracle *oracle);
-
 #endif

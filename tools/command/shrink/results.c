@@ -126,15 +126,6 @@ static uint64_t count_values(const cJSON *item)
     return count;
 }
 
-bool shrink_has_gained(const struct shrink *shrink)
-{
-    const struct repro *result = &shrink->result;
-    return result->run.steps < shrink->original.steps ||
-           repro_actions(result) < shrink->original.actions ||
-           (repro_is_small(result) &&
-            count_values(result->scenario) < shrink->n_original_values);
-}
-
 void shrink_begin_results(struct shrink *shrink)
 {
     struct waits waits = waits_of(&shrink->best);
@@ -151,7 +142,7 @@ void shrink_begin_results(struct shrink *shrink)
     repro_assign(&shrink->result, &shrink->best);
 }
 
-void shrink_restore_default_wait(struct shrink *shrink)
+void shrink_finish_results(struct shrink *shrink)
 {
     uint64_t usual_us = sim_key_find("expect.progress_within")->default_value;
     struct waits waits = waits_of(&shrink->result);
@@ -160,6 +151,12 @@ void shrink_restore_default_wait(struct shrink *shrink)
         !settings_may_stall(shrink)) {
         shorten_wait(shrink, &shrink->result, usual_us);
     }
+    const struct repro *result = &shrink->result;
+    shrink->is_smaller =
+        result->run.steps < shrink->original.steps ||
+        repro_actions(result) < shrink->original.actions ||
+        (repro_is_small(result) &&
+         count_values(result->scenario) < shrink->n_original_values);
 }
 
 /* --- checks --------------------------------------------------------------- */

@@ -1,6 +1,7 @@
 /* Orders the work in rounds of growing effort, each through the three forms
  * of shrink.h. */
 #include "tools/command/cli/wall_clock.h"
+#include "tools/command/process/task_pool.h"
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
@@ -154,18 +155,25 @@ static bool reproduce(struct shrink *shrink, struct sim_recording *recording,
     return true;
 }
 
+void shrink_init(struct shrink *shrink, const char *expanded, uint64_t seed,
+                 const struct failure *failure)
+{
+    shrink->best = (struct repro){cJSON_Parse(expanded), .run.seed = seed};
+    shrink->oracle.wanted = *failure;
+    shrink_expectations(shrink->best.scenario, &shrink->oracle.wanted);
+    shrink_resolve(shrink->best.scenario);
+}
+
 bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps)
 {
     struct repro *best = &shrink->best;
-    shrink_resolve(best->scenario);
     shrink->seeds_per_change = FIRST_ROUND_SEEDS;
     shrink->fresh_seed = 10000; /* Those below are for changes. */
     shrink->prng = sim_prng_stream(1, SIM_STREAM_SCENARIO, 0, 0);
-    if (shrink->control.command != NULL) {
-        shrink->control_result =
-            control_run(&shrink->control, best->scenario, best->run.seed,
-                        best->run.seed, &shrink->oracle);
+    if (shrink->run_control != NULL) {
+        shrink->control_result = shrink->run_control(
+            shrink, best->scenario, best->run.seed, best->run.seed);
         if (shrink->control_result == CONTROL_UNUSABLE ||
             (shrink->control_result == CONTROL_FAILS &&
              shrink->needs_control)) {
@@ -177,7 +185,14 @@ bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
     }
     shrink_begin_results(shrink);
     make_rounds(shrink);
-    shrink_restore_default_wait(shrink);
-    shrink->is_smaller = shrink_has_gained(shrink);
+    shrink_finish_results(shrink);
     return true;
+}
+
+void shrink_free(struct shrink *shrink)
+{
+    task_pool_free(shrink->oracle.pool);
+    cJSON_Delete(shrink->best.scenario);
+    cJSON_Delete(shrink->verified.scenario);
+    cJSON_Delete(shrink->result.scenario);
 }

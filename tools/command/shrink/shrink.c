@@ -1,14 +1,9 @@
 #include "tools/command/shrink/shrink.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/base/json_write.h"
 #include "sim/base/memory.h"
 #include "sim/base/numbers.h"
-#include "tools/command/cli/json_tree.h"
-#include "tools/command/cli/wall_clock.h"
 #include "tools/command/shrink/script.h"
 #include "tools/command/shrink/tree.h"
 
@@ -33,8 +28,6 @@
 #define SEEDS_PER_SCRIPT 12u
 #define SEEDS_TO_CONFIRM 200u
 #define FEWEST_SEEDS 3u
-
-#define REPORT_INTERVAL_US UINT64_C(200000)
 
 /* --- sizes ---------------------------------------------------------------- */
 
@@ -118,48 +111,11 @@ bool shrink_is_over(const struct shrink *shrink)
            oracle_is_done(&shrink->oracle);
 }
 
-static void report_progress(uint64_t done, uint64_t all, const char *text)
-{
-    struct sim_json_writer json = {.text = NULL};
-    sim_json_open_object(&json, NULL);
-    sim_json_put_number(&json, "done", done);
-    sim_json_put_number(&json, "all", all);
-    sim_json_put_text(&json, "text", text);
-    json_print_line(&json, stdout);
-    fflush(stdout);
-}
-
-static void show(struct shrink *shrink)
-{
-    char text[128];
-    if (!progress_bar_due(&shrink->bar)) {
-        return;
-    }
-    uint64_t now_us = wall_clock_us();
-    snprintf(text, sizeof text,
-             "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
-             " changes kept, %" PRIu64 " runs",
-             shrink->stage, shrink->best.run.steps, shrink->n_accepted,
-             shrink->n_tried, shrink->oracle.n_runs);
-    const struct oracle *oracle = &shrink->oracle;
-    bool by_runs = oracle->max_runs > 0;
-    uint64_t all =
-        by_runs ? oracle->max_runs : oracle->deadline_us - shrink->started_us;
-    uint64_t done =
-        by_runs ? sim_min(oracle->n_runs, all) : now_us - shrink->started_us;
-    if (shrink->reports_progress) {
-        report_progress(done, all, text);
-        shrink->bar.next_us = now_us + REPORT_INTERVAL_US;
-    } else {
-        progress_bar_draw(&shrink->bar, done, all, text);
-    }
-}
-
 /* --- the control ---------------------------------------------------------- */
 
 bool shrink_is_controlled(const struct shrink *shrink)
 {
-    return shrink->control.command != NULL &&
+    return shrink->run_control != NULL &&
            shrink->control_result == CONTROL_PASSES;
 }
 
@@ -168,8 +124,8 @@ bool shrink_control_passes(const struct shrink *shrink,
                            uint64_t n_seeds)
 {
     return !shrink_is_controlled(shrink) ||
-           control_run(&shrink->control, scenario, seed, seed + n_seeds - 1,
-                       &shrink->oracle) == CONTROL_PASSES;
+           shrink->run_control(shrink, scenario, seed, seed + n_seeds - 1) ==
+               CONTROL_PASSES;
 }
 
 /* --- one change ----------------------------------------------------------- */
@@ -256,6 +212,14 @@ static bool take(struct shrink *shrink, const struct candidate *candidate,
     return good;
 }
 
+static void count_tried(struct shrink *shrink, uint64_t n)
+{
+    shrink->n_tried += n;
+    if (shrink->on_progress != NULL) {
+        shrink->on_progress(shrink);
+    }
+}
+
 /* Runs the candidate, and takes over its `scenario`. Returns whether that
  * became the best. */
 static bool try_candidate(struct shrink *shrink, cJSON *scenario,
@@ -266,8 +230,7 @@ static bool try_candidate(struct shrink *shrink, cJSON *scenario,
     bool good = oracle_test(&shrink->oracle, candidate, &run) &&
                 take(shrink, candidate, &run, form, gain);
     cJSON_Delete(scenario);
-    shrink->n_tried++;
-    show(shrink);
+    count_tried(shrink, 1);
     return good;
 }
 
@@ -316,9 +279,8 @@ bool shrink_try_variants(struct shrink *shrink,
     for (size_t i = 0; i < SHRINK_VARIANTS; i++) {
         cJSON_Delete(variants[i]);
     }
-    shrink->n_tried +=
-        found != NULL ? (uint64_t)(found - each) + 1 : SHRINK_VARIANTS;
-    show(shrink);
+    count_tried(shrink,
+                found != NULL ? (uint64_t)(found - each) + 1 : SHRINK_VARIANTS);
     return good;
 }
 

@@ -17,8 +17,8 @@
  * and they gain. Effort is counted in steps and not by the clock, so the result
  * is the same on every machine that has the time.
  *
- * With a control (control.h) a change stays only if correct code passes it as
- * well, so that what comes out is a regression test.
+ * A control is an implementation without the defect. With one, a change stays
+ * only if the control passes it, so that the result is a regression test.
  *
  * It is the scenario's JSON that is changed, so that all that the format can
  * say can be shrunk, and what comes out is what a person could have written. */
@@ -26,71 +26,83 @@
 #define TOOLS_SHRINK_H
 
 #include "sim/random/prng.h"
-#include "tools/command/cli/progress_bar.h"
-#include "tools/command/shrink/control.h"
 #include "tools/command/shrink/oracle.h"
 
-/* A failure of at most this size can be read. */
+/* A failure of at most this size is small enough to read. */
 #define SHRINK_FEW_STEPS 300u
 #define SHRINK_FEW_ACTIONS 12u
 
 enum shrink_form {
-    SHRINK_RANDOM,   /* The scenario is as it came. */
-    SHRINK_SCRIPT,   /* Each fault has its time, but it needs its seed. */
-    SHRINK_ANY_SEED, /* Each seed has to fail. */
+    SHRINK_RANDOM,   /* The scenario as it came, with random faults. */
+    SHRINK_SCRIPT,   /* A script of timed faults that still needs its seed. */
+    SHRINK_ANY_SEED, /* A script that has to fail with every seed. */
 };
 
-/* This scenario fails in this run. */
+/* A reproducer: a scenario, and a run in which it fails. */
 struct repro {
-    struct cJSON *scenario; /* The struct owns it. */
+    struct cJSON *scenario; /* Owned. */
     enum shrink_form form;
     struct failing_run run;
 };
 
+enum control_result {
+    CONTROL_PASSES,
+    CONTROL_FAILS,
+    CONTROL_UNUSABLE, /* The control could not run, and printed why. */
+    CONTROL_STOPPED,  /* Time ran out, or an interrupt came. */
+};
+
+/* The caller sets the options of `oracle` and the three fields after it, and
+ * derives from the struct to give the callbacks more context. */
 struct shrink {
     struct oracle oracle;
-    struct control control;             /* It is zeroed if there is none. */
-    enum control_result control_result; /* The control is asked again only if it
-                                         passed the original failure. */
-    bool needs_control; /* Any run that does less fails too, except on the
-                           control. */
-    struct failing_run
-        original;               /* No result may be larger than this failure. */
-    uint64_t n_original_values; /* Its scenario has so many values. */
-    uint64_t max_actions;       /* A result has at most so many. */
-    uint64_t max_total_steps;   /* This limits a run on the way there. */
-    struct repro best;          /* The passes work on this one. */
-    struct repro result;        /* It is the smallest of all rounds. */
-    bool is_smaller;            /* The result is smaller than the failure. */
+    /* Runs the control with a range of seeds; NULL if there is no control. */
+    enum control_result (*run_control)(const struct shrink *self,
+                                       const struct cJSON *scenario,
+                                       uint64_t first, uint64_t last);
+    void (*on_progress)(struct shrink *self); /* Optional; after each change. */
+    bool needs_control; /* Whether any run that does less would fail too. */
+
+    enum control_result control_result; /* Result for the original scenario. */
+    struct failing_run original; /* The input's run; no result is larger. */
+    uint64_t n_original_values;  /* JSON values in the input's scenario. */
+    uint64_t max_actions;        /* Limit on the actions of a result. */
+    uint64_t max_total_steps;    /* Limit on the steps of a candidate's run. */
+    struct repro best;           /* The reproducer that the passes change. */
+    struct repro result;         /* The smallest reproducer of all rounds. */
+    bool is_smaller;             /* Whether `result` improves on the input. */
 
     /* Waiting for progress is most of what a stall costs. So changes are tried
-     * with a short wait, and from time to time the best has to stall for all of
-     * "progress_within". If it does not, the changes since the last such check
-     * are undone, and the wait becomes longer. */
-    uint64_t wait_us;      /* With 0, the scenario decides. */
-    struct repro verified; /* It was the best at the last check, run in full. */
-    uint64_t verified_spent; /* This was `oracle.spent` then. */
-    bool is_verified;        /* No change was taken since. */
+     * with a short wait, and from time to time the best is verified: it has to
+     * stall for all of "progress_within". If it does not, the changes since the
+     * last verification are undone, and the wait becomes longer. */
+    uint64_t wait_us;        /* The short wait; 0 for that of the scenario. */
+    struct repro verified;   /* The best at the last verification. */
+    uint64_t verified_spent; /* Value of `oracle.spent` at that time. */
+    bool is_verified;        /* Whether the best is unchanged since then. */
 
-    uint32_t seeds_per_change;    /* Long runs get fewer. */
-    uint64_t fresh_seed;          /* No seed from here on was tried. */
-    struct sim_prng prng;         /* It draws the variants. */
-    uint64_t stage_limit;         /* The present form is left at this effort. */
-    uint64_t n_tried, n_accepted; /* They count changes. */
-    const char *stage;            /* The progress bar shows it. */
-    struct progress_bar bar;
-    bool reports_progress; /* Lines of JSON take the place of the bar. */
-    uint64_t started_us;
+    uint32_t seeds_per_change; /* Seeds for a short run; long ones get fewer. */
+    uint64_t fresh_seed;       /* First seed that was never tried. */
+    struct sim_prng prng;      /* Source of random variants. */
+    const char *stage;         /* Current stage, in words for the user. */
+    uint64_t stage_limit;      /* Value of `oracle.spent` that ends it. */
+    uint64_t n_tried, n_accepted; /* Counts of changes. */
 };
 
 /* --- rounds.c ------------------------------------------------------------- */
 
-/* Shrinks the scenario of `best`, with the seed of its run, into `result`.
- * `recording`, or NULL, has the decisions of the run, which had `steps`, in
- * case the seed does not show the failure any more. Returns false if the
- * failure does not show, or the control cannot be used. */
+/* Sets the input: a text from sim_scenario_expand(), and how its seed fails. */
+void shrink_init(struct shrink *shrink, const char *expanded, uint64_t seed,
+                 const struct failure *failure);
+
+/* Shrinks the input into `result`. `recording`, or NULL, has the decisions of
+ * its run, which had `steps`, in case the seed no longer shows the failure.
+ * Returns false if the failure does not show, or the control cannot be used. */
 bool shrink_run(struct shrink *shrink, struct sim_recording *recording,
                 uint64_t steps);
+
+/* Ends the workers, and frees the scenarios. */
+void shrink_free(struct shrink *shrink);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
@@ -202,12 +214,10 @@ void shrink_begin_results(struct shrink *shrink);
  * `is_confirmed` says that every seed fails. */
 void shrink_offer(struct shrink *shrink, bool is_confirmed);
 
-/* Gives a stall that was seen to last the usual wait, which shows it too. */
-void shrink_restore_default_wait(struct shrink *shrink);
-
-/* Returns whether the result has fewer steps or actions than the failure. If it
- * is small anyway, fewer values in its scenario count as well. */
-bool shrink_has_gained(const struct shrink *shrink);
+/* Gives a stall that was seen to last the default wait, which shows it too.
+ * Sets `is_smaller` if the result has fewer steps or actions than the input, or
+ * is small and has fewer values in its scenario. */
+void shrink_finish_results(struct shrink *shrink);
 
 /* --- passes.c ------------------------------------------------------------- */
 

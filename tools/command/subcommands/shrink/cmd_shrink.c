@@ -1,18 +1,18 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include <cjson/cJSON.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/json_pretty.h"
 #include "sim/base/json_write.h"
-#include "sim/base/text.h"
+#include "sim/base/numbers.h"
 #include "sim/scenario/expand.h"
 #include "tools/command/cli/help.h"
 #include "tools/command/cli/input.h"
 #include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/output.h"
+#include "tools/command/cli/progress_bar.h"
 #include "tools/command/cli/shipped.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/failure/artifact.h"
@@ -23,24 +23,28 @@
 #include "tools/command/report/implementation.h"
 #include "tools/command/report/origin.h"
 #include "tools/command/runner/request.h"
-#include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
+#include "tools/command/subcommands/shrink/control.h"
 
 #define USUAL_TIME_US UINT64_C(60000000)
+#define REPORT_INTERVAL_US UINT64_C(200000)
 
 struct command {
+    struct shrink shrink; /* First, so that callbacks can find the command. */
     struct run_request request;
     const struct command_line *line;
-    const char *output; /* NULL means standard output. */
-    uint64_t seed;      /* The failure has this seed. */
-    uint64_t limit_us;
-    const char *control;      /* NULL means the usual one. */
-    const char *file;         /* The failure came from this file. */
-    bool json;                /* A summary goes to standard output. */
-    bool hit_limit;           /* The time or the runs ran out. */
-    struct artifact artifact; /* It is zeroed if the file is a scenario. */
-    char *origin;             /* It is the note of origin.h, or NULL. */
-    struct shrink shrink;
+    const char *output;       /* Path of the result, or "-". */
+    const char *control_name; /* Value of --control, or NULL. */
+    struct control control;
+    uint64_t limit_us, started_us; /* Wall-clock times. */
+    const char *file;              /* Scenario file of the failure. */
+    uint64_t seed;                 /* Seed of the failure. */
+    bool json;                     /* Whether to print a summary as JSON. */
+    bool hit_limit;                /* Whether the time or the runs ran out. */
+    struct artifact artifact;      /* Saved failure; zeroed for a scenario. */
+    char *origin;                  /* Note from origin.h, or NULL. */
+    struct progress_bar bar;
+    bool reports_progress; /* Whether lines of JSON replace the bar. */
 };
 
 static const struct option_row options[] = {
@@ -48,7 +52,7 @@ static const struct option_row options[] = {
     {.name = "control",
      .value = "NODE|COMMAND",
      .type = &option_text,
-     .offset = offsetof(struct command, control),
+     .offset = offsetof(struct command, control_name),
      .hint = HINT_NODE,
      .help = "A correct implementation, which has to pass the result: a node, "
              "as for --node, or another raftsim command (default: 'builtin', "
@@ -96,7 +100,7 @@ static bool can_shrink(struct command *command, const char *path,
 {
     struct shrink *shrink = &command->shrink;
     const char *reason =
-        failure_unshrinkable(failure, shrink->control.command != NULL);
+        failure_unshrinkable(failure, command->control.command != NULL);
     shrink->needs_control = failure_unshrinkable(failure, false) != NULL;
     if (reason != NULL) {
         fprintf(stderr, "raftsim: %s: %s", input_name(path), reason);
@@ -105,14 +109,50 @@ static bool can_shrink(struct command *command, const char *path,
     return reason == NULL;
 }
 
-static void begin_with(struct command *command, const char *expanded,
-                       const struct failure *failure)
+static enum control_result run_control(const struct shrink *self,
+                                       const cJSON *scenario, uint64_t first,
+                                       uint64_t last)
 {
-    struct shrink *shrink = &command->shrink;
-    shrink->best.scenario = cJSON_Parse(expanded);
-    shrink->best.run.seed = command->seed;
-    shrink->oracle.wanted = *failure;
-    shrink_expectations(shrink->best.scenario, &shrink->oracle.wanted);
+    const struct control *control = &((const struct command *)self)->control;
+    return control_run(control, scenario, first, last, &self->oracle);
+}
+
+static void report_progress(uint64_t done, uint64_t all, const char *text)
+{
+    struct sim_json_writer json = {.text = NULL};
+    sim_json_open_object(&json, NULL);
+    sim_json_put_number(&json, "done", done);
+    sim_json_put_number(&json, "all", all);
+    sim_json_put_text(&json, "text", text);
+    json_print_line(&json, stdout);
+    fflush(stdout);
+}
+
+static void show_progress(struct shrink *shrink)
+{
+    struct command *command = (struct command *)shrink;
+    char text[128];
+    if (!progress_bar_due(&command->bar)) {
+        return;
+    }
+    uint64_t now_us = wall_clock_us();
+    snprintf(text, sizeof text,
+             "%s: %" PRIu64 " steps; %" PRIu64 " of %" PRIu64
+             " changes kept, %" PRIu64 " runs",
+             shrink->stage, shrink->best.run.steps, shrink->n_accepted,
+             shrink->n_tried, shrink->oracle.n_runs);
+    const struct oracle *oracle = &shrink->oracle;
+    bool by_runs = oracle->max_runs > 0;
+    uint64_t all =
+        by_runs ? oracle->max_runs : oracle->deadline_us - command->started_us;
+    uint64_t done =
+        by_runs ? sim_min(oracle->n_runs, all) : now_us - command->started_us;
+    if (command->reports_progress) {
+        report_progress(done, all, text);
+        command->bar.next_us = now_us + REPORT_INTERVAL_US;
+    } else {
+        progress_bar_draw(&command->bar, done, all, text);
+    }
 }
 
 /* Loads the node that was typed, or else `node`, which the file at `path`
@@ -124,12 +164,13 @@ static enum exit_code choose_node(struct command *command, const char *node,
     enum exit_code code =
         run_request_load(&command->request, node, path, command->line,
                          &command->shrink.oracle.node_type);
-    const char *control = command->control;
+    const char *control = command->control_name;
     if (control == NULL && !node_is_builtin(command->request.node)) {
         control = NODE_BUILTIN;
     }
     if (control != NULL) {
-        command->shrink.control = control_of(control, command->line->program);
+        command->control = control_of(control, command->line->program);
+        command->shrink.run_control = run_control;
     }
     return code;
 }
@@ -149,7 +190,7 @@ static enum exit_code print_not_seen(const struct command *command,
     const struct shrink *shrink = &command->shrink;
     if (shrink->control_result == CONTROL_UNUSABLE) {
         fprintf(stderr, "raftsim: --control %s: it cannot run this scenario\n",
-                control_name(&shrink->control));
+                control_name(&command->control));
         return EXIT_BAD_INPUT;
     }
     if (shrink->control_result == CONTROL_FAILS && shrink->needs_control) {
@@ -157,7 +198,7 @@ static enum exit_code print_not_seen(const struct command *command,
                 "raftsim: %s: cannot shrink this failure, because %s does not "
                 "meet the expectation either; name an implementation that "
                 "does with --control\n",
-                file, control_name(&shrink->control));
+                file, control_name(&command->control));
         return EXIT_BAD_INPUT;
     }
     if (oracle->error != 0) {
@@ -210,7 +251,7 @@ static enum exit_code find_failure(struct command *command, const char *path,
         return EXIT_BAD_INPUT;
     }
     char *expanded = sim_scenario_expand(text, size, command->seed);
-    begin_with(command, expanded, &failure);
+    shrink_init(&command->shrink, expanded, command->seed, &failure);
     free(expanded);
     return EXIT_AS_EXPECTED;
 }
@@ -235,7 +276,8 @@ static enum exit_code take_artifact(struct command *command, const char *path,
     if (!can_shrink(command, path, &artifact->failure)) {
         return EXIT_BAD_INPUT;
     }
-    begin_with(command, artifact->expanded.bytes, &artifact->failure);
+    shrink_init(&command->shrink, artifact->expanded.bytes, command->seed,
+                &artifact->failure);
     if (artifact->scenario->machine_version != 0) {
         put(command->shrink.best.scenario, "machine_version",
             cJSON_CreateNumber(artifact->scenario->machine_version));
@@ -269,15 +311,10 @@ static enum exit_code read_input(struct command *command, const char *path)
     return code;
 }
 
-static bool to_stdout(const struct command *command)
-{
-    return command->output == NULL || strcmp(command->output, "-") == 0;
-}
-
 /* Checks the output file before shrinking, which may take minutes. */
 static bool check_output(const struct command *command, const char *path)
 {
-    if (to_stdout(command)) {
+    if (output_is_stdout(command->output)) {
         return !command->json ||
                options_usage_error("shrink",
                                    "--json needs -o FILE, because both "
@@ -296,22 +333,22 @@ static bool write_output(const struct command *command)
     char *text = json_print(command->shrink.result.scenario);
     char *pretty = sim_json_pretty(text, strlen(text));
     free(text);
-    return output_put(to_stdout(command) ? "-" : command->output, pretty);
+    return output_put(command->output, pretty);
 }
 
-static void print_control(const struct shrink *shrink)
+static void print_control(const struct command *command)
 {
-    if (shrink->control.command == NULL) {
+    if (command->control.command == NULL) {
         fputs("  not run without the defect: to make sure that it passes "
               "there, name a correct implementation with --control\n",
               stderr);
-    } else if (shrink->control_result == CONTROL_PASSES) {
-        fprintf(stderr, "  passes with %s\n", control_name(&shrink->control));
+    } else if (command->shrink.control_result == CONTROL_PASSES) {
+        fprintf(stderr, "  passes with %s\n", control_name(&command->control));
     } else {
         fprintf(stderr,
                 "  not a regression test: %s fails in this scenario as well, "
                 "so the scenario asks for too much, or both have the defect\n",
-                control_name(&shrink->control));
+                control_name(&command->control));
     }
 }
 
@@ -319,7 +356,7 @@ static void print_result(const struct command *command)
 {
     const struct shrink *shrink = &command->shrink;
     const struct repro *result = &shrink->result;
-    uint64_t us = wall_clock_us() - shrink->started_us;
+    uint64_t us = wall_clock_us() - command->started_us;
     fprintf(stderr, "%s, seed %" PRIu64 ": %s", command->file, command->seed,
             shrink->oracle.wanted.what);
     end_line(command);
@@ -339,7 +376,7 @@ static void print_result(const struct command *command)
                 "%" PRIu64 "\n",
                 command->hit_limit ? why.text : "", result->run.seed);
     }
-    print_control(shrink);
+    print_control(command);
     fprintf(stderr, "  %" PRIu64 " changes tried in %" PRIu64 " runs, %s\n",
             shrink->n_tried, shrink->oracle.n_runs,
             sim_seconds_cut(us, 1).text);
@@ -360,17 +397,18 @@ static void print_json(const struct command *command)
 static enum exit_code shrink_input(struct command *command, const char *path)
 {
     struct shrink *shrink = &command->shrink;
-    shrink->started_us = wall_clock_us();
+    command->started_us = wall_clock_us();
     if (command->limit_us == 0 && shrink->oracle.max_runs == 0) {
         command->limit_us = USUAL_TIME_US;
     }
     shrink->oracle.deadline_us = command->limit_us > 0
-                                     ? shrink->started_us + command->limit_us
+                                     ? command->started_us + command->limit_us
                                      : UINT64_MAX;
-    progress_bar_start(&shrink->bar);
-    shrink->reports_progress =
+    shrink->on_progress = show_progress;
+    progress_bar_start(&command->bar);
+    command->reports_progress =
         command->json && getenv(POOL_WORKER_VARIABLE) != NULL;
-    shrink->bar.wanted |= shrink->reports_progress;
+    command->bar.wanted |= command->reports_progress;
     enum exit_code code = check_output(command, path)
                               ? read_input(command, path)
                               : EXIT_BAD_INPUT;
@@ -379,12 +417,12 @@ static enum exit_code shrink_input(struct command *command, const char *path)
     }
     if (!shrink_run(shrink, command->artifact.recording,
                     command->artifact.steps)) {
-        progress_bar_clear(&shrink->bar);
+        progress_bar_clear(&command->bar);
         return print_not_seen(command, path);
     }
     command->hit_limit = oracle_is_out_of_runs(&shrink->oracle) ||
                          wall_clock_us() >= shrink->oracle.deadline_us;
-    progress_bar_clear(&shrink->bar);
+    progress_bar_clear(&command->bar);
     shrink_describe(shrink, command->file, command->seed,
                     command->request.node);
     if (!write_output(command)) {
@@ -401,16 +439,14 @@ static enum exit_code cmd_shrink(const struct command_line *line)
 {
     struct command *command = line->values;
     command->line = line;
+    command->output = command->output != NULL ? command->output : "-";
     runner_catch_interrupt();
     char *path = shipped_find(line->operands[0]);
     enum exit_code code = shrink_input(command, path);
-    oracle_close(&command->shrink.oracle);
+    shrink_free(&command->shrink);
     origin_print(command->origin, stderr);
     free(path);
-    cJSON_Delete(command->shrink.best.scenario);
-    cJSON_Delete(command->shrink.verified.scenario);
-    cJSON_Delete(command->shrink.result.scenario);
-    free(command->shrink.control.command);
+    free(command->control.command);
     artifact_clear(&command->artifact);
     return code;
 }

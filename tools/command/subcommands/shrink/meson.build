@@ -1,4 +1,5 @@
 command_sources += files(
   'cmd_shrink.c',
+  'control.c',
   'help.c',
 )

@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L
 
-#include "tools/command/shrink/control.h"
+#include "tools/command/subcommands/shrink/control.h"
 
 #include <errno.h>
 #include <inttypes.h>
