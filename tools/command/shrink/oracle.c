@@ -12,6 +12,7 @@
 #include "sim/random/recording.h"
 #include "sim/run/symptoms.h"
 #include "tools/command/cli/json_tree.h"
+#include "tools/command/cli/output.h"
 #include "tools/command/cli/wall_clock.h"
 #include "tools/command/process/task_pool.h"
 #include "tools/command/program/program.h"
@@ -189,6 +190,9 @@ struct times {
  * runs. So each of its answers has the limit instead. */
 static void limit_hang(const struct oracle *oracle)
 {
+    if (oracle->hang_us == 0 || oracle->workers == 0) {
+        return;
+    }
     struct rusage used;
     getrusage(RUSAGE_SELF, &used);
     uint64_t more_s = oracle->hang_us / 1000000 + 3; /* Each is rounded down. */
@@ -196,9 +200,9 @@ static void limit_hang(const struct oracle *oracle)
                                        (rlim_t)used.ru_stime.tv_sec +
                                        (rlim_t)more_s,
                            .rlim_max = RLIM_INFINITY};
-    if (oracle->hang_us > 0 && program_is_type(oracle->node_type)) {
+    if (program_is_type(oracle->node_type)) {
         program_limit_step_timeout(more_s);
-    } else if (oracle->hang_us > 0) {
+    } else {
         setrlimit(RLIMIT_CPU, &limit);
     }
 }
@@ -397,8 +401,16 @@ static struct task_pool *task_pool_of(struct oracle *oracle)
 }
 
 /* Returns false if the oracle has to stop before the task has ended. */
-static bool wait_for(struct oracle *oracle, const struct worker_task *task)
+static bool wait_for(struct oracle *oracle, struct worker_task *task)
 {
+    if (oracle->workers == 0) {
+        struct output_capture reply;
+        output_capture_begin(&reply);
+        task->run(task, task->text, reply.file);
+        task->reply = output_capture_end(&reply);
+        task->end.returned = true;
+        return true;
+    }
     while (!task_pool_wait(oracle->pool, task) && !must_stop(oracle)) {
     }
     return task->has_ended;
@@ -415,6 +427,7 @@ static void take_end(struct oracle *oracle, struct part *part)
         take_run(part, failure_equal(&death, &oracle->wanted));
         part->spent += part->latest.cost;
     }
+    free(part->base.reply);
     oracle->n_runs += part->runs;
     oracle->spent += part->spent;
 }
