@@ -33,9 +33,7 @@ static void add_nodes(struct sim_text *out, const cJSON *nodes)
             }
             if (cJSON_IsNumber(each)) {
                 sim_text_add(out, "%.0f", each->valuedouble);
-            } else if (cJSON_IsString(each)) {
-                sim_text_put(out, each->valuestring);
-            } else if (cJSON_IsArray(each)) {
+            } else {
                 add_nodes(out, each);
             }
         }

@@ -3,7 +3,6 @@
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"
 #include "tools/command/shrink/values.h"
-#include "tools/command/shrink/variants.h"
 
 /* A pass has one of the two functions, or else a rule for single values. */
 struct pass {

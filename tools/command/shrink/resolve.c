@@ -47,19 +47,12 @@ static void resolve_nemeses(cJSON *scenario)
     }
 }
 
-/* Turns leases off if check-quorum, on which they rest, was not drawn. */
-static void resolve_leases(cJSON *scenario)
-{
-    cJSON *raft = get(scenario, "raft");
-    if (cJSON_IsFalse(get(raft, "check_quorum"))) {
-        drop(raft, "lease_reads");
-    }
-}
-
 void shrink_resolve(cJSON *scenario)
 {
     resolve_below(scenario);
-    resolve_leases(scenario);
+    if (cJSON_IsFalse(get(get(scenario, "raft"), "check_quorum"))) {
+        drop(get(scenario, "raft"), "lease_reads"); /* Leases rest on it. */
+    }
     drop(scenario, "$schema");
     resolve_nemeses(scenario);
     shrink_remove_nodes(scenario, shrink_nodes_of(scenario) + 1, SIM_MAX_NODES);

@@ -75,21 +75,14 @@ void repro_assign(struct repro *to, const struct repro *from)
 
 /* --- effort --------------------------------------------------------------- */
 
-/* Returns how many runs like the best's cost as much as `n_short` short
- * runs. */
+/* Returns how many runs like the best's, all of which have to fail, cost as
+ * much as `n_short` short runs. Each death takes a process. */
 static uint32_t affordable_runs(const struct shrink *shrink, uint64_t n_short,
                                 uint64_t fewest)
 {
     uint64_t cost = sim_max(shrink->best.run.cost, SHORT_RUN);
+    n_short /= shrink->oracle.wanted.type == FAILURE_DIED ? 4 : 1;
     return (uint32_t)sim_max(n_short * SHORT_RUN / cost, fewest);
-}
-
-/* Does the same for runs that all have to fail. Each death takes a process. */
-static uint32_t affordable_failing_runs(const struct shrink *shrink,
-                                        uint64_t n_short, uint64_t fewest)
-{
-    bool dies = shrink->oracle.wanted.type == FAILURE_DIED;
-    return affordable_runs(shrink, dies ? n_short / 4 : n_short, fewest);
 }
 
 uint64_t shrink_effort(const struct shrink *shrink)
@@ -156,9 +149,9 @@ static struct candidate candidate_of(const struct shrink *shrink,
         .goal = any_seed ? GOAL_EVERY : GOAL_FIRST,
         .seed = any_seed ? 1 : run->seed,
         .next_seed = any_seed ? 2 : 1,
-        .n_seeds = any_seed ? affordable_failing_runs(shrink, SEEDS_PER_SCRIPT,
-                                                      FEWEST_SEEDS)
-                            : n_seeds,
+        .n_seeds = any_seed
+                       ? affordable_runs(shrink, SEEDS_PER_SCRIPT, FEWEST_SEEDS)
+                       : n_seeds,
         .run_cost = run->cost,
         .budget = any_seed ? SIM_UNLIMITED : shrink_effort(shrink),
         .max_failing_step = steps,
@@ -220,34 +213,32 @@ static void count_tried(struct shrink *shrink, uint64_t n)
     }
 }
 
-/* Runs the candidate, and takes over its `scenario`. Returns whether that
- * became the best. */
-static bool try_candidate(struct shrink *shrink, cJSON *scenario,
+/* Runs the candidate. Returns whether a copy of its scenario became the best.
+ */
+static bool try_candidate(struct shrink *shrink,
                           const struct candidate *candidate,
                           enum shrink_form form, enum shrink_gain gain)
 {
     struct failing_run run;
     bool good = oracle_test(&shrink->oracle, candidate, &run) &&
                 take(shrink, candidate, &run, form, gain);
-    cJSON_Delete(scenario);
     count_tried(shrink, 1);
+    return good;
+}
+
+bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
+                     enum shrink_form form, enum shrink_gain gain)
+{
+    struct candidate candidate = candidate_of(shrink, changed, form, gain);
+    bool good = try_candidate(shrink, &candidate, form, gain);
+    cJSON_Delete(changed);
     return good;
 }
 
 bool shrink_try(struct shrink *shrink, struct cJSON *changed,
                 enum shrink_gain gain)
 {
-    struct candidate candidate =
-        candidate_of(shrink, changed, shrink->best.form, gain);
-    return try_candidate(shrink, changed, &candidate, shrink->best.form, gain);
-}
-
-bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
-                     enum shrink_form form)
-{
-    struct candidate candidate =
-        candidate_of(shrink, changed, form, SHRINK_SIMPLER);
-    return try_candidate(shrink, changed, &candidate, form, SHRINK_SIMPLER);
+    return shrink_try_form(shrink, changed, shrink->best.form, gain);
 }
 
 static void take_fresh_seeds(struct shrink *shrink, struct candidate *candidate,
@@ -287,26 +278,23 @@ bool shrink_try_variants(struct shrink *shrink,
 bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain)
 {
     uint64_t weight = repro_weight(&shrink->best);
-    cJSON *same = shrink_copy(shrink);
     struct candidate candidate =
-        candidate_of(shrink, same, SHRINK_RANDOM, gain);
+        candidate_of(shrink, shrink->best.scenario, SHRINK_RANDOM, gain);
     candidate.goal = gain == SHRINK_SIMPLER ? GOAL_FIRST : GOAL_LIGHTEST;
     take_fresh_seeds(shrink, &candidate, 8 * shrink->seeds_per_change,
                      4 * shrink_effort(shrink));
-    return try_candidate(shrink, same, &candidate, shrink->best.form, gain) &&
+    return try_candidate(shrink, &candidate, shrink->best.form, gain) &&
            (gain == SHRINK_SIMPLER ||
             repro_weight(&shrink->best) < weight - weight / 8);
 }
 
 bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario)
 {
-    cJSON *copy = cJSON_Duplicate(scenario, 1);
     struct candidate candidate =
-        candidate_of(shrink, copy, SHRINK_ANY_SEED, SHRINK_ROUNDER);
+        candidate_of(shrink, scenario, SHRINK_ANY_SEED, SHRINK_ROUNDER);
     candidate.n_seeds =
-        affordable_failing_runs(shrink, SEEDS_TO_CONFIRM, SEEDS_PER_SCRIPT);
-    return try_candidate(shrink, copy, &candidate, SHRINK_ANY_SEED,
-                         SHRINK_ROUNDER);
+        affordable_runs(shrink, SEEDS_TO_CONFIRM, SEEDS_PER_SCRIPT);
+    return try_candidate(shrink, &candidate, SHRINK_ANY_SEED, SHRINK_ROUNDER);
 }
 
 /* --- many changes --------------------------------------------------------- */

@@ -154,7 +154,7 @@ bool shrink_try(struct shrink *shrink, struct cJSON *changed,
 
 /* Does the same for the best in a later form, which may have more actions. */
 bool shrink_try_form(struct shrink *shrink, struct cJSON *changed,
-                     enum shrink_form form);
+                     enum shrink_form form, enum shrink_gain gain);
 
 /* Tries this many scenarios (taken over) side by side, each with a few fresh
  * seeds. The first that fails becomes the best if it is lighter.
@@ -226,6 +226,12 @@ void shrink_reduce(struct shrink *shrink);
 
 /* Rounds its times, and leaves out the settings that make no difference. */
 void shrink_polish(struct shrink *shrink);
+
+/* --- variants.c ----------------------------------------------------------- */
+
+/* Unless the best is small or fails with any seed, tries random variants of it
+ * until one is lighter. Returns true if one was. */
+bool variants_try(struct shrink *shrink);
 
 /* --- resolve.c ------------------------------------------------------------ */
 

@@ -1,5 +1,10 @@
-#include "tools/command/shrink/variants.h"
-
+/* Tries random variants of the best, for a failure that few runs show.
+ *
+ * One change at a time gets nowhere then: each that disturbs the run loses the
+ * failure, and seeds do not bring it back. A variant has many changes at once,
+ * among them faults that come more often, and ends earlier. Those that fail are
+ * mostly those in which the failure is likelier, so each that is taken makes
+ * the next one easier to find. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/settings.h"
 #include "tools/command/shrink/times.h"

@@ -71,7 +71,8 @@ static bool try_manner(struct shrink *shrink, const cJSON *log,
         manner.early = i >= n_disks;
         manner.even_disks = i % n_disks > 0;
         manner.slow_disk = manner.even_disks ? i % n_disks - 1 : 0;
-        if (shrink_try_form(shrink, script_in(shrink, log, &manner), form)) {
+        if (shrink_try_form(shrink, script_in(shrink, log, &manner), form,
+                            SHRINK_SIMPLER)) {
             return true;
         }
     }
@@ -100,7 +101,7 @@ bool shrink_rewrite_script(struct shrink *shrink)
     cJSON *log = record(shrink, NULL);
     bool done = log != NULL &&
                 shrink_try_form(shrink, script_in(shrink, log, with_seed),
-                                SHRINK_ANY_SEED);
+                                SHRINK_ANY_SEED, SHRINK_SIMPLER);
     cJSON_Delete(log);
     return done && shrink_verify(shrink, true);
 }
