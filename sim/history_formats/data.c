@@ -76,7 +76,6 @@ static bool closes(char closing, char opening)
  * a problem. */
 static bool skip_brackets(struct data_reader *reader)
 {
-    char open[DATA_MAX_DEPTH];
     const char *opened_at[DATA_MAX_DEPTH];
     size_t depth = 0;
     const char *at = reader->at;
@@ -100,10 +99,9 @@ static bool skip_brackets(struct data_reader *reader)
             if (depth == DATA_MAX_DEPTH) {
                 return refuse(reader, at, "too many brackets in each other");
             }
-            opened_at[depth] = at;
-            open[depth++] = *at;
+            opened_at[depth++] = at;
         } else if (*at == ')' || *at == ']' || *at == '}') {
-            if (!closes(*at, open[--depth])) {
+            if (!closes(*at, *opened_at[--depth])) {
                 return refuse(reader, at,
                               "this bracket closes one of another kind");
             }

@@ -77,23 +77,12 @@ static enum format format_of(const struct fields *fields)
     return has(fields, FIELD_TYPE) || is_event ? events : FORMAT_UNKNOWN;
 }
 
-static const char *name_of(enum format format)
-{
-    switch (format) {
-    case FORMAT_LINES:
-        return "an operation with its times";
-    case FORMAT_EDN:
-        return "an event in EDN";
-    case FORMAT_JSON:
-        return "an event in JSON";
-    case FORMAT_TRACE:
-        return "a record of a trace";
-    case FORMAT_LOG:
-    case FORMAT_UNKNOWN:
-        break;
-    }
-    return "";
-}
+static const char *const map_names[] = {
+    [FORMAT_LINES] = "an operation with its times",
+    [FORMAT_EDN] = "an event in EDN",
+    [FORMAT_JSON] = "an event in JSON",
+    [FORMAT_TRACE] = "a record of a trace",
+};
 
 /* Refuses a map. If it is JSON but for a comment, or for quotes or spaces of
  * another kind, that is the cause, and the reader of JSON names it. */
@@ -138,7 +127,7 @@ static bool take_map(struct operations *operations,
             operations, map->begin,
             "this is %s, but the file begins with %s: put them into files of "
             "their own",
-            name_of(format), name_of(operations->format));
+            map_names[format], map_names[operations->format]);
     }
     operations->format = format;
     operations->ids.is_json = fields.is_json;
@@ -250,7 +239,7 @@ static bool has_title(const char *at, const char *end)
     return false;
 }
 
-/* Returns the name of the tool that compressed the file, or NULL. */
+/* Returns the command that decompresses the file, or NULL. */
 static const char *decompressor_of(const char *text, const char *end)
 {
     static const struct {
@@ -273,6 +262,13 @@ static bool take_all(struct operations *operations)
 {
     const char *end = operations->text + operations->size;
     const char *begin = skip_space(operations->text, end);
+    const char *decompressor = decompressor_of(operations->text, end);
+    if (decompressor != NULL) {
+        return operations_refuse(operations, operations->text,
+                                 "this file is compressed; use '%s FILE | "
+                                 "raftsim check-history -'",
+                                 decompressor);
+    }
     if (has_maps(begin, end)) {
         return take_maps(operations, (struct data_reader){begin, end, NULL});
     }
@@ -283,21 +279,16 @@ static bool take_all(struct operations *operations)
            refuse_other(operations, begin);
 }
 
-bool formats_read(struct operations *operations)
+bool formats_read(struct operations *operations,
+                  const struct data_value *initial)
 {
-    const char *decompressor =
-        decompressor_of(operations->text, operations->text + operations->size);
-    if (decompressor != NULL) {
-        return operations_refuse(operations, operations->text,
-                                 "this file is compressed; use '%s FILE | "
-                                 "raftsim check-history -'",
-                                 decompressor);
-    }
-    if (!take_all(operations)) {
-        return false;
-    }
-    if (operations->format == FORMAT_LINES) {
+    bool good = take_all(operations);
+    if (good && operations->format == FORMAT_LINES) {
         spans_finish(operations);
     }
-    return !format_is_jepsen(operations->format) || tuples_read(operations);
+    good = good &&
+           (!format_is_jepsen(operations->format) || tuples_read(operations)) &&
+           normalize_values(operations, initial);
+    fields_remark_misspelt(&operations->notes);
+    return good;
 }

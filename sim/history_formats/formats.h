@@ -4,9 +4,10 @@
 
 #include "sim/history_formats/fields.h"
 
-/* Reads the operations' whole text, whatever its format. Returns false if that
- * is not possible; the reason is noted. */
-bool formats_read(struct operations *operations);
+/* Reads the operations' whole text, whatever its format. Each key starts with
+ * the value `initial`. Returns false, and sets `problem`, if it is refused. */
+bool formats_read(struct operations *operations,
+                  const struct data_value *initial);
 
 /* Returns whether a line that begins here is a comment in some language. */
 bool formats_is_comment(const char *at, const char *end);
@@ -34,5 +35,16 @@ bool record_skip(struct operations *operations, const struct data_value *map);
  * there. */
 bool span_take(struct operations *operations, const struct fields *fields);
 void spans_finish(struct operations *operations);
+
+/* --- values that are equal in only some formats (normalize.c) ------------- */
+
+/* Does what operations_id() does, for a value in JSON Lines. */
+uint64_t normalize_id(struct operations *operations,
+                      const struct data_value *value);
+
+/* Gives equal values the same id, once all operations are there. Returns false
+ * if the history is refused. */
+bool normalize_values(struct operations *operations,
+                      const struct data_value *initial);
 
 #endif

@@ -15,7 +15,6 @@ void ids_free(struct ids *ids)
 {
     sim_intern_free(ids->table);
     free(ids->bytes);
-    free(ids->starts);
 }
 
 /* --- bytes ---------------------------------------------------------------- */
@@ -135,42 +134,66 @@ static int by_bytes(const void *x, const void *y)
     return a->size < b->size ? -1 : a->size > b->size;
 }
 
-/* Sorts the items from start `first` on; each has a space behind it. */
-static void sort_items(struct ids *ids, size_t first)
+/* Sorts the `n` items, of known sizes, that were put from `start` on. */
+static void sort_items(struct ids *ids, size_t start, struct item *items,
+                       size_t n)
 {
-    size_t n = ids->n_starts - first;
-    if (n < 2) {
-        return;
-    }
-    const size_t *starts = &ids->starts[first];
-    size_t size = ids->size - starts[0];
-    char *copy = sim_calloc(size, 1);
-    struct item *items = sim_calloc(n, sizeof *items);
-    memcpy(copy, ids->bytes + starts[0], size);
+    char *copy = sim_calloc(ids->size - start, 1);
+    memcpy(copy, ids->bytes + start, ids->size - start);
     for (size_t i = 0; i < n; i++) {
-        size_t end = i + 1 < n ? starts[i + 1] : ids->size;
-        items[i] = (struct item){copy + starts[i] - starts[0], end - starts[i]};
+        items[i].bytes = i == 0 ? copy : items[i - 1].bytes + items[i - 1].size;
     }
     qsort(items, n, sizeof *items, by_bytes);
-    ids->size = starts[0];
+    ids->size = start;
     for (size_t i = 0; i < n; i++) {
         put(ids, items[i].bytes, items[i].size);
     }
-    free(items);
     free(copy);
 }
 
-/* Each open bracket has one of these. */
-struct level {
-    enum data_kind kind;
-    struct data_reader reader;
-    size_t first_start;
-    size_t n_read;             /* Keys count, too. */
-    struct data_value pending; /* In JSON, it belongs to the last key read. */
-};
+/* NOLINTBEGIN(misc-no-recursion): DATA_MAX_DEPTH limits it. */
+static void put_edn(struct ids *ids, const struct data_value *value,
+                    unsigned depth);
 
-/* Puts all of a value, or else its opening bracket and returns true. */
-static bool open_value(struct ids *ids, const struct data_value *value)
+/* Puts what is between brackets, sorted unless it is a list. */
+static void put_inside(struct ids *ids, const struct data_value *value,
+                       unsigned depth)
+{
+    bool is_map = value->kind == DATA_MAP;
+    bool has_colons = is_map && (ids->is_json || ids->words_are_text);
+    struct data_reader reader = data_inside(value);
+    struct data_value item;
+    struct data_value mapped;
+    struct item *items = NULL;
+    size_t n = 0;
+    size_t capacity = 0;
+    size_t start = ids->size;
+    while (has_colons ? data_next_pair(&reader, &item, &mapped)
+                      : data_next(&reader, &item)) {
+        size_t item_start = ids->size;
+        put_edn(ids, &item, depth);
+        put_byte(ids, ' ');
+        if (is_map && (has_colons || data_next(&reader, &mapped))) {
+            put_edn(ids, &mapped, depth);
+            put_byte(ids, ' ');
+        } else if (is_map && reader.problem == NULL) {
+            reader.problem = "a value is missing here";
+        }
+        items = sim_grow(items, &capacity, n + 1, sizeof *items);
+        items[n++].size = ids->size - item_start;
+    }
+    if (reader.problem != NULL) {
+        refuse(ids, reader.at, reader.problem);
+    } else if (n > 1 && value->kind != DATA_LIST) {
+        sort_items(ids, start, items, n);
+    }
+    ids->size -= n > 0 ? 1 : 0;
+    free(items);
+}
+
+/* Puts a value that is within `depth` brackets. */
+static void put_edn(struct ids *ids, const struct data_value *value,
+                    unsigned depth)
 {
     if (value->tag != NULL) {
         put(ids, value->tag, value->tag_size);
@@ -178,92 +201,24 @@ static bool open_value(struct ids *ids, const struct data_value *value)
         check_text(ids, value->tag, value->tag + value->tag_size);
     }
     size_t start = ids->size;
-    switch (value->kind) {
-    case DATA_NOTHING:
+    if (value->kind == DATA_NOTHING) {
         put(ids, "nil", 3);
-        return false;
-    case DATA_STRING:
+    } else if (value->kind == DATA_STRING) {
         put_string(ids, value);
         quote(ids, start);
-        return false;
-    case DATA_KEYWORD:
-        put_byte(ids, ':');
+    } else if (value->kind == DATA_WORD || value->kind == DATA_KEYWORD) {
+        put(ids, ":", value->kind == DATA_KEYWORD ? 1 : 0);
         put_word(ids, value);
-        return false;
-    case DATA_WORD:
-        put_word(ids, value);
-        return false;
-    case DATA_SET:
-        put(ids, "#{", 2);
-        return true;
-    case DATA_LIST:
-    case DATA_MAP:
-        put_byte(ids, value->kind == DATA_LIST ? '[' : '{');
-        return true;
-    }
-    return false;
-}
-
-static bool next_in(struct ids *ids, struct level *level,
-                    struct data_value *value)
-{
-    bool is_map = level->kind == DATA_MAP;
-    bool is_value = is_map && level->n_read % 2 == 1;
-    bool is_there = true;
-    if (!is_map || !(ids->is_json || ids->words_are_text)) {
-        is_there = data_next(&level->reader, value);
-    } else if (is_value) {
-        *value = level->pending;
+    } else if (depth == DATA_MAX_DEPTH) {
+        refuse(ids, value->begin, "too many brackets in each other");
     } else {
-        is_there = data_next_pair(&level->reader, value, &level->pending);
-    }
-    if (level->reader.problem != NULL) {
-        refuse(ids, level->reader.at, level->reader.problem);
-    } else if (!is_there && is_value) {
-        refuse(ids, level->reader.at, "a value is missing here");
-    }
-    if (is_there && !is_value && level->kind != DATA_LIST) {
-        ids->starts = sim_grow(ids->starts, &ids->starts_capacity,
-                               ids->n_starts + 1, sizeof *ids->starts);
-        ids->starts[ids->n_starts++] = ids->size;
-    }
-    level->n_read += is_there ? 1 : 0;
-    return is_there;
-}
-
-static void close_level(struct ids *ids, const struct level *level)
-{
-    sort_items(ids, level->first_start);
-    ids->n_starts = level->first_start;
-    ids->size -= level->n_read > 0 ? 1 : 0;
-    put_byte(ids, level->kind == DATA_LIST ? ']' : '}');
-}
-
-static void put_edn(struct ids *ids, struct data_value value)
-{
-    struct level levels[DATA_MAX_DEPTH];
-    size_t depth = 0;
-    for (;;) {
-        if (!open_value(ids, &value)) {
-            put_byte(ids, ' ');
-        } else if (depth == DATA_MAX_DEPTH) {
-            refuse(ids, value.begin, "too many brackets in each other");
-            return;
-        } else {
-            levels[depth++] = (struct level){.kind = value.kind,
-                                             .reader = data_inside(&value),
-                                             .first_start = ids->n_starts};
-        }
-        while (depth > 0 && !next_in(ids, &levels[depth - 1], &value)) {
-            close_level(ids, &levels[--depth]);
-            put_byte(ids, ' ');
-        }
-        if (depth == 0) {
-            ids->size--;
-            return;
-        }
+        put(ids, "#", value->kind == DATA_SET ? 1 : 0);
+        put_byte(ids, value->kind == DATA_LIST ? '[' : '{');
+        put_inside(ids, value, depth + 1);
+        put_byte(ids, value->kind == DATA_LIST ? ']' : '}');
     }
 }
+/* NOLINTEND(misc-no-recursion) */
 
 /* --- ids ---------------------------------------------------------------- */
 
@@ -277,7 +232,7 @@ static void put_whole(struct ids *ids, const struct data_value *value)
         put_word(ids, value);
     } else {
         put_byte(ids, IDS_OTHER);
-        put_edn(ids, *value);
+        put_edn(ids, value, 0);
     }
 }
 
@@ -305,7 +260,6 @@ uint64_t ids_add(struct ids *ids, const struct data_value *value)
 {
     ids->problem = NULL;
     ids->size = 0;
-    ids->n_starts = 0;
     if (value->kind == DATA_NOTHING && value->tag == NULL) {
         return 0;
     }

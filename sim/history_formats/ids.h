@@ -29,8 +29,6 @@ struct ids {
     bool words_are_text; /* A number or a word is the string of its letters. */
     char *bytes;         /* An id is made here. */
     size_t size, capacity;
-    size_t *starts; /* The items of its open sets and maps begin here. */
-    size_t n_starts, starts_capacity;
     const char *problem; /* It says why the last value has no id. */
     const char *problem_at;
 };

@@ -4,9 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const struct {
-    const char *reason, *one, *many;
-} skips[SKIP_COUNT] = {
+const struct skip_text skip_texts[SKIP_COUNT] = {
     [SKIP_COMMENT] = {"comment", "comment", "comments"},
     [SKIP_FAULT] = {"nemesis", "event of the nemesis", "events of the nemesis"},
     [SKIP_INFO] = {"info", "info event that ends no operation",
@@ -48,16 +46,6 @@ struct sim_text *notes_remark(struct notes *notes)
 {
     assert(notes->n_remarks < NOTES_MAX_REMARKS);
     return &notes->remarks[notes->n_remarks++];
-}
-
-const char *notes_reason(enum skip reason)
-{
-    return skips[reason].reason;
-}
-
-const char *notes_noun(enum skip reason, size_t count)
-{
-    return count == 1 ? skips[reason].one : skips[reason].many;
 }
 
 void notes_free(struct notes *notes)

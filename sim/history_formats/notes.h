@@ -16,6 +16,11 @@ enum skip {
     SKIP_COUNT
 };
 
+extern const struct skip_text {
+    const char *id;         /* Name of the reason in JSON. */
+    const char *one, *many; /* Noun for people, singular and plural. */
+} skip_texts[SKIP_COUNT];
+
 /* This many ignored fields are named. */
 #define NOTES_MAX_IGNORED 16u
 
@@ -50,10 +55,6 @@ struct ignored *notes_ignore(struct notes *notes,
 
 /* Returns a new remark, which the caller writes. */
 struct sim_text *notes_remark(struct notes *notes);
-
-/* Return the reason's name for programs, and its noun for people. */
-const char *notes_reason(enum skip reason);
-const char *notes_noun(enum skip reason, size_t count);
 
 void notes_free(struct notes *notes);
 

@@ -2,68 +2,40 @@
  * several clients can simply be joined. Only the order of the times counts, not
  * their unit. Equal times have no known order, so a beginning then comes before
  * an end. */
-#include <ctype.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/memory.h"
 #include "sim/history_formats/formats.h"
-#include "sim/history_formats/normalize.h"
 
 /* --- times ---------------------------------------------------------------- */
 
 #define FRACTION_DIGITS 18
-
-/* The point of this number comes after its first `n_whole` digits. */
-struct decimal {
-    char digits[48];
-    int n_digits;
-    int n_whole;
-};
-
-static bool read_decimal(const struct data_value *value,
-                         struct decimal *decimal)
-{
-    const char *at = value->begin;
-    bool behind_point = false;
-    *decimal = (struct decimal){0};
-    for (; at < value->end && *at != 'e' && *at != 'E'; at++) {
-        bool fits = decimal->n_digits < (int)sizeof decimal->digits;
-        if (*at == '.' && !behind_point) {
-            behind_point = true;
-        } else if (!isdigit((unsigned char)*at) || (!fits && !behind_point)) {
-            return false;
-        } else if (fits) {
-            decimal->digits[decimal->n_digits++] = *at;
-            decimal->n_whole += !behind_point;
-        }
-    }
-    if (at < value->end) {
-        char *end;
-        long exponent = strtol(at + 1, &end, 10);
-        if (end != value->end || end == at + 1 || exponent > 40 ||
-            exponent < -40) {
-            return false;
-        }
-        decimal->n_whole += (int)exponent;
-    }
-    return decimal->n_digits > 0;
-}
+#define MAX_EXPONENT 40
+#define DIGITS "0123456789"
 
 /* Reads a number such as 1703361234.5, 1703361234500000000 or 1e-05. */
 static bool read_time(const struct data_value *value,
                       struct operation_time *time)
 {
-    struct decimal decimal;
-    *time = (struct operation_time){0};
-    if (!read_decimal(value, &decimal)) {
+    const char *at = value->begin;
+    long n_whole = (long)strspn(at, DIGITS);
+    bool has_point = at[n_whole] == '.';
+    long n_digits = n_whole + (long)strspn(at + n_whole + has_point, DIGITS);
+    char *end = (char *)at + n_digits + has_point;
+    bool has_exponent = (*end == 'e' || *end == 'E') && end + 1 < value->end;
+    long exponent = has_exponent ? strtol(end + 1, &end, 10) : 0;
+    if (n_digits == 0 || end != value->end || exponent > MAX_EXPONENT ||
+        exponent < -MAX_EXPONENT) {
         return false;
     }
-    int end = decimal.n_whole + FRACTION_DIGITS;
-    for (int i = decimal.n_whole < 0 ? decimal.n_whole : 0; i < end; i++) {
-        uint64_t digit = i >= 0 && i < decimal.n_digits
-                             ? (uint64_t)(decimal.digits[i] - '0')
-                             : 0;
-        uint64_t *part = i < decimal.n_whole ? &time->whole : &time->fraction;
+    long point = n_whole + exponent; /* Count of digits before the point. */
+    *time = (struct operation_time){0};
+    for (long i = point < 0 ? point : 0; i < point + FRACTION_DIGITS; i++) {
+        bool is_written = i >= 0 && i < n_digits;
+        uint64_t digit =
+            is_written ? (uint64_t)(at[i + (i >= n_whole)] - '0') : 0;
+        uint64_t *part = i < point ? &time->whole : &time->fraction;
         if (*part > (UINT64_MAX - digit) / 10) {
             return false;
         }

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 
 #include "sim/history_formats/formats.h"
-#include "sim/history_formats/normalize.h"
 #include "tools/command/subcommands/history/verdict.h"
 
 /* The default limit of the search. A few steps for each operation are usual,
@@ -43,9 +42,7 @@ void verdict_check(struct verdict *verdict, const char *text, size_t size,
 {
     *verdict = (struct verdict){.operations = operations_new(text, size)};
     struct operations *operations = &verdict->operations;
-    verdict->is_read = formats_read(operations) &&
-                       normalize_values(operations, &options->initial);
-    fields_remark_misspelt(&operations->notes);
+    verdict->is_read = formats_read(operations, &options->initial);
     if (!verdict->is_read || !has_results(operations)) {
         return;
     }

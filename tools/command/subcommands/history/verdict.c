@@ -62,9 +62,9 @@ void verdict_add_action(struct sim_text *text,
     }
 }
 
-/* Appends a count of `per_second` as seconds. Returns whether it could. */
+/* Appends a time in units of 1/`per_us` microseconds, if it is one. */
 static bool add_seconds(struct sim_text *text, const struct data_value *value,
-                        uint64_t per_second)
+                        uint64_t per_us)
 {
     uint64_t time = 0;
     if (value->kind != DATA_WORD) {
@@ -76,8 +76,7 @@ static bool add_seconds(struct sim_text *text, const struct data_value *value,
         }
         time = time * 10 + (uint64_t)(*at - '0');
     }
-    sim_text_add(text, "%" PRIu64 ".%06" PRIu64 " s", time / per_second,
-                 time % per_second / (per_second / 1000000));
+    sim_text_put(text, sim_seconds(time / per_us).text);
     return true;
 }
 
@@ -99,8 +98,8 @@ static bool add_time(struct sim_text *text, const struct operations *operations,
         return true;
     }
     return operations->format == FORMAT_TRACE
-               ? add_seconds(text, &fields.of[FIELD_TIME_US], 1000000)
-               : add_seconds(text, &fields.of[FIELD_TIME], 1000000000);
+               ? add_seconds(text, &fields.of[FIELD_TIME_US], 1)
+               : add_seconds(text, &fields.of[FIELD_TIME], 1000);
 }
 
 /* Appends when the operation took place, and in which lines. */
@@ -202,7 +201,7 @@ static void add_notes(struct sim_text *text,
         if (skipped->count > 0) {
             sim_text_add(
                 text, "  Skipped %zu %s (%sline %zu).\n", skipped->count,
-                notes_noun((enum skip)i, skipped->count),
+                skipped->count == 1 ? skip_texts[i].one : skip_texts[i].many,
                 skipped->count > 1 ? "first in " : "",
                 operations_line(operations,
                                 (size_t)(skipped->first - operations->text)));

@@ -126,7 +126,7 @@ static void put_notes(struct sim_json_writer *json,
             continue;
         }
         sim_json_open_object(json, NULL);
-        sim_json_put_text(json, "reason", notes_reason((enum skip)i));
+        sim_json_put_text(json, "reason", skip_texts[i].id);
         sim_json_put_number(json, "count", skipped->count);
         sim_json_put_number(
             json, "first_line",
