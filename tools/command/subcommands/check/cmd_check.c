@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json.h"
 #include "sim/base/json_write.h"
 #include "sim/scenario/server_file.h"
 #include "tools/command/cli/file_kind.h"
@@ -13,7 +14,6 @@
 #include "tools/command/cli/scenario_files.h"
 #include "tools/command/cli/strvec.h"
 #include "tools/command/runner/request.h"
-#include "tools/command/subcommands/check/check_remarks.h"
 
 struct command {
     struct run_request request;
@@ -31,33 +31,74 @@ static const struct option_row options[] = {
     {0},
 };
 
+/* This many seeds have to agree, because each may draw other values. */
+#define SEEDS UINT64_C(16)
+
+static void remark_with(const char *text, size_t size, uint64_t seed,
+                        struct sim_remarks *remarks)
+{
+    struct sim_scenario *scenario = sim_scenario_parse(text, size, &seed, NULL);
+    if (scenario != NULL) {
+        for (uint32_t i = 0; i < scenario->n_nemeses; i++) {
+            scenario->nemeses[i].enabled = true; /* Its "chance" is ignored. */
+        }
+        sim_scenario_remark(scenario, remarks);
+    }
+    sim_scenario_free(scenario);
+}
+
+static void locate(const struct sim_remarks *remarks, struct sim_json *json)
+{
+    for (size_t i = 0; i < json->n_values; i++) {
+        char *pointer = sim_json_pointer(json, &json->values[i]);
+        const struct sim_remark *remark = sim_remarks_find(remarks, pointer);
+        if (remark != NULL) {
+            sim_json_refuse(json, &json->values[i], "%s", remark->text);
+        }
+        free(pointer);
+    }
+}
+
+/* Finds the parts of a valid scenario that test nothing, whatever the seed.
+ * `locations` has them in the order of the text. The caller frees both. */
+static void find_remarks(const char *text, size_t size,
+                         struct sim_remarks *remarks,
+                         struct sim_scenario_problems *locations)
+{
+    struct sim_json json;
+    remark_with(text, size, 1, remarks);
+    for (uint64_t seed = 2; seed <= SEEDS && remarks->count > 0; seed++) {
+        struct sim_remarks other = {0};
+        struct sim_remarks both = {0};
+        remark_with(text, size, seed, &other);
+        for (size_t i = 0; i < remarks->count; i++) {
+            const struct sim_remark *one = &remarks->items[i];
+            if (sim_remarks_find(&other, one->pointer) != NULL) {
+                sim_remarks_add(&both, one->kind, one->pointer, "%s",
+                                one->text);
+            }
+        }
+        sim_remarks_clear(&other);
+        sim_remarks_clear(remarks);
+        *remarks = both;
+    }
+    if (sim_json_open(&json, text, size)) {
+        locate(remarks, &json);
+    }
+    sim_json_close(&json, locations);
+}
+
 /* Writes a remark, or a problem if `id` is NULL. */
 static void put_problem(struct sim_json_writer *json, const char *id,
-                        uint32_t line, uint32_t column, const char *pointer,
-                        const char *message)
+                        const struct sim_scenario_problem *problem)
 {
     sim_json_open_object(json, NULL);
     json_put_if_any(json, "id", id);
-    sim_json_put_number(json, "line", line);
-    sim_json_put_number(json, "column", column);
-    sim_json_put_text(json, "pointer", pointer);
-    sim_json_put_text(json, "message", message);
+    sim_json_put_number(json, "line", problem->line);
+    sim_json_put_number(json, "column", problem->column);
+    sim_json_put_text(json, "pointer", problem->pointer);
+    sim_json_put_text(json, "message", problem->message);
     sim_json_close_object(json);
-}
-
-static void put_remarks(struct sim_json_writer *json,
-                        const struct sim_remarks *remarks,
-                        const struct sim_scenario_problems *locations)
-{
-    sim_json_open_list(json, "remarks");
-    for (uint32_t i = 0; i < locations->count; i++) {
-        const struct sim_scenario_problem *item = &locations->items[i];
-        const struct sim_remark *remark =
-            sim_remarks_find(remarks, item->pointer);
-        put_problem(json, sim_remark_name(remark->kind), item->line,
-                    item->column, item->pointer, item->message);
-    }
-    sim_json_close_list(json);
 }
 
 /* Prints the result. `error` is the errno if the file is unreadable, or 0. */
@@ -72,15 +113,22 @@ static void print_json(const char *path, int error,
     sim_json_put_bool(&json, "valid", error == 0 && problems->count == 0);
     sim_json_open_list(&json, "problems");
     if (error != 0) {
-        put_problem(&json, NULL, 0, 0, "", strerror(error));
+        put_problem(&json, NULL,
+                    &(struct sim_scenario_problem){.pointer = "",
+                                                   .message = strerror(error)});
     }
     for (uint32_t i = 0; i < problems->count; i++) {
-        const struct sim_scenario_problem *problem = &problems->items[i];
-        put_problem(&json, NULL, problem->line, problem->column,
-                    problem->pointer, problem->message);
+        put_problem(&json, NULL, &problems->items[i]);
     }
     sim_json_close_list(&json);
-    put_remarks(&json, remarks, locations);
+    sim_json_open_list(&json, "remarks");
+    for (uint32_t i = 0; i < locations->count; i++) {
+        const struct sim_scenario_problem *item = &locations->items[i];
+        const struct sim_remark *remark =
+            sim_remarks_find(remarks, item->pointer);
+        put_problem(&json, sim_remark_name(remark->kind), item);
+    }
+    sim_json_close_list(&json);
     json_print_line(&json, stdout);
 }
 
@@ -114,7 +162,7 @@ static enum exit_code check(const struct command *command, const char *path)
         is_valid = scenario != NULL;
     }
     if (scenario != NULL) {
-        check_remarks(text, size, &remarks, &locations);
+        find_remarks(text, size, &remarks, &locations);
     }
     if (command->json) {
         print_json(path, error, &problems, &remarks, &locations);

@@ -1,5 +1,4 @@
 command_sources += files(
-  'check_remarks.c',
   'cmd_check.c',
   'help.c',
 )

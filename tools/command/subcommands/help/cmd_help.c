@@ -8,7 +8,6 @@
 #include "tools/command/cli/option_types.h"
 #include "tools/command/cli/output.h"
 #include "tools/command/cli/self.h"
-#include "tools/command/subcommands/help/help_checks.h"
 #include "tools/command/subcommands/help/manual.h"
 #include "tools/command/subcommands/help/pages.h"
 

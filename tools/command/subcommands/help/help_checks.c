@@ -1,12 +1,10 @@
 /* The pages about properties, rules and checks, made from their tables. */
-#include "tools/command/subcommands/help/help_checks.h"
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/check/checks.h"
 #include "sim/rules/rules.h"
-#include "tools/command/cli/help.h"
+#include "tools/command/subcommands/help/pages.h"
 
 static void begin_table(const char *heading, FILE *out)
 {

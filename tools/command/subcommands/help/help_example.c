@@ -1,8 +1,10 @@
-/* The Raft of the tutorial, and its file for the Python kit. */
+/* The pages that are programs to save: the Raft of the tutorial, its file for
+ * the Python kit, and the template. */
 #include "tools/command/cli/help.h"
 
-/* cli/embed.py makes these from the files in tools/nodes/python/example. */
-extern const char help_example_text[], help_example_node_text[];
+/* cli/embed.py makes these from the files that command/meson.build names. */
+extern const char help_example_text[], help_example_node_text[],
+    help_template_text[];
 
 static void print_raft(FILE *out)
 {
@@ -24,4 +26,15 @@ const struct help_page help_example_node = {
     .name = "example-node",
     .purpose = "the file with which --node runs that Raft",
     .verbatim = print_node,
+};
+
+static void print_template(FILE *out)
+{
+    fputs(help_template_text, out);
+}
+
+const struct help_page help_template = {
+    .name = "template",
+    .purpose = "a small Raft in Python that speaks the protocol, to copy",
+    .verbatim = print_template,
 };

@@ -1,8 +1,6 @@
 #define _XOPEN_SOURCE 700
 
 #include "tools/command/subcommands/help/manual.h"
-#include "tools/command/cli/json_tree.h"
-#include "tools/command/runner/request.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +8,9 @@
 
 #include "tools/command/cli/folder.h"
 #include "tools/command/cli/input.h"
+#include "tools/command/cli/json_tree.h"
 #include "tools/command/cli/shipped.h"
+#include "tools/command/runner/request.h"
 #include "tools/command/subcommands/help/markdown.h"
 #include "tools/command/subcommands/help/pages.h"
 
@@ -100,15 +100,13 @@ static void print_shipped(FILE *out)
                          : NULL;
         if (scenario != NULL || run_request_composes(path)) {
             cJSON *tree = json_parse(text, size);
-            char *sentence =
-                sim_format("%s", json_text_or_empty(tree, "description"));
-            cJSON_Delete(tree);
-            char *end = strstr(sentence, ". ");
-            if (end != NULL) {
-                end[1] = '\0';
-            }
+            const char *all = json_text_or_empty(tree, "description");
+            const char *end = strstr(all, ". ");
+            char *sentence = sim_format(
+                "%.*s", end != NULL ? (int)(end - all) + 1 : -1, all);
             help_as_text.item(names.items[i], sentence, out);
             free(sentence);
+            cJSON_Delete(tree);
             sim_scenario_free(scenario);
         }
         sim_scenario_problems_free(&problems);

@@ -7,7 +7,6 @@ command_sources += files(
   'help_protocol.c',
   'help_scenario.c',
   'help_situations.c',
-  'help_template.c',
   'manual.c',
   'markdown.c',
   'pages.c',

@@ -19,4 +19,8 @@ const char *help_group_from(const struct help_page *command);
  * the nearest. */
 void help_refuse(const char *name, bool commands_only);
 
+/* Describes the check, property or rule of this name. The name of a check may
+ * lack its property. Returns false if nothing has the name. */
+bool help_describe_check(const char *name, FILE *out);
+
 #endif
