@@ -16,13 +16,15 @@
 static const char *const usual_scenarios[] = {
     "scenarios/swarm.json", "scenarios/swarm-leases.json", NULL};
 
-static const char *const programs_scenarios[] = {"test/elections",
-                                                 "test/replication",
-                                                 "test/partitions",
-                                                 "test/figure-8",
-                                                 "test/crashes",
-                                                 "test/disks",
-                                                 NULL};
+static const char *const programs_scenarios[] = {
+    "test/elections",
+    "test/replication",
+    "test/partitions",
+    "test/figure-8",
+    "test/crashes",
+    "test/disks",
+    NULL,
+};
 
 struct command {
     struct hunt_options hunt;
@@ -219,39 +221,29 @@ static const char *problem_of(const struct command_line *line)
     return problem_of_kind(command);
 }
 
-static void add_swarms(struct strvec *paths)
-{
-    struct strvec names = shipped_swarms();
-    for (size_t i = 0; i < names.count; i++) {
-        char *operand = sim_format("scenarios/%s.json", names.items[i]);
-        char *path = shipped_find(operand);
-        strvec_add(paths, "%s", path);
-        free(path);
-        free(operand);
-    }
-    strvec_free(&names);
-}
-
 /* Returns the paths of the general scenarios, to be freed. */
 static struct strvec find_scenarios(const struct command *command)
 {
     const struct strvec *given = &command->scenarios;
+    struct strvec swarms = {0};
     struct strvec paths = {0};
-    if (given->count == 0 && command->mutants == NULL &&
-        command->drawn.node == NULL) {
-        add_swarms(&paths);
+    if (command->mutants == NULL && command->drawn.node == NULL) {
+        struct strvec names = shipped_swarms();
+        for (size_t i = 0; i < names.count; i++) {
+            strvec_add(&swarms, "scenarios/%s.json", names.items[i]);
+        }
+        strvec_free(&names);
     }
-    if (paths.count > 0) {
-        return paths;
-    }
-    const char *const *usual =
-        command->drawn.node != NULL ? programs_scenarios : usual_scenarios;
-    const char *const *name = given->count > 0 ? given->items : usual;
+    const char *const *name = given->count > 0              ? given->items
+                              : swarms.count > 0            ? swarms.items
+                              : command->drawn.node != NULL ? programs_scenarios
+                                                            : usual_scenarios;
     for (; *name != NULL; name++) {
         char *path = shipped_find(*name);
         strvec_add(&paths, "%s", path);
         free(path);
     }
+    strvec_free(&swarms);
     return paths;
 }
 
@@ -315,16 +307,6 @@ static bool write_page(const struct command *command,
     return good;
 }
 
-static bool write_json(const char *path, const struct mechanical *hunt)
-{
-    char *json = mechanical_json(hunt);
-    char *line = sim_format("%s\n", json);
-    bool good = atomic_file_write(path, line, strlen(line));
-    free(line);
-    free(json);
-    return good;
-}
-
 /* Prints and writes the results, and returns the exit code. `is_good` says that
  * they are as they should be. */
 static enum exit_code finish(const struct command_line *line,
@@ -338,8 +320,11 @@ static enum exit_code finish(const struct command_line *line,
     print_results(command, results, false, stdout);
     bool has_page =
         command->output == NULL || write_page(command, results, line->argv);
+    char *json =
+        command->json != NULL ? mechanical_json(results->mechanical) : NULL;
     bool has_json =
-        command->json == NULL || write_json(command->json, results->mechanical);
+        json == NULL || atomic_file_write(command->json, json, strlen(json));
+    free(json);
     if (results->end == DRIVER_INTERRUPTED) {
         return EXIT_INTERRUPTED;
     }

@@ -165,6 +165,8 @@ char *mechanical_json(const struct mechanical *hunt)
         cJSON_AddItemToArray(mutants, json_of(&hunt->mutants[i]));
     }
     char *text = json_print(root);
+    char *line = sim_format("%s\n", text);
+    free(text);
     cJSON_Delete(root);
-    return text;
+    return line;
 }

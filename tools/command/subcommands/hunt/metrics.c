@@ -53,23 +53,6 @@ uint32_t hunt_false_alarms(const struct hunt *hunt)
 /* A start that did not find it needed more than any other. */
 #define NEVER UINT64_MAX
 
-static uint64_t metric_of(const struct hunt_start *start,
-                          enum hunt_metric metric)
-{
-    if (!hunt__is_found(start)) {
-        return NEVER;
-    }
-    switch (metric) {
-    case METRIC_RUNS:
-        return start->runs;
-    case METRIC_STEPS:
-        return start->steps;
-    case METRIC_TIME:
-        return start->cpu_us;
-    }
-    return NEVER;
-}
-
 uint64_t hunt__median_of(uint64_t *numbers, size_t count)
 {
     qsort(numbers, count, sizeof *numbers, sim_compare_numbers);
@@ -85,9 +68,12 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
     *worst = NEVER;
     for (uint32_t k = 0; k < hunt->options.starts; k++) {
         const struct hunt_start *start = hunt_start_of(hunt, mutant, k);
+        const uint64_t metrics[] = {[METRIC_RUNS] = start->runs,
+                                    [METRIC_STEPS] = start->steps,
+                                    [METRIC_TIME] = start->cpu_us};
         if ((start->state == HUNT_FOUND && start->checked) ||
             start->state == HUNT_ESCAPED) {
-            numbers[count++] = metric_of(start, metric);
+            numbers[count++] = hunt__is_found(start) ? metrics[metric] : NEVER;
         }
     }
     if (count > 0) {

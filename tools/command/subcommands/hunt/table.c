@@ -67,18 +67,16 @@ static void add_needs(const struct hunt *hunt, size_t mutant, struct grid *grid)
 static void add_mutant(const struct hunt *hunt, size_t mutant,
                        struct grid *grid)
 {
-    static const enum hunt_metric metrics[] = {METRIC_RUNS, METRIC_STEPS,
-                                               METRIC_TIME};
     grid_add(grid, "%s", hunt->corpus->mutants[mutant].name);
     grid_add(grid, "%" PRIu32 " of %" PRIu32, hunt_found(hunt, mutant),
              hunt_begun(hunt, mutant));
     add_catchers(hunt, mutant, grid);
-    for (size_t i = 0; i < sizeof metrics / sizeof metrics[0]; i++) {
+    for (enum hunt_metric metric = 0; metric <= METRIC_TIME; metric++) {
         uint64_t median;
         uint64_t worst;
-        hunt__measure(hunt, mutant, metrics[i], &median, &worst);
-        grid_add(grid, "%s", hunt__format(median, metrics[i]).text);
-        grid_add(grid, "%s", hunt__format(worst, metrics[i]).text);
+        hunt__measure(hunt, mutant, metric, &median, &worst);
+        grid_add(grid, "%s", hunt__format(median, metric).text);
+        grid_add(grid, "%s", hunt__format(worst, metric).text);
     }
     add_needs(hunt, mutant, grid);
 }
