@@ -1,4 +1,4 @@
-/* Values in EDN or JSON, read where they stand.
+/* Reads values in EDN (the notation of Clojure) or JSON, without copying.
  *
  * JSON is EDN except for two things: `null` is `nil`, and a colon separates a
  * key from its value. So one reader serves both. It finds where a value ends

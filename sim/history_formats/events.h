@@ -19,7 +19,7 @@ enum event_type { EVENT_INVOKE, EVENT_OK, EVENT_FAIL, EVENT_INFO, EVENT_OTHER };
 /* Each event has a client and a type; an invocation also has a function. */
 struct event {
     struct data_value client, type, function, key, value;
-    const char *at; /* The event stands here in the text. */
+    const char *at; /* Position of the event in the text. */
 };
 
 enum event_type events_type(const struct data_value *word);

@@ -1,4 +1,5 @@
-/* The fields of a map that has an event, an operation or a record. */
+/* Finds the known fields in one map of a history's file, and reports those that
+ * are missing or misspelt. */
 #ifndef SIM_HISTORY_FORMATS_FIELDS_H
 #define SIM_HISTORY_FORMATS_FIELDS_H
 
@@ -29,13 +30,12 @@ enum field {
 struct fields {
     struct data_value map;
     struct data_value of[FIELD_COUNT];
-    size_t n_all; /* including those that no format has */
-    bool is_json; /* the first name is a string */
+    size_t n_all; /* Count of all its fields, also unknown ones. */
+    bool is_json; /* Whether its first name is a string. */
 };
 
-/* Returns whether a word that begins so, in place of a field's name, is a
- * mistake in JSON: a comment, or a quotation mark or a space of another kind.
- */
+/* Returns whether this first character of a field's name is a usual mistake in
+ * JSON: a comment, a wrong quotation mark or an unusual space. */
 bool fields_is_json_typo(char first);
 
 /* Returns the reader of the map at its end, or at a problem. */

@@ -1,4 +1,4 @@
-/* The formats of histories that can be read, a file for each. */
+/* Detects the format of a recorded history, and reads its operations. */
 #ifndef SIM_HISTORY_FORMATS_FORMATS_H
 #define SIM_HISTORY_FORMATS_FORMATS_H
 

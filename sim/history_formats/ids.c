@@ -220,7 +220,7 @@ static void put_edn(struct ids *ids, const struct data_value *value,
 }
 /* NOLINTEND(misc-no-recursion) */
 
-/* --- ids ---------------------------------------------------------------- */
+/* --- ids ------------------------------------------------------------------ */
 
 /* Puts a value as a string, or as anything else (see ids.h). */
 static void put_whole(struct ids *ids, const struct data_value *value)

@@ -1,4 +1,5 @@
-/* The notes beside a verdict: all parts of a file that were not checked. */
+/* Records what the readers skipped or ignored in a history's file, so that the
+ * verdict can say what was not checked. */
 #ifndef SIM_HISTORY_FORMATS_NOTES_H
 #define SIM_HISTORY_FORMATS_NOTES_H
 
@@ -27,7 +28,7 @@ extern const struct skip_text {
 /* More than there are kinds of remarks; each is made once at most. */
 #define NOTES_MAX_REMARKS 8u
 
-/* All zero: nothing to say. Positions are in the file's text. */
+/* A zeroed struct is empty. Pointers point into the text of the file. */
 struct notes {
     struct skipped {
         size_t count;
@@ -35,14 +36,13 @@ struct notes {
     } skipped[SKIP_COUNT];
     struct ignored {
         struct data_value name;
-        bool is_guessed;
-        int similar_field; /* the field with a similar name, once guessed */
-        bool is_misspelt;  /* a map with this name and without that field */
+        bool is_guessed;   /* Whether `similar_field` was looked up. */
+        int similar_field; /* Field with a similar name, or FIELD_COUNT. */
+        bool is_misspelt;  /* Whether a map has this name but not that field. */
     } ignored[NOTES_MAX_IGNORED];
     size_t n_ignored;
-    bool ignores_more;
-    struct sim_text
-        remarks[NOTES_MAX_REMARKS]; /* sentences without their stop */
+    bool ignores_more; /* Whether `ignored` has overflowed. */
+    struct sim_text remarks[NOTES_MAX_REMARKS]; /* Sentences, without period. */
     size_t n_remarks;
 };
 

@@ -1,4 +1,4 @@
-/* Numbers of JSON and EDN, in one spelling for each value. */
+/* Writes numbers of JSON and EDN in a canonical spelling, for comparison. */
 #ifndef SIM_HISTORY_FORMATS_NUMBER_H
 #define SIM_HISTORY_FORMATS_NUMBER_H
 

@@ -14,11 +14,11 @@
 
 enum format {
     FORMAT_UNKNOWN,
-    FORMAT_LINES, /* Each line has a whole operation with its times. */
-    FORMAT_EDN,   /* The file has Jepsen's events. */
-    FORMAT_JSON,  /* It has them in JSON. */
-    FORMAT_LOG,   /* It has them in the lines of a log. */
-    FORMAT_TRACE, /* It is a trace of raftsim. */
+    FORMAT_LINES, /* JSON Lines: whole operations with their times. */
+    FORMAT_EDN,   /* Jepsen's events in EDN. */
+    FORMAT_JSON,  /* Jepsen's events in JSON. */
+    FORMAT_LOG,   /* Jepsen's events in the lines of a log. */
+    FORMAT_TRACE, /* A trace of raftsim. */
 };
 
 /* A time is a decimal number, in whatever unit. */
@@ -36,34 +36,33 @@ struct operation_values {
 struct operation {
     uint64_t client;
     struct sim_history_request request;
-    struct sim_history_result result; /* It is set if it RETURNED. */
+    struct sim_history_result result; /* Set if the operation returned. */
     enum sim_history_outcome outcome;
-    uint64_t began, ended; /* These are positions among all beginnings and ends,
-                              from 0. `ended` is set if it RETURNED. */
-    size_t began_at, ended_at; /* These are offsets in the file. */
+    uint64_t began, ended;     /* Sequence numbers of its events, from 0. */
+    size_t began_at, ended_at; /* Offsets of those events in the file. */
 };
 
 struct operations {
     struct sim_history_contents contents;
-    const char *text; /* The file's text is borrowed, and ends with a NUL. */
+    const char *text; /* The file, borrowed; it ends with a NUL. */
     size_t size;
-    uint32_t *lines_before; /* Each block of the text has a count. */
+    uint32_t *lines_before; /* Line ends before each block of the text. */
     enum format format;
     struct ids ids;
     struct notes notes;
     struct operation *items;
     size_t count, capacity;
-    uint64_t n_events; /* It counts the beginnings and ends so far. */
-    uint64_t initial;  /* Each key has this value at first. */
-    bool has_keys;     /* The operations have a field for the key. */
-    bool has_gets;     /* A read is called "get". */
+    uint64_t n_events; /* Beginnings and ends so far. */
+    uint64_t initial;  /* Id of the value that each key starts with. */
+    bool has_keys;     /* Whether operations have a field for the key. */
+    bool has_gets;     /* Whether any read is called "get". */
 
     struct operation_time *times; /* In FORMAT_LINES, an operation has two. */
     size_t times_capacity;
-    struct operation_values *values; /* Only Jepsen's formats have them. */
+    struct operation_values *values; /* One each, in Jepsen's formats. */
     size_t values_capacity;
 
-    const char *problem; /* It says what cannot be read, or is NULL. */
+    const char *problem; /* Why the file is refused, or NULL. */
     size_t problem_at;
     char problem_text[320];
 };
@@ -80,12 +79,12 @@ bool operations_refuse(struct operations *operations, const char *at,
                        const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Returns the number of a value; 0 for nothing, and if it is refused. */
+/* Returns the id of a value (ids.h); 0 for nothing, and if it is refused. */
 uint64_t operations_id(struct operations *operations,
                        const struct data_value *value);
 
-/* Returns the note on an id. That of a client, or of an operation's number in
- * a trace, holds the operation that is open under it. */
+/* Returns a slot that belongs to an id. For a client, or an operation's number
+ * in a trace, it holds the index of the operation that is in flight. */
 uint32_t *operations_note(struct operations *operations, uint64_t id);
 
 /* Sets what a word such as "read" or "cas" asks for. Returns false if the word

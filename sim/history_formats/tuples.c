@@ -1,4 +1,4 @@
-/* The values of Jepsen's events, which may have a key in front.
+/* Reads the values of Jepsen's events, which may have a key in front.
  *
  * A test of independent registers writes each value as a tuple with its key:
  * [3 nil] for a read, [3 5] for a write, [3 [5 6]] for a compare-and-set. One
@@ -20,7 +20,7 @@ static bool is_tuple(const struct operation *operation,
 
 /* --- whether there are keys ----------------------------------------------- */
 
-/* The first operation of each kind; NULL: none. */
+/* The first operation of each shape, or NULL if there is none. */
 struct examples {
     const struct operation *plain;      /* its value is not a tuple */
     const struct operation *plain_put;  /* nor is it a read */

@@ -14,8 +14,8 @@ enum column { TERM, VALUE, MEANING, DEFAULT, N_COLUMNS };
 
 /* An entry is a line of a table, in Markdown. */
 struct entry {
-    const char *parent; /* It stands in this key, which may be NULL. */
-    bool is_nested;     /* It belongs to an entry above. */
+    const char *parent; /* Name of the enclosing key, or NULL. */
+    bool is_nested;     /* Whether it belongs to an entry above. */
     bool is_required;
     struct sim_text cells[N_COLUMNS];
 };

@@ -1,5 +1,5 @@
-/* What the schema and the manual both say of a key of the scenario format,
- * made from its row (sim/scenario/keys.h). */
+/* Makes the texts about a scenario key that the schema and the manual share,
+ * from its row in sim/scenario/keys.h. */
 #ifndef TOOLS_KEY_TEXT_H
 #define TOOLS_KEY_TEXT_H
 

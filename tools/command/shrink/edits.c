@@ -7,14 +7,14 @@
 
 struct edit {
     const cJSON *item;
-    cJSON *value; /* The edit owns it. */
+    cJSON *value; /* Owned replacement; a JSON null removes the item. */
 };
 
 struct edits {
     struct shrink_changes base;
     edit_rule *rule;
-    cJSON *scenario;    /* The edits own this unchanged copy. */
-    struct edit *items; /* They are in the order of the text. */
+    cJSON *scenario;    /* Owned copy, without changes. */
+    struct edit *items; /* Edits, in the order of the text. */
     size_t capacity;
 };
 

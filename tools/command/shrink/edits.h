@@ -9,15 +9,15 @@
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* A rule gets this about a value in the best scenario. */
+/* One value in a scenario, as a rule sees it. */
 struct edit_site {
     const struct shrink *shrink;
-    uint64_t parameter; /* Its meaning depends on the rule. */
+    uint64_t parameter; /* Argument of the rule. */
     const cJSON *item;
-    struct sim_key key;  /* This is the value's row. */
-    const char *section; /* The value is at or within this top-level key. */
-    unsigned depth;      /* That key has depth 1. */
-    bool is_in_raft;     /* The value is within any key "raft". */
+    struct sim_key key;  /* Its row in the table of keys. */
+    const char *section; /* Top-level key at or above the value. */
+    unsigned depth;      /* Nesting depth; 1 for a top-level key. */
+    bool is_in_raft;     /* Whether it is within any key "raft". */
 };
 
 /* Returns another value, a JSON null to leave it out, or NULL if there is

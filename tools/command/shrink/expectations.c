@@ -1,4 +1,4 @@
-/* What a shrunk scenario still expects. */
+/* Removes the expectations of a scenario that its failure is not about. */
 #include <cjson/cJSON.h>
 #include <string.h>
 

@@ -1,4 +1,5 @@
-/* Removes nodes. Each pass returns true if it changed the best. */
+/* The shrinker's passes that remove nodes from a scenario. Each returns true if
+ * it changed the best reproducer. */
 #ifndef TOOLS_SHRINK_NODES_H
 #define TOOLS_SHRINK_NODES_H
 

@@ -162,8 +162,7 @@ bool oracle_find_failure(struct oracle *oracle,
     return oracle->error == 0 && child.end.kind != CHILD_STOPPED;
 }
 
-/* --- in the process of a candidate
- * -------------------------------------------- */
+/* --- in a worker ---------------------------------------------------------- */
 
 /* A part has some seeds of a candidate. Its worker cannot follow the pointers
  * to the pool and to the scenario. */
@@ -171,23 +170,23 @@ struct part {
     struct worker_task base;
     struct oracle oracle;
     struct candidate candidate;
-    uint64_t first_seed;  /* It is run in place of the candidate's. */
-    uint32_t from, until; /* They are positions among the candidate's seeds. */
-    uint64_t budget;      /* This is the part's share. */
+    uint64_t first_seed;  /* Replacement for the candidate's `seed`. */
+    uint32_t from, until; /* Indexes into the candidate's seeds. */
+    uint64_t budget;      /* Share of the candidate's budget. */
     uint64_t runs, spent; /* Runs count when they begin, costs at the end. */
     struct failing_run latest; /* The run may not have ended. */
     bool found;
     struct failing_run result;
 };
 
-/* This holds the time of each step of a run. */
+/* The virtual time of each step of a run. */
 struct times {
     uint64_t *us;
     size_t count, capacity;
 };
 
 /* A program would inherit a limit on processor time, and use it up over many
- * runs. So each of its answers has the limit instead. */
+ * runs. So each of its steps has the limit instead. */
 static void limit_hang(const struct oracle *oracle)
 {
     if (oracle->hang_us == 0 || oracle->workers == 0) {
@@ -347,8 +346,8 @@ struct recorded {
     struct candidate candidate;
     struct sim_options options; /* A recording in it is older than the pool. */
     uint64_t events, end_us;
-    bool dies;                      /* It dies in the event after those. */
-    char last_acts[LAST_ACTS_SIZE]; /* That event leaves these. */
+    bool dies; /* Whether the event after those kills it. */
+    char last_acts[LAST_ACTS_SIZE]; /* The acts of that event. */
 };
 
 static void run_recorded(struct worker_task *self, const char *text,

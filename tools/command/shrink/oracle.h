@@ -1,12 +1,10 @@
-/* Scenarios tried out for one failure.
+/* The shrinker's oracle decides whether a candidate scenario still fails in the
+ * same way: the same property, by the same check (failure/failure.h).
  *
- * A candidate runs a scenario with one seed after the other, in processes of
- * their own, and looks for runs that fail in the same way: the same property,
- * by the same check (failure/failure.h). A node that crashes ends only that
- * process, which may be the failure that is looked for. The processes of a
- * program that stays alive serve one candidate after the other.
- *
- * What a candidate finds and costs does not depend on the number of workers. */
+ * It runs the scenario with one seed after the other, in worker processes. A
+ * node that crashes ends only its worker, which may be the wanted failure. The
+ * processes of a program that stays alive serve one candidate after the other.
+ * Results and costs do not depend on the number of workers. */
 #ifndef TOOLS_SHRINK_ORACLE_H
 #define TOOLS_SHRINK_ORACLE_H
 
@@ -17,36 +15,36 @@ struct cJSON;
 struct task_pool;
 
 enum seed_goal {
-    GOAL_FIRST,    /* the first seed that fails */
-    GOAL_LIGHTEST, /* the one with the least run_weight() */
-    GOAL_EVERY,    /* each has to fail; the result is that of the first */
+    GOAL_FIRST,    /* Find the first seed that fails. */
+    GOAL_LIGHTEST, /* Find the failing seed with the least run_weight(). */
+    GOAL_EVERY,    /* Every seed has to fail; the result is the first run. */
 };
 
+/* A scenario to try, with its seeds and limits. Costs are in units of about the
+ * time of one step. */
 struct candidate {
-    const struct cJSON *scenario; /* one that is not valid fails in no way */
+    const struct cJSON *scenario; /* If it is invalid, it does not fail. */
     enum seed_goal goal;
-    uint64_t seed;      /* the first, */
-    uint64_t next_seed; /* and the others, from here on */
-    uint32_t n_seeds;   /* both together */
-    uint64_t budget;   /* no more seeds are begun once runs have cost this much;
-                          or SIM_UNLIMITED */
-    uint64_t run_cost; /* as expected, to share out the seeds; 0: unknown */
-    uint64_t max_failing_step; /* a failure of more `steps` does not count */
-    uint64_t max_steps;        /* a run is stopped there */
-    uint64_t wait_us; /* in place of a longer "progress_within"; 0: none */
+    uint64_t seed;      /* First seed. */
+    uint64_t next_seed; /* Second seed; the others count up from it. */
+    uint32_t n_seeds;
+    uint64_t budget;   /* Cost after which no seed begins, or SIM_UNLIMITED. */
+    uint64_t run_cost; /* Expected cost of a run; 0 if unknown. */
+    uint64_t max_failing_step; /* Last step at which a failure counts. */
+    uint64_t max_steps;        /* Step at which a run is stopped. */
+    uint64_t wait_us; /* Upper limit on "progress_within"; 0 for none. */
 };
 
-/* A run that failed. */
+/* The size of a run that failed. Times are virtual. */
 struct failing_run {
     uint64_t seed;
-    bool stalls;      /* it failed for what did not happen in time */
-    uint64_t steps;   /* until it failed, or until the stall began, */
-    uint64_t time_us; /* and that time, virtual */
-    uint64_t total_steps, end_us; /* with the stall, or the audit */
-    uint64_t actions; /* faults, and requests of clients and the operator */
-    uint64_t cost;    /* for making it, in about the time of a step */
-    uint64_t events;  /* that its process survived, if it did not; else 0 */
-    char message[SIM_VIOLATION_TEXT_SIZE]; /* failure_message() */
+    bool stalls;             /* Whether something failed to happen in time. */
+    uint64_t steps, time_us; /* Where it failed, or its stall began. */
+    uint64_t total_steps, end_us; /* Where the whole run ended. */
+    uint64_t actions; /* Faults, and requests of clients and the operator. */
+    uint64_t cost;
+    uint64_t events; /* Events before its process died; 0 if it did not. */
+    char message[SIM_VIOLATION_TEXT_SIZE];
     enum sim_stall_kind stall;
 };
 
@@ -54,19 +52,21 @@ struct failing_run {
 uint64_t run_weight(uint64_t steps, uint64_t actions);
 
 struct oracle {
+    /* The caller sets these four options. */
+    const struct sim_node_type *node_type;
+    uint32_t workers;     /* Parallel processes; 0 runs in this process. */
+    uint64_t deadline_us; /* Wall-clock time after which nothing is found. */
+    uint64_t max_runs; /* Runs after which no candidate begins; 0: no limit. */
+
     struct failure wanted;
     /* One check covers stalls of several kinds. Any will do until the first
      * run has shown its kind. */
     bool knows_stall;
     enum sim_stall_kind stall;
-    const struct sim_node_type *node_type; /* the implementation */
-    uint32_t workers;                      /* at the same time */
-    uint64_t deadline_us;   /* wall-clock time after which nothing is found */
-    uint64_t max_runs;      /* no candidate begins after so many; 0: no limit */
-    uint64_t hang_us;       /* processor time of a run that hangs; 0: unknown */
-    uint64_t n_runs, spent; /* so far; the sum of their costs */
-    int error;              /* errno: no process could be started; 0 */
-    struct task_pool *pool; /* the workers; NULL before the first candidate */
+    uint64_t hang_us; /* Processor time that means a hang; 0 if unknown. */
+    uint64_t n_runs, spent; /* Runs so far, and the sum of their costs. */
+    int error;              /* errno if no process could be started, or 0. */
+    struct task_pool *pool; /* The workers; NULL before the first candidate. */
 };
 
 /* Runs the scenario, which was parsed with this seed, to see what is to be
@@ -99,7 +99,7 @@ struct cJSON *oracle_record(struct oracle *oracle,
 void oracle_run_child(const struct oracle *oracle, struct child *child,
                       const struct child_options *options);
 
-/* Returns whether `max_runs` are made. */
+/* Returns whether `max_runs` is reached. */
 bool oracle_is_out_of_runs(const struct oracle *oracle);
 
 /* Returns whether the time or the runs are used up, or an interrupt came. */

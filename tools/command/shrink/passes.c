@@ -10,9 +10,9 @@ struct pass {
     bool (*run_with)(struct shrink *shrink, uint64_t parameter);
     edit_rule *rule;
     uint64_t parameter;
-    enum shrink_gain gain; /* The rule has to gain this. */
-    enum shrink_form from; /* It is not for earlier forms. */
-    bool repeats;          /* It runs while it changes something. */
+    enum shrink_gain gain; /* What the rule has to achieve. */
+    enum shrink_form from; /* Earliest form that the pass applies to. */
+    bool repeats;          /* Whether it runs until it changes nothing. */
 };
 
 static bool try_seeds(struct shrink *shrink)

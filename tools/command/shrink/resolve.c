@@ -1,4 +1,4 @@
-/* A scenario with only what one seed has drawn of it. */
+/* Replaces the random choices in a scenario with those that its seed drew. */
 #include "tools/command/shrink/nodes.h"
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"

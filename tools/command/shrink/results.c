@@ -1,5 +1,5 @@
-/* Turns the best into the result: a stall has to last, and no result is larger
- * than the failure as it came. */
+/* Decides when the best reproducer becomes the shrinker's result: a stall has
+ * to last, and no result is larger than the original failure. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,12 +9,12 @@
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* The first wait for progress takes so many election timeouts. */
+/* The first wait for progress, in election timeouts. */
 #define SHORT_WAIT 10u
 
 #define SECOND_US UINT64_C(1000000)
 
-/* The control has to pass a shorter wait with so many seeds. */
+/* Seeds with which the control has to pass a shorter wait. */
 #define SEEDS_OF_THE_CONTROL 12u
 
 /* Both waits for progress are 0 unless a stall has a long wait. */

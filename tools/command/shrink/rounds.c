@@ -5,7 +5,7 @@
 #include "tools/command/shrink/shrink.h"
 #include "tools/command/shrink/tree.h"
 
-/* Each change gets so many seeds in the first round and in the last; each round
+/* Seeds for each change in the first round and in the last; each round
  * has four times as many as the one before. */
 #define FIRST_ROUND_SEEDS 8u
 #define LAST_ROUND_SEEDS 2048u
@@ -94,7 +94,7 @@ static bool reduce_script(struct shrink *shrink, const struct repro *script)
 
 static void make_rounds(struct shrink *shrink)
 {
-    struct repro random = {0}; /* It is the best before it is written down. */
+    struct repro random = {0}; /* The best, before it becomes a script. */
     uint64_t rank = UINT64_MAX;
     unsigned idle_rounds = 0;
     repro_assign(&random, &shrink->best);

@@ -8,8 +8,8 @@
 
 struct setting {
     const char *section, *key;
-    const char *values[2]; /* They are JSON or NULL, the simplest first. */
-    bool needs_clients;    /* It means nothing without a workload. */
+    const char *values[2]; /* JSON or NULL, the simplest first. */
+    bool needs_clients;    /* Whether it needs a workload. */
 };
 
 /* These settings do not follow from the table of keys. */
@@ -69,7 +69,7 @@ bool settings_may_stall(const struct shrink *shrink)
 
 struct settings {
     struct shrink_changes base;
-    cJSON *scenario; /* The struct owns this unchanged copy. */
+    cJSON *scenario; /* Owned copy, without changes. */
     uint64_t choice;
     struct setting items[SIM_MAX_KEYS];
 };

@@ -23,7 +23,7 @@
 /* A stage may spend as much as this many changes. */
 #define CHANGES_OF_A_STAGE 150u
 
-/* So many seeds all have to fail where no chance is to be left: for each
+/* Seeds that all have to fail in the form SHRINK_ANY_SEED: for each
  * change, and in the end. Long runs get fewer, but at least FEWEST_SEEDS. */
 #define SEEDS_PER_SCRIPT 12u
 #define SEEDS_TO_CONFIRM 200u

@@ -1,5 +1,5 @@
-/* Makes a failure small: less time, fewer nodes, clients and faults, no
- * chance.
+/* The shrinker reduces a failing scenario: to less time, to fewer nodes,
+ * clients and faults, and to no randomness.
  *
  * A scenario that fails is changed, and a change stays if a run of it still
  * fails in the same way: the same property, by the same check. The same passes
@@ -7,10 +7,10 @@
  *
  *   1. As it came. Several seeds are tried for each change, because what
  *      matters is that the failure can still happen.
- *   2. With its run written down: each fault that struck, and each command of a
+ *   2. As a script of its run: each fault that struck, and each command of a
  *      client, is a step at its time, with its nodes.
- *   3. With the rest of chance written down as well: elections, and the fate of
- *      messages. Now every seed has to fail.
+ *   3. With the remaining randomness scripted too: elections, and the delay or
+ *      loss of each message. Now every seed has to fail.
  *
  * That is one round (rounds.c). The first has few seeds for each change, so
  * that there is a result early; later ones have more, while the result is large
@@ -20,8 +20,8 @@
  * A control is an implementation without the defect. With one, a change stays
  * only if the control passes it, so that the result is a regression test.
  *
- * It is the scenario's JSON that is changed, so that all that the format can
- * say can be shrunk, and what comes out is what a person could have written. */
+ * The passes edit the scenario's JSON, so that every key can be shrunk, and
+ * the result is a file that a person could have written. */
 #ifndef TOOLS_SHRINK_H
 #define TOOLS_SHRINK_H
 
@@ -106,13 +106,12 @@ void shrink_free(struct shrink *shrink);
 
 /* --- shrink.c: one change at a time --------------------------------------- */
 
-/* A change has to gain one of these. */
+/* What a change has to achieve, in terms of repro_weight(). */
 enum shrink_gain {
-    SHRINK_SIMPLER, /* The run may grow, since another seed makes up for it.
-                       Without chance, it may not. */
+    SHRINK_SIMPLER, /* A simpler text; the run may grow while seeds vary. */
     SHRINK_NO_HEAVIER,
     SHRINK_LIGHTER,
-    SHRINK_ROUNDER, /* It may cost a few steps. */
+    SHRINK_ROUNDER, /* Rounder numbers, for up to a few more steps. */
 };
 
 /* Returns whether its faults and requests are all steps: it has no nemeses and
@@ -123,6 +122,7 @@ bool repro_is_script(const struct repro *repro);
  * in the run. */
 uint64_t repro_actions(const struct repro *repro);
 
+/* Returns its size, from its steps and actions: see run_weight(). */
 uint64_t repro_weight(const struct repro *repro);
 
 bool repro_is_small(const struct repro *repro);
@@ -134,14 +134,13 @@ uint64_t repro_rank(const struct repro *repro);
 /* Makes `to` a copy of `from`. */
 void repro_assign(struct repro *to, const struct repro *from);
 
-/* Returns what one change may cost, by the `seeds_per_change`. */
+/* Returns the budget for trying one change, in the unit of `oracle.spent`. */
 uint64_t shrink_effort(const struct shrink *shrink);
 
-/* Gives the passes that follow their share of effort, by the
- * `seeds_per_change`. */
+/* Names the next stage, and gives its passes a budget. */
 void shrink_begin_stage(struct shrink *shrink, const char *stage);
 
-/* Returns whether that share is spent, time is up, or an interrupt came. */
+/* Returns whether that budget is spent, time is up, or an interrupt came. */
 bool shrink_is_over(const struct shrink *shrink);
 
 /* Returns a copy of the best, to be changed. */
@@ -171,7 +170,7 @@ bool shrink_try_seeds(struct shrink *shrink, enum shrink_gain gain);
  * If so, a copy becomes the best. */
 bool shrink_try_any_seed(struct shrink *shrink, const struct cJSON *scenario);
 
-/* These changes are independent. Derive from the struct to add context. */
+/* A set of independent changes. Derive from the struct to add context. */
 struct shrink_changes {
     size_t count;
     /* Returns the scenario with the changes that are `chosen`, to be freed. */
@@ -179,8 +178,8 @@ struct shrink_changes {
                            const bool *chosen);
 };
 
-/* Makes as many of them as possible: all at once, or else halves, and so on.
- * Returns true if any. */
+/* Applies as many of them as possible, by delta debugging: all at once, or
+ * else halves, and so on. Returns true if it applied any. */
 bool shrink_try_all(struct shrink *shrink, const struct shrink_changes *changes,
                     enum shrink_gain gain);
 
@@ -198,12 +197,12 @@ bool shrink_control_passes(const struct shrink *shrink,
 
 /* --- results.c ------------------------------------------------------------ */
 
-/* Resumes from a checked scenario. A stall begins with the short wait again. */
+/* Resumes from a verified scenario. A stall gets the short wait again. */
 void shrink_resume(struct shrink *shrink, const struct repro *from);
 
 /* Brings `verified` up to date. Returns false if the best was undone instead.
- * Unless it is `needed`, a stall is not checked before the runs since the
- * last check have cost as much. */
+ * Unless it is `needed`, a stall is verified only once the runs since the last
+ * time have cost as much as that does. */
 bool shrink_verify(struct shrink *shrink, bool needed);
 
 /* Makes the best, which is the original failure, the result, and sets the
@@ -247,8 +246,8 @@ void shrink_expectations(struct cJSON *scenario, struct failure *failure);
 
 /* --- write.c -------------------------------------------------------------- */
 
-/* Writes the best's run down in this form. `recording`, or NULL, is followed in
- * place of the seed. Returns false if no such script shows the failure. */
+/* Turns the best's run into a script of this form. `recording`, or NULL, is
+ * followed in place of the seed. Returns false if no such script fails. */
 bool shrink_write_script(struct shrink *shrink, enum shrink_form form,
                          struct sim_recording *recording);
 
@@ -259,11 +258,10 @@ bool shrink_rewrite_script(struct shrink *shrink);
 bool shrink_write_elections(struct shrink *shrink);
 
 /* Returns whether the best is a script that fails with each of many seeds, if
- * need be after fixing what the nodes draw and what a crash leaves. */
+ * need be after fixing what the nodes draw and what a crash leaves on disk. */
 bool shrink_confirm_any_seed(struct shrink *shrink);
 
-/* --- describe.c --------------------------------------------------------------
- */
+/* --- describe.c ----------------------------------------------------------- */
 
 /* Gives the result its description (what happens in it, and what goes wrong)
  * and the seed that it needs, and puts its keys in the order in which a person

@@ -94,9 +94,9 @@ uint64_t times_draw_end_us(struct shrink *shrink)
 
 struct gaps {
     struct shrink_changes base;
-    cJSON *script;      /* The struct owns this unchanged copy. */
-    uint64_t *instants; /* They ascend from 0. */
-    uint64_t *wanted;   /* Each instant is to have this gap before it. */
+    cJSON *script;      /* Owned copy, without changes. */
+    uint64_t *instants; /* Times of starts and ends, ascending from 0. */
+    uint64_t *wanted;   /* New gap before each instant. */
     size_t n_instants;
 };
 

@@ -1,5 +1,5 @@
-/* Shortens the run, and moves the steps of a script closer together. Each
- * pass returns true if it changed the best. */
+/* The shrinker's passes that shorten the run, and move the steps of a script
+ * closer together. Each returns true if it changed the best reproducer. */
 #ifndef TOOLS_SHRINK_TIMES_H
 #define TOOLS_SHRINK_TIMES_H
 

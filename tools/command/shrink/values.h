@@ -1,11 +1,11 @@
-/* The rules for single values (edits.h). None touches what a failure is
- * measured by, or makes the world harder for good. */
+/* The shrinker's rules for single values of a scenario (edits.h). None changes
+ * what the scenario expects, or makes a fault permanent. */
 #ifndef TOOLS_SHRINK_VALUES_H
 #define TOOLS_SHRINK_VALUES_H
 
 #include "tools/command/shrink/edits.h"
 
-/* Makes a nemesis never strike. */
+/* Replaces a nemesis, a recurring fault, with a placeholder (tree.h). */
 edit_rule values_drop_nemesis;
 
 /* Leaves out a step of the script, or a rule for a message. */
@@ -15,7 +15,7 @@ edit_rule values_drop_action;
  * of a list. */
 edit_rule values_drop;
 
-/* Leaves out a setting that was there to keep things simple. */
+/* Leaves out a setting that an earlier pass added to remove randomness. */
 edit_rule values_tidy;
 
 /* Sets a count or a size to `parameter`, or with 0 to half of what it is. */

@@ -1,5 +1,5 @@
-/* The best's run, written down as a script in the first manner that still shows
- * the failure. */
+/* Turns the run of the best reproducer into a script. Of several ways to write
+ * it (script.h), the first that still shows the failure is taken. */
 #include <assert.h>
 #include <string.h>
 
@@ -121,7 +121,7 @@ bool shrink_write_elections(struct shrink *shrink)
 }
 
 /* Returns whether every seed fails with the nodes' random numbers of this seed
- * and, unless it is NULL, with this fate of unfinished writes. */
+ * and, unless it is NULL, with this outcome of unfinished writes. */
 static bool always_fails_with(struct shrink *shrink, uint64_t seed,
                               const char *unfinished)
 {

@@ -1,6 +1,6 @@
-/* The plots of a page. Each is an SVG without text that stretches to its box;
- * labels are HTML beside it, so that they keep their size, and page.css hides
- * those for which a box has no room. */
+/* Draws the distributions of samples for an HTML page. Each plot is an SVG
+ * without text that stretches to its box; labels are HTML beside it, so that
+ * they keep their size, and page.css hides those that do not fit. */
 #ifndef TOOLS_PLOT_H
 #define TOOLS_PLOT_H
 
@@ -14,8 +14,7 @@
 
 struct plot_tick {
     uint64_t value;
-    unsigned box_class; /* its label needs a box of this class, from 1; 0: it
-                      has none */
+    unsigned box_class; /* Least width class that shows its label; 0: none. */
 };
 
 enum plot_unit { PLOT_MILLISECONDS, PLOT_RATE, PLOT_COUNT };
@@ -45,8 +44,7 @@ struct plot_axis plot_axis_of(const struct plot_series *series, size_t n_series,
 /* Appends the labels of the axis. */
 void plot_add_labels(struct sim_text *html, const struct plot_axis *axis);
 
-/* Appends a curve for each series: the share of its samples up to each value.
- */
+/* Appends the cumulative distribution of each series, as a curve. */
 void plot_add_curves(struct sim_text *html, const struct plot_axis *axis);
 
 /* Appends the histogram of one series, with its estimates as marks. */

@@ -17,15 +17,14 @@ struct sample_point {
     uint64_t key; /* Points sort by it: twice the value, plus 1 if censored. */
     uint64_t count;
     uint64_t seed;       /* The first sample had this seed. */
-    uint32_t last_entry; /* It numbers the point's latest entry, from 1. */
+    uint32_t last_entry; /* Number of its latest entry, from 1. */
 };
 
 /* An entry counts the samples of a point that are in one group. */
 struct sample_entry {
     uint64_t count;
     uint32_t group;
-    /* It numbers the point's previous entry from 1, or is 0. */
-    uint32_t previous_entry;
+    uint32_t previous_entry; /* Number of the point's entry before it, or 0. */
 };
 
 /* --- gathering ------------------------------------------------------------ */
@@ -63,21 +62,21 @@ void sample_set_add(struct sample_set *samples, struct sample_origin origin,
 
 /* --- the sign test -------------------------------------------------------- */
 
-/* It is a group's state during the walk from the best value to the worst. */
+/* A group's state during the walk from the best value to the worst. */
 struct group {
-    double all, left; /* Both count samples. */
-    double passed;    /* It is the influence of those that are not left. */
+    double all, left; /* Counts of samples. */
+    double passed;    /* Influence of those that are not left. */
 };
 
 struct walk {
     const struct sample_set *samples;
-    double all, left; /* Both count samples. */
+    double all, left; /* Counts of samples. */
     /* Each sample that is left has this weight: 1 until one is censored. */
     double weight;
-    double reached;   /* It is the weight of those that have ended. */
-    double greenwood; /* It is the sum in Greenwood's formula. */
+    double reached;   /* Weight of those that have ended. */
+    double greenwood; /* The sum in Greenwood's formula. */
     struct group *groups;
-    /* It bounds the scores' squared sum over their sum of squares. */
+    /* Limit on the scores' squared sum over their sum of squares. */
     double limit;
 };
 

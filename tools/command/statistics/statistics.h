@@ -33,7 +33,7 @@ struct estimate {
 
 enum statistic {
     STATISTIC_MEDIAN,
-    STATISTIC_MEDIAN_LOW,
+    STATISTIC_MEDIAN_LOW, /* Ends of its 95% confidence interval. */
     STATISTIC_MEDIAN_HIGH,
     STATISTIC_P99,
     STATISTIC_WORST,
@@ -41,40 +41,40 @@ enum statistic {
     STATISTIC_COUNT,
 };
 
-/* It holds a value, and the share of all samples that have it. */
+/* A point mass: a value, and the share of all samples that have it. */
 struct mass {
     uint64_t value;
     double share;
 };
 
-/* It is all zero if there were no samples. */
+/* The statistics of a set of samples; all zero if there were none. */
 struct summary {
     uint64_t n_samples, n_censored;
     struct estimate estimates[STATISTIC_COUNT];
-    uint64_t worst_seed;
-    struct mass *masses; /* They are owned, and in ascending order. */
+    uint64_t worst_seed; /* Seed of the run with the worst sample. */
+    struct mass *masses; /* Owned; in ascending order of value. */
     size_t n_masses;
-    double tail_share; /* This share is above the worst sample. */
+    double tail_share; /* Censored share above the worst sample. */
 };
 
 struct sample_point;
 struct sample_entry;
 
-/* It gathers samples, and is empty if all but the first field are zero. */
+/* Gathers samples. It is empty if all fields but the first are zero. */
 struct sample_set {
-    bool lower_is_worse; /* If it is true, no sample may be censored. */
+    bool lower_is_worse; /* If true, no sample may be censored. */
     struct sample_point *points;
     size_t n_points, points_capacity;
-    struct sim_intern *keys; /* It numbers the points, from 1. */
+    struct sim_intern *keys; /* Number of each point, from 1. */
     struct sample_entry *entries;
     size_t n_entries, entries_capacity;
     uint32_t n_groups;
 };
 
-/* It says where samples come from. To bound the memory, several runs may be one
+/* The run that samples come from. To bound the memory, several runs may be one
  * group; the groups are then taken as independent. */
 struct sample_origin {
-    uint32_t group; /* It counts from 0, and never falls. */
+    uint32_t group; /* Index of the group, from 0; it never decreases. */
     uint64_t seed;
 };
 

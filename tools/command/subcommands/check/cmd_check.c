@@ -1,3 +1,4 @@
+/* The command `check` validates scenarios without running them. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

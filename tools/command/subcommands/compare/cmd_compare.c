@@ -1,3 +1,4 @@
+/* The command `compare` runs the same scenarios on several implementations. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -81,7 +81,7 @@ static void add_worst(struct sim_text *text, const struct compare_cell *cell)
         sim_text_put(text, "lacks ");
         add_features(text, cell->first.lacks);
         break;
-    case COMPARE_UNMET: /* It shows the rule, or else the first place. */
+    case COMPARE_UNMET: /* It shows the rule, or else the first unmet key. */
         if (id->rule[0] != '\0') {
             sim_text_add(text, "breaks %s", id->rule);
         } else {

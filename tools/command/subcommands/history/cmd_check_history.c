@@ -1,3 +1,4 @@
+/* The command `check-history` judges whether histories are linearizable. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -8,17 +8,17 @@
 /* A zeroed struct has the defaults. */
 struct verdict_options {
     uint64_t max_steps;
-    struct data_value initial; /* Each key has this value at first. */
+    struct data_value initial; /* Value that each key starts with. */
     struct sim_linearizability_listener *listener;
 };
 
 struct verdict {
-    struct operations operations; /* They have the problem of a refused file. */
-    bool is_read;                 /* The notes cover the whole file. */
-    struct sim_history *history;  /* It is NULL if nothing was checked. */
+    struct operations operations; /* With a `problem` if the file is refused. */
+    bool is_read;                 /* Whether the whole file was read. */
+    struct sim_history *history;  /* NULL if nothing was checked. */
     struct sim_linearizability found;
     struct sim_linearizability_proof proof; /* Only a failure has one. */
-    uint32_t *numbers; /* They map the history's numbers to operations. */
+    uint32_t *numbers; /* Index in `operations` for each id of `history`. */
     uint64_t max_steps;
 };
 

@@ -1,3 +1,4 @@
+/* Writes the verdict on a recorded history as one line of JSON. */
 #include <stdlib.h>
 #include <string.h>
 

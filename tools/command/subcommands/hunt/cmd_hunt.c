@@ -1,3 +1,4 @@
+/* The command `hunt` measures how well scenarios find mutants of a Raft. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,11 +29,10 @@ static const char *const programs_scenarios[] = {
 
 struct command {
     struct hunt_options hunt;
-    struct mechanical_options
-        drawn; /* --mutants uses `build` and `only` too. */
+    struct mechanical_options drawn; /* --mutants uses `build` and `only`. */
     const char *mutants, *output, *json;
     uint64_t starts, share_ppm;
-    struct strvec scenarios; /* These are as they were typed. */
+    struct strvec scenarios; /* Values of --scenario. */
 };
 
 static const struct option_row options[] = {

@@ -171,8 +171,7 @@ bool hunt_init(struct hunt *hunt, const struct hunt_options *options,
     }
     hunt->n_controls = hunt->n_grounds * options->starts;
     hunt->controls = sim_calloc(hunt->n_controls, sizeof *hunt->controls);
-    return driver_can_afford(
-        options->workers); /* It should fail now, not after hours. */
+    return driver_can_afford(options->workers); /* Now, not after hours. */
 }
 
 void hunt_run(struct hunt *hunt)

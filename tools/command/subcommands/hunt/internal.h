@@ -1,4 +1,6 @@
-/* Only the parts of a hunt include this header. */
+/* What the files of a hunt (hunt.h) share. A hunt is a mutation test. A "start"
+ * is one independent search for one mutant, a "ground" is the set of scenarios
+ * that it runs, and the "control" is the library without a mutation. */
 #ifndef TOOLS_HUNT_INTERNAL_H
 #define TOOLS_HUNT_INTERNAL_H
 
@@ -8,13 +10,13 @@
 #define ALL_NEMESES UINT32_MAX
 #define NO_MUTANT UINT32_MAX
 
-/* A hunter has the state of a running hunt. */
+/* The state of a running hunt. */
 struct hunter {
     struct driver driver;
     struct hunt *hunt;
-    size_t next, n_first; /* `n_first` starts wait for no other, and `next` is
-                             the next of them to begin. */
-    uint32_t n_found, n_escaped; /* They count starts; finds were checked. */
+    size_t n_first;              /* Starts that wait for no other. */
+    size_t next;                 /* Index of the next of them to begin. */
+    uint32_t n_found, n_escaped; /* Counts of starts, by their result. */
     uint32_t n_tasks, n_done;
 };
 
@@ -22,12 +24,12 @@ struct hunter {
 struct task {
     struct job job;
     struct hunter *hunter;
-    uint32_t mutant; /* It is NO_MUTANT for a start of the control. */
+    uint32_t mutant; /* Index in the corpus; NO_MUTANT for the control. */
     uint32_t ground, start;
-    uint32_t nemesis; /* An ablation leaves it out; others have ALL_NEMESES. */
-    char *without;    /* The task owns this text for the request. */
+    uint32_t nemesis; /* Index that an ablation leaves out, or ALL_NEMESES. */
+    char *without;    /* Owned value of --without, or NULL. */
     void (*take)(struct task *task, const struct outcome *outcome);
-    bool is_over; /* `take` sets it if no further run is wanted. */
+    bool is_over; /* Set by `take` if no further run is wanted. */
 };
 
 /* --- hunt.c --------------------------------------------------------------- */
@@ -39,10 +41,10 @@ struct hunt_control *hunt__control_at(const struct hunt *hunt, uint32_t ground,
  * unless there is a terminal. */
 void hunt__print_mutant(struct hunter *hunter, uint32_t mutant);
 
-/* --- the same run again (ablation.c) -----------------------------------------
- */
+/* --- repeating a run (ablation.c) ----------------------------------------- */
 
-/* Starts the check and the ablations of a start that has found its mutant. */
+/* Repeats the run that found a mutant: on the control, and without each of its
+ * nemeses, to learn which are required. */
 void hunt__examine_find(const struct task *found);
 
 /* --- the control (control.c) ---------------------------------------------- */
@@ -66,7 +68,7 @@ struct job *hunt__single_job(const struct task *task, const char *program);
 void hunt__name_outcome(const struct outcome *outcome,
                         char what[FAILURE_WHAT_SIZE]);
 
-/* Returns whether the worker has left without an error, and without a run. */
+/* Returns whether the worker has exited without an error, and without a run. */
 bool hunt__has_quit(const struct outcome *outcome);
 
 /* --- grounds (grounds.c) -------------------------------------------------- */
@@ -107,6 +109,7 @@ void hunt__measure(const struct hunt *hunt, size_t mutant,
 /* Returns the median, or the upper of two, and sorts the numbers. */
 uint64_t hunt__median_of(uint64_t *numbers, size_t count);
 
+/* Returns a number of that metric as text; "-" for an escape. */
 struct sim_phrase hunt__format(uint64_t number, enum hunt_metric metric);
 
 /* Prints the tables of the mutants and the nemeses (table.c). */

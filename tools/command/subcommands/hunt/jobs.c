@@ -1,4 +1,4 @@
-/* The jobs of a hunt, and the words for their outcomes. */
+/* Makes the worker jobs of a hunt, and names how their runs ended. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <stdlib.h>

@@ -14,22 +14,22 @@
 #define MECHANICAL_MAX_RUNS 10000000u
 
 struct mechanical_options {
-    const struct hunt_options *common; /* Both kinds of hunts have these. */
-    const char *build;                 /* The shared objects go here. */
-    const char *node;          /* It is in Python or Go; NULL is raft/. */
-    struct strvec sources;     /* These files of it are changed. */
-    uint64_t count;            /* So many are drawn; with 0, `only` decides. */
-    struct option_number seed; /* The draw uses it. */
-    const char *only; /* Commas separate these names; NULL takes all. */
-    uint64_t runs;    /* Each mutant gets at most so many. */
+    const struct hunt_options *common; /* Options of both kinds of hunts. */
+    const char *build;                 /* Directory for the shared objects. */
+    const char *node;          /* A Raft in Python or Go; NULL for raft/. */
+    struct strvec sources;     /* Its files to mutate. */
+    uint64_t count;            /* Mutants to draw; with 0, `only` decides. */
+    struct option_number seed; /* Seed of the draw. */
+    const char *only; /* Names with commas between them; NULL for all. */
+    uint64_t runs;    /* Limit on the runs of each mutant. */
 };
 
 enum mechanical_result {
     MECHANICAL_UNDECIDED, /* The hunt ended first. */
-    MECHANICAL_FOUND,
-    MECHANICAL_DIED, /* It was found, but not by a check of the simulator. */
-    MECHANICAL_UNNOTICED,
-    MECHANICAL_NO_EFFECT,
+    MECHANICAL_FOUND,     /* A check of the simulator failed. */
+    MECHANICAL_DIED,      /* It crashed or hung before a check failed. */
+    MECHANICAL_UNNOTICED, /* Runs changed, but all passed. */
+    MECHANICAL_NO_EFFECT, /* All runs were the same as without it. */
     MECHANICAL_NOT_BUILT,
     MECHANICAL_RESULTS,
 };
@@ -37,25 +37,25 @@ enum mechanical_result {
 struct mechanical_mutant {
     struct job job;
     struct mechanical *hunt;
-    const cJSON *change; /* build.py describes it; the control has none. */
-    char *path;          /* --node takes it. */
+    const cJSON *change; /* Description from build.py; NULL for the control. */
+    char *path;          /* Value for --node. */
     enum mechanical_result result;
     char found_by[FAILURE_CHECK_SIZE];
-    uint64_t n_changed; /* So many runs passed with another hash. */
-    /* This run failed, or else was the first with another hash. */
-    const char *scenario; /* It is NULL if there is no such run. */
+    uint64_t n_changed; /* Runs that passed with another hash. */
+    /* The run that failed, or else the first with another hash. */
+    const char *scenario; /* NULL if there is no such run. */
     uint64_t seed;
 };
 
 struct mechanical {
     struct driver driver;
     struct mechanical_options options;
-    cJSON *built;      /* build.py has printed this. */
-    uint64_t possible; /* The draw is from so many mutants. */
+    cJSON *built;      /* Output of build.py. */
+    uint64_t possible; /* Count of all mutants that could be drawn. */
     struct mechanical_mutant control, *mutants;
     size_t n_mutants, n_begun, n_ended;
-    char (*hashes)[RUN_HASH_SIZE];    /* The control's runs have these. */
-    uint64_t last_run_us, longest_us; /* The wall clock times those runs. */
+    char (*hashes)[RUN_HASH_SIZE];    /* Hashes of the control's runs. */
+    uint64_t last_run_us, longest_us; /* Wall-clock times of those runs. */
     enum driver_end end;
 };
 

@@ -1,4 +1,4 @@
-/* Computes the metrics of a hunt: how often, after how much, and medians. */
+/* Counts how often a hunt found each mutant, and computes what that cost. */
 #include "tools/command/subcommands/hunt/internal.h"
 
 #include <inttypes.h>

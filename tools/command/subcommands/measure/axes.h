@@ -1,5 +1,5 @@
-/* What a measurement varies: columns of settings (runner/settings.h), of
- * which each belongs to an axis. The columns of one axis change together; the
+/* The grid of settings (runner/settings.h) that a measurement varies. Each
+ * key is a column on an axis. The columns of one axis change together; the
  * axes make a grid. */
 #ifndef TOOLS_AXES_H
 #define TOOLS_AXES_H
@@ -13,9 +13,9 @@
 
 struct axes_column {
     char *key;
-    struct strvec settings; /* KEY=VALUE; as many as all of its axis have */
-    bool shares_axis;       /* it is on the axis of the column before */
-    bool is_distinguishing; /* see axes_find_distinguishing() */
+    struct strvec settings; /* KEY=VALUE for each position on its axis. */
+    bool shares_axis;       /* Whether it has the axis of the column before. */
+    bool is_distinguishing; /* See axes_find_distinguishing(). */
 };
 
 /* All zero: nothing is varied. */

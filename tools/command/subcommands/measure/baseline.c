@@ -104,8 +104,7 @@ bool baseline_take_axis(const cJSON *file, const char *operand,
     return good;
 }
 
-/* --- its estimates ----------------------------------------------------------
- */
+/* --- its estimates -------------------------------------------------------- */
 
 static bool agrees(const struct axes *axes, const cJSON *own,
                    const cJSON *other)

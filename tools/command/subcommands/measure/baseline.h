@@ -1,4 +1,4 @@
-/* Other estimates that stand beside those of a measurement: an earlier report
+/* Reads the baseline that --beside shows with a measurement: an earlier report
  * in JSON, or a file of the same form with published estimates. Only its "rows"
  * are needed, and of each only what is known:
  *

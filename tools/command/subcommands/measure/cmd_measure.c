@@ -1,3 +1,4 @@
+/* The command `measure` collects statistics over a grid of settings. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

@@ -10,8 +10,8 @@
 #include "tools/command/statistics/plot.h"
 #include "tools/command/subcommands/measure/axes.h"
 
-/* These are measured. The waits come first, as sim/run/samples.h has them.
- * Values are in thousandths of the unit. */
+/* The quantities that are measured. The waits come first, as sim/run/samples.h
+ * has them. Values are in thousandths of the unit. */
 enum quantity {
     QUANTITY_COMMITS = SIM_SAMPLED_COUNT,
     QUANTITY_NEEDLESS,
@@ -19,11 +19,11 @@ enum quantity {
 };
 
 struct quantity_text {
-    const char *name;  /* JSON and CSV use it. */
-    const char *title; /* People read it. */
-    const char *brief; /* It is a short title for the head of a column. */
+    const char *name;  /* Name in JSON and CSV. */
+    const char *title; /* Heading for people. */
+    const char *brief; /* Short title for the head of a column. */
     const char *meaning;
-    const char *if_none; /* It says why there may be no samples. */
+    const char *if_none; /* Why there may be no samples. */
     enum plot_unit unit;
 };
 
@@ -32,7 +32,7 @@ extern const struct quantity_text quantities[QUANTITY_COUNT];
 /* JSON and CSV use these names. */
 extern const char *const statistic_names[STATISTIC_COUNT];
 
-/* It counts the runs of a row that failed in the same way. */
+/* The runs of a row that failed in the same way. */
 struct row_failure {
     struct failed_run first;
     uint64_t count;
@@ -40,15 +40,14 @@ struct row_failure {
 
 struct row {
     size_t grid_index;          /* Position in the grid of the axes. */
-    struct run_request request; /* The row owns its `set`. */
-    char *text;                 /* It is the scenario as it is run. */
+    struct run_request request; /* Its `set` is owned. */
+    char *text;                 /* The scenario as it is run. */
     uint64_t n_runs, n_failed;
-    uint64_t n_unrecovered; /* So many runs ended in a wait after a fault. */
-    uint32_t lacks; /* The scenario would use these missing SIM_FEATURE_... */
+    uint64_t n_unrecovered; /* Runs that ended in a wait after a fault. */
+    uint32_t lacks;         /* SIM_FEATURE_... that it would use, but lacks. */
     struct sample_set sample_sets[QUANTITY_COUNT];
     struct summary summaries[QUANTITY_COUNT];
-    struct estimate baseline[QUANTITY_COUNT]
-                            [STATISTIC_COUNT]; /* See baseline.h. */
+    struct estimate baseline[QUANTITY_COUNT][STATISTIC_COUNT];
     struct row_failure *failures;
     size_t n_failures, failures_capacity;
 };
@@ -61,16 +60,15 @@ struct measurement {
     struct axes axes;
     struct strvec nodes; /* If empty, the built-in node is measured. */
     struct option_seeds seeds;
-    const char *failures; /* It is a directory. */
-    const char *program;  /* It is raftsim's name, as typed. */
-    const char *operand;  /* It is the scenario, as typed. */
-    char *command;        /* This command makes the estimates again. */
+    const char *failures; /* Directory for saved failures. */
+    const char *program;  /* Name of raftsim, as typed. */
+    const char *operand;  /* Name of the scenario, as typed. */
+    char *command;        /* Command line that repeats the measurement. */
 
-    char *path, *description; /* They are those of the scenario. */
-    char *baseline_name; /* It is NULL if no other estimates stand beside these.
-                          */
-    char *baseline_source; /* It says where those are from, or is NULL. */
-    struct row *rows;      /* They are ordered by the grid, then by the node. */
+    char *path, *description; /* Path and description of the scenario. */
+    char *baseline_name;      /* Name of the baseline (baseline.h), or NULL. */
+    char *baseline_source;    /* Its citation, or NULL. */
+    struct row *rows;         /* Rows by grid index, then by node. */
     size_t n_rows;
     enum driver_end end;
 };
@@ -87,8 +85,7 @@ enum exit_code measure_code(const struct measurement *measurement);
 
 void measure_clear(struct measurement *measurement);
 
-/* --- texts that the outputs share (labels.c) -------------------------------
- */
+/* --- texts that the outputs share (labels.c) ------------------------------ */
 
 /* Returns the command that shows a run of the row, to be freed. */
 char *measure_view_command(const struct measurement *measurement,
@@ -107,8 +104,7 @@ struct strvec measure_keys(const struct measurement *measurement,
 char *measure_label(const struct measurement *measurement,
                     const struct row *row);
 
-/* Returns the names of all its implementations
- * (report/implementation.h), to be freed. */
+/* Returns the names of all its implementations, to be freed. */
 char *measure_implementations(const struct measurement *measurement);
 
 /* Returns a sentence, to be freed, on the features that this one of `nodes`
@@ -116,8 +112,7 @@ char *measure_implementations(const struct measurement *measurement);
 char *measure_missing_features(const struct measurement *measurement,
                                size_t node);
 
-/* These return whether any row has samples of the quantity, and whether any has
- * an estimate beside its own. */
+/* Return whether any row has samples of the quantity, or a baseline for it. */
 bool measure_has_samples(const struct measurement *measurement,
                          size_t quantity);
 bool measure_has_baseline(const struct measurement *measurement,

@@ -1,3 +1,4 @@
+/* The command `shrink` reduces a failure to a small scenario. */
 #define _POSIX_C_SOURCE 200809L
 
 #include <inttypes.h>
