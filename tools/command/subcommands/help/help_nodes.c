@@ -27,9 +27,8 @@ static const struct help_line description[] = {
            "adapter to its node interface. The option --node takes:"},
     {"builtin", "this project's implementation (default)"},
     {"NAME", "NAME.so or the script NAME.kit, searched for in the folders of "
-             "RAFTSIM_NODES, in the "
-             "folder nodes/ beside this program, and among the adapters "
-             "installed with raftsim"},
+             "RAFTSIM_NODES, in the folder nodes/ beside this program, and "
+             "among the adapters installed with raftsim"},
     {"libraft", "such an adapter, for libraft " LIBRAFT_VERSIONS NOT_HERE},
     {"etcd",
      "such an adapter, for etcd's Raft library 3.4 to 3.6, in Go" NO_ETCD},
@@ -70,11 +69,10 @@ static const struct help_line description[] = {
 static const struct help_line writing[] = {
     {NULL,
      "An adapter is a shared object with one symbol, raftsim_node_type: a "
-     "table "
-     "of functions, with the version of the interface and the size of the "
-     "table. It takes inputs (a message, a timer, a finished write, a command) "
-     "and returns outputs (messages, one write, a deadline, entries to apply) "
-     "as data. It does no I/O and reads no clock."},
+     "table of functions, with the version of the interface and the size of "
+     "the table. It takes inputs (a message, a timer, a finished write, a "
+     "command) and returns outputs (messages, one write, a deadline, entries "
+     "to apply) as data. It does no I/O and reads no clock."},
     {NULL, "After 'meson install', one line builds an adapter. It needs only "
            "the headers, and links with nothing:"},
     {"cc -shared -fPIC mine.c $(pkg-config --cflags raftsim) -o mine.so", NULL},
@@ -106,8 +104,7 @@ static const struct help_line declares[] = {
     {"shows",
      "What inspect() returns. The simulator infers the rest from messages, "
      "writes and applied entries. A property that cannot be checked in this "
-     "way "
-     "is reported as 'not evaluated', with the reason."},
+     "way is reported as 'not evaluated', with the reason."},
     {"differences",
      "Where the library deviates from the paper by choice; 'raftsim compare' "
      "prints it."},
@@ -119,10 +116,9 @@ static const struct help_line errors[] = {
      "A file without the symbol, with another version, or with a missing "
      "function is rejected with exit code 3. A run ends with the same code if "
      "the node breaks the contract: a write that does not follow on its log, "
-     "an "
-     "entry applied twice, a message to a node that does not exist, a request "
-     "without an answer, or timers that never let time advance. The report "
-     "names the node, the call and what the node did."},
+     "an entry applied twice, a message to a node that does not exist, a "
+     "request without an answer, or timers that never let time advance. The "
+     "report names the node, the call and what the node did."},
     {NULL, "A panic or a failed assertion in an adapter ends its process. "
            "'raftsim run' then names the node and the step, goes on with the "
            "next file, and exits with 3. With --seeds it stops at that seed, "

@@ -33,8 +33,7 @@ static const struct help_line editors[] = {
      "\"$schema\" is for editors: with it they complete keys, show their "
      "meaning and mark mistakes. raftsim itself ignores it. It is the path of "
      "the JSON Schema, relative to the scenario file, or a URL. Write a copy "
-     "of "
-     "the schema beside your scenarios, and name it in them:"},
+     "of the schema beside your scenarios, and name it in them:"},
     {"raftsim help schema > scenario.schema.json", NULL},
     {"\"$schema\": \"./scenario.schema.json\"", NULL},
     {NULL, "The schema is also installed with the example scenarios, in "

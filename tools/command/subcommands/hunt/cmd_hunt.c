@@ -170,8 +170,7 @@ static const char *problem_of_kind(const struct command *command)
         (command->drawn.count > 0 || command->json != NULL ||
          is_changed(command, &command->drawn.runs))) {
         return "--draw, --runs and --json are for mechanical mutants; leave "
-               "out "
-               "--mutants";
+               "out --mutants";
     }
     if ((command->drawn.node != NULL) != (command->drawn.sources.count > 0) ||
         (command->drawn.node != NULL && command->mutants != NULL)) {

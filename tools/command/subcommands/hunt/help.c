@@ -18,11 +18,9 @@ static const struct help_line description[] = {
      "a mutant that escaped. The control also repeats each run that found a "
      "mutant; if the control fails there in the same way, the find does not "
      "count."},
-    {NULL,
-     "Each worker is a process of its own, because a mutant may crash or hang. "
-     "It gets 2 GiB of memory; a mutant that needs more ends by itself, "
-     "usually "
-     "as 'exit 3'."},
+    {NULL, "Each worker is a process of its own, because a mutant may crash or "
+           "hang. It gets 2 GiB of memory; a mutant that needs more ends by "
+           "itself, usually as 'exit 3'."},
     {NULL, NULL},
 };
 
@@ -52,21 +50,19 @@ static const struct help_line output[] = {
      "how the run failed, the most frequent first: a property; crash (a signal "
      "or an assertion); hang (no output for 30 s, or for the last 3 s of the "
      "budget); contract; expectation (of the scenario, or of --rules); garbage "
-     "(unreadable "
-     "output); not_repeatable; 'exit N'"},
+     "(unreadable output); not_repeatable; 'exit N'"},
     {"expected", "the properties that the header names, if another one was "
                  "violated first"},
     {"seeds", "runs until the mutant was found, including the last"},
     {"steps", "steps of these runs"},
     {"time", "processor time until then"},
     {"required nemeses",
-     "The run is repeated with each nemesis that its seed "
-     "drew left out, one at a time; if the run then ends differently, that "
-     "nemesis was required. The column shows the most frequent actions, with "
-     "the number of trials. 'none': the result stays the same without any "
-     "nemesis. 'any of several': the result stays the same when any one "
-     "nemesis "
-     "is left out, but not when all are."},
+     "The run is repeated with each nemesis that its seed drew left out, one "
+     "at a time; if the run then ends differently, that nemesis was required. "
+     "The column shows the most frequent actions, with the number of trials. "
+     "'none': the result stays the same without any nemesis. 'any of several': "
+     "the result stays the same when any one nemesis is left out, but not when "
+     "all are."},
     {NULL,
      "Then one line for each nemesis: in how many of the runs that found a "
      "mutant it was drawn, in how many it was required, and for how many "

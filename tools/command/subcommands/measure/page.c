@@ -384,13 +384,11 @@ static void put_foot(struct page *page)
 {
     put(page,
         "<footer>\n<p>All times are virtual, and all rows have the same seeds. "
-        "A "
-        "censored "
-        "wait was given up, or had not ended when its run did; it counts as "
-        "longer than it was seen to be (Kaplan-Meier), and &gt; marks a figure "
-        "that is therefore a lower bound. The interval of a median assumes no "
-        "distribution, and takes runs as independent, but not the samples "
-        "within one.</p>\n</footer>\n");
+        "A censored wait was given up, or had not ended when its run did; it "
+        "counts as longer than it was seen to be (Kaplan-Meier), and &gt; "
+        "marks a figure that is therefore a lower bound. The interval of a "
+        "median assumes no distribution, and takes runs as independent, but "
+        "not the samples within one.</p>\n</footer>\n");
 }
 
 char *measure_page(const struct measurement *measurement)
