@@ -3,6 +3,8 @@
 skipped, or refused with its number.
 
     test_history_files.py RAFTSIM SOURCE
+
+tests/sim/history_formats has the unit tests of the readers.
 """
 
 import collections
@@ -229,94 +231,10 @@ def edn(*steps):
                    for end, value in zip((":invoke", ":ok"), values))
 
 
-def written_and_read(form, written, read):
-    if form == "edn":
-        return edn(("write", written, written), ("read", "nil", read))
-    steps = [("write", written), ("read", read)]
-    if form == "lines":
-        return "".join(as_map(True, kind=f'"{kind}"', value=value, start=2 * i,
-                              end=2 * i + 1) for i, (kind, value) in enumerate(steps))
-    return "".join(as_map(True, process=0, type=f'"{end}"', f=f'"{kind}"',
-                          value="null" if (kind, end) == ("read", "invoke") else value)
-                   for kind, value in steps for end in ("invoke", "ok"))
-
-
 class Values(unittest.TestCase):
-    def assert_verdicts(self, cases):
-        for (text, expected), found in zip(cases, check_all([c[0] for c in cases])):
-            self.assertIs(found["linearizable"], expected, f"{text}\n{found}")
-
-    def test_which_values_are_equal(self):
-        """Values in one group are equal, and differ from all others."""
-        groups = {
-            "edn": [
-                ["nil"], [":nil"], ['"nil"'], ['""'], ["[]", "()"], ["#{}"], ["{}"],
-                ["7", "7N", "+7"], ['"7"', '"\\u0037"'], ["7.0", "7.00", "0.7e1"],
-                ["7M", "7.0M"], ["-7"], ["0", "-0"], [":a"], [":A"], ["a"], ['"a"'],
-                ["\\a"], ["true"], ['"true"'], ["[7]", "(7)"], ['["7"]'], ["#{7}"],
-                ["[[7]]"], ["[1 2]"], ["[2 1]"], ['["1 2"]'], ["#{1 2}", "#{2, 1}"],
-                ["{1 2}"], ["{2 1}"], ['{"a" :b}'], ['{"a" b}'],
-                ["{:a #{1 [2]}, :b 3}", "{:b 3 :a #{(2) 1} #_4}"], ['#uuid "a"'],
-                ['[["a\\" \\"b"]]'], ['[["a" "b"]]'], ["9007199254740993"],
-                ["9007199254740992"], ["##Inf"]],
-            "json": [
-                ["null"], ['"null"'], ['""'], ["[]"], ["{}"], ["7", "7.0", "70e-1"],
-                ['"7"'], ["0", "-0.0", "0e9"], ["0.05", "5e-2"], ["0.5"],
-                ["1e40", "10e39"], ["1e-40", "0.1e-39"], ["true"], ['"true"'],
-                ['{"a": 1, "b": 2}', '{"b":2,"a":1.0}'], ['{"a": 2, "b": 1}'],
-                ["[null]"], ['[""]']],
-            "lines": [
-                ["null", '""', "[]"], ["5", '"5"', "5.0"], ["[5]", '["5"]'],
-                ['"1.10"'], ['"1.1"'], ["true", '"true"'],
-                ['{"a": 1, "b": 2}', '{"b":2,"a":1.0}']],
-        }
-        self.assert_verdicts([
-            (written_and_read(form, a, b), one is other)
-            for form, values in groups.items() for one in values for other in values
-            for a in one for b in other] + [
-            (written_and_read("lines", "1.50", '"1.50"'), True)])
-
-    def test_which_event_gives_the_value(self):
-        self.assert_verdicts([
-            (edn(("write", "nil", 2), ("read", "nil", 2)), True),
-            (edn(("write", 1, 2), ("read", "nil", 2)), True),
-            (edn(("write", 1, 2), ("read", "nil", 1)), False),
-            (edn(("write", 1, None), ("read", 5, 1)), True),
-            (edn(("cas", "nil", "[nil 2]"), ("read", "nil", 2)), True),
-            (edn(("cas", "[nil 1]", "[3 1]")), False),
-            (edn(("write", "[:k nil]", "[:k 2]"), ("read", "[:k nil]", "[:k 2]")), True),
-        ])
+    def test_an_ok_with_another_value_gets_a_remark(self):
         self.assertIn("1 operation is ok with another value than invoked, first in "
                       "line 2", check("-", text=edn(("write", 1, 2)))[1])
-
-    def test_a_list_of_two_is_a_key_only_if_all_have_one(self):
-        write = ("write", "[1 2]", "[1 2]")
-        self.assert_verdicts([
-            (edn(write, ("read", "nil", "[1 2]")), True),
-            (edn(write, ("read", "nil", "nil")), False),
-            (edn(write, ("cas", "[[1 2] [3 4]]", "[[1 2] [3 4]]")), True),
-            (edn(write, ("read", "[3 nil]", "[3 nil]")), True),
-            (edn(write, ("read", "[1 nil]", "[1 nil]")), False),
-            (edn(write, ("cas", "[1 [2 4]]", "[1 [2 4]]")), True),
-        ])
-
-    def test_what_is_appended(self):
-        def appended(*values, read):
-            return edn(*(("append", each, each) for each in values),
-                       ("read", "nil", read))
-
-        self.assert_verdicts([
-            (appended('"a"', '"b"', read='"ab"'), True),
-            (appended(1, 2, read="[1 2]"), True),
-            (appended(1, 2, read='["1" "2"]'), False),
-            (appended('[1 "a"]', 2, read='[[1 "a"] 2]'), True),
-            (appended("[1 2]", "[]", 3, read="[1 2 3]"), True),
-            (edn(("read", "nil", "[]")) + appended(1, read="[1]"), True),
-            (edn(("get", "nil", '""')), True),
-            (edn(("append", "[:a 1]", "[:a 1]"), ("append", '[:b "x"]', '[:b "x"]'),
-                 ("read", "[:a nil]", "[:a [1]]"), ("read", "[:b nil]", '[:b "x"]')),
-             True),
-        ])
 
     def test_what_users_wrote_stays_text(self):
         odd = "\x1b[2J\x00\x7f\x9b\u00e9"
@@ -340,91 +258,23 @@ class Values(unittest.TestCase):
 class Files(unittest.TestCase):
     """How files are written, and what is wrong with them."""
 
-    def test_files_as_people_save_them(self):
-        for path in OWN.glob("*.*"):
-            text = path.read_text()
-            if path.suffix == ".txt":
-                continue
-            _, expected = check("-", text=text)
-            variants = {
-                "byte order mark": "\ufeff" + text,
-                "files with such marks, joined": text.replace("\n{", "\n\ufeff{"),
-                "CRLF": text.replace("\n", "\r\n"),
-                "CR": text.replace("\n", "\r"),
-                "indented": text.replace("\n", " \n  "),
-                "no last newline": text.rstrip("\n"),
-                "UTF-16": text.encode("utf-16"),
-                "last lines empty": text + "\n\n"}
-            if path.suffix == ".log":
-                variants["errors, with spaces for tabs"] = re.sub(
-                    r"(?m)(:ok.*)$", r"\1\tslow", text).replace("\t", "  ")
-                variants["colours"] = "".join(
-                    f"\x1b[32m{line}\x1b[0m\n" if "INFO" in line else line + "\n"
-                    for line in text.splitlines())
-            for name, variant in variants.items():
-                with self.subTest(path.name, variant=name):
-                    self.assertEqual(check("-", text=variant)[1], expected)
+    def test_utf_16(self):
+        for name in "appended.edn", "stale-read.jsonl", "with-analysis.log":
+            text = (OWN / name).read_text()
+            self.assertEqual(check("-", text=text.encode("utf-16")),
+                             check("-", text=text))
 
     def test_what_is_refused(self):
         event = "{:process 1, :type :invoke, :f :read}\n"
         span = '{"kind": "write", "value": 5, "start": 1, "end": 2}\n'
-        read = span.replace("write", "read")
-        log = "jepsen.util - 0 :invoke :write 1\njepsen.util - 0 :ok :write 1\n"
-        trace = (OWN.parent / "fuzz_seeds/fuzz_history/trace.jsonl").read_text()
         for text, line, message in (
                 ("", 1, "no operations found"),
                 ("hello\n", 1, "no operations found"),
-                (event + "{:process 1", 2, "this bracket is never closed"),
-                ("\n[" + event, 2, "this bracket is never closed"),
-                (event + event, 2, "has not ended"),
-                (event + event.replace("invoke", "done"), 2, "not 'done'"),
-                (event.replace("invoke", "ok").replace("}", " :value 1}"), 1,
-                 "has begun none"),
-                (event.replace(":f :read", ":value 1"), 1, "needs :f"),
-                (event.replace(":process", ":thread"), 1, ":process; unknown here: :thr"),
-                (event + event.replace("invoke", "ok"), 2, "needs :value"),
-                (edn(("cas", 1, 1)), 2, "a list of two"),
-                (edn(("write", 1, 1), ("read", "[1 nil]", "[1 1]")), 1, "[key value]"),
-                (edn(("read", "[1 nil]", "[2 nil]")), 2, "another key"),
-                # Other models.
-                (event.replace("read", "txn"), 1, "'txn' is not a known"),
-                (edn(("add", 1, 1)), 1, "only registers are checked"),
-                (edn(("enqueue", 1, 1)), 1, "only registers are checked"),
-                (edn(("write", "[[:w 1 2]]", "[[:w 1 2]]")), 1, "a transaction"),
-                (edn(("append", 1, 1), ("read", "nil", "#{1}")), 4, "reads a set"),
-                (log + "reader :invoke :dequeue nil\n", 3, "only registers"),
-                # Nothing to judge.
                 (event, 1, "no operation is ok"),
                 (event + event.replace("invoke", "fail"), 1, "no operation is ok"),
                 (span.replace("end", "end_time"), 1,
                  'has an "end"\n  Ignored fields: "end_time".'),
-                (span + span.replace("1", '"now"'), 2, "'now' is not a number"),
-                (span + span.replace("1", "3"), 2, "ends before it starts"),
-                (span + read.replace("value", "result"), 2,
-                 'needs "value"; unknown here: "result"'),
-                (span + read.replace("end", "stop"), 2,
-                 'a read with a value needs "end"; unknown here: "stop"'),
-                (span + '{"kind": "read", "value": 4, "start": 2, "end": null}', 2,
-                 'needs a time as "end"'),
-                (span + '{"kind": "cas", "value": 4, "expected": 7, "succeeded": true, '
-                 '"start": 2}', 2, 'that succeeded needs "end"'),
-                (span.replace("}", ', "succeeded": false}'), 1, '"succeeded": false'),
-                (span.replace("write", "cas"), 1, 'needs "expected"'),
-                (span.replace("}", ', "value": 6}'), 1, "given twice"),
-                (span.replace("5", "None"), 1, "not a value in JSON"),
-                (span + span.replace("}", ', "key": 1}'), 2, "in line 1 has none"),
-                (span + "{}", 2, "neither an event"),
-                (span + event, 2, "files of their own"),
-                ("// on Monday\n" + span, 1, "a comment"),
-                (span + "# on Monday\n" + span, 2, "a comment"),
-                ("```json\n" + span + "```\n", 1, "a fence of Markdown"),
-                ("History\n" + edn(("write", 1, 1)), 1, "in braces"),
-                (log + "jepsen.util - 1 :invoke :write [1\n", 3, "never closed"),
-                (log + "jepsen.util - 1 :invoke :write a b\n", 3, "more than one value"),
-                (log + "jepsen.util - 1 :invoke", 3, "which operation"),
-                (log + "jepsen.core - Analyzing\n" + log, 4, "a file of its own"),
-                (trace.replace('"value"', '"valeu"', 1), 2, 'unknown here: "valeu"'),
-                (trace + trace, 7, "a file of its own"),
+                (event + event, 2, "has not ended"),
                 ("\x1f\x8b\x08\0\0\0", 1, "gunzip -c FILE")):
             with self.subTest(text):
                 code, out = check("-", text=text.encode("latin-1"))

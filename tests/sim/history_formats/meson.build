@@ -1,0 +1,4 @@
+units += {'sim_history_formats': files(
+  'test_formats.c',
+  'test_values.c',
+)}
