@@ -1,5 +1,5 @@
 `raftsim shrink` as a command: what comes out fails in the same way, with any seed, and is
-what a person could have written.
+what a person could have written. tests/tools/shrink has the unit tests of the shrinker.
 
 In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale read.
 
@@ -48,18 +48,11 @@ In lease.json, a clock drifts by more than leases allow; seed 3 shows a stale re
   Not shrunk. From min.json
   $ raftsim shrink min.json -o less.json --time 10m --json 2>/dev/null
   {"smaller":false,"steps_before":4,"steps":4,"out_of_time":false}
-  $ few --json 2>/dev/null | members smaller
+  $ few --json 2>said | members smaller; pick -o 'not run without the defect' <said
   "smaller":true
+  not run without the defect
   $ refused raftsim shrink min.json --json | pick needs
   raftsim: --json needs -o FILE, because both would go to standard output
-
-## Rules for messages stay, with a number of nodes that they allow
-
-  $ slow
-  $ scenario '"nodes": {"one_of": [3, 5]}, "expect": {"progress_within": "1s"}, "network":
-  >   {"messages": [{"lost": true}, {"from": 3, "number": [1, 9], "lost": true}]}' >lost.json
-  $ raftsim shrink lost.json --seed 2 --time 10m 2>/dev/null | pick -o '\{"messages": [^]]*\]'
-  {"messages": [{"lost": true}]
 
 ## A stall is cut down to what comes before it (all)
 
@@ -81,64 +74,6 @@ No snapshot arrives. Nothing else of this scenario matters.
   "property":"progress"
   [1]
 
-## What is only slow does not take the place of a stall
-
-The first rule alone delays the election by some 20 seconds, which the scenario allows.
-
-  $ scenario '"expect": {"progress_within": "100s"}, "network": {"messages":
-  >   [{"kind": "vote_request", "number": [1, 80], "lost": true},
-  >    {"kind": "append_response", "lost": true}]}' >slow.json
-  $ raftsim shrink slow.json --time 10m 2>/dev/null | pick -o '"kind": "[a-z_]*"'
-  "kind": "append_response"
-
-## A broken promise is shrunk
-
-  $ scenario '"expect": {"keeps_promises": true}, "nodes": 5,
-  >   "network": {"messages": [{"kind": "timeout_now", "lost": true}]}' >promise.json
-  $ raftsim shrink promise.json --time 10m 2>/dev/null | pick -o '"nodes": .|"keeps_promises": true'
-  "nodes": 2
-  "keeps_promises": true
-
-## A script keeps the size of values that it needs (all)
-
-A large entry takes too long on these links.
-
-  $ scenario '"network": {"bandwidth": "10KB/s"},
-  >   "workload": {"value_bytes": "60KB"}, "expect": {"progress_within": "2s"}' >large.json
-  $ raftsim shrink large.json --time 10m -o min.json 2>&1 | pick -o 'any seed reproduces it'
-  any seed reproduces it
-  $ grep -v description min.json | grep -c value_bytes
-  1
-
-## The result is never longer than what came in
-
-With the usual heartbeats the scenario would be simpler, but its run longer.
-
-  $ for wait in 10s 100s; do
-  >   scenario '"nodes": 2, "workload": {"clients": 0},
-  >     "raft": {"heartbeat_interval": "140ms", "pre_vote": false}, "disk": {"fsync": "1ms"},
-  >     "network": {"delay": "1ms", "messages": [{"kind": "timeout_now", "lost": true}]},
-  >     "expect": {"keeps_promises": true, "progress_within": "'$wait'"}' >short.json
-  >   raftsim shrink short.json --time 10m -o min.json 2>&1 |
-  >     awk '$1 == "from" { print ($5 + 0 > $2 + 0 ? "it begins later" : "it begins no later") }'
-  >   for file in short min; do raftsim run $file.json --json | members steps | sed -n '1s/.*://p' || :; done |
-  >     xargs | awk '{ print ($2 > $1 ? "it is longer" : "it is no longer") }'
-  > done
-  it begins no later
-  it is no longer
-  it begins no later
-  it is no longer
-
-## A script that needs no seed gets no more actions
-
-Otherwise a step would expire a timer.
-
-  $ scenario '"nodes": 5, "workload": {"clients": 0}, "network": {"delay": "1ms"},
-  >   "disk": {"fsync": "1ms"}, "raft": {"random_seed": 5},
-  >   "expect": {"elections_at_most": 0}' >script.json
-  $ raftsim shrink script.json --time 10m 2>&1 >/dev/null | pick -o 'and . actions?; .*'
-  and 0 actions; any seed reproduces it
-
 ## Only what failed by doing too much can be shrunk
 
   $ raftsim run lease.json --max-steps 50 --seed 3 --failures f >out
@@ -150,27 +85,6 @@ Otherwise a step would expire a timer.
   [1]
   $ sed 's/elections_at_most": 0/commits_at_least": 999/' few.json >x; refused raftsim shrink x --seed 1
   raftsim: x: cannot shrink this failure, because any run that does less also misses the expectation; name an implementation that meets it with --control (raftsim's built-in library)
-
-## It keeps only the expectation that failed (all)
-
-Neither clients nor faults are left that could fulfil a lower bound.
-
-  $ during='"during": [{"from": "1s", "until": "1500ms", "commits_at_least": 2}]'
-  $ sed -i 's/"expect": {}/"expect": {"reads_at_least": 1, '"$during"'}/' lease.json
-  $ lease 2>&1 | pick -o 'not run without the defect'
-  not run without the defect
-  $ grep -c -e _at_least -e during min.json
-  0
-  [1]
-  $ first='{"from": "1ms", "until": "700ms", "elections_at_least": 1}'
-  $ second='{"from": "0us", "until": "1s", "leader_within": "900ms", "terms_at_most": 0}'
-  $ sed -i "s/\"elections_at_most\": 0/\"commits_at_least\": 5, \"during\": [$first, $second]/" few.json
-  $ few 2>/dev/null; raftsim run min.json | pick -o '^/expect[^:]*:'
-  /expect/during/0/terms_at_most:
-  [1]
-  $ grep -c _at_least min.json
-  0
-  [1]
 
 ## It gives a test that correct code passes (all)
 

@@ -1,3 +1,5 @@
 tools_units += files(
+  'test_format.c',
+  'test_plot.c',
   'test_statistics.c',
 )
