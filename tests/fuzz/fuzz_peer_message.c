@@ -18,7 +18,7 @@ static void leave_waiting(struct server *server, int client)
     struct slice requests = slice_of_text("INCR n\r\nSET k v GET\r\n");
     assert(send(client, requests.bytes, requests.size, 0) > 0);
     uv_run(&server->loop, UV_RUN_NOWAIT);
-    server_settle(server);
+    server_flush(server);
     assert(clients_are_waiting(server));
 }
 

@@ -20,10 +20,10 @@ struct store {
     uint64_t durable;
 };
 
-struct store *store_start(struct folder *folder, uv_async_t *news)
+struct store *store_start(struct folder *folder, uv_async_t *progress)
 {
     (void)folder;
-    (void)news;
+    (void)progress;
     return memory_new(sizeof(struct store));
 }
 
@@ -38,9 +38,9 @@ void store_metadata(struct store *store, const struct table_metadata *metadata)
     (void)metadata;
 }
 
-void store_look(struct store *store, struct store_status *news)
+void store_look(struct store *store, struct store_status *progress)
 {
-    *news = (struct store_status){.durable = store->durable};
+    *progress = (struct store_status){.durable = store->durable};
 }
 
 void store_stop(struct store *store)
