@@ -57,18 +57,18 @@ class Verdicts(unittest.TestCase):
         expected = [is_linearizable(each) for each in histories]
         found = check_all([lines(each) for each in histories])
         self.assertEqual([each["linearizable"] for each in found], expected)
-        n_told = sum(self.check_possible(seed, verdict["contradiction"])
+        n_reported = sum(self.check_possible(seed, verdict["contradiction"])
                      for seed, verdict in enumerate(found)
                      if not verdict["linearizable"])
-        self.assertGreater(n_told, 20)
+        self.assertGreater(n_reported, 20)
         self.assertGreater(expected.count(False), SEEDS // 10)
 
     def check_possible(self, seed, found):
         """Checks the values that the last operation is said to have been able to meet:
         they lack the one that it returned, and include all with which there is an
         order."""
-        told = found["message"].partition("could only be ")[2]
-        if not told:
+        reported = found["message"].partition("could only be ")[2]
+        if not reported:
             return False
         operations = random_history(seed)
         for number, each in enumerate(operations):
@@ -81,7 +81,7 @@ class Verdicts(unittest.TestCase):
         for each in others:
             if each["over"] > last["over"]:
                 each["optional"] = True
-        possible = set(re.split(", | or ", told))
+        possible = set(re.split(", | or ", reported))
         fits = {value or "nothing" for value in [None, *"abcdefgh"]
                 if has_order([*others, {**last, "kind": "read", "value": value}])}
         if last["kind"] == "cas" and last["succeeded"]:
@@ -251,8 +251,8 @@ class Contradictions(unittest.TestCase):
             named = [history[i] for i in numbers]
             others = [each for i, each in enumerate(history)
                       if i not in numbers and each["key"] == found["key"]]
-            last = max(each["end"] for each, told in zip(named, found["operations"])
-                       if not told.get("source"))
+            last = max(each["end"] for each, reported in zip(named, found["operations"])
+                       if not reported.get("source"))
             self.assertTrue(contradict(named, others, [None], last),
                             f"{lines(named)}have an order with\n{lines(others)}")
             if not found["from_start"]:
@@ -274,10 +274,10 @@ class Contradictions(unittest.TestCase):
                 "What was violated")
             message = message.partition(": no sequential order")[0]
             named = []
-            for told, verb, value, start, end in re.findall(
+            for reported, verb, value, start, end in re.findall(
                     r"(client \d+ (read|wrote) (v\d+|no value)).*?"
                     r"\(([\d.]+) s to ([\d.]+) s\)", message):
-                self.assertRegex(steps, f"{told} [^:]*{start} s to {end} s")
+                self.assertRegex(steps, f"{reported} [^:]*{start} s to {end} s")
                 # What begins in the microsecond of an end comes after it.
                 named.append({"kind": "read" if verb == "read" else "write",
                               "value": None if value == "no value" else value,

@@ -115,7 +115,7 @@ class LateVote(Folder):
         (self.folder / "mine.py").write_text(self.raftsim("help", "example-node").stdout)
         self.save("mine.py", nodes=2, duration="50ms", **QUIET,
                   faults=[{"at": "10ms", "expire_timer": [1, 2]}])
-        told = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
+        reported = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
         self.assertRegex(
             self.debug().said,
             rf"shows in the guilty step, {told['first_breach']['step']}, but its code "
@@ -205,8 +205,8 @@ class Gdb(Folder):
 
     def test_it_stops_in_the_library_at_a_violation(self):
         self.save("builtin", **STALE_READ)
-        told = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
-        step = (told["first_breach"] or told["violation"])["step"]
+        reported = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
+        step = (reported["first_breach"] or reported["violation"])["step"]
         gdb = self.debug()
         self.assertIn(f"Running to step {step}.", gdb.said)
         self.assertRegex(gdb.type("info symbol $pc"), r"\n(raft_)?step")
@@ -239,9 +239,9 @@ class NativeGdb(Folder):
         self.assertEqual(gdb.process.wait(), 3)
 
     def test_breakpoints_and_steps_work_from_an_earlier_step_on(self):
-        told = json.loads(
+        reported = json.loads(
             self.raftsim("explain", "f/s-1.json", "--node", "n.json", "--json").stdout)
-        gdb = self.debug("--step", str(told["diagnosis"]["step"]))
+        gdb = self.debug("--step", str(reported["diagnosis"]["step"]))
         self.assertIn("Node 2 is stopped", gdb.said)
         gdb.type("break end")
         self.assertRegex(gdb.type("continue"), r"Breakpoint 2, end \(\)")

@@ -120,9 +120,9 @@ class Deaths(Folder):
         said = self.raftsim("explain", "dies.json", *DIES, code=3, STRANGE="abort")
         step = int(re.search(r"node \d ended its process in step (\d+)", said)[1])
         for words in ["dies-1.json"], ["dies.json", *DIES]:
-            told = self.page(*words, STRANGE="abort")["explanation"]
-            self.assertIn(f"in step {step} ", told["contract"])
-            self.assertEqual(told["run_steps"], step - 1)
+            reported = self.page(*words, STRANGE="abort")["explanation"]
+            self.assertIn(f"in step {step} ", reported["contract"])
+            self.assertEqual(reported["run_steps"], step - 1)
 
     def test_a_signal_to_the_command_alone_ends_the_run_in_good_order(self):
         self.write("long.json", duration="1000h")
@@ -137,15 +137,15 @@ class Deaths(Folder):
 
 
 class Lengths(Folder):
-    def test_all_commands_tell_the_same(self):
+    def test_all_commands_report_the_same(self):
         for name in "leader-crash", "wan", "first-election":
             run = json.loads(self.raftsim("run", name, "--json"))
-            for told in (
+            for reported in (
                 json.loads(self.raftsim("explain", name, "--json", code=1)),
                 self.page(name)["explanation"],
             ):
                 self.assertEqual(
-                    (told["run_steps"], told["run_time_us"]),
+                    (reported["run_steps"], reported["run_time_us"]),
                     (run["steps"], run["virtual_time_us"]),
                 )
 

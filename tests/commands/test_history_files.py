@@ -110,15 +110,15 @@ def in_json(operations, chance):
 
 
 def in_log(operations, chance):
-    told = []
+    reported = []
     for fields, skipped in events(operations, chance, False, True):
         if chance.random() < 0.2:
             yield Line("WARN jepsen.core - Process 3 crashed: {:type :invoke, :f :read}",
                        "no_event")
-        told.append("{process}\t{type}\t{f}\t{value}".format(**fields))
-        yield Line("INFO jepsen.util - " + told[-1], skipped)
+        reported.append("{process}\t{type}\t{f}\t{value}".format(**fields))
+        yield Line("INFO jepsen.util - " + reported[-1], skipped)
     yield Line("INFO jepsen.core - Analyzing", "no_event")
-    yield from (Line(text, "analysis") for text in told[:5])
+    yield from (Line(text, "analysis") for text in reported[:5])
 
 
 FORMATS = [in_lines, in_edn, in_json, in_log, in_trace]

@@ -156,41 +156,41 @@ class Figures(unittest.TestCase):
 
     def check(self, index, name, slack=0, sign=1):
         """`slack`: how much too high a figure may be. `sign` -1: lower is worse."""
-        told = self.rows[index][name]
+        reported = self.rows[index][name]
         runs = [[(sign * length, is_censored) for length, is_censored in run[name]]
                 for run in self.samples[index]]
         everything = [sample for run in runs for sample in run]
         longest = max(everything)
-        self.assertEqual(told["samples"], len(everything))
-        self.assertEqual(told["censored"], sum(sample[1] for sample in everything))
-        self.assertIn(longest, runs[int(told["worst_seed"]) - 1])
+        self.assertEqual(reported["samples"], len(everything))
+        self.assertEqual(reported["censored"], sum(sample[1] for sample in everything))
+        self.assertIn(longest, runs[int(reported["worst_seed"]) - 1])
         wanted = figures(runs)
-        if name.startswith("to_") and told["censored"]:
+        if name.startswith("to_") and reported["censored"]:
             wanted["worst"] = None
         if sign < 0:
             wanted["median_low"], wanted["median_high"] = (
                 wanted["median_high"], wanted["median_low"])
         for statistic, value in wanted.items():
             with self.subTest(name=name, statistic=statistic):
-                self.assertEqual(statistic in told["lower_bounds"], value is None)
+                self.assertEqual(statistic in reported["lower_bounds"], value is None)
                 value = sign * (longest[0] if value is None else value)
-                self.assertGreaterEqual(round(told[statistic] * 1000), value)
-                self.assertLessEqual(round(told[statistic] * 1000), value * (1 + slack))
-        return told
+                self.assertGreaterEqual(round(reported[statistic] * 1000), value)
+                self.assertLessEqual(round(reported[statistic] * 1000), value * (1 + slack))
+        return reported
 
     def test_the_time_to_the_next_leader(self):
         for index in (0, 1):
-            told = self.check(index, "to_leader_ms")
-            self.assertGreater(told["censored"], 0)
-            self.assertGreater(told["samples"], 2 * self.rows[index]["runs"])
+            reported = self.check(index, "to_leader_ms")
+            self.assertGreater(reported["censored"], 0)
+            self.assertGreater(reported["samples"], 2 * self.rows[index]["runs"])
 
     def test_the_time_to_the_next_answer(self):
         self.assertGreater(self.check(0, "to_answer_ms")["censored"], 0)
 
     def test_latency(self):
         for index in (0, 1):
-            told = self.check(index, "latency_ms", slack=1 / 128)
-            self.assertGreater(told["censored"], 0)
+            reported = self.check(index, "latency_ms", slack=1 / 128)
+            self.assertGreater(reported["censored"], 0)
 
     def test_commits(self):
         for index in (0, 1):

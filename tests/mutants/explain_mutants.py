@@ -150,11 +150,11 @@ def explain(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path, guilty: list[Step]
 ) -> Story:
     """Returns what the explanation of the failure says."""
-    told = json.loads(call(mutant, "explain", "--json", file))
+    reported = json.loads(call(mutant, "explain", "--json", file))
     parted = first_difference(mutant, raftsim, file)
-    blamed = told.get("first_breach")
+    blamed = reported.get("first_breach")
     steps = [blamed] if blamed else []
-    steps += [step for step in told.get("steps", []) if step["breach"]]
+    steps += [step for step in reported.get("steps", []) if step["breach"]]
     false_steps = [
         step for step in steps if step["step"] < parted or not fits(step, guilty)
     ]

@@ -157,9 +157,9 @@ class TestServer(Case):
         lost.end()
         ends = []
         for server in (behind, last):
-            told = re.fullmatch(r"The data of server \d end in term (\d+) with entry "
+            reported = re.fullmatch(r"The data of server \d end in term (\d+) with entry "
                                 r"(\d+)\.\n", self.recover(server).stdout)
-            ends.append(tuple(map(int, told.groups())))
+            ends.append(tuple(map(int, reported.groups())))
         self.assertLess(*ends)
         self.assertEqual(self.recover(last, "--alone").returncode, 0)
         last.start()
@@ -245,7 +245,7 @@ class TestServer(Case):
                 client.socket.sendall(bytes([byte]))
             self.assertEqual([client.receive(), client.receive()], ["x", "y"])
 
-    def test_too_many_clients_are_told_so(self):
+    def test_too_many_clients_are_reported_so(self):
         cluster = self.cluster(2)
         server = cluster.servers[0]
         server.end()

@@ -31,7 +31,7 @@ class Operation:
     key: int
     new: int
     asked: str
-    told: tuple[str, str] | None = None  # how it will end, once it has happened
+    reported: tuple[str, str] | None = None  # how it will end, once it has happened
 
 
 def events(amount: int, keys: int, values: int) -> Iterator[str]:
@@ -55,11 +55,11 @@ def events(amount: int, keys: int, values: int) -> Iterator[str]:
             asked = {"read": "nil", "write": str(new), "cas": change}[kind]
             pending[client] = Operation(kind, key, new, asked)
             yield event(client, "invoke", kind, key, asked)
-        elif operation.told is None:
-            operation.told = take_effect(stored, operation)
+        elif operation.reported is None:
+            operation.reported = take_effect(stored, operation)
         else:
             del pending[client]
-            end, value = operation.told
+            end, value = operation.reported
             yield event(client, end, operation.kind, operation.key, value)
 
 
@@ -122,11 +122,11 @@ def histories(job: Job) -> Section:
     with open(files[STALE], "w", encoding="utf-8") as file:
         file.writelines(stale(job.amount(1000000)))
     cases = [check(job, name, path) for name, path in files.items()]
-    told, _ = job.run("histories", cases)
+    reported, _ = job.run("histories", cases)
     rows = []
     for name, path in files.items():
         operations = count(path)
-        ns = runs.figure(run["processor_ns"] / operations for run in told[name])
+        ns = runs.figure(run["processor_ns"] / operations for run in reported[name])
         in_bytes = os.path.getsize(path) / operations
         rows.append(
             [name, whole(operations), spread(ns), number(1e9 / ns.middle), size(in_bytes)]

@@ -58,12 +58,12 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
     return nodes
 
 
-def figures(told: list[Json]) -> tuple[int, float, float]:
+def figures(reported: list[Json]) -> tuple[int, float, float]:
     """Returns the figures of HEADS, each of the run in which it is best."""
-    results = [json.loads(line) for line in told[0]["output"].splitlines()]
+    results = [json.loads(line) for line in reported[0]["output"].splitlines()]
     steps = sum(result["steps"] for result in results)
-    return (steps, steps * 1e9 / min(run["wall_ns"] for run in told),
-            len(results) * 1e9 / min(run["processor_ns"] for run in told))
+    return (steps, steps * 1e9 / min(run["wall_ns"] for run in reported),
+            len(results) * 1e9 / min(run["processor_ns"] for run in reported))
 
 
 def row_of(title: str, own: list[Json], other: list[Json] | None) -> list[str]:
@@ -94,8 +94,8 @@ def kits(job: Job) -> Section:
                 runs.run(runs.Case(titles[-1], [*command, "1..1"], None, True))
                 command.append(f"1..{job.amount(n_seeds)}")
                 cases.append(runs.Case(f"{titles[-1]}, {name}", command, None, True))
-    told, _ = job.run("kits", cases)
-    rows = [row_of(title, told[f"{title}, own"], told.get(f"{title}, other"))
+    reported, _ = job.run("kits", cases)
+    rows = [row_of(title, reported[f"{title}, own"], reported.get(f"{title}, other"))
             for title in titles]
     text = (
         "`raftsim run --portable` with 3 to 5 nodes and 60 commands a second. The time "

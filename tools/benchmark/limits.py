@@ -28,11 +28,11 @@ def limits(job: Job) -> Section:
         runs.Case(name, [program, *map(str, options)], None, False)
         for name, options in CASES
     ]
-    told, _ = job.run("limits", cases)
+    reported, _ = job.run("limits", cases)
     rows = []
     for name, (image, command, _, _) in CASES:
-        first = told[name][0]  # all but `longest` are in virtual time
-        longest = runs.figure(run["longest_step_ns"] / 1e6 for run in told[name])
+        first = reported[name][0]  # all but `longest` are in virtual time
+        longest = runs.figure(run["longest_step_ns"] / 1e6 for run in reported[name])
         rows.append(
             [
                 name,

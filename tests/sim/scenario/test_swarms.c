@@ -74,7 +74,7 @@ struct use {
     size_t n_amounts;
     uint64_t least, most; /* above 0 */
     bool is_drawn;
-    bool is_told; /* that it falls short */
+    bool is_reported; /* that it falls short */
 };
 
 struct survey {
@@ -242,10 +242,10 @@ static const char *lack_of(const struct sim_key *key, const struct use *use,
 static void expect_excuse(struct survey *survey, struct use *use,
                           const char *path, const char *lack)
 {
-    if (lack == NULL || use->is_told) {
+    if (lack == NULL || use->is_reported) {
         return;
     }
-    use->is_told = true;
+    use->is_reported = true;
     for (size_t i = 0; excuses[i].path != NULL; i++) {
         size_t size = strlen(excuses[i].path);
         if (strncmp(path, excuses[i].path, size) == 0 &&

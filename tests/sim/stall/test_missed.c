@@ -272,7 +272,7 @@ Test(missed, another_leader_other_members_and_logs)
     EXPECT_TALES(tales);
 }
 
-Test(missed, what_only_counts_tell)
+Test(missed, what_only_counts_report)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '1s', 'expect': {'snapshots_at_least': 1}",
@@ -415,7 +415,7 @@ Test(missed, a_change_of_the_members_takes_the_majority)
 
 /* Clients that wait ask for less, and a leader whose entries are rejected gets
  * answers. */
-Test(missed, what_slows_commits_is_told)
+Test(missed, what_slows_commits_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
@@ -447,7 +447,7 @@ Test(missed, what_slows_commits_is_told)
 }
 
 /* A voter can answer the leader, and still be of no use to it. */
-Test(missed, a_voter_that_gets_nothing_is_told)
+Test(missed, a_voter_that_gets_nothing_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '9s', 'snapshots': {'every': 50}, 'raft': "
@@ -522,7 +522,7 @@ Test(missed, a_leader_has_nothing_to_do)
 }
 
 /* Only what is so of the whole time is said of it. */
-Test(missed, a_leader_is_told_since_it_leads)
+Test(missed, a_leader_is_reported_since_it_leads)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '5s', 'faults': [{'at': '1s', 'crash': 'a "
@@ -548,7 +548,7 @@ Test(missed, a_leader_is_told_since_it_leads)
 }
 
 /* Each node is named with its own time, or with none. */
-Test(missed, who_never_answered_is_told_apart)
+Test(missed, who_never_answered_is_reported_apart)
 {
     static const struct tale tales[] = {
         {.body =
@@ -565,7 +565,7 @@ Test(missed, who_never_answered_is_told_apart)
 }
 
 /* A removal long before is told if the members still are those. */
-Test(missed, the_last_change_of_the_members_is_told)
+Test(missed, the_last_change_of_the_members_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'nodes': 5, 'duration': '8s', 'faults': [{'at': '1s', "
@@ -582,7 +582,7 @@ Test(missed, the_last_change_of_the_members_is_told)
 }
 
 /* The report says why that node does not lead, not that another one does. */
-Test(missed, what_keeps_a_node_from_leading_is_told)
+Test(missed, what_keeps_a_node_from_leading_is_reported)
 {
     static const struct tale tales[] = {
         {.body =
@@ -616,7 +616,7 @@ Test(missed, what_keeps_a_node_from_leading_is_told)
 }
 
 /* The event that a step waits for is what did not happen. */
-Test(missed, a_step_that_waits_in_vain_is_told)
+Test(missed, a_step_that_waits_in_vain_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '6s', 'faults': [{'when': {'committed': 2000}, "
@@ -850,7 +850,7 @@ Test(missed, a_slow_way_to_a_node_is_named)
     EXPECT_TALES(tales);
 }
 
-Test(missed, what_is_under_way_or_switched_off_is_told)
+Test(missed, what_is_under_way_or_switched_off_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '12s', 'snapshots': {'every': 100}, 'network': "
@@ -887,7 +887,7 @@ Test(missed, what_is_under_way_or_switched_off_is_told)
     EXPECT_TALES(tales);
 }
 
-Test(missed, a_needless_election_and_a_vain_transfer_are_told)
+Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
 {
     static const struct tale tales[] = {
         {.body =
@@ -921,7 +921,7 @@ Test(missed, a_needless_election_and_a_vain_transfer_are_told)
     EXPECT_TALES(tales);
 }
 
-Test(missed, why_a_node_stays_behind_is_told)
+Test(missed, why_a_node_stays_behind_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '10s', 'nodes': 4, 'members': [1, 2, 3], "

@@ -34,7 +34,7 @@ Test(missed_causes, a_node_without_pre_vote_ends_a_reign)
     EXPECT_TALES(tales);
 }
 
-Test(missed_causes, what_is_too_slow_is_told_with_its_figures)
+Test(missed_causes, what_is_too_slow_is_reported_with_its_figures)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '20s', 'network': {'delay': {'uniform': "
@@ -171,7 +171,7 @@ Test(missed_causes, witnesses_alone_are_no_lack_of_a_majority)
     EXPECT_TALES(tales);
 }
 
-Test(missed_causes, what_a_node_is_and_what_counts_is_told)
+Test(missed_causes, what_a_node_is_and_what_counts_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '6s', 'nodes': 4, 'members': [1, 2, 3, {'node': "
@@ -241,7 +241,7 @@ Test(missed_causes, reads_are_stuck_or_never_asked_for)
     EXPECT_TALES(tales);
 }
 
-Test(missed_causes, what_never_came_about_is_told)
+Test(missed_causes, what_never_came_about_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '3s', 'faults': [{'when': {'sent': "
@@ -296,7 +296,7 @@ Test(missed_causes, what_never_came_about_is_told)
     EXPECT_TALES(tales);
 }
 
-Test(missed_causes, a_voter_that_never_answered_is_told)
+Test(missed_causes, a_voter_that_never_answered_is_reported)
 {
     static const struct tale tales[] = {
         {.body =
@@ -388,7 +388,7 @@ Test(missed_causes, a_campaign_is_traced_to_what_the_node_had_heard)
     EXPECT_TALES(tales);
 }
 
-Test(missed_causes, a_leader_that_is_idle_or_waits_is_told)
+Test(missed_causes, a_leader_that_is_idle_or_waits_is_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '300ms', 'workload': {'operations': {'read': "
@@ -461,7 +461,7 @@ extern const struct broken_type broken_repeats_a_snapshot;
 BROKEN_TYPE(repeats_a_snapshot, .input = node_3_has_no_entries,
             .outputs = repeat_snapshot);
 
-Test(missed_causes, an_exchange_is_told_with_its_requests_and_answers)
+Test(missed_causes, an_exchange_is_reported_with_its_requests_and_answers)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '300ms', 'raft': {'check_quorum': false}, "
@@ -531,7 +531,7 @@ static void drop_timer(struct broken_node *self, const struct sim_input *input)
 extern const struct broken_type broken_sets_no_timer;
 BROKEN_TYPE(sets_no_timer, .options = wait_for_an_hour, .outputs = drop_timer);
 
-Test(missed_causes, timers_that_start_no_campaign_are_told)
+Test(missed_causes, timers_that_start_no_campaign_are_reported)
 {
     static const struct tale tales[] = {
         {.body = "'duration': '500ms', 'expect': {'leader_within': '500ms', "

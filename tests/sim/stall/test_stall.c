@@ -189,7 +189,7 @@ Test(stall, each_kind_of_cause_has_words)
 }
 
 /* The reason is the same wherever a report speaks of the wait. */
-Test(stall, a_wait_that_outlasts_its_window_is_told_as_a_whole)
+Test(stall, a_wait_that_outlasts_its_window_is_reported_as_a_whole)
 {
     static const struct {
         const char *fault;
@@ -235,8 +235,8 @@ Test(stall, time_without_a_leader_is_of_the_whole_wait_however_many_faults)
 }
 
 /* Describes what was in the way of the first unmet expectation. */
-static void tell_first(const char *text, const struct sim_node_type *type,
-                       uint64_t seed, char words[SIM_OBSTACLE_SIZE])
+static void report_first(const char *text, const struct sim_node_type *type,
+                         uint64_t seed, char words[SIM_OBSTACLE_SIZE])
 {
     struct sim_scenario *scenario = harness_parse(text, seed);
     struct sim_options options = {.seed = seed,
@@ -274,7 +274,7 @@ Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
         char words[SIM_OBSTACLE_SIZE];
         snprintf(text, sizeof text,
                  "{'description': 'd', 'duration': '2s', %s}", cases[i].rest);
-        tell_first(text, &type, 1, words);
+        report_first(text, &type, 1, words);
         cr_expect_not_null(strstr(words, cases[i].said), "%s", words);
         cr_expect_null(strstr(words, cases[i].untrue), "%s", words);
     }
@@ -284,12 +284,13 @@ Test(stall, nothing_is_concluded_from_kinds_that_are_not_classified)
 Test(stall, a_leader_elected_in_the_last_step_leads_at_the_end)
 {
     char words[SIM_OBSTACLE_SIZE];
-    tell_first("{'description': 'd', 'duration': '3s', 'faults': ["
-               " {'at': '0s', 'expire_timer': 1},"
-               " {'at': '1s', 'crash': 'all', 'lost_writes': '900ms'},"
-               " {'after': '1ms', 'restart': 'all'},"
-               " {'after': '0s', 'expire_timer': 2}], 'expect': {'leader': 3}}",
-               &sim_raft_node_type, 1, words);
+    report_first(
+        "{'description': 'd', 'duration': '3s', 'faults': ["
+        " {'at': '0s', 'expire_timer': 1},"
+        " {'at': '1s', 'crash': 'all', 'lost_writes': '900ms'},"
+        " {'after': '1ms', 'restart': 'all'},"
+        " {'after': '0s', 'expire_timer': 2}], 'expect': {'leader': 3}}",
+        &sim_raft_node_type, 1, words);
     cr_expect_not_null(strstr(words, "node 2 was elected"), "%s", words);
 }
 
@@ -300,9 +301,9 @@ Test(stall, leaders_that_nothing_shows_are_not_said_to_be_missing)
     type.classify = NULL;
     type.inspect = NULL;
     type.shows = 0;
-    tell_first("{'description': 'd', 'duration': '1s', 'expect': "
-               "{'reads_at_least': 999, 'progress_within': 'never'}}",
-               &type, 1, words);
+    report_first("{'description': 'd', 'duration': '1s', 'expect': "
+                 "{'reads_at_least': 999, 'progress_within': 'never'}}",
+                 &type, 1, words);
     cr_expect_not_null(strstr(words, "were answered"), "%s", words);
     cr_expect_null(strstr(words, "no leader"), "%s", words);
 }
@@ -324,12 +325,12 @@ Test(stall, no_election_is_missed_in_no_time)
 Test(stall, a_state_machine_that_takes_time_is_named)
 {
     char words[SIM_OBSTACLE_SIZE];
-    tell_first("{'description': 'd', 'duration': '3s',"
-               " 'snapshots': {'every': 20, 'restore': '2s'}, 'faults': ["
-               "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'restart': 3},"
-               "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
-               "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
-               &sim_raft_node_type, 1, words);
+    report_first("{'description': 'd', 'duration': '3s',"
+                 " 'snapshots': {'every': 20, 'restore': '2s'}, 'faults': ["
+                 "{'at': '0s', 'expire_timer': 1}, {'at': '1s', 'restart': 3},"
+                 "{'at': '1s', 'crash': 2}], 'expect': {'during': ["
+                 "{'from': '1100ms', 'until': '2s', 'commits_at_least': 5}]}}",
+                 &sim_raft_node_type, 1, words);
     cr_expect(strstr(words, "3 waits for its state machine"), "%s", words);
     cr_expect(strstr(words, "host of node 3 was late by up to 2.0"), "%s",
               words);
