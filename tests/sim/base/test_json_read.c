@@ -1,4 +1,4 @@
-/* The reader of JSON, held against cJSON. */
+/* The reader of JSON, compared with cJSON. */
 #include "sim/base/json.h"
 
 #include <cjson/cJSON.h>

@@ -1,5 +1,6 @@
-/* A story is true as it is shown. These tests read the stories of many failures
- * as a person does, by their words, and hold them against the run. */
+/* An explanation is true as it is shown. These tests read the explanations of
+ * many failures as a person does, by their text, and compare them with the run.
+ */
 #include <criterion/criterion.h>
 #include <ctype.h>
 #include <inttypes.h>

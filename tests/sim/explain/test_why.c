@@ -13,7 +13,7 @@
 
 #define MAX_WORDS 5u
 
-struct tale {
+struct diagnosis_case {
     const struct broken_type *type;
     const char *body;
     const char *words[MAX_WORDS]; /* parts of the lines, in their order */
@@ -31,7 +31,7 @@ struct tale {
     "'faults': [{'at': '0s', 'expire_timer': 1},"                              \
     "           {'at': '1s', 'isolate': 1}, {'at': '1s', 'expire_timer': 3}]"
 
-static const struct tale tales[] = {
+static const struct diagnosis_case cases[] = {
     {&broken_counts_refusals,
      BROKEN_STAGE ", 'faults': [{'at': '10ms', 'expire_timer': [1, 2]}]",
      {"campaigns in term 1",
@@ -106,44 +106,44 @@ static const struct tale tales[] = {
 
 /* The words come in lines that follow each other, or in one. */
 static void expect_words(const struct sim_why_story *story,
-                         const struct tale *tale)
+                         const struct diagnosis_case *expected)
 {
     size_t line = 0;
-    for (size_t i = 0; i < MAX_WORDS && tale->words[i] != NULL; i++) {
+    for (size_t i = 0; i < MAX_WORDS && expected->words[i] != NULL; i++) {
         while (line < story->n_lines &&
-               strstr(story->lines[line].text, tale->words[i]) == NULL) {
+               strstr(story->lines[line].text, expected->words[i]) == NULL) {
             line++;
         }
         cr_assert_lt(line, story->n_lines, "%s: no line with '%s'",
-                     tale->type->base.name, tale->words[i]);
+                     expected->type->base.name, expected->words[i]);
         line++;
     }
 }
 
 Test(why, a_story_names_the_step_that_is_wrong)
 {
-    for (size_t i = 0; i < sizeof tales / sizeof *tales; i++) {
-        const struct tale *tale = &tales[i];
-        const char *name = tale->type->base.name;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct diagnosis_case *expected = &cases[i];
+        const char *name = expected->type->base.name;
         struct reported reported =
-            why_reported(tale->body, &tale->type->base, 1, 24);
+            why_reported(expected->body, &expected->type->base, 1, 24);
         const struct sim_why_story *story = &reported.story;
         cr_assert(reported.reported && story->reported, "%s", name);
         cr_assert_leq(story->n_lines, 24, "%s", name);
-        expect_words(story, tale);
-        cr_assert_eq(story->has_breach, tale->breach != NULL, "%s: %s", name,
-                     story->breach.text);
-        if (tale->breach != NULL) {
+        expect_words(story, expected);
+        cr_assert_eq(story->has_breach, expected->breach != NULL, "%s: %s",
+                     name, story->breach.text);
+        if (expected->breach != NULL) {
             cr_assert(story->breach_on_path, "%s", name);
-            cr_assert_not_null(strstr(story->breach.text, tale->breach),
+            cr_assert_not_null(strstr(story->breach.text, expected->breach),
                                "%s: %s", name, story->breach.text);
-            const struct sim_why_line *line = why_line(story, tale->breach);
+            const struct sim_why_line *line = why_line(story, expected->breach);
             cr_assert(line != NULL && line->breach, "%s", name);
         }
-        cr_assert_eq(story->rule != NULL, tale->rule != NULL, "%s", name);
-        if (tale->rule != NULL) {
-            cr_assert_not_null(strstr(story->rule, tale->rule), "%s: %s", name,
-                               story->rule);
+        cr_assert_eq(story->rule != NULL, expected->rule != NULL, "%s", name);
+        if (expected->rule != NULL) {
+            cr_assert_not_null(strstr(story->rule, expected->rule), "%s: %s",
+                               name, story->rule);
         }
         sim_why_story_free(&reported.story);
     }

@@ -1,5 +1,5 @@
 /* The shipped swarms against the table of keys: together they draw each key
- * over its range and use each word, or `excuses` says why not. */
+ * over its range and use each word, or `exemptions` says why not. */
 #include <criterion/criterion.h>
 #include <glob.h>
 #include <stdio.h>

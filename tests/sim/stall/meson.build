@@ -1,6 +1,6 @@
 units += {'sim_stall': files(
-  'tales.c',
-  'test_missed.c',
-  'test_missed_causes.c',
+  'diagnosis_cases.c',
+  'test_symptoms.c',
+  'test_causes.c',
   'test_stall.c',
 )}

@@ -5,7 +5,7 @@
 
 #include "sim/explain/cause_text.h"
 #include "sim/run/internal.h"
-#include "tests/sim/stall/tales.h"
+#include "tests/sim/stall/diagnosis_cases.h"
 #include "tests/support/effort.h"
 #include "tests/support/sim_harness.h"
 

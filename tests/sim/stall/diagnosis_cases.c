@@ -1,4 +1,4 @@
-#include "tests/sim/stall/tales.h"
+#include "tests/sim/stall/diagnosis_cases.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>
@@ -57,22 +57,23 @@ static bool has_words(const char *text, const char *words)
 
 /* The lines hold these words, in this order. */
 static void expect_lines(const struct sim_why_story *story,
-                         const struct tale *tale)
+                         const struct diagnosis_case *expected)
 {
     size_t found = 0;
     for (size_t i = 0; i < story->n_lines; i++) {
-        if (found < MAX_LINES && tale->lines[found] != NULL &&
-            has_words(story->lines[i].text, tale->lines[found])) {
+        if (found < MAX_LINES && expected->lines[found] != NULL &&
+            has_words(story->lines[i].text, expected->lines[found])) {
             found++;
         }
         cr_expect(i == 0 ||
                   story->lines[i - 1].time_us <= story->lines[i].time_us);
     }
-    if (found < MAX_LINES && tale->lines[found] != NULL) {
+    if (found < MAX_LINES && expected->lines[found] != NULL) {
         for (size_t i = 0; i < story->n_lines; i++) {
             fprintf(stderr, "  %s\n", story->lines[i].text);
         }
-        cr_expect(false, "%s: no line '%s'", tale->body, tale->lines[found]);
+        cr_expect(false, "%s: no line '%s'", expected->body,
+                  expected->lines[found]);
     }
 }
 
@@ -85,66 +86,67 @@ static void expect_words(const char *body, const char *text, const char *words)
 }
 
 static void expect_story(struct sim_simulation *simulation, uint32_t number,
-                         const struct tale *tale)
+                         const struct diagnosis_case *expected)
 {
     struct sim_why_story story;
     char text[SIM_OBSTACLE_SIZE];
     cr_assert(sim_simulation_tell_why(simulation, 24, &story) ||
                   sim_simulation_tell_missed(simulation, 24, &story),
-              "%s", tale->body);
+              "%s", expected->body);
     sim_simulation_tell_obstacle(simulation, number, text);
-    expect_words(tale->body, text, tale->words);
-    expect_words(tale->body, story.rule, tale->rule);
-    expect_lines(&story, tale);
+    expect_words(expected->body, text, expected->text);
+    expect_words(expected->body, story.rule, expected->rule);
+    expect_lines(&story, expected);
     sim_why_story_free(&story);
 }
 
 static bool has_causes(const struct sim_simulation *simulation, uint32_t number,
-                       const struct tale *tale)
+                       const struct diagnosis_case *expected)
 {
     struct sim_symptom symptom;
     struct sim_diagnosis diagnosis;
     size_t found = 0;
     sim_simulation_diagnose(simulation, number, &symptom, &diagnosis);
     for (size_t i = 0; i < diagnosis.count; i++) {
-        found += diagnosis.causes[i].kind == tale->causes[found];
-        cr_expect_neq(diagnosis.causes[i].kind, tale->never, "%s", tale->body);
+        found += diagnosis.causes[i].kind == expected->causes[found];
+        cr_expect_neq(diagnosis.causes[i].kind, expected->never, "%s",
+                      expected->body);
     }
-    return tale->causes[found] == SIM_CAUSE_NONE;
+    return expected->causes[found] == SIM_CAUSE_NONE;
 }
 
-static void expect_tale(const struct tale *tale)
+static void expect_tale(const struct diagnosis_case *expected)
 {
     char text[2048];
     uint32_t shown = 0;
     int size = snprintf(text, sizeof text, "{'description': 'For a test.', %s}",
-                        tale->body);
+                        expected->body);
     cr_assert(size > 0 && (size_t)size < sizeof text);
     for (unsigned seed = 1;
          seed <= effort(SEEDS) || (seed <= SEEDS && shown < 2); seed++) {
         struct sim_scenario *scenario = harness_parse(text, seed);
         struct sim_simulation *simulation =
-            run_type(scenario, tale->type, seed, true);
+            run_type(scenario, expected->type, seed, true);
         const struct sim_result *result = sim_simulation_result(simulation);
         uint32_t number = result->violated ? SIM_OBSTACLE_TO_PROGRESS : 0;
         if (result->verdict != SIM_VERDICT_AS_EXPECTED) {
-            bool has = has_causes(simulation, number, tale);
-            cr_expect(has || tale->by_chance, "%s: other causes with seed %u",
-                      tale->body, seed);
+            bool has = has_causes(simulation, number, expected);
+            cr_expect(has || expected->by_chance,
+                      "%s: other causes with seed %u", expected->body, seed);
             shown += has;
         }
         if (seed == 1) {
-            expect_story(simulation, number, tale);
+            expect_story(simulation, number, expected);
         }
         sim_simulation_free(simulation);
         sim_scenario_free(scenario);
     }
-    cr_expect_geq(shown, 2, "%s", tale->body);
+    cr_expect_geq(shown, 2, "%s", expected->body);
 }
 
-void expect_tales(const struct tale *tales, size_t count)
+void expect_cases(const struct diagnosis_case *cases, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        expect_tale(&tales[i]);
+        expect_tale(&cases[i]);
     }
 }

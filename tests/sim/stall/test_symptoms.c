@@ -1,17 +1,17 @@
-/* What did not happen, or too late, is told with what was in the way. */
+/* Each kind of symptom is diagnosed with its causes. */
 #include <criterion/criterion.h>
 
-#include "tests/sim/stall/tales.h"
+#include "tests/sim/stall/diagnosis_cases.h"
 
 Test(missed, no_majority_works)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'nodes': 5, 'faults': [{'at': '2s', "
                  "'crash': [3, 4, 5], 'for': '2s'}], 'expect': {'during': "
                  "[{'from': '2s', 'until': '4s', 'commits_at_least': 50}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "no majority of the voters was working and connected from "
-                  "2.000000 s to 4.000000 s: 3, 4, 5 are down",
+         .text = "no majority of the voters was working and connected from "
+                 "2.000000 s to 4.000000 s: 3, 4, 5 are down",
          .rule = "a majority of the voters (paper, 5.2 and 5.3)",
          .lines = {"crash: node 3", "leads, but nothing is committed until",
                    "of term 1: it has not heard from a majority",
@@ -21,7 +21,7 @@ Test(missed, no_majority_works)
                  "{'during': [{'from': '2s', 'until': '4s', "
                  "'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "the network is split into 1, 2 | 3, 4 | 5",
+         .text = "the network is split into 1, 2 | 3, 4 | 5",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"split into 1, 2 | 3, 4 | 5",
                    "none from 1, 2, 5 (the link is cut)"}},
@@ -30,17 +30,17 @@ Test(missed, no_majority_works)
              "'followers', 'hangs': true}, 'for': '2s'}], 'expect': {'during': "
              "[{'from': '2.1s', 'until': '4s', 'commits_at_least': 50}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "2, 3 have disks that hang",
+         .text = "2, 3 have disks that hang",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"disk: 2 3", "nothing is committed until 4.000000 s: 2, 3 "
                                 "have disks that hang"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, a_leader_waits_in_vain)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
              "'leader', 'hangs': true}, 'for': '2s'}], 'expect': {'during': "
@@ -48,7 +48,7 @@ Test(missed, a_leader_waits_in_vain)
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_CLIENTS_TIMED_OUT,
                     SIM_CAUSE_FAULTS_MEANWHILE},
          .by_chance = true,
-         .words = "; meanwhile, 1 has a disk that hangs",
+         .text = "; meanwhile, 1 has a disk that hangs",
          .lines = {"becomes leader of term 1", "disk: 1"}},
         {.body = "'duration': '6s', 'raft': {'check_quorum': false}, 'faults': "
                  "[{'at': '2s', 'cut': {'from': 'rest', 'to': 'leader'}, "
@@ -57,8 +57,8 @@ Test(missed, a_leader_waits_in_vain)
          .causes = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_FAULTS,
                     SIM_CAUSE_SILENT_SINCE},
          .by_chance = true,
-         .words = "node 1 leads, but nothing is committed until 4.000000 s: no "
-                  "message passes from 2, 3 to 1",
+         .text = "node 1 leads, but nothing is committed until 4.000000 s: no "
+                 "message passes from 2, 3 to 1",
          .lines = {"becomes leader of term 1",
                    "cut: ", "no answer from 2, 3 since #"}},
         {.body = "'duration': '6s', 'raft': {'check_quorum': false}, 'faults': "
@@ -67,16 +67,16 @@ Test(missed, a_leader_waits_in_vain)
                  "'4s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_LEADER_HEARD, SIM_CAUSE_FAULTS_MEANWHILE,
                     SIM_CAUSE_NO_CHECK_QUORUM},
-         .words = "after 2.000000 s, no node campaigned, because 2, 3 heard "
-                  "from node 1, which led; meanwhile, no message passes from "
-                  "2, 3 to 1; without \"check_quorum\", node 1 goes on leading "
-                  "although it does not hear from a majority",
+         .text = "after 2.000000 s, no node campaigned, because 2, 3 heard "
+                 "from node 1, which led; meanwhile, no message passes from "
+                 "2, 3 to 1; without \"check_quorum\", node 1 goes on leading "
+                 "although it does not hear from a majority",
          .lines = {"becomes leader of term 1", "cut: "}},
         {.body = "'duration': '5s', 'workload': {'clients': 1, 'rate': "
                  "'60/s'}, 'expect': {'commits_at_least': 400}",
          .causes = {SIM_CAUSE_FEW_COMMANDS, SIM_CAUSE_COMMIT_TIME},
-         .words = "leaders were asked for # new entries in that time (reads "
-                  "need none), and # were committed",
+         .text = "leaders were asked for # new entries in that time (reads "
+                 "need none), and # were committed",
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '5s', 'workload': {'clients': 1, 'rate': '60/s', "
@@ -84,7 +84,7 @@ Test(missed, a_leader_waits_in_vain)
          .causes = {SIM_CAUSE_FEW_COMMANDS, SIM_CAUSE_COMMIT_TIME,
                     SIM_CAUSE_FEW_READS},
          .by_chance = true,
-         .words =
+         .text =
              "servers were asked for # reads in that time, and # were answered",
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '5s', 'workload': {'operations': {'read': 1}}, "
@@ -92,49 +92,49 @@ Test(missed, a_leader_waits_in_vain)
                  "'expect': {'during': [{'from': '1.5s', 'until': '3.5s', "
                  "'reads_at_least': 20}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "2, 3 are down",
+         .text = "2, 3 are down",
          .rule = "a majority of the voters",
          .lines = {"crash: node 2", "steps down as leader",
                    "none from 2, 3 (down)"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Clients that wait for answers ask for no more: the reason is what they wait
  * for, not that they ask for too little. */
 Test(missed, answers_are_slow)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'network': {'drop': '35%'}, 'expect': {'commits_at_least': 400}",
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_MESSAGES_LOST},
-         .words = "#% of the messages between nodes were lost",
+         .text = "#% of the messages between nodes were lost",
          .lines = {"becomes leader of term 1"}},
         {.body = "'network': {'delay': '30ms'}, 'expect': {'answers_at_least': "
                  "400}",
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_WRITE_TIME},
-         .words = "a message between nodes took 0.030000 s on average",
+         .text = "a message between nodes took 0.030000 s on average",
          .lines = {"becomes leader of term 1"}},
         {.body = "'disk': {'fsync': '50ms'}, 'workload': {'operations': "
                  "{'set': 1}}, 'expect': {'commits_at_least': 400}",
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_WRITE_TIME},
-         .words = "storing an entry took # s on nodes 1, 2, 3",
+         .text = "storing an entry took # s on nodes 1, 2, 3",
          .lines = {"becomes leader of term 1"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, elections_fail)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '2s', 'raft': {'pre_vote': false}, 'network': "
                  "{'messages': [{'kind': 'vote_response', 'number': 1, 'lost': "
                  "true}]}, 'expect': {'leader_within': '300ms'}",
          .causes = {SIM_CAUSE_LOST_ROUND, SIM_CAUSE_LOSSY_RULE},
          .by_chance = true,
-         .words = "none from 2, 3 (the answer is lost)",
+         .text = "none from 2, 3 (the answer is lost)",
          .lines =
              {"campaigns in term 1 and loses: votes from 1 (1 of 3 voters)",
               "becomes leader of term"}},
@@ -143,7 +143,7 @@ Test(missed, elections_fail)
                  "'cut': {'from': 2, 'to': 3}}], 'expect': {'during': "
                  "[{'from': '2s', 'until': '4s', 'leader_within': '500ms'}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "1 is down; no message passes from 2 to 3",
+         .text = "1 is down; no message passes from 2 to 3",
          .rule = "majority",
          .lines = {"crash: node 1",
                    "from 2 (the log there is more up-to-date)"}},
@@ -152,23 +152,23 @@ Test(missed, elections_fail)
                  "'1.1s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_NO_TIMEOUT, SIM_CAUSE_FAULTS_MEANWHILE,
                     SIM_CAUSE_NEXT_CAMPAIGN},
-         .words =
+         .text =
              "meanwhile, 1 is down; the next node to campaign was 3, at # s",
          .lines = {"crash: node 1", "becomes leader of term 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, voters_ignore_a_node_that_hears_no_leader)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'raft': {'pre_vote': false}, 'faults': "
                  "[{'at': '2s', 'cut': {'from': [1, 2], 'to': 3}, 'for': "
                  "'3s'}], 'expect': {'during': [{'from': '2s', 'until': '5s', "
                  "'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
-         .words = "# of # election rounds failed, most because voters still "
-                  "heard from a leader",
+         .text = "# of # election rounds failed, most because voters still "
+                 "heard from a leader",
          .rule = "A server that hears from a leader refuses its vote",
          .lines = {"campaigns in term 2 and loses: votes from 3 (1 of 3 "
                    "voters); none from 1, 2 (has a leader)"}},
@@ -176,23 +176,23 @@ Test(missed, voters_ignore_a_node_that_hears_no_leader)
                  "[1, 2], 'to': 3}, 'for': '3s'}], 'expect': {'during': "
                  "[{'from': '2s', 'until': '5s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
-         .words = "# of # election rounds failed, most because the candidates' "
-                  "logs were behind those of the voters",
+         .text = "# of # election rounds failed, most because the candidates' "
+                 "logs were behind those of the voters",
          .rule = "refuses its vote to a candidate whose log",
          .lines = {"asks for pre-votes for term 2 and loses"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Its own text says why it waited; only what kept a leader away is added. */
 Test(missed, an_operation_waits)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': 'leader', "
                  "'for': '3s'}], 'expect': {'answered_within': '200ms'}",
          .causes = {SIM_CAUSE_LATE_RESPONSES},
-         .words = "why they all waited: 9 because servers were down, 1 because "
-                  "there was no leader",
+         .text = "why they all waited: 9 because servers were down, 1 because "
+                 "there was no leader",
          .lines = {"crash: node 1", "becomes leader of term 2",
                    "restart: node 1"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
@@ -202,23 +202,22 @@ Test(missed, an_operation_waits)
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': [2, 3], "
                  "'for': '2s'}], 'expect': {'answered_within': '1s'}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words =
-             "no majority of the voters was working and connected from 2.0",
+         .text = "no majority of the voters was working and connected from 2.0",
          .rule = "a majority of the voters",
          .lines = {"crash: node 2", "none from 2, 3 (down)"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, too_many_leaders_terms_and_commits)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': 'leader', "
                  "'for': '1s'}], 'expect': {'terms_at_most': 1}",
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_FAULTS_MEANWHILE},
-         .words = "node 2 campaigned in term 2 at # s; it had last heard from "
-                  "leader 1 at # s",
+         .text = "node 2 campaigned in term 2 at # s; it had last heard from "
+                 "leader 1 at # s",
          .lines = {"crash: node 1, leader of term 1",
                    "becomes leader of term 2"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
@@ -226,28 +225,28 @@ Test(missed, too_many_leaders_terms_and_commits)
                  "{'elections_at_most': 1}",
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_TRANSFER_CAMPAIGN,
                     SIM_CAUSE_FAULTS_MEANWHILE},
-         .words = "node 2 campaigned in term 2 at # s, because leader 1 told "
-                  "it to at # s; meanwhile, 1 has a disk that hangs",
+         .text = "node 2 campaigned in term 2 at # s, because leader 1 told "
+                 "it to at # s; meanwhile, 1 has a disk that hangs",
          .lines = {"disk: 1",
                    "steps down as leader of term 1 and tells 2 to campaign: "
                    "its disk has finished no write since 1.96",
                    "becomes leader of term 2"}},
         {.body = "'duration': '2s', 'expect': {'commits_at_most': 1}",
          .causes = {SIM_CAUSE_EXTRA_COMMIT},
-         .words = "the first too many: at 0.",
+         .text = "the first too many: at 0.",
          .lines = {"becomes leader of term 1"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, another_leader_other_members_and_logs)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '4s', 'nodes': 3, 'faults': [{'at': '2s', "
                  "'remove': 'leader'}], 'expect': {'leader': 1}",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_HANDED_OVER},
          .by_chance = true,
-         .words = "node 2 was elected at # s and still led at 4.000000 s",
+         .text = "node 2 was elected at # s and still led at 4.000000 s",
          .lines = {"request: remove 1", "(members 2, 3)",
                    "it is no longer a voter (dissertation, 4.2.2)",
                    "becomes leader of term 2"}},
@@ -257,7 +256,7 @@ Test(missed, another_leader_other_members_and_logs)
              "4, 'optional': true}], 'expect': {'voters': [1, 2, 3, 4]}",
          .causes = {SIM_CAUSE_LAST_CHANGE, SIM_CAUSE_LOG_END,
                     SIM_CAUSE_FAULTS_AT_END},
-         .words = "the network is split into 1, 2, 3 | 4",
+         .text = "the network is split into 1, 2, 3 | 4",
          .lines = {"isolate: 4", "request: add 4 as voter", "learner 4"}},
         {.body =
              "'duration': '2s', 'workload': {'clients': 0}, 'initial': "
@@ -265,48 +264,48 @@ Test(missed, another_leader_other_members_and_logs)
              "3, 'log': [1, 1, 3]}, {'node': 3, 'term': 3, 'log': [1, 1, 3]}], "
              "'expect': {'log': [{'node': 1, 'begins_with': [1, 1, 2]}]}",
          .causes = {SIM_CAUSE_HAS_ENTRY, SIM_CAUSE_FROM_LEADER},
-         .words = "node 1 has had entry 3 of term 3 since # s, from leader 2",
+         .text = "node 1 has had entry 3 of term 3 since # s, from leader 2",
          .lines = {"(the log there is more up-to-date)",
                    "becomes leader of term 4"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, what_only_counts_report)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '1s', 'expect': {'snapshots_at_least': 1}",
          .causes = {SIM_CAUSE_SNAPSHOTS_OFF},
-         .words = "the scenario sets no \"snapshots\""},
+         .text = "the scenario sets no \"snapshots\""},
         {.body = "'duration': '1s', 'faults': [{'at': '500ms', 'restart': 1}], "
                  "'expect': {'torn_records_at_least': 1}",
          .causes = {SIM_CAUSE_FEW_TORN_RECORDS},
-         .words = "(crashes in this run: 1, restarts: 1)"},
+         .text = "(crashes in this run: 1, restarts: 1)"},
         {.body = "'duration': '2s', 'faults': [{'at': '1s', 'corrupt': 2}, "
                  "{'at': '1.2s', 'restart': 2}], 'expect': {'log': [{'node': "
                  "2, 'begins_with': [1]}]}",
          .causes = {SIM_CAUSE_REFUSED_START},
-         .words = "node 2 refused to start from its corrupted disk"},
+         .text = "node 2 refused to start from its corrupted disk"},
         {.body = "'duration': '1s', 'expect': {'write_errors_at_least': 1}",
          .causes = {SIM_CAUSE_FEW_WRITE_ERRORS},
-         .words = "writes fail only by \"fsync_errors\" or by a fault of a "
-                  "disk (failed writes in this run: 0)"},
+         .text = "writes fail only by \"fsync_errors\" or by a fault of a "
+                 "disk (failed writes in this run: 0)"},
         {.body = "'duration': '1s', 'expect': {'violation': 'linearizability'}",
          .causes = {SIM_CAUSE_PROPERTY_HELD},
-         .words = "the property held each time that it was evaluated"},
+         .text = "the property held each time that it was evaluated"},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, progress)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'nodes': 4, 'duration': '3s', 'raft': {'election_timeout': "
                  "['150ms', '151ms'], 'pre_vote': false}, 'network': {'delay': "
                  "'10ms'}",
          .causes = {SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
-         .words = "# of # election rounds failed, most because votes were "
-                  "split between candidates",
+         .text = "# of # election rounds failed, most because votes were "
+                 "split between candidates",
          .rule =
              "Candidates that campaign at the same time can split the votes",
          .lines = {"none from 1, 2, 4 (voted for another candidate); the same ",
@@ -314,25 +313,24 @@ Test(missed, progress)
         {.body = "'duration': '3s', 'disk': {'fsync': '400ms'}, 'expect': "
                  "{'progress_within': '3s'}",
          .causes = {SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
-         .words =
-             "disks took longer to store a vote than the candidates waited",
+         .text = "disks took longer to store a vote than the candidates waited",
          .rule =
              "Votes have to be stored before they are sent (paper, Figure 2)",
          .lines = {"(the disk is too slow)"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Only what waited, and had the time, is told as missing. */
 Test(missed, nothing_is_expected_too_soon)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '250ms', 'network': {'delay': '100ms'}, 'expect': "
              "{'elections_at_least': 1, 'progress_within': 'never'}",
          .causes = {SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
          .by_chance = true,
-         .words = "none from 1, 3 (no answer yet when the run ended)",
+         .text = "none from 1, 3 (no answer yet when the run ended)",
          .lines = {"none from 2, 3 (no answer yet when the run ended)"}},
         {.body =
              "'duration': '4s', 'workload': {'clients': 0}, 'faults': [{'at': "
@@ -341,8 +339,8 @@ Test(missed, nothing_is_expected_too_soon)
              "[{'from': '500ms', 'until': '1.2s', 'commits_at_least': 5}]}",
          .causes = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_FAULTS,
                     SIM_CAUSE_SILENT_SINCE},
-         .words = "at # s, node 1 leads, but nothing is committed until # s: "
-                  "the network is split into 1 | 2, 3",
+         .text = "at # s, node 1 leads, but nothing is committed until # s: "
+                 "the network is split into 1 | 2, 3",
          .lines = {"isolate: 1", "leads, but nothing is committed until 1.1"}},
         {.body = "'duration': '4s', 'raft': {'election_timeout': ['500ms', "
                  "'600ms']}, 'faults': [{'at': '2s', 'crash': 'leader', 'for': "
@@ -350,43 +348,43 @@ Test(missed, nothing_is_expected_too_soon)
                  "'new_leader_within': '200ms'}]}",
          .causes = {SIM_CAUSE_NO_TIMEOUT, SIM_CAUSE_FAULTS_MEANWHILE,
                     SIM_CAUSE_NEXT_CAMPAIGN},
-         .words = "the next node to campaign was 2, at # s",
+         .text = "the next node to campaign was 2, at # s",
          .lines = {"leader of term 1", "becomes leader of term 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* A leader that removes itself leads until that is committed. */
 Test(missed, a_removal_that_is_not_committed_removes_nobody)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '4s', 'faults': [{'at': '2s', 'partition': [[1], "
                  "[2], [3]], 'for': '1s'}, {'at': '2.01s', 'remove': 1, "
                  "'optional': true}], 'expect': {'during': [{'from': '2s', "
                  "'until': '3s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "the network is split into 1 | 2 | 3",
+         .text = "the network is split into 1 | 2 | 3",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"steps down as leader of term 1: it has not heard from a "
                    "majority"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* A node that lacks the change counts by the members before it, and is refused
  * by those that have it. */
 Test(missed, a_change_of_the_members_takes_the_majority)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'nodes': 5, 'faults': [{'at': '1s', "
                  "'crash': [4, 5], 'for': '4s'}, {'at': '2s', 'remove': 3, "
                  "'optional': true}], 'expect': {'during': [{'from': '1.5s', "
                  "'until': '4.5s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS,
                     SIM_CAUSE_VOTERS_REMOVED},
-         .words = "no majority of the voters was working and connected from "
-                  "2.000000 s to 4.500000 s: 4, 5 are down; after the removal "
-                  "of 3 at 2.000000 s, the voters were 1, 2, 4, 5",
+         .text = "no majority of the voters was working and connected from "
+                 "2.000000 s to 4.500000 s: 4, 5 are down; after the removal "
+                 "of 3 at 2.000000 s, the voters were 1, 2, 4, 5",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"request: remove 3", "(members 1, 2, 4, 5)"}},
         {.body =
@@ -396,8 +394,8 @@ Test(missed, a_change_of_the_members_takes_the_majority)
              "[{'from': '3s', 'until': '5s', 'commits_at_least': 50}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS,
                     SIM_CAUSE_VOTERS_ADDED},
-         .words = "after the addition of 4 at 2.020000 s, the voters were 1, "
-                  "2, 3, 4",
+         .text = "after the addition of 4 at 2.020000 s, the voters were 1, "
+                 "2, 3, 4",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"crash: node 3", "crash: node 4"}},
         {.body = "'duration': '4s', 'faults': [{'at': '2s', 'isolate': 1, "
@@ -407,17 +405,17 @@ Test(missed, a_change_of_the_members_takes_the_majority)
          .causes = {SIM_CAUSE_NO_TIMEOUT, SIM_CAUSE_FAULTS_MEANWHILE,
                     SIM_CAUSE_NEXT_CAMPAIGN},
          .by_chance = true,
-         .words = "the next node to campaign was 2, at # s",
+         .text = "the next node to campaign was 2, at # s",
          .lines = {"(members 1, 3)", "becomes leader of term 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Clients that wait ask for less, and a leader whose entries are rejected gets
  * answers. */
 Test(missed, what_slows_commits_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'disk': {'nodes': "
                  "'followers', 'fsync': '400ms'}, 'for': '2s'}], 'expect': "
                  "{'during': [{'from': '2s', 'until': '4s', "
@@ -425,7 +423,7 @@ Test(missed, what_slows_commits_is_reported)
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_WRITE_TIME, SIM_CAUSE_CLIENTS_TIMED_OUT,
                     SIM_CAUSE_FAULTS_MEANWHILE},
-         .words = "meanwhile, 2, 3 have disks that are slow or fail",
+         .text = "meanwhile, 2, 3 have disks that are slow or fail",
          .lines = {"disk: 2 3 (/faults/0), until 4.000000 s: storing an "
                    "entry takes 0."}},
         {.body = "'duration': '6s', 'nodes': 4, 'faults': [{'at': '2s', "
@@ -433,23 +431,23 @@ Test(missed, what_slows_commits_is_reported)
                  "{'during': [{'from': '2s', 'until': '5s', 'reads_at_least': "
                  "10}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "the network is split into 1, 2 | 3, 4",
+         .text = "the network is split into 1, 2 | 3, 4",
          .rule = "(paper, 5.2 and 5.3)",
          .lines = {"leads, but nothing is committed or read until 2.5"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'crash': [2, 3], "
                  "'lost_writes': 'all', 'for': '300ms'}]",
          .causes = {SIM_CAUSE_NO_COMMITS, SIM_CAUSE_REJECTING},
-         .words = "; its entries are rejected by 2, 3",
+         .text = "; its entries are rejected by 2, 3",
          .rule = "so no server is to blame if a disk loses it",
          .lines = {"lost writes: the disk of node 2", "restart: node 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* A voter can answer the leader, and still be of no use to it. */
 Test(missed, a_voter_that_gets_nothing_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '9s', 'snapshots': {'every': 50}, 'raft': "
                  "{'check_quorum': false}, 'network': {'links': [{'from': 1, "
                  "'to': 3, 'bandwidth': '30KB/s'}]}, 'workload': {'clients': "
@@ -462,8 +460,8 @@ Test(missed, a_voter_that_gets_nothing_is_reported)
                     SIM_CAUSE_SILENT_SINCE, SIM_CAUSE_LOG_STUCK,
                     SIM_CAUSE_SNAPSHOT_INCOMPLETE},
          .by_chance = true,
-         .words = "leader 1 began to send node 3 a snapshot up to entry 50 at "
-                  "# s, and it was not complete there at 8.900000 s",
+         .text = "leader 1 began to send node 3 a snapshot up to entry 50 at "
+                 "# s, and it was not complete there at 8.900000 s",
          .lines = {"crash: node 2"}},
         /* This one has all that there is. */
         {.body = "'nodes': 5, 'duration': '4s', 'raft': {'check_quorum': "
@@ -474,14 +472,14 @@ Test(missed, a_voter_that_gets_nothing_is_reported)
                  "'until': '3900ms', 'reads_at_least': 5000}]}",
          .causes = {SIM_CAUSE_NO_READS, SIM_CAUSE_SILENT_SINCE},
          .never = SIM_CAUSE_LOG_STUCK,
-         .words = "no answer from 3, 4, 5 since "},
+         .text = "no answer from 3, 4, 5 since "},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, no_election_was_due)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'raft': {'election_timeout': ['2s', "
                  "'3s']}, 'faults': [{'at': '2s', 'crash': 'leader', 'for': "
                  "'500ms'}], 'expect': {'during': [{'from': '2s', 'until': "
@@ -489,25 +487,25 @@ Test(missed, no_election_was_due)
          .causes = {SIM_CAUSE_LEADERLESS, SIM_CAUSE_NO_TIMEOUT,
                     SIM_CAUSE_NEXT_CAMPAIGN},
          .by_chance = true,
-         .words = "no election timeout expired from # s to # s "
-                  "(\"election_timeout\" is 2s to 3s)",
+         .text = "no election timeout expired from # s to # s "
+                 "(\"election_timeout\" is 2s to 3s)",
          .lines = {"crash: node 1, leader of term 1",
                    "becomes leader of term 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, a_leader_has_nothing_to_do)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'isolate': 3, "
                  "'for': '2s'}, {'at': '2.1s', 'transfer': 3, 'optional': "
                  "true}], 'expect': {'during': [{'from': '2.1s', 'until': "
                  "'2.4s', 'commits_at_least': 15}]}",
          .causes = {SIM_CAUSE_PUTS_OFF, SIM_CAUSE_TRANSFERRING},
          .by_chance = true,
-         .words = "node 1 leads, but puts off all commands until 2.400000 s, "
-                  "because it is to transfer its leadership to 3",
+         .text = "node 1 leads, but puts off all commands until 2.400000 s, "
+                 "because it is to transfer its leadership to 3",
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '6s', 'faults': [{'at': '2s', 'cut': {'from': "
                  "'clients', 'to': 'leader', 'both_ways': true}, 'for': "
@@ -515,76 +513,76 @@ Test(missed, a_leader_has_nothing_to_do)
                  "'commits_at_least': 100}]}",
          .causes = {SIM_CAUSE_NO_REQUESTS, SIM_CAUSE_NO_CLIENTS},
          .by_chance = true,
-         .words = "reaches it until 4.000000 s: it is cut off from clients",
+         .text = "reaches it until 4.000000 s: it is cut off from clients",
          .lines = {"cut: clients"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Only what is so of the whole time is said of it. */
 Test(missed, a_leader_is_reported_since_it_leads)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '5s', 'faults': [{'at': '1s', 'crash': 'a "
                  "follower'}, {'at': '2s', 'crash': 'crashed', 'for': '1s'}], "
                  "'expect': {'elections_at_least': 2}",
          .causes = {SIM_CAUSE_LEADER_HEARD, SIM_CAUSE_FAULTS_MEANWHILE},
          .by_chance = true,
-         .words = "after # s, no node campaigned, because 3 heard from node 1, "
-                  "which led; meanwhile, 2 is down",
+         .text = "after # s, no node campaigned, because 3 heard from node 1, "
+                 "which led; meanwhile, 2 is down",
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '6s', 'nodes': 5, 'faults': [{'at': '2s', "
                  "'partition': [[1, 2, 'clients'], [3, 4, 5]], 'for': '3s'}], "
                  "'expect': {'during': [{'from': '2500ms', 'until': '5s', "
                  "'answers_at_least': 20}]}",
          .causes = {SIM_CAUSE_NO_REQUESTS, SIM_CAUSE_NO_CLIENTS},
-         .words = "at 2.500000 s, node 5 leads, and no client's request "
-                  "reaches it until 5.000000 s: it is cut off from clients",
+         .text = "at 2.500000 s, node 5 leads, and no client's request "
+                 "reaches it until 5.000000 s: it is cut off from clients",
          .lines = {"split into 1, 2 | 3, 4, 5; no client reaches 3, 4, 5",
                    "steps down as leader of term 1: it has not heard from a "
                    "majority"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* Each node is named with its own time, or with none. */
 Test(missed, who_never_answered_is_reported_apart)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'nodes': 5, 'duration': '8s', 'faults': [{'at': '2s', 'crash': "
              "1, 'for': '4s'}, {'at': '2500ms', 'crash': 2, 'for': '3s'}, "
              "{'at': '3s', 'crash': 5, 'for': '2s'}], 'expect': {'during': "
              "[{'from': '3s', 'until': '5s', 'answers_at_least': 50}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS},
-         .words = "1, 2, 5 are down",
+         .text = "1, 2, 5 are down",
          .rule = "majority",
          .lines = {"; no answer from 5 since # s; no answer ever from 1, 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* A removal long before is told if the members still are those. */
 Test(missed, the_last_change_of_the_members_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'nodes': 5, 'duration': '8s', 'faults': [{'at': '1s', "
                  "'remove': [3, 4, 5]}, {'after': '1s', 'crash': 2, 'for': "
                  "'3s'}], 'expect': {'during': [{'from': '3s', 'until': '4s', "
                  "'commits_at_least': 10}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_FAULTS,
                     SIM_CAUSE_VOTERS_REMOVED},
-         .words = "after the removal of 3, 4, 5 at ",
+         .text = "after the removal of 3, 4, 5 at ",
          .rule = "majority",
          .lines = {"(members 1, 2)", "crash: node 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* The report says why that node does not lead, not that another one does. */
 Test(missed, what_keeps_a_node_from_leading_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '8s', 'faults': [{'at': '0s', 'expire_timer': 1}, "
              "{'at': '1s', 'pause': 3}, "
@@ -592,15 +590,15 @@ Test(missed, what_keeps_a_node_from_leading_is_reported)
              "{'leader_elected': 3}, 'crash': 3}]",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_FAULTS_AT_END,
                     SIM_CAUSE_NEVER_CAMPAIGNED, SIM_CAUSE_TRANSFER_FAILED},
-         .words = " and still led at 8.000000 s; at the end, 3 is paused; node "
-                  "3 never campaigned",
+         .text = " and still led at 8.000000 s; at the end, 3 is paused; node "
+                 "3 never campaigned",
          .lines = {"pause: node 3", "request: transfer 3"}},
         {.body = "'duration': '10s', 'members': [1, 2, {'node': 3, 'priority': "
                  "9}], 'faults': [{'at': '0s', 'cut': {'from': 'all', 'to': "
                  "3}, 'for': '10s'}], 'expect': {'leader': 3}",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_FAULTS_AT_END,
                     SIM_CAUSE_LOST_ROUNDS, SIM_CAUSE_LOST_ROUND},
-         .words = "at the end, no message passes from 1 to 3",
+         .text = "at the end, no message passes from 1 to 3",
          .lines = {"cut: 1->3, 2->3"}},
         {.body =
              "'duration': '10s', 'members': [1, 2, {'node': 3, 'priority': "
@@ -609,50 +607,49 @@ Test(missed, what_keeps_a_node_from_leading_is_reported)
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_MESSAGES_LOST,
                     SIM_CAUSE_LOSSY_LINK, SIM_CAUSE_LOST_ROUNDS,
                     SIM_CAUSE_LOST_ROUND},
-         .words = "100% of the messages from node 1 to node 3 were lost",
+         .text = "100% of the messages from node 1 to node 3 were lost",
          .lines = {"elected by 1, 2 (2 of 3 voters)"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* The event that a step waits for is what did not happen. */
 Test(missed, a_step_that_waits_in_vain_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'faults': [{'when': {'committed': 2000}, "
                  "'crash': 1}]",
          .causes = {SIM_CAUSE_FEW_COMMANDS, SIM_CAUSE_COMMIT_TIME},
-         .words = "leaders were asked for # new entries in that time (reads "
-                  "need none), and # were committed",
+         .text = "leaders were asked for # new entries in that time (reads "
+                 "need none), and # were committed",
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '6s', 'faults': [{'at': '1s', 'crash': 2}, "
                  "{'when': {'stored': 200, 'node': 2}, 'crash': 1}], 'expect': "
                  "{'progress_within': 'never'}",
          .causes = {SIM_CAUSE_LOG_END, SIM_CAUSE_FAULTS_AT_END},
-         .words = "; at the end, 2 is down",
+         .text = "; at the end, 2 is down",
          .lines = {"crash: node 2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* A setting of the scenario is the cause, and is named. */
 Test(missed, a_setting_that_is_in_the_way_is_named)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '6s', 'raft': {'max_sessions': 2}, 'workload': "
                  "{'clients': 12, 'rate': 'max', 'operations': {'set': 1}}, "
                  "'expect': {'answers_at_least': 3000}",
          .causes = {SIM_CAUSE_SESSIONS_CLOSED},
-         .words =
-             "# of # commands were not applied, because their sessions had "
-             "been closed: the cluster keeps only 2 (\"max_sessions\")",
+         .text = "# of # commands were not applied, because their sessions had "
+                 "been closed: the cluster keeps only 2 (\"max_sessions\")",
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '8s', 'members': [{'node': 1, 'priority': 9}, 2, 3], "
              "'faults': [{'at': '3s', 'transfer': 3}], 'expect': {'leader': 3}",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_HANDED_OVER,
                     SIM_CAUSE_HIGHER_PRIORITY},
-         .words = "because node 1 has a higher priority (9, and node 3 has 0)",
+         .text = "because node 1 has a higher priority (9, and node 3 has 0)",
          .lines = {"request: transfer 3"}},
         {.body = "'duration': '8s', 'network': {'bandwidth': '500KB/s'}, "
                  "'workload': {'clients': 16, 'rate': '100/s', 'value_bytes': "
@@ -660,21 +657,21 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "'expect': {'answers_at_least': 600}",
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_BANDWIDTH, SIM_CAUSE_WRITE_TIME},
-         .words = "a message between nodes took # s on average (the bandwidth "
-                  "is # bytes a second)",
+         .text = "a message between nodes took # s on average (the bandwidth "
+                 "is # bytes a second)",
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '6s', 'snapshots': {'every': 50, 'keep': 2000}, "
                  "'faults': [{'at': '3s', 'crash': 'a follower', 'for': "
                  "'1s'}], 'expect': {'installs_at_least': 1}",
          .causes = {SIM_CAUSE_NO_SNAPSHOT_NEEDED, SIM_CAUSE_ENTRIES_KEPT},
-         .words = "nodes keep the last 2000 entries before it (\"keep\")",
+         .text = "nodes keep the last 2000 entries before it (\"keep\")",
          .lines = {"crash: "}},
         {.body = "'duration': '6s', 'nodes': 4, 'members': [1, 2, 3], "
                  "'faults': [{'when': {'configured': 'any', 'joint': true}, "
                  "'crash': 'leader'}, {'at': '2s', 'add': 4}]",
          .causes = {SIM_CAUSE_NOT_JOINT},
-         .words = "a change of a single voter is not, unless its step has "
-                  "\"joint\": true",
+         .text = "a change of a single voter is not, unless its step has "
+                 "\"joint\": true",
          .lines = {"the leader waits until learner 4 has caught up"}},
         {.body = "'duration': '8s', 'workload': {'clients': 1, 'rate': '1/s'}, "
                  "'faults': [{'at': '0s', 'expire_timer': 1}, {'at': '2s', "
@@ -683,17 +680,17 @@ Test(missed, a_setting_that_is_in_the_way_is_named)
                  "'elections_at_most': 0}]}",
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_FAULTS_MEANWHILE},
-         .words = "meanwhile, the clock of 1 runs 90% too slow",
+         .text = "meanwhile, the clock of 1 runs 90% too slow",
          .lines =
              {"clock: 1 (/faults/1), until 6.000000 s: runs 90% too slow"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* If several things are slow, the one that holds the others back is named. */
 Test(missed, the_narrowest_place_is_named)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '10s', 'raft': {'election_timeout': ['500ms', '1s'], "
              "'heartbeat_interval': '100ms', 'max_inflight_messages': 1, "
@@ -702,8 +699,8 @@ Test(missed, the_narrowest_place_is_named)
              "'operations': {'set': 1}}, 'expect': {'commits_at_least': 700}",
          .causes = {SIM_CAUSE_PIPELINE, SIM_CAUSE_COMMIT_TIME,
                     SIM_CAUSE_MESSAGE_TIME, SIM_CAUSE_WRITE_TIME},
-         .words = "a leader sends a follower at most 1 message at a time "
-                  "(\"max_inflight_messages\"), with up to 1 entry in each",
+         .text = "a leader sends a follower at most 1 message at a time "
+                 "(\"max_inflight_messages\"), with up to 1 entry in each",
          .lines = {"becomes leader of term 1"}},
         {.body = "'duration': '8s', 'workload': {'clients': 4, 'rate': "
                  "'100/s', 'timeout': '200ms', 'operations': {'set': 1}}, "
@@ -711,7 +708,7 @@ Test(missed, the_narrowest_place_is_named)
                  "'clients'}, 'for': '3s'}], 'expect': {'during': [{'from': "
                  "'3500ms', 'until': '6s', 'answers_at_least': 100}]}",
          .causes = {SIM_CAUSE_NO_RESPONSES, SIM_CAUSE_NO_CLIENTS},
-         .words =
+         .text =
              "at 3.500000 s, node 1 leads and serves requests, but no client "
              "gets an answer until 6.000000 s: it is cut off from clients",
          .lines = {"cut: 1->clients", "an answer of node 1 to a client is lost",
@@ -726,14 +723,14 @@ Test(missed, the_narrowest_place_is_named)
          .causes = {SIM_CAUSE_LAST_CHANGE, SIM_CAUSE_LOG_END,
                     SIM_CAUSE_KIND_LOST, SIM_CAUSE_LOSSY_RULE,
                     SIM_CAUSE_SNAPSHOT_INCOMPLETE},
-         .words = "the log of node 4 is empty; every install_request from node "
-                  "1 to node 4 was lost (# in all)",
+         .text = "the log of node 4 is empty; every install_request from node "
+                 "1 to node 4 was lost (# in all)",
          .lines = {"request: add 4 as voter"}},
         {.body = "'duration': '8s', 'snapshots': {'every': 50, 'keep': 5000}, "
                  "'faults': [{'at': '1s', 'crash': 3, 'for': '3s'}, {'when': "
                  "{'restored': 3}, 'crash': 'leader', 'for': '1s'}]",
          .causes = {SIM_CAUSE_NO_SNAPSHOT_NEEDED, SIM_CAUSE_ENTRIES_KEPT},
-         .words = "nodes keep the last 5000 entries before it (\"keep\")",
+         .text = "nodes keep the last 5000 entries before it (\"keep\")",
          .lines = {"crash: node 3"}},
         {.body =
              "'duration': '8s', 'members': [1, 2, {'node': 3, 'as': "
@@ -744,76 +741,76 @@ Test(missed, the_narrowest_place_is_named)
              "'5s', 'until': '7s', 'commits_at_least': 20}]}",
          .causes = {SIM_CAUSE_LEADERLESS, SIM_CAUSE_LOST_ROUNDS,
                     SIM_CAUSE_OTHER_VOTES, SIM_CAUSE_LOST_ROUND},
-         .words = "most because voters were down and the candidates' logs were "
-                  "behind those of the voters",
+         .text = "most because voters were down and the candidates' logs were "
+                 "behind those of the voters",
          .rule = "up-to-date",
          .lines = {"(the log there is more up-to-date; a witness never leads "
                    "itself)"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, late_answers_are_counted_by_their_reasons)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '10s', 'workload': {'clients': 4, 'rate': '50/s'}, "
              "'faults': [{'at': '2s', 'disk': {'nodes': 'all', 'fsync': "
              "'150ms'}, 'for': '3s'}, {'at': '6s', 'crash': 'leader', 'for': "
              "'1s'}], 'expect': {'answered_within': '60ms'}",
          .causes = {SIM_CAUSE_LATE_RESPONSES},
-         .words = "why they all waited: # because disks were slow or failed, 4 "
-                  "because servers were down, 3 because there was no leader",
+         .text = "why they all waited: # because disks were slow or failed, 4 "
+                 "because servers were down, 3 because there was no leader",
          .lines = {"disk: 1 2 3 (/faults/0), until 5.000000 s: storing an "
                    "entry takes 0.2"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, limits_of_clients_and_leaders_are_named)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '6s', 'workload': {'clients': 8, 'rate': '100/s', "
              "'give_up': '30ms', 'operations': {'set': 1}}, 'network': "
              "{'delay': '20ms'}, 'expect': {'answers_at_least': 300}",
          .causes = {SIM_CAUSE_CLIENTS_GAVE_UP, SIM_CAUSE_COMMIT_TIME},
-         .words = ", each after 30ms (\"give_up\")",
+         .text = ", each after 30ms (\"give_up\")",
          .lines = {"becomes leader of term 1"}},
         {.body =
              "'duration': '6s', 'raft': {'max_uncommitted_bytes': 300}, "
              "'workload': {'clients': 32, 'rate': 'max', 'value_bytes': 400, "
              "'operations': {'set': 1}}, 'expect': {'answers_at_least': 9000}",
          .causes = {SIM_CAUSE_COMMANDS_REFUSED},
-         .words =
+         .text =
              "they take one only if it and the entries that are not committed "
              "yet have at most 300 bytes together, or there are none ",
          .lines = {"becomes leader of term 1"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 /* The report names the node that deposed it, not that it never heard from
  * another leader. */
 Test(missed, a_leader_that_was_deposed_campaigns_again)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '8s', 'nodes': 5, 'raft': {'by_node': [{'nodes': "
                  "[5], 'pre_vote': false}]}, 'faults': [{'at': '0s', "
                  "'expire_timer': 1}, {'at': '2s', 'isolate': 5, 'for': "
                  "'2s'}], 'expect': {'elections_at_most': 1}",
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_NO_PRE_VOTE},
-         .words = "node 5 campaigned in term # at 3.9",
+         .text = "node 5 campaigned in term # at 3.9",
          .lines = {"isolate: 5",
                    "steps down as leader of term 1: 5 is in term "}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, a_slow_way_to_a_node_is_named)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'duration': '12s', 'nodes': 4, 'members': [1, 2, 3], 'network': "
              "{'links': [{'from': 'all', 'to': 4, 'bandwidth': '30KB/s'}]}, "
@@ -823,7 +820,7 @@ Test(missed, a_slow_way_to_a_node_is_named)
          .causes = {SIM_CAUSE_LAST_CHANGE, SIM_CAUSE_LOG_END,
                     SIM_CAUSE_IN_FLIGHT, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_BANDWIDTH},
-         .words = "# messages from node 1 to node 4 were still in flight",
+         .text = "# messages from node 1 to node 4 were still in flight",
          .lines = {"request: add 4 as voter"}},
         {.body = "'duration': '6s', 'workload': {'clients': 6, 'rate': 'max', "
                  "'operations': {'read': 1}, 'timeout': '500ms'}, 'faults': "
@@ -833,7 +830,7 @@ Test(missed, a_slow_way_to_a_node_is_named)
          .causes = {SIM_CAUSE_CLIENTS_WAIT, SIM_CAUSE_KIND_LOST,
                     SIM_CAUSE_FAULTS_MEANWHILE},
          .by_chance = true,
-         .words = "every read_request between nodes was lost (",
+         .text = "every read_request between nodes was lost (",
          .lines = {"link: #% of read_request lost: 2->1, 3->1"}},
         {.body =
              "'duration': '10s', 'workload': {'clients': 1, 'rate': '1/s'}, "
@@ -842,17 +839,17 @@ Test(missed, a_slow_way_to_a_node_is_named)
              "'0s', 'expire_timer': 1}], 'expect': {'elections_at_most': 1}",
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_RARE_HEARTBEATS},
-         .words =
+         .text =
              "it had last heard from leader 1 at # s, which sends heartbeats "
              "every 700ms, while node 3 waits for 150ms or little more",
          .lines = {"becomes leader of term 1"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, what_is_under_way_or_switched_off_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '12s', 'snapshots': {'every': 100}, 'network': "
                  "{'links': [{'from': 'all', 'to': 3, 'bandwidth': "
                  "'20KB/s'}]}, 'workload': {'clients': 4, 'rate': '100/s', "
@@ -862,8 +859,8 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "[{'from': '5s', 'until': '9s', 'installs_at_least': 1}]}",
          .causes = {SIM_CAUSE_SNAPSHOT_INCOMPLETE, SIM_CAUSE_MESSAGE_TIME,
                     SIM_CAUSE_BANDWIDTH},
-         .words = "leader 1 began to send node 3 a snapshot up to entry 100 at "
-                  "# s, and it was not complete there at 9.000000 s",
+         .text = "leader 1 began to send node 3 a snapshot up to entry 100 at "
+                 "# s, and it was not complete there at 9.000000 s",
          .lines = {"restart: node 3"}},
         {.body = "'duration': '8s', 'raft': {'priority_takeover': false}, "
                  "'members': [{'node': 1, 'priority': 9}, 2, 3], 'faults': "
@@ -871,8 +868,8 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "'for': '1s'}], 'expect': {'leader': 1}",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_HANDED_OVER,
                     SIM_CAUSE_NO_TAKEOVER},
-         .words = "the higher priority of node 1 does not make it lead, "
-                  "because \"priority_takeover\" is off on leader 2",
+         .text = "the higher priority of node 1 does not make it lead, "
+                 "because \"priority_takeover\" is off on leader 2",
          .lines = {"steps down as leader of term 1"}},
         {.body = "'duration': '8s', 'faults': [{'at': '1s', 'crash': 1, "
                  "'lost_writes': 'all', 'for': '100ms'}, {'at': '2s', 'crash': "
@@ -881,15 +878,15 @@ Test(missed, what_is_under_way_or_switched_off_is_reported)
                  "'expect': {'progress_within': 'never', 'during': [{'from': "
                  "'4s', 'elections_at_least': 1}]}",
          .causes = {SIM_CAUSE_NO_MAJORITY, SIM_CAUSE_MEMBERS_FORGOTTEN},
-         .words = "1, 2, 3 do not know the members",
+         .text = "1, 2, 3 do not know the members",
          .rule = "a majority of the voters"},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'nodes': 3, 'duration': '20s', 'raft': {'heartbeat_interval': "
              "'140ms', 'election_timeout': ['150ms', '300ms']}, 'network': "
@@ -898,7 +895,7 @@ Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
          .causes = {SIM_CAUSE_CAMPAIGN, SIM_CAUSE_LAST_HEARD_LEADER,
                     SIM_CAUSE_RARE_HEARTBEATS},
          .by_chance = true,
-         .words =
+         .text =
              "it had last heard from leader 1 at # s, which sends heartbeats "
              "every 140ms, while node 3 waits for 150ms or little more",
          .lines = {"becomes leader of term 1"}},
@@ -914,16 +911,16 @@ Test(missed, a_needless_election_and_a_vain_transfer_are_reported)
                     SIM_CAUSE_BANDWIDTH, SIM_CAUSE_LOST_ROUNDS,
                     SIM_CAUSE_LOST_ROUND, SIM_CAUSE_TRANSFER_FAILED,
                     SIM_CAUSE_SNAPSHOT_INCOMPLETE},
-         .words = "node 1 was elected at # s and still led at 10.000000 s",
+         .text = "node 1 was elected at # s and still led at 10.000000 s",
          .rule = "(paper, 5.4.1)",
          .lines = {"request: transfer 3"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, why_a_node_stays_behind_is_reported)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body = "'duration': '10s', 'nodes': 4, 'members': [1, 2, 3], "
                  "'network': {'links': [{'from': 4, 'to': 'all', 'drop': "
                  "'100%'}]}, 'workload': {'clients': 4, 'rate': '50/s'}, "
@@ -931,7 +928,7 @@ Test(missed, why_a_node_stays_behind_is_reported)
                  "{'progress_within': 'never', 'voters': [1, 2, 3, 4]}",
          .causes = {SIM_CAUSE_LAST_CHANGE, SIM_CAUSE_LOG_END,
                     SIM_CAUSE_MESSAGES_LOST, SIM_CAUSE_LOSSY_LINK},
-         .words = "100% of the messages from node 4 to node 1 were lost",
+         .text = "100% of the messages from node 4 to node 1 were lost",
          .lines = {"request: add 4 as voter"}},
         {.body =
              "'duration': '14s', 'nodes': 4, 'members': [1, 2, 3], "
@@ -945,15 +942,15 @@ Test(missed, why_a_node_stays_behind_is_reported)
                     SIM_CAUSE_SNAPSHOT_INCOMPLETE,
                     SIM_CAUSE_SNAPSHOTS_OUTDATED},
          .by_chance = true,
-         .words = "it was sent 6 snapshots in all",
+         .text = "it was sent 6 snapshots in all",
          .lines = {"request: add 4 as voter"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
 
 Test(missed, what_is_slow_is_named_though_the_cluster_works)
 {
-    static const struct tale tales[] = {
+    static const struct diagnosis_case cases[] = {
         {.body =
              "'nodes': 3, 'duration': '10s', 'raft': {'election_timeout': "
              "'1s', 'heartbeat_interval': '100ms', 'max_inflight_messages': 1, "
@@ -963,7 +960,7 @@ Test(missed, what_is_slow_is_named_though_the_cluster_works)
              "'until': '8s', 'answers_at_least': 900}]}",
          .causes = {SIM_CAUSE_PIPELINE, SIM_CAUSE_COMMIT_TIME,
                     SIM_CAUSE_MESSAGE_TIME, SIM_CAUSE_WRITE_TIME},
-         .words = "a leader sends a follower at most 1 message at a time",
+         .text = "a leader sends a follower at most 1 message at a time",
          .lines = {"becomes leader of term"}},
         {.body =
              "'duration': '8s', 'raft': {'priority_takeover': false}, "
@@ -971,10 +968,10 @@ Test(missed, what_is_slow_is_named_though_the_cluster_works)
              "'0s', 'crash': 1, 'for': '2s'}], 'expect': {'leader': 1}",
          .causes = {SIM_CAUSE_OTHER_LEADER, SIM_CAUSE_NEVER_CAMPAIGNED,
                     SIM_CAUSE_NO_TAKEOVER},
-         .words =
+         .text =
              "node 1 never campaigned; the higher priority of node 1 does not "
              "make it lead, because \"priority_takeover\" is off on leader 2",
          .lines = {"crash: node 1"}},
     };
-    EXPECT_TALES(tales);
+    EXPECT_CASES(cases);
 }
