@@ -41,7 +41,7 @@ ENOUGH = 95  # per cent
 Step = dict[str, Any]
 
 
-class Story(NamedTuple):
+class Explanation(NamedTuple):
     """One failure, explained."""
 
     file: pathlib.Path
@@ -54,7 +54,7 @@ class Row(NamedTuple):
     """The explained failures of one mutant."""
 
     name: str
-    stories: list[Story]
+    explanations: list[Explanation]
 
 
 def call(*arguments: str | pathlib.Path) -> str:
@@ -148,7 +148,7 @@ def first_difference(
 
 def explain(
     mutant: pathlib.Path, raftsim: pathlib.Path, file: pathlib.Path, guilty: list[Step]
-) -> Story:
+) -> Explanation:
     """Returns what the explanation of the failure says."""
     reported = json.loads(call(mutant, "explain", "--json", file))
     parted = first_difference(mutant, raftsim, file)
@@ -159,7 +159,7 @@ def explain(
         step for step in steps if step["step"] < parted or not fits(step, guilty)
     ]
     agrees = blamed is not None and blamed not in false_steps
-    return Story(file, blamed, agrees, false_steps)
+    return Explanation(file, blamed, agrees, false_steps)
 
 
 def measure(
@@ -180,19 +180,19 @@ def measure(
 def table(rows: list[Row]) -> str:
     """Returns a table in Markdown, with a line for each mutant and the sum."""
     lines = ["| mutant | stories that agree | with a false step |", "|---|---:|---:|"]
-    every = Row("all", [story for row in rows for story in row.stories])
-    for name, stories in [*rows, every]:
-        agree = sum(story.agrees for story in stories)
-        wrong = sum(bool(story.false_steps) for story in stories)
-        lines.append(f"| {name} | {agree} of {len(stories)} | {wrong} |")
+    every = Row("all", [story for row in rows for story in row.explanations])
+    for name, explanations in [*rows, every]:
+        agree = sum(story.agrees for story in explanations)
+        wrong = sum(bool(story.false_steps) for story in explanations)
+        lines.append(f"| {name} | {agree} of {len(explanations)} | {wrong} |")
     return "\n".join([*lines, ""])
 
 
 def show(row: Row) -> None:
     """Prints what disagrees."""
-    agree = sum(story.agrees for story in row.stories)
-    print(f"{row.name}: {agree} of {len(row.stories)}", flush=True)
-    for story in row.stories:
+    agree = sum(story.agrees for story in row.explanations)
+    print(f"{row.name}: {agree} of {len(row.explanations)}", flush=True)
+    for story in row.explanations:
         if not story.agrees or story.false_steps:
             print(f"    {story.file}: {json.dumps(story.blamed)}")
         for step in story.false_steps:
@@ -228,9 +228,9 @@ def main() -> int:
     print(text)
     if options.output:
         options.output.write_text(text, encoding="utf-8")
-    stories = [story for row in rows for story in row.stories]
-    agree = sum(story.agrees for story in stories)
-    return 0 if 100 * agree >= ENOUGH * len(stories) > 0 else 1
+    explanations = [story for row in rows for story in row.explanations]
+    agree = sum(story.agrees for story in explanations)
+    return 0 if 100 * agree >= ENOUGH * len(explanations) > 0 else 1
 
 
 if __name__ == "__main__":

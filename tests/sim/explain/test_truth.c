@@ -139,7 +139,7 @@ static struct claim read_claim(const struct sim_why_line *line,
 
 struct tally {
     char run[128]; /* The words for the present run. */
-    unsigned stories, cuts, states, counts;
+    unsigned explanations, cuts, states, counts;
 };
 
 /* The timeline is kept apart from the events from which lines are made. */
@@ -243,8 +243,9 @@ static void expect_same_node(const struct sim_why_story *story,
     }
 }
 
-static void read_stories(const char *text, const struct sim_node_type *type,
-                         uint64_t seed, struct tally *tally)
+static void read_explanations(const char *text,
+                              const struct sim_node_type *type, uint64_t seed,
+                              struct tally *tally)
 {
     /* These are the limits of 'explain', of a tight fit, and of --all. */
     static const size_t limits[] = {24, 6, 0};
@@ -274,7 +275,7 @@ static void read_stories(const char *text, const struct sim_node_type *type,
         cr_assert_eq(story.breach.step, guilty_step,
                      "%s: the guilty step depends on the number of lines",
                      tally->run);
-        tally->stories++;
+        tally->explanations++;
         sim_why_story_free(&story);
     }
     sim_simulation_free(simulation);
@@ -297,37 +298,37 @@ static void read_failures(const char *file)
         NULL,
     };
     char *text = harness_read_file(file, NULL);
-    struct tally tally = {.stories = 0};
+    struct tally tally = {.explanations = 0};
     for (size_t i = 0; types[i] != NULL; i++) {
         for (unsigned seed = 1; seed <= effort(SEEDS); seed++) {
             snprintf(tally.run, sizeof tally.run, "%s, %s, seed %u", file,
                      types[i]->base.name, seed);
-            read_stories(text, &types[i]->base, seed, &tally);
+            read_explanations(text, &types[i]->base, seed, &tally);
         }
     }
     cr_log_info("%s: %u stories, %u cuts, %u counts, %u states", file,
-                tally.stories, tally.cuts, tally.counts, tally.states);
+                tally.explanations, tally.cuts, tally.counts, tally.states);
     cr_assert(tally.cuts > 0 && tally.counts > 0 && tally.states > 0,
               "%s: no story shows such a fault", file);
     free(text);
 }
 
-Test(truth, stories_of_churn)
+Test(truth, explanations_of_churn)
 {
     read_failures("scenarios/test/churn.json");
 }
 
-Test(truth, stories_of_a_swarm)
+Test(truth, explanations_of_a_swarm)
 {
     read_failures("scenarios/swarm.json");
 }
 
-Test(truth, stories_of_every_kind_of_fault)
+Test(truth, explanations_of_every_kind_of_fault)
 {
     read_failures("tests/sim/explain/every-fault.json");
 }
 
-Test(truth, stories_of_leases)
+Test(truth, explanations_of_leases)
 {
     read_failures("scenarios/swarm-leases.json");
 }

@@ -120,7 +120,7 @@ static void expect_words(const struct sim_why_story *story,
     }
 }
 
-Test(why, a_story_names_the_step_that_is_wrong)
+Test(why, a_explanation_names_the_step_that_is_wrong)
 {
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct diagnosis_case *expected = &cases[i];
@@ -228,7 +228,7 @@ Test(why, few_lines_are_the_nearest_of_all)
     sim_why_story_free(&few.story);
 }
 
-Test(why, a_run_as_expected_has_no_story)
+Test(why, a_run_as_expected_has_no_explanation)
 {
     struct reported reported = why_reported(BROKEN_ELECTION, NULL, 1, 24);
     cr_assert_not(reported.reported);
@@ -236,7 +236,7 @@ Test(why, a_run_as_expected_has_no_story)
     cr_assert_eq(reported.story.n_lines, 0);
 }
 
-Test(why, a_broken_contract_has_the_story_of_its_step)
+Test(why, a_broken_contract_has_the_explanation_of_its_step)
 {
     struct reported reported =
         why_reported(BROKEN_BUSY, &broken_writes_with_a_gap.base, 1, 24);

@@ -85,8 +85,9 @@ static void expect_words(const char *body, const char *text, const char *words)
               text != NULL ? text : "nothing");
 }
 
-static void expect_story(struct sim_simulation *simulation, uint32_t number,
-                         const struct diagnosis_case *expected)
+static void expect_explanation(struct sim_simulation *simulation,
+                               uint32_t number,
+                               const struct diagnosis_case *expected)
 {
     struct sim_why_story story;
     char text[SIM_OBSTACLE_SIZE];
@@ -136,7 +137,7 @@ static void expect_tale(const struct diagnosis_case *expected)
             shown += has;
         }
         if (seed == 1) {
-            expect_story(simulation, number, expected);
+            expect_explanation(simulation, number, expected);
         }
         sim_simulation_free(simulation);
         sim_scenario_free(scenario);
