@@ -179,7 +179,7 @@ Test(rules, a_sound_node_keeps_the_rules_for_late_messages)
     expect_sound_of(&type, "swarm.json", 10);
 }
 
-Test(rules, no_step_of_a_sound_run_is_a_breach)
+Test(rules, no_step_of_a_sound_run_is_a_violation)
 {
     expect_sound("swarm.json", 60);
     expect_sound("swarm-leases.json", 30);

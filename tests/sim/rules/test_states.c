@@ -138,7 +138,7 @@ static void begin_with_conflict(void)
 
 /* --- terms and votes ------------------------------------------------------ */
 
-Test(states, an_old_vote_is_a_breach_only_if_the_node_acts_on_it)
+Test(states, an_old_vote_is_a_violation_only_if_the_node_acts_on_it)
 {
     for (int refuses = 0; refuses <= 1; refuses++) {
         begin();
