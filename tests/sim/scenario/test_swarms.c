@@ -21,9 +21,9 @@
 /* A path stands for the keys below it too; PATH=WORD for one word. A key that
  * stands in several places is named by the first path at which it falls short.
  */
-static const struct excuse {
+static const struct exemption {
     const char *path, *reason;
-} excuses[] = {
+} exemptions[] = {
     {"shrunk_with", "It does not change a run."},
     {"compose", "The command replaces such a file by a scenario."},
     {"machine_version", "It is for the files of older versions."},
@@ -80,7 +80,7 @@ struct use {
 struct survey {
     struct use uses[1024];
     size_t n_uses;
-    bool is_needed[sizeof excuses / sizeof *excuses];
+    bool is_needed[sizeof exemptions / sizeof *exemptions];
     struct sim_json json;
 };
 
@@ -239,16 +239,16 @@ static const char *lack_of(const struct sim_key *key, const struct use *use,
     return use->most / SPAN < use->least ? "has too narrow a range" : NULL;
 }
 
-static void expect_excuse(struct survey *survey, struct use *use,
-                          const char *path, const char *lack)
+static void expect_exemption(struct survey *survey, struct use *use,
+                             const char *path, const char *lack)
 {
     if (lack == NULL || use->is_reported) {
         return;
     }
     use->is_reported = true;
-    for (size_t i = 0; excuses[i].path != NULL; i++) {
-        size_t size = strlen(excuses[i].path);
-        if (strncmp(path, excuses[i].path, size) == 0 &&
+    for (size_t i = 0; exemptions[i].path != NULL; i++) {
+        size_t size = strlen(exemptions[i].path);
+        if (strncmp(path, exemptions[i].path, size) == 0 &&
             strchr(".=", path[size]) != NULL) {
             survey->is_needed[i] = true;
             return;
@@ -266,8 +266,8 @@ static void judge_words(struct survey *survey, const struct sim_key_type *type,
         struct use *use = use_of_word(survey, type, words[i].name);
         char word[192];
         snprintf(word, sizeof word, "%s=%s", path, words[i].name);
-        expect_excuse(survey, use, word,
-                      use->is_drawn ? NULL : "is in no swarm");
+        expect_exemption(survey, use, word,
+                         use->is_drawn ? NULL : "is in no swarm");
     }
 }
 
@@ -284,7 +284,7 @@ static void judge(struct survey *survey, const struct sim_key *key,
         snprintf(below, sizeof below, "%s%s%s", path, *path != '\0' ? "." : "",
                  keys.names[i]);
         bool is_open = sim_key_is_open(row, above);
-        expect_excuse(survey, use, below, lack_of(row, use, is_open));
+        expect_exemption(survey, use, below, lack_of(row, use, is_open));
         if (use->is_drawn) { /* else an excuse would cover shared tables */
             judge_words(survey, leaf_of(row->type), below);
             judge(survey, row, below,
@@ -303,8 +303,9 @@ Test(swarms, draw_each_key_and_word_or_say_why_not)
         note_file(survey, files.gl_pathv[i]);
     }
     judge(survey, &sim_key_top, "", false);
-    for (size_t i = 0; excuses[i].path != NULL; i++) {
-        cr_expect(survey->is_needed[i], "%s needs no excuse", excuses[i].path);
+    for (size_t i = 0; exemptions[i].path != NULL; i++) {
+        cr_expect(survey->is_needed[i], "%s needs no excuse",
+                  exemptions[i].path);
     }
     globfree(&files);
     free(survey);
