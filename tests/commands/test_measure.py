@@ -133,7 +133,7 @@ def interval(runs):
     return low, high
 
 
-def figures(runs):
+def metrics(runs):
     """Returns the figures, with None where too few waits ended."""
     shares = ended(runs, [1] * len(runs))
     found = {name: next((at for at, share in shares.items() if share >= p - 1e-9), None)
@@ -142,7 +142,7 @@ def figures(runs):
     return found
 
 
-class Figures(unittest.TestCase):
+class Metrics(unittest.TestCase):
     VARY = ("--vary", "network.drop=0%,35%")
 
     @classmethod
@@ -164,7 +164,7 @@ class Figures(unittest.TestCase):
         self.assertEqual(reported["samples"], len(everything))
         self.assertEqual(reported["censored"], sum(sample[1] for sample in everything))
         self.assertIn(longest, runs[int(reported["worst_seed"]) - 1])
-        wanted = figures(runs)
+        wanted = metrics(runs)
         if name.startswith("to_") and reported["censored"]:
             wanted["worst"] = None
         if sign < 0:
@@ -210,7 +210,7 @@ class Figures(unittest.TestCase):
         self.assertEqual(raftsim("measure", *self.VARY, "--json", "-", "-j", "1"),
                          self.report)
 
-    def test_csv_has_the_same_figures(self):
+    def test_csv_has_the_same_metrics(self):
         table = csv.DictReader(io.StringIO(raftsim("measure", *self.VARY, "--csv", "-")))
         lines = list(table)
         self.assertEqual([line["network.drop"] for line in lines], ["0%", "35%"])

@@ -34,8 +34,8 @@ def printed(raftsim: str, *arguments: str, scenario: str = "") -> set[str]:
         text=True,
         check=False,
     ).stdout
-    figures, _, properties = summary.partition("\n  property ")
-    labels = re.findall(r"^  (\w+(?: \w+)?) {2,}\S", figures, re.M)
+    metrics, _, properties = summary.partition("\n  property ")
+    labels = re.findall(r"^  (\w+(?: \w+)?) {2,}\S", metrics, re.M)
     labels += re.findall(r"Not tested|rules are off", properties)
     return {*labels, *re.findall(r"^    (\w+|\?) {2,}[A-Z]", properties, re.M)}
 

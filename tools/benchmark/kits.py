@@ -58,7 +58,7 @@ def nodes_for(job: Job, raftsim: str, name: str) -> dict[str, str]:
     return nodes
 
 
-def figures(reported: list[Json]) -> tuple[int, float, float]:
+def metrics(reported: list[Json]) -> tuple[int, float, float]:
     """Returns the figures of HEADS, each of the run in which it is best."""
     results = [json.loads(line) for line in reported[0]["output"].splitlines()]
     steps = sum(result["steps"] for result in results)
@@ -67,11 +67,11 @@ def figures(reported: list[Json]) -> tuple[int, float, float]:
 
 
 def row_of(title: str, own: list[Json], other: list[Json] | None) -> list[str]:
-    steps, *rates = figures(own)
+    steps, *rates = metrics(own)
     cells = [number(rate) for rate in rates]
     if other is not None:
         cells = [f"{cell} ({times(rate / theirs)})"
-                 for cell, rate, theirs in zip(cells, rates, figures(other)[1:])]
+                 for cell, rate, theirs in zip(cells, rates, metrics(other)[1:])]
     return [title, whole(steps), *cells]
 
 

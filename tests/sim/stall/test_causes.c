@@ -34,7 +34,7 @@ Test(missed_causes, a_node_without_pre_vote_ends_a_reign)
     EXPECT_CASES(cases);
 }
 
-Test(missed_causes, what_is_too_slow_is_reported_with_its_figures)
+Test(missed_causes, what_is_too_slow_is_reported_with_its_metrics)
 {
     static const struct diagnosis_case cases[] = {
         {.body = "'duration': '20s', 'network': {'delay': {'uniform': "
