@@ -60,9 +60,9 @@ static void put_operation(const struct why_case *failure,
     sim_json_close_object(json);
 }
 
-static void put_exhibit(const struct why_case *failure,
-                        const struct sim_evidence_item *exhibit,
-                        struct sim_json_writer *json)
+static void put_item(const struct why_case *failure,
+                     const struct sim_evidence_item *item,
+                     struct sim_json_writer *json)
 {
     static const char *const kinds[] = {[SIM_EVIDENCE_ENTRY] = "entry",
                                         [SIM_EVIDENCE_NO_ENTRY] = "no_entry",
@@ -77,35 +77,35 @@ static void put_exhibit(const struct why_case *failure,
                                         [SIM_EVIDENCE_TALLY] = "tally",
                                         [SIM_EVIDENCE_OPERATION] = "operation"};
     sim_json_open_object(json, NULL);
-    sim_json_put_text(json, "kind", kinds[exhibit->kind]);
-    sim_json_put_text(json, "label", exhibit->label);
-    switch (exhibit->kind) {
+    sim_json_put_text(json, "kind", kinds[item->kind]);
+    sim_json_put_text(json, "label", item->label);
+    switch (item->kind) {
     case SIM_EVIDENCE_ENTRY:
     case SIM_EVIDENCE_NO_ENTRY:
-        sim_json_put_number(json, "index", exhibit->position.index);
-        sim_json_put_number(json, "term", exhibit->position.term);
+        sim_json_put_number(json, "index", item->position.index);
+        sim_json_put_number(json, "term", item->position.term);
         break;
     case SIM_EVIDENCE_TERM:
     case SIM_EVIDENCE_NUMBER:
     case SIM_EVIDENCE_DURATION:
-        sim_json_put_number(json, "number", exhibit->number);
+        sim_json_put_number(json, "number", item->number);
         break;
     case SIM_EVIDENCE_TEXT:
-        sim_json_put_text(json, "words", exhibit->text);
+        sim_json_put_text(json, "words", item->text);
         break;
     case SIM_EVIDENCE_HARD_STATE:
-        sim_json_put_number(json, "term", exhibit->hard_state.term);
-        sim_json_put_number(json, "vote", exhibit->hard_state.vote);
+        sim_json_put_number(json, "term", item->hard_state.term);
+        sim_json_put_number(json, "vote", item->hard_state.vote);
         break;
     case SIM_EVIDENCE_NODES:
     case SIM_EVIDENCE_MEMBERS:
     case SIM_EVIDENCE_TALLY:
-        sim_json_put_set(json, "nodes", &exhibit->nodes);
-        why__put_members(json, &exhibit->members);
-        why__put_shares(json, &exhibit->nodes, &exhibit->members);
+        sim_json_put_set(json, "nodes", &item->nodes);
+        why__put_members(json, &item->members);
+        why__put_shares(json, &item->nodes, &item->members);
         break;
     case SIM_EVIDENCE_OPERATION:
-        put_operation(failure, &exhibit->operation, json);
+        put_operation(failure, &item->operation, json);
         break;
     }
     sim_json_close_object(json);
@@ -147,7 +147,7 @@ static void put_evidence(const struct why_case *failure,
     sim_json_put_text(json, "headline", evidence->headline);
     sim_json_open_list(json, "exhibits");
     for (uint32_t i = 0; i < evidence->count; i++) {
-        put_exhibit(failure, &evidence->items[i], json);
+        put_item(failure, &evidence->items[i], json);
     }
     sim_json_close_list(json);
     sim_json_open_list(json, "nodes");

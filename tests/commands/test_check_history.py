@@ -58,8 +58,8 @@ class Verdicts(unittest.TestCase):
         found = check_all([lines(each) for each in histories])
         self.assertEqual([each["linearizable"] for each in found], expected)
         n_reported = sum(self.check_possible(seed, verdict["contradiction"])
-                     for seed, verdict in enumerate(found)
-                     if not verdict["linearizable"])
+                         for seed, verdict in enumerate(found)
+                         if not verdict["linearizable"])
         self.assertGreater(n_reported, 20)
         self.assertGreater(expected.count(False), SEEDS // 10)
 

@@ -118,7 +118,7 @@ class LateVote(Folder):
         reported = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
         self.assertRegex(
             self.debug().said,
-            rf"shows in the guilty step, {told['first_breach']['step']}, but its code "
+            rf"shows in the guilty step, {reported['first_breach']['step']}, but its code "
             r"runs in step (\d+).\nNode \d is stopped in step \1.\n",
         )
 

@@ -46,12 +46,12 @@ def as_map(is_json, **fields):
                            if value is not None) + "}"
 
 
-def moments(operations):
+def instants(operations):
     """Returns the beginnings and ends in their order: (is_end, number, operation)."""
     found = [(each[field], field == "end", i, each)
              for i, each in enumerate(operations) for field in ("start", "end")
              if field in each]
-    return [moment[1:] for moment in sorted(found, key=lambda moment: moment[:3])]
+    return [instant[1:] for instant in sorted(found, key=lambda instant: instant[:3])]
 
 
 def in_lines(operations, chance):
@@ -64,7 +64,7 @@ def in_lines(operations, chance):
 
 def in_trace(operations, chance):
     yield Line('{"record":"run","version":1}', "other_record")
-    for is_end, number, each in moments(operations):
+    for is_end, number, each in instants(operations):
         if chance.random() < 0.3:
             yield Line('{"record":"step","node":1}', "other_record")
         call = {"record": "call", "operation": number, **each}
@@ -80,7 +80,7 @@ def events(operations, chance, is_json, has_tuples):
     spell = spelled(chance, is_json)
     word = '"{}"'.format if is_json else ":{}".format
     pair = ("[{}, {}]" if is_json else "[{} {}]").format
-    for is_end, number, each in moments(operations):
+    for is_end, number, each in instants(operations):
         if chance.random() < 0.2:
             yield dict(process=word("nemesis"), type=word("info"), f=word("start"),
                        value=spell(None)), "nemesis"

@@ -175,7 +175,8 @@ class Metrics(unittest.TestCase):
                 self.assertEqual(statistic in reported["lower_bounds"], value is None)
                 value = sign * (longest[0] if value is None else value)
                 self.assertGreaterEqual(round(reported[statistic] * 1000), value)
-                self.assertLessEqual(round(reported[statistic] * 1000), value * (1 + slack))
+                self.assertLessEqual(round(reported[statistic] * 1000),
+                                     value * (1 + slack))
         return reported
 
     def test_the_time_to_the_next_leader(self):

@@ -157,9 +157,9 @@ class TestServer(Case):
         lost.end()
         ends = []
         for server in (behind, last):
-            reported = re.fullmatch(r"The data of server \d end in term (\d+) with entry "
-                                r"(\d+)\.\n", self.recover(server).stdout)
-            ends.append(tuple(map(int, reported.groups())))
+            printed = re.fullmatch(r"The data of server \d end in term (\d+) with entry "
+                                   r"(\d+)\.\n", self.recover(server).stdout)
+            ends.append(tuple(map(int, printed.groups())))
         self.assertLess(*ends)
         self.assertEqual(self.recover(last, "--alone").returncode, 0)
         last.start()

@@ -46,11 +46,11 @@ COMMAND = (b"  $ ", b"  > ")
 LAST = [b"  $ echo finished\n", b"  finished\n"]
 UNEXPECTED = b"  UNEXPECTED: "  # see helpers.sh
 EXIT_CODE = re.compile(rb"  \[\d+\]$")
-PATIENCE_S = 900  # for one case, under sanitizers
+TIMEOUT_S = 900  # for one case, under sanitizers
 
 # cram writes the script to standard input, where a command could read it away.
 SHELL = [
-    "timeout", str(PATIENCE_S), "bash", "-o", "pipefail", "-c",
+    "timeout", str(TIMEOUT_S), "bash", "-o", "pipefail", "-c",
     '. ../tests/support/helpers.sh && eval "$(cat)"',
 ]
 
@@ -162,7 +162,7 @@ def run_timed(case: Case, build: Path) -> tuple[Outcome | None, float]:
     return outcome, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-def doubts(case: Case, outcome: Outcome) -> str:
+def warnings(case: Case, outcome: Outcome) -> str:
     """The changes that a new wording does not explain."""
     found = set()
     for (_, old), (_, new) in zip(split(case.prelude + case.lines), split(outcome.lines)):
@@ -226,7 +226,7 @@ def main() -> int:
             if outcome.finished and outcome.lines == case.prelude + case.lines:
                 passing += 1
             elif options.update and rewrite(case, outcome):
-                print(f"rewritten{doubts(case, outcome)}: {case.name()}")
+                print(f"rewritten{warnings(case, outcome)}: {case.name()}")
                 passing += 1
             else:
                 report(case, outcome)

@@ -125,10 +125,10 @@ Test(why, a_explanation_names_the_step_that_is_wrong)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct diagnosis_case *expected = &cases[i];
         const char *name = expected->type->base.name;
-        struct reported reported =
-            why_reported(expected->body, &expected->type->base, 1, 24);
+        struct told reported =
+            why_told(expected->body, &expected->type->base, 1, 24);
         const struct sim_why_story *story = &reported.story;
-        cr_assert(reported.reported && story->reported, "%s", name);
+        cr_assert(reported.told && story->told, "%s", name);
         cr_assert_leq(story->n_lines, 24, "%s", name);
         expect_words(story, expected);
         cr_assert_eq(story->has_breach, expected->breach != NULL, "%s: %s",
@@ -152,10 +152,10 @@ Test(why, a_explanation_names_the_step_that_is_wrong)
 /* The leader that answers by its lease, and the voters, did nothing wrong. */
 Test(why, who_trusts_a_false_claim_is_not_blamed)
 {
-    struct reported reported =
-        why_reported(SHORT_LEASE, &broken_claims_an_order.base, 1, 0);
+    struct told reported =
+        why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 0);
     size_t breaches = 0;
-    cr_assert(reported.reported);
+    cr_assert(reported.told);
     for (size_t i = 0; i < reported.story.n_lines; i++) {
         const struct sim_why_line *line = &reported.story.lines[i];
         if (line->breach) {
@@ -170,9 +170,9 @@ Test(why, who_trusts_a_false_claim_is_not_blamed)
 /* Node 1 claims the same in term 1, and that does no harm. */
 Test(why, the_broken_step_that_did_harm_is_named)
 {
-    struct reported reported =
-        why_reported(SHORT_LEASE, &broken_claims_an_order.base, 1, 24);
-    cr_assert(reported.reported && reported.story.has_breach);
+    struct told reported =
+        why_told(SHORT_LEASE, &broken_claims_an_order.base, 1, 24);
+    cr_assert(reported.told && reported.story.has_breach);
     cr_expect(reported.story.breach_on_path);
     cr_expect_not_null(
         strstr(reported.story.breach.text, "campaigns in term 2"), "%s",
@@ -185,14 +185,14 @@ Test(why, the_broken_step_that_did_harm_is_named)
  * joint configuration right after that. */
 Test(why, the_members_that_decide_are_reported)
 {
-    struct reported reported =
-        why_reported("'nodes': 5, 'members': [1, 2, 3], 'duration': '3s',"
-                     "'workload': {'start': '2s', 'rate': '400/s'},"
-                     "'network': {'delay': '1ms'}, 'disk': {'fsync': '1us'},"
-                     "'faults': [{'at': '1s', 'add': [4, 5]}, {'at': '2s',"
-                     "'disk': {'nodes': 'all', 'fsync': '100ms'}}]",
-                     &broken_counts_unsent.base, 1, 24);
-    cr_assert(reported.reported && reported.story.has_breach);
+    struct told reported =
+        why_told("'nodes': 5, 'members': [1, 2, 3], 'duration': '3s',"
+                 "'workload': {'start': '2s', 'rate': '400/s'},"
+                 "'network': {'delay': '1ms'}, 'disk': {'fsync': '1us'},"
+                 "'faults': [{'at': '1s', 'add': [4, 5]}, {'at': '2s',"
+                 "'disk': {'nodes': 'all', 'fsync': '100ms'}}]",
+                 &broken_counts_unsent.base, 1, 24);
+    cr_assert(reported.told && reported.story.has_breach);
     cr_assert_not_null(why_line(&reported.story, "(voters 1, 2, 3, 4, 5; old"));
     cr_assert_not_null(
         why_line(&reported.story,
@@ -210,9 +210,9 @@ Test(why, few_lines_are_the_nearest_of_all)
     const char *body =
         "'nodes': 3, 'duration': '3s', 'network': {'delay': '5ms'},"
         "'workload': {'clients': 4, 'rate': '400/s', 'timeout': '12ms'}";
-    struct reported all = why_reported(body, type, 1, 0);
-    struct reported few = why_reported(body, type, 1, 5);
-    cr_assert(all.reported && few.reported);
+    struct told all = why_told(body, type, 1, 0);
+    struct told few = why_told(body, type, 1, 5);
+    cr_assert(all.told && few.told);
     cr_assert_eq(all.result.violation.property, SIM_EXACTLY_ONCE);
     cr_assert_eq(all.story.n_left_out, 0);
     cr_assert_gt(all.story.n_lines, few.story.n_lines);
@@ -230,18 +230,18 @@ Test(why, few_lines_are_the_nearest_of_all)
 
 Test(why, a_run_as_expected_has_no_explanation)
 {
-    struct reported reported = why_reported(BROKEN_ELECTION, NULL, 1, 24);
-    cr_assert_not(reported.reported);
+    struct told reported = why_told(BROKEN_ELECTION, NULL, 1, 24);
+    cr_assert_not(reported.told);
     cr_assert_eq(reported.result.verdict, SIM_VERDICT_AS_EXPECTED);
     cr_assert_eq(reported.story.n_lines, 0);
 }
 
 Test(why, a_broken_contract_has_the_explanation_of_its_step)
 {
-    struct reported reported =
-        why_reported(BROKEN_BUSY, &broken_writes_with_a_gap.base, 1, 24);
+    struct told reported =
+        why_told(BROKEN_BUSY, &broken_writes_with_a_gap.base, 1, 24);
     cr_assert_eq(reported.result.verdict, SIM_VERDICT_CONTRACT);
-    cr_assert(reported.reported && reported.story.reported);
+    cr_assert(reported.told && reported.story.told);
     cr_assert_gt(reported.story.n_lines, 0);
     const struct sim_why_line *last =
         &reported.story.lines[reported.story.n_lines - 1];
@@ -255,14 +255,14 @@ Test(why, a_broken_contract_has_the_explanation_of_its_step)
  * scenario; of its links only the number. */
 Test(why, cuts_and_crashes_are_reported_with_their_cause)
 {
-    struct reported reported = why_reported(
-        BROKEN_STAGE ", 'faults': ["
-                     "{'at': '10ms', 'expire_timer': 1},"
-                     "{'when': {'leader_elected': 1}, 'isolate': 3},"
-                     "{'when': {'committed': 1}, 'heal': 'network'},"
-                     "{'after': '0s', 'isolate': 1},"
-                     "{'after': '0s', 'expire_timer': 3}]",
-        &broken_ignores_candidates_log.base, 1, 24);
+    struct told reported =
+        why_told(BROKEN_STAGE ", 'faults': ["
+                              "{'at': '10ms', 'expire_timer': 1},"
+                              "{'when': {'leader_elected': 1}, 'isolate': 3},"
+                              "{'when': {'committed': 1}, 'heal': 'network'},"
+                              "{'after': '0s', 'isolate': 1},"
+                              "{'after': '0s', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
     const struct sim_why_line *cut =
         why_line(&reported.story, "isolate: 3 (4 links) (/faults/1)");
     cr_assert_not_null(cut);
@@ -273,17 +273,17 @@ Test(why, cuts_and_crashes_are_reported_with_their_cause)
 /* Later cuts, of another link or already over, did not lose those messages. */
 Test(rec, a_lost_message_is_blamed_on_a_cut_that_held_its_link)
 {
-    struct reported reported = why_reported(
-        BROKEN_STAGE
-        ", 'faults': ["
-        "{'at': '10ms', 'expire_timer': 1},"
-        "{'when': {'leader_elected': 1}, 'isolate': 3},"
-        "{'after': '0s', 'cut': {'from': 1, 'to': 3}, 'for': '1us'},"
-        "{'after': '0s', 'cut': {'from': 'clients', 'to': 3}},"
-        "{'when': {'committed': 1}, 'heal': 'network'},"
-        "{'after': '0s', 'isolate': 1},"
-        "{'after': '0s', 'expire_timer': 3}]",
-        &broken_ignores_candidates_log.base, 1, 24);
+    struct told reported =
+        why_told(BROKEN_STAGE
+                 ", 'faults': ["
+                 "{'at': '10ms', 'expire_timer': 1},"
+                 "{'when': {'leader_elected': 1}, 'isolate': 3},"
+                 "{'after': '0s', 'cut': {'from': 1, 'to': 3}, 'for': '1us'},"
+                 "{'after': '0s', 'cut': {'from': 'clients', 'to': 3}},"
+                 "{'when': {'committed': 1}, 'heal': 'network'},"
+                 "{'after': '0s', 'isolate': 1},"
+                 "{'after': '0s', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
     cr_expect_not_null(why_line(&reported.story, "(/faults/1)"));
     cr_expect_null(why_line(&reported.story, "(/faults/2)"));
     cr_expect_null(why_line(&reported.story, "(/faults/3)"));
@@ -293,13 +293,12 @@ Test(rec, a_lost_message_is_blamed_on_a_cut_that_held_its_link)
 /* For a cut in one direction, it also names the node that is out of reach. */
 Test(why, a_cut_has_its_direction)
 {
-    struct reported reported =
-        why_reported("'nodes': 5, 'duration': '3s',"
-                     "'raft': {'pre_vote': false}, 'faults': ["
-                     "{'at': '1s', 'cut': {'from': 'rest',"
-                     " 'to': 3}, 'for': '1500ms'}]",
-                     &broken_leads_in_an_old_term.base, 1, 24);
-    cr_assert(reported.reported);
+    struct told reported = why_told("'nodes': 5, 'duration': '3s',"
+                                    "'raft': {'pre_vote': false}, 'faults': ["
+                                    "{'at': '1s', 'cut': {'from': 'rest',"
+                                    " 'to': 3}, 'for': '1500ms'}]",
+                                    &broken_leads_in_an_old_term.base, 1, 24);
+    cr_assert(reported.told);
     cr_assert_not_null(why_line(&reported.story, "(4 links, all to 3)"));
     sim_why_story_free(&reported.story);
 }
@@ -307,15 +306,15 @@ Test(why, a_cut_has_its_direction)
 /* A fault has only its own links, although the clog overlaps it. */
 Test(why, a_fault_is_reported_with_its_end)
 {
-    struct reported reported = why_reported(
-        BROKEN_STAGE
-        ", 'faults': [{'at': '10ms', 'expire_timer': 1},"
-        "{'at': '11ms', 'clog': {'from': 2, 'to': 3}, 'for': '15ms'},"
-        "{'at': '11ms', 'partition': [3, ['rest', 'clients']]},"
-        "{'at': '40ms', 'heal': 'network'},"
-        "{'at': '40ms', 'isolate': 1},"
-        "{'at': '40ms', 'expire_timer': 3}]",
-        &broken_ignores_candidates_log.base, 1, 24);
+    struct told reported =
+        why_told(BROKEN_STAGE
+                 ", 'faults': [{'at': '10ms', 'expire_timer': 1},"
+                 "{'at': '11ms', 'clog': {'from': 2, 'to': 3}, 'for': '15ms'},"
+                 "{'at': '11ms', 'partition': [3, ['rest', 'clients']]},"
+                 "{'at': '40ms', 'heal': 'network'},"
+                 "{'at': '40ms', 'isolate': 1},"
+                 "{'at': '40ms', 'expire_timer': 3}]",
+                 &broken_ignores_candidates_log.base, 1, 24);
     cr_expect_not_null(
         why_line(&reported.story,
                  "partition: (6 links) (/faults/2), until 0.040000 s: the "
@@ -326,12 +325,12 @@ Test(why, a_fault_is_reported_with_its_end)
 
 Test(why, a_message_that_waited_for_a_paused_node_did_not_cross_the_cut)
 {
-    struct reported reported = why_reported(
-        BROKEN_STAGE ", 'faults': [{'at': '0s', 'crash': 3},"
-                     "{'at': '10ms', 'expire_timer': [1, 2]},"
-                     "{'at': '12500us', 'pause': 1, 'for': '40ms'},"
-                     "{'at': '40ms', 'isolate': 1}]",
-        &broken_counts_refusals.base, 1, 24);
+    struct told reported =
+        why_told(BROKEN_STAGE ", 'faults': [{'at': '0s', 'crash': 3},"
+                              "{'at': '10ms', 'expire_timer': [1, 2]},"
+                              "{'at': '12500us', 'pause': 1, 'for': '40ms'},"
+                              "{'at': '40ms', 'isolate': 1}]",
+                 &broken_counts_refusals.base, 1, 24);
     cr_expect_not_null(why_line(&reported.story,
                                 "; the message from 2 had arrived "
                                 "before its link was cut"));
@@ -341,16 +340,16 @@ Test(why, a_message_that_waited_for_a_paused_node_did_not_cross_the_cut)
 /* A lease that lasts too long by the fault of a clock, long before. */
 Test(why, a_clock_that_spoils_a_lease_is_reported)
 {
-    struct reported reported = why_reported(
-        "'nodes': 3, 'duration': '4s', 'raft': {'lease_reads': true},"
-        "'workload': {'clients': 16, 'rate': '400/s', 'keys': 1,"
-        "             'timeout': '60ms',"
-        "             'operations': {'set': 20, 'read_lease': 80}},"
-        "'faults': [{'at': '1s', 'clock': {'nodes': 'leader',"
-        "            'rate': '-90%'}},"
-        "           {'at': '2s', 'isolate': 1, 'for': '2s'}]",
-        NULL, 1, 24);
-    cr_assert(reported.reported);
+    struct told reported =
+        why_told("'nodes': 3, 'duration': '4s', 'raft': {'lease_reads': true},"
+                 "'workload': {'clients': 16, 'rate': '400/s', 'keys': 1,"
+                 "             'timeout': '60ms',"
+                 "             'operations': {'set': 20, 'read_lease': 80}},"
+                 "'faults': [{'at': '1s', 'clock': {'nodes': 'leader',"
+                 "            'rate': '-90%'}},"
+                 "           {'at': '2s', 'isolate': 1, 'for': '2s'}]",
+                 NULL, 1, 24);
+    cr_assert(reported.told);
     cr_expect_not_null(why_line(&reported.story,
                                 "clock: 1 (/faults/0), until 4.000000 s: runs "
                                 "90% too slow, but leases allow for 1%"));

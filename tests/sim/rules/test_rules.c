@@ -104,11 +104,11 @@ Test(rules, a_broken_rule_fails_under_its_name)
 /* That breaks no safety property: it has the votes of a majority. */
 Test(rules, a_learner_that_leads_is_named_as_the_cause)
 {
-    struct reported reported =
-        why_reported("'nodes': 2, 'members': [1, {'node': 2, 'as': "
-                     "'learner'}], 'duration': '1s',"
-                     "'faults': [{'at': '0s', 'expire_timer': 2}]",
-                     &broken_learner_campaigns.base, 1, 24);
+    struct told reported =
+        why_told("'nodes': 2, 'members': [1, {'node': 2, 'as': "
+                 "'learner'}], 'duration': '1s',"
+                 "'faults': [{'at': '0s', 'expire_timer': 2}]",
+                 &broken_learner_campaigns.base, 1, 24);
     cr_assert_eq(reported.result.violation.property, SIM_PROGRESS);
     cr_assert(reported.story.has_breach);
     cr_expect_str_eq(reported.story.rule, rule_named("voters_lead")->text);

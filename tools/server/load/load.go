@@ -22,7 +22,7 @@ import (
 const (
 	keys      = 50000
 	valueSize = 100
-	patience  = 5 * time.Second
+	timeout   = 5 * time.Second
 	warmUp    = time.Second
 )
 
@@ -38,7 +38,7 @@ type redisClient struct {
 }
 
 func newRedisClient(address string) (client, error) {
-	connection, err := net.DialTimeout("tcp", address, patience)
+	connection, err := net.DialTimeout("tcp", address, timeout)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func newRedisClient(address string) (client, error) {
 }
 
 func (c *redisClient) put(key, value string) error {
-	if err := c.connection.SetDeadline(time.Now().Add(patience)); err != nil {
+	if err := c.connection.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(c.connection, "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n",
@@ -72,7 +72,7 @@ type etcdClient struct {
 func newEtcdClient(address string) (client, error) {
 	c, err := connectToEtcd(etcdConfig{
 		Endpoints:   []string{address},
-		DialTimeout: patience,
+		DialTimeout: timeout,
 	})
 	if err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func newEtcdClient(address string) (client, error) {
 }
 
 func (c *etcdClient) put(key, value string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	_, err := c.Put(ctx, key, value)
 	return err
