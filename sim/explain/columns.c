@@ -10,11 +10,11 @@
 /* --- text ----------------------------------------------------------------- */
 
 static void put_strings(struct sim_json_writer *json, const char *name,
-                        const char *const *string, size_t count)
+                        const char *const *strings, size_t count)
 {
     sim_json_open_list(json, name);
     for (size_t i = 0; i < count; i++) {
-        sim_json_put_text(json, NULL, string[i]);
+        sim_json_put_text(json, NULL, strings[i]);
     }
     sim_json_close_list(json);
 }
@@ -70,14 +70,14 @@ struct part {
     uint32_t first, end;
     /* Those records made these messages. */
     uint32_t first_message, end_message;
-    uint32_t pending[2 * SIM_MAX_NODES];
-    size_t n_pending;
+    uint32_t earlier[2 * SIM_MAX_NODES];
+    size_t n_earlier;
 };
 
-static void defer(struct part *part, uint32_t record)
+static void add_earlier(struct part *part, uint32_t record)
 {
     if (record != REC_NONE && record < part->first) {
-        part->pending[part->n_pending++] = record;
+        part->earlier[part->n_earlier++] = record;
     }
 }
 
@@ -95,11 +95,11 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
     part.end_message = sim_rec_sent_from(rec, part.end);
     for (uint32_t node = 1; node <= rec->n && part.first > 0; node++) {
         uint32_t memory = sim_rec_at(rec, node, part.first - 1);
-        defer(&part, memory);
+        add_earlier(&part, memory);
         const struct rec_record *disk = sim_rec_disk(rec, node, part.first);
         if (disk != NULL && memory != REC_NONE &&
             disk > sim_rec_get(rec, memory)) {
-            defer(&part, (uint32_t)(disk - rec->records));
+            add_earlier(&part, (uint32_t)(disk - rec->records));
         }
     }
     return part;
@@ -107,8 +107,8 @@ static struct part part_of(const struct sim_recorder *rec, uint64_t from_us,
 
 static bool is_shown(const struct part *part, uint32_t record)
 {
-    for (size_t i = 0; i < part->n_pending && record < part->first; i++) {
-        if (part->pending[i] == record) {
+    for (size_t i = 0; i < part->n_earlier && record < part->first; i++) {
+        if (part->earlier[i] == record) {
             return true;
         }
     }
@@ -362,7 +362,7 @@ static void put_operations(const struct sim_recorder *rec,
                                         "node", NULL};
     const struct sim_history *history = sim_clients_history(clients);
     struct sim_columns columns = {.names = names};
-    struct sim_json_writer string = {0};
+    struct sim_json_writer texts = {0};
     for (uint32_t i = 0; i < rec->n_operations; i++) {
         const struct rec_operation *operation = &rec->operations[i];
         const int64_t row[] = {operation->client, (int64_t)operation->called_us,
@@ -375,21 +375,21 @@ static void put_operations(const struct sim_recorder *rec,
         }
         sim_columns_add(&columns, row);
         if (operation->text != SIZE_MAX) {
-            sim_json_put_text(&string, NULL, rec->texts + operation->text);
+            sim_json_put_text(&texts, NULL, rec->texts + operation->text);
         } else if (sim_history_next(history, i) == i) {
-            sim_json_put_text(&string, NULL,
+            sim_json_put_text(&texts, NULL,
                               sim_clients_describe(clients, i, text));
         } else {
-            sim_json_put_text(&string, NULL, text);
+            sim_json_put_text(&texts, NULL, text);
         }
     }
     sim_columns_put(&columns, json, "operations");
     sim_json_open_list(json, "requests");
-    if (string.size > 0) {
-        sim_json_put_raw(json, NULL, string.text, string.size);
+    if (texts.size > 0) {
+        sim_json_put_raw(json, NULL, texts.text, texts.size);
     }
     sim_json_close_list(json);
-    sim_json_writer_clear(&string);
+    sim_json_writer_clear(&texts);
 }
 
 /* --- the world ------------------------------------------------------------ */

@@ -78,14 +78,14 @@ static const char *const outcomes[] = {
 static void add_times(struct sim_text *text, const struct sim_recorder *rec,
                       const struct rec_message *sent)
 {
-    const struct rec_message *question = sim_rec_input(rec, sent->made);
+    const struct rec_message *request = sim_rec_input(rec, sent->made);
     bool is_response = sent->message.kind == SIM_MESSAGE_VOTE_RESPONSE ||
                        sim_rec_is_follower_response(&sent->message);
-    if (question == NULL || question->from != sent->to || !is_response) {
+    if (request == NULL || request->from != sent->to || !is_response) {
         return;
     }
     sim_text_add(text, ", in answer to a message sent at %s",
-                 sim_seconds(question->left_us).text);
+                 sim_seconds(request->left_us).text);
     if (sent->arrived != REC_NONE) {
         sim_text_add(
             text, "; it arrives at %s",

@@ -107,7 +107,8 @@ static void add_clocks(struct why_event_log *log)
 static void add_faults(struct why_event_log *log, uint64_t until_us)
 {
     const struct sim_recorder *rec = log->rec;
-    bool answer_lost = false; /* Only the first lost answer gets a line. */
+    bool has_lost_response =
+        false; /* Only the first lost answer gets a line. */
     for (uint32_t at = 0; at < rec->n_records; at++) {
         const struct rec_record *r = sim_rec_get(rec, at);
         if (r->kind != REC_EVENT || r->time_us > until_us ||
@@ -121,10 +122,11 @@ static void add_faults(struct why_event_log *log, uint64_t until_us)
             kind == SIM_WORLD_FAULT_END || kind == SIM_WORLD_SCENARIO_END;
         if (kind == SIM_WORLD_REQUEST_LOST || kind == SIM_WORLD_LAST_REQUEST ||
             kind == SIM_WORLD_LAST_REQUESTS ||
-            kind == SIM_WORLD_LIVENESS_CHECK || (response && answer_lost)) {
+            kind == SIM_WORLD_LIVENESS_CHECK ||
+            (response && has_lost_response)) {
             continue;
         }
-        answer_lost = answer_lost || response;
+        has_lost_response = has_lost_response || response;
         add_fact(log, (struct why_fact){.kind = REC_FACT_EVENT, .record = at},
                  response || ends ? WHY_USEFUL : WHY_ESSENTIAL);
     }
@@ -146,9 +148,9 @@ static bool is_removed(const struct sim_recorder *rec, uint32_t record)
  * SIM_NONE. */
 static uint32_t find_successor(const struct sim_recorder *rec, uint32_t record)
 {
-    const struct rec_message *order =
+    const struct rec_message *request =
         sim_rec_first_sent(rec, record, SIM_MESSAGE_TIMEOUT_NOW);
-    return order != NULL ? order->to : SIM_NONE;
+    return request != NULL ? request->to : SIM_NONE;
 }
 
 static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
@@ -164,8 +166,8 @@ static void add_handover(struct sim_text *text, const struct sim_recorder *rec,
 }
 
 /* Returns whether the node told the other one to campaign while it led. */
-static bool has_shown(const struct sim_recorder *rec, uint32_t record,
-                      uint32_t other)
+static bool has_asked_to_campaign(const struct sim_recorder *rec,
+                                  uint32_t record, uint32_t other)
 {
     for (uint32_t at = sim_rec_get(rec, record)->before;
          at != REC_NONE && sim_rec_get(rec, at)->view.role == SIM_LEADER;
@@ -190,7 +192,7 @@ static void add_step_down(struct why_event_log *log, uint32_t record)
         sent->message.term > sim_rec_view_before(rec, record).hard_state.term) {
         sim_text_add(&text, ": %" PRIu32 " is in term %" PRIu64, sent->from,
                      sent->message.term);
-        if (has_shown(rec, record, sent->from)) {
+        if (has_asked_to_campaign(rec, record, sent->from)) {
             sim_text_add(&text, "; it had told that one to campaign");
         }
     } else if (is_removed(rec, record)) {
@@ -274,13 +276,15 @@ struct kind_of_round {
     uint64_t last_us;
 };
 
-static bool is_alike(const struct sim_round *a, const struct sim_round *b)
+static bool has_same_outcomes(const struct sim_round *a,
+                              const struct sim_round *b)
 {
     return a->node == b->node && a->pre == b->pre &&
            memcmp(a->withheld, b->withheld, sizeof a->withheld) == 0;
 }
 
-static bool is_like(const struct sim_round *a, const struct sim_round *b)
+static bool has_same_candidate(const struct sim_round *a,
+                               const struct sim_round *b)
 {
     return a->node == b->node && a->pre == b->pre;
 }
@@ -290,12 +294,12 @@ static size_t find_kind(const struct kind_of_round *kinds, size_t n,
                         const struct sim_round *round)
 {
     for (size_t i = 0; i < n; i++) {
-        if (is_alike(&kinds[i].first, round)) {
+        if (has_same_outcomes(&kinds[i].first, round)) {
             return i;
         }
     }
     for (size_t i = 0; n >= MAX_KINDS && i < n; i++) {
-        if (is_like(&kinds[i].first, round)) {
+        if (has_same_candidate(&kinds[i].first, round)) {
             return i;
         }
     }
@@ -317,7 +321,7 @@ static void add_elections(struct why_event_log *log)
         }
         if (i < n) {
             kinds[i].mixed =
-                kinds[i].mixed || !is_alike(&kinds[i].first, &round);
+                kinds[i].mixed || !has_same_outcomes(&kinds[i].first, &round);
             kinds[i].more++;
             kinds[i].last_us = sim_rec_get(rec, round.record)->time_us;
             continue;

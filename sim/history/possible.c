@@ -75,11 +75,12 @@ static void try_first(struct candidates *candidates, uint32_t *first)
 static void try_needed(struct candidates *candidates,
                        const struct linear_op *op)
 {
-    const struct sim_history_operation *shown =
+    const struct sim_history_operation *observed =
         sim_history_get(candidates->history, op->id);
-    bool saw =
-        shown->request.kind == SIM_HISTORY_READ || shown->result.saw_value;
-    if (add(candidates, saw ? shown->result.value : shown->request.expected,
+    bool saw = observed->request.kind == SIM_HISTORY_READ ||
+               observed->result.saw_value;
+    if (add(candidates,
+            saw ? observed->result.value : observed->request.expected,
             op->needed)) {
         try_it(candidates, op->needed);
     }

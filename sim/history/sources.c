@@ -134,10 +134,10 @@ static bool matters(struct linear_window *window, struct wanted wanted)
 /* Returns the value of the history that an operation needs. */
 static uint64_t needed_by(const struct sim_history *history, uint32_t id)
 {
-    const struct sim_history_operation *shown = sim_history_get(history, id);
-    bool saw =
-        shown->request.kind == SIM_HISTORY_READ || shown->result.saw_value;
-    return saw ? shown->result.value : shown->request.expected;
+    const struct sim_history_operation *observed = sim_history_get(history, id);
+    bool saw = observed->request.kind == SIM_HISTORY_READ ||
+               observed->result.saw_value;
+    return saw ? observed->result.value : observed->request.expected;
 }
 
 static struct finder finder_new(struct linear_window window)

@@ -115,10 +115,10 @@ class LateVote(Folder):
         (self.folder / "mine.py").write_text(self.raftsim("help", "example-node").stdout)
         self.save("mine.py", nodes=2, duration="50ms", **QUIET,
                   faults=[{"at": "10ms", "expire_timer": [1, 2]}])
-        reported = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
+        report = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
         self.assertRegex(
             self.debug().said,
-            rf"shows in the guilty step, {reported['first_breach']['step']}, but its code "
+            rf"shows in the guilty step, {report['first_breach']['step']}, but its code "
             r"runs in step (\d+).\nNode \d is stopped in step \1.\n",
         )
 
@@ -205,8 +205,8 @@ class Gdb(Folder):
 
     def test_it_stops_in_the_library_at_a_violation(self):
         self.save("builtin", **STALE_READ)
-        reported = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
-        step = (reported["first_breach"] or reported["violation"])["step"]
+        report = json.loads(self.raftsim("explain", "f/s-1.json", "--json").stdout)
+        step = (report["first_breach"] or report["violation"])["step"]
         gdb = self.debug()
         self.assertIn(f"Running to step {step}.", gdb.said)
         self.assertRegex(gdb.type("info symbol $pc"), r"\n(raft_)?step")
@@ -239,9 +239,9 @@ class NativeGdb(Folder):
         self.assertEqual(gdb.process.wait(), 3)
 
     def test_breakpoints_and_steps_work_from_an_earlier_step_on(self):
-        reported = json.loads(
+        report = json.loads(
             self.raftsim("explain", "f/s-1.json", "--node", "n.json", "--json").stdout)
-        gdb = self.debug("--step", str(reported["diagnosis"]["step"]))
+        gdb = self.debug("--step", str(report["diagnosis"]["step"]))
         self.assertIn("Node 2 is stopped", gdb.said)
         gdb.type("break end")
         self.assertRegex(gdb.type("continue"), r"Breakpoint 2, end \(\)")
