@@ -33,8 +33,8 @@ enum sim_check sim_check_named(const char *name);
 /* Returns the property that the check belongs to, or SIM_CONTRACT. */
 enum sim_property sim_check_property(enum sim_check check);
 
-/* Returns the words by which the first release recognised the failure, or the
- * identifier if the check is newer. Several checks can share their words. */
+/* Returns the text by which the first release recognised the failure, or the
+ * identifier if the check is newer. Several checks can share their text. */
 const char *sim_check_kind(enum sim_check check);
 
 /* Returns the headline with its placeholders, or NULL if it has none. */

@@ -2,8 +2,8 @@
  * (SIM_PROMISES_... and some SIM_FEATURE_... of sim/node.h).
  *
  * Each check asks for no more than can be seen from outside, and allows for any
- * way of counting that the setting's words allow. Times are by the node's
- * clock.
+ * way of counting that the setting's description allows. Times are by the
+ * node's clock.
  */
 #ifndef SIM_CHECK_SETTINGS_H
 #define SIM_CHECK_SETTINGS_H

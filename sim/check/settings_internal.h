@@ -1,4 +1,4 @@
-/* What the checks of settings know of each node. */
+/* The state of the checks that nodes obey their settings (settings.h). */
 #ifndef SIM_CHECK_SETTINGS_INTERNAL_H
 #define SIM_CHECK_SETTINGS_INTERNAL_H
 
@@ -14,8 +14,7 @@ struct settings_peer {
     bool has_acknowledged; /* it has acknowledged entries since it joined */
     uint64_t acknowledged_us, match_index;
     uint64_t joined_index; /* the end of the leader's log when it joined */
-    /* Requests with entries that follow on each other, since its last answer:
-     */
+    /* Requests with consecutive entries since its last response. */
     uint64_t messages, bytes, next_index;
 };
 
@@ -38,9 +37,9 @@ struct settings_node {
     sim_tip tip;
     uint64_t now_us;
     uint64_t pending_reads;
-    uint64_t write_id,
-        written_id;   /* the latest that it gave, and was told of */
-    uint64_t disk_us; /* since when it has waited for the next of them */
+    uint64_t write_id;   /* its latest write */
+    uint64_t written_id; /* the latest that was reported as durable */
+    uint64_t disk_us;    /* since when it has waited for the next of them */
 
     uint32_t leader;          /* that it knows, */
     uint64_t heard_leader_us; /* and when it last heard from one */
@@ -68,6 +67,7 @@ struct sim_settings {
     struct settings_node *nodes; /* indexed by node */
 };
 
+/* Return whether the nodes' type has this SIM_PROMISES_... or feature. */
 static inline bool promises(const struct sim_settings *settings, uint32_t what)
 {
     return (settings->type->promises & what) != 0;

@@ -1,4 +1,4 @@
-/* Says what a read shows of a service's writes. */
+/* Finds out from a read's value what a service did wrong with a write. */
 #ifndef SIM_CLIENTS_MISREAD_H
 #define SIM_CLIENTS_MISREAD_H
 
@@ -15,8 +15,8 @@ enum sim_misread_kind {
 
 struct sim_misread {
     enum sim_misread_kind kind;
-    uint64_t value; /* This value was written, appended or deleted. */
-    uint32_t write; /* This operation did that. */
+    uint64_t value; /* The value that was written, appended or deleted. */
+    uint32_t write; /* The operation of the history that did so. */
 };
 
 /* Looks at an operation that has its answer. */

@@ -1,4 +1,5 @@
-/* Requests that the probe sends to one node, without a retry. */
+/* Requests that the probe sends to one node, without a retry. The probe is the
+ * simulator's own client, which tests for progress. */
 #ifndef SIM_CLIENTS_PROBE_H
 #define SIM_CLIENTS_PROBE_H
 

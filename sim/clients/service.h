@@ -1,5 +1,5 @@
-/* Clients of nodes that have a service of their own. clients.h says how they
- * behave. */
+/* Clients of nodes that answer reads and writes with a key-value service of
+ * their own, and not with the simulator's. clients.h says how they behave. */
 #ifndef SIM_CLIENTS_SERVICE_H
 #define SIM_CLIENTS_SERVICE_H
 
@@ -20,10 +20,10 @@ void sim_clients_offer(struct sim_clients *clients,
                        const struct sim_lasting *lasting, bool appends,
                        bool deletes);
 
-/* Stops the workload once it has had so many answers. 0 means never. */
+/* Stops the workload after this number of responses. 0 means never. */
 void sim_clients_stop_after(struct sim_clients *clients, uint64_t answers);
 
-/* Does what sim_clients_order() does, and a write in that way. */
+/* Does what sim_clients_order() does, and makes a write in this `way`. */
 void sim_clients_submit(struct sim_clients *clients, uint64_t now_us,
                         const struct sim_client_order *request,
                         enum sim_write_way way,

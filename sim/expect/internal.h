@@ -1,10 +1,5 @@
-/* These files share the tracker's state:
- *
- *   expect.c   opens and closes the windows.
- *   checks.c   checks each key.
- *   responses.c  checks the keys about clients' answers.
- *   late.c     follows misses that come true later.
- */
+/* The state of the tracker of expectations (expect.h). expect.c opens and
+ * closes the time windows, and the other files have a section below. */
 #ifndef SIM_EXPECT_INTERNAL_H
 #define SIM_EXPECT_INTERNAL_H
 
@@ -12,8 +7,8 @@
 #include "sim/base/timetable.h"
 #include "sim/expect/expect.h"
 
-/* A miss may still come true in these ways. It is compared with the run until
- * it does or the run is over, so only runs with a miss pay for it. */
+/* How a missed expectation may still come true. It is compared with the run
+ * until it does or the run is over, so only runs with a miss pay for it. */
 enum late_kind {
     LATE_NOT,    /* It cannot come later, or a later time says nothing. */
     LATE_COUNT,  /* A count, such as of commits, is reached. */
@@ -26,16 +21,16 @@ enum late_kind {
 struct late {
     enum late_kind kind;
     const struct sim_expect_window *window;
-    const char *what; /* Keys call the count this, such as "write_error". */
-    size_t field;     /* It has this offset in struct sim_expect_sample. */
-    uint64_t needs;   /* It has to reach this value. */
-    uint64_t number;  /* The window expected it to rise by this much. */
+    const char *what; /* The count's name in keys, such as "write_error". */
+    size_t field;     /* Its offset in struct sim_expect_sample. */
+    uint64_t needs;   /* The value that it has to reach. */
+    uint64_t number;  /* The rise that the window expected. */
     uint32_t node, log;
-    uint64_t led_until_us; /* `node` led until then; 0 means never. */
+    uint64_t led_until_us; /* End of the leadership of `node`, or 0. */
     uint64_t due_us;
     bool came;
     uint64_t came_us;
-    uint32_t leader; /* This node led at that time, or is SIM_NONE. */
+    uint32_t leader; /* The leader at `came_us`, or SIM_NONE. */
     bool healed;     /* It came after all faults had ended. */
     bool after_end;  /* It came after the scenario's duration. */
 };
@@ -46,25 +41,24 @@ struct window_state {
     const struct sim_expect_window *window;
     /* `answers` is NULL if the window expects nothing of them. */
     const struct sim_expect_answers *answers;
-    char pointer[32]; /* It is such as "/expect" or "/expect/during/1". */
+    char pointer[32]; /* Such as "/expect" or "/expect/during/1". */
     enum phase phase;
-    struct sim_expect_sample start; /* Only its numbers stay valid. */
+    struct sim_expect_sample start; /* Sample at its start; numbers only. */
     bool had_leader;
-    uint64_t leader_after_us; /* This counts from the window's start. */
+    uint64_t leader_after_us; /* From the window's start. */
     uint32_t first_leader;
     bool awaits_election;      /* "new_leader_within" is still open. */
-    uint64_t elected_after_us; /* This counts from the window's start. */
+    uint64_t elected_after_us; /* From the window's start. */
     uint32_t elected;
-    uint64_t led_until_us; /* The expected leader led until then; 0 is never. */
-    /* It is for sim_clients_longest_wait(), or 0 if no wait is checked. */
-    uint32_t wait_window;
+    uint64_t led_until_us; /* When the expected leader last led, or 0. */
+    uint32_t wait_window;  /* For sim_clients_longest_wait(), or 0 if unused. */
 };
 
-/* This holds a miss, and what is needed to complete its text. */
+/* A miss, and what is needed to complete its text. */
 struct missed {
     struct sim_expect_miss miss;
     struct late late;
-    uint32_t wait_window; /* It is copied from its window. */
+    uint32_t wait_window; /* Copied from its window. */
 };
 
 struct sim_expect_tracker {
@@ -74,24 +68,25 @@ struct sim_expect_tracker {
     struct window_state *windows; /* The whole run precedes /expect/during. */
     uint32_t count;
     struct sim_timetable by_start;
-    struct sim_timetable_cursor cursor; /* It lists the open windows. */
-    uint64_t opens_us;                  /* The next window opens then. */
+    struct sim_timetable_cursor cursor; /* The open windows. */
+    uint64_t opens_us;                  /* Start of the next window. */
     uint64_t next_us;
-    /* Open windows wait for so many first leaders and elections together. */
+    /* First leaders and elections that open windows await. */
     uint32_t n_awaiting;
     struct missed missed[SIM_EXPECT_MAX_MISSES];
     uint32_t n_missed;
-    uint32_t n_awaited; /* So many misses may still come true. */
-    uint64_t seen_us;   /* The last call came at this time, */
-    uint32_t leader;    /* and saw this leader. */
-    bool hides_state;   /* sim_expect_hide_state() sets this. */
-    bool ended;         /* The scenario's duration is over. */
+    /* Misses that may still come true. Invariant: n_awaited <= n_missed. */
+    uint32_t n_awaited;
+    uint64_t seen_us; /* Time of the last call. */
+    uint32_t leader;  /* The leader at that call. */
+    bool hides_state; /* Set by sim_expect_hide_state(). */
+    bool ended;       /* The scenario's duration is over. */
     uint64_t ended_us;
-    uint32_t n_before; /* So many misses came before the end. */
+    uint32_t n_before; /* Misses before the end. */
     bool healed;       /* All faults were ended at that time. */
 };
 
-/* --- checks.c ------------------------------------------------------------- */
+/* --- checks.c: the check of each key -------------------------------------- */
 
 /* Notes a miss of the window; `key` is appended to its pointer. The question is
  * about the whole window, unless it has an end. `late` says how the miss may
@@ -107,10 +102,10 @@ void expect__check(struct sim_expect_tracker *tracker,
                    const struct window_state *state, uint64_t end_us,
                    const struct sim_expect_sample *sample);
 
-/* Returns a key's name as words: "write error". */
+/* Returns a key's name as text: "write error". */
 struct sim_phrase expect__key_text(const char *name);
 
-/* --- responses.c ----------------------------------------------------- */
+/* --- responses.c: the keys about clients' responses ----------------------- */
 
 /* Notes the longest wait if it was too long. */
 void expect__check_answered_within(struct sim_expect_tracker *tracker,
@@ -120,7 +115,7 @@ void expect__check_answered_within(struct sim_expect_tracker *tracker,
 /* Completes the text of such a note, once the wait is over or the run is. */
 void expect__add_wait(struct missed *missed);
 
-/* --- late.c -------------------------------------------------------- */
+/* --- late.c: misses that come true later ---------------------------------- */
 
 /* Returns the count at this offset of the sample. */
 uint64_t expect__count(const struct sim_expect_sample *sample, size_t field);

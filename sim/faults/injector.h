@@ -1,4 +1,4 @@
-/* What faults do to a cluster, and how it is undone.
+/* Applies faults to a cluster, and undoes them.
  *
  * A fault is one action that took effect. Those that last (a cut, other link
  * conditions, a slow disk, a drifting clock, machines down or paused "for" a

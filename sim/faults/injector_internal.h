@@ -19,14 +19,13 @@ struct fault_use {
 /* The effect of all faults of one action. */
 struct fault_note {
     bool had_effect;  /* one made a difference */
-    const char *idle; /* why the latest did not; NULL: it did, or there is none
-                       */
+    const char *idle; /* why the latest did not, or NULL */
 };
 
 struct active_fault {
     const struct sim_action *action; /* NULL: the slot is free */
-    struct sim_world_event *
-        event; /* its nodes and links; a slot owns it until it is taken again */
+    /* Its nodes and links. The slot owns it until it is taken again. */
+    struct sim_world_event *event;
     uint64_t serial;
     uint64_t until_us;      /* SIM_UNLIMITED: until something heals it */
     const char *idle;       /* why it made no difference so far; NULL: it did */

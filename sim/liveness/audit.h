@@ -1,6 +1,5 @@
-/* The audit: when the run is over and nothing is broken, the clients fall
- * silent, and the cluster has to show that it works, in one liveness check
- * after the other.
+/* The audit is a series of liveness checks after the run. If nothing is broken,
+ * the clients fall silent, and the cluster has to show that it works.
  *
  * Every run has the last requests (last_requests.c). With "keeps_promises"
  * there are more checks:
@@ -30,43 +29,38 @@ struct sim_audit {
     struct sim_clients *clients;
     struct sim_operator *op;
     struct sim_progress *progress;
-    struct sim_set reliable; /* The checks may count on these nodes. */
+    struct sim_set reliable; /* The nodes that the checks may count on. */
     bool is_whole; /* All nodes are reliable, and nothing is broken. */
-    bool goes_on;
+    bool goes_on;  /* The audit has begun and is not over. */
 
-    /* These fields describe the current check. */
-    size_t row;
-    uint32_t node;                  /* The check is about this node. */
-    uint64_t due_us;                /* The check first began then. */
-    uint64_t began_us, deadline_us; /* These bound its current time limit. */
-    struct sim_backlog
-        queued_behind; /* It was sampled when the deadline was set. */
+    size_t row;      /* The current check's row in audit__checks. */
+    uint32_t node;   /* The node that the check is about. */
+    uint64_t due_us; /* When it first began. Invariant: due_us <= began_us. */
+    uint64_t began_us, deadline_us;   /* Bounds of its current time limit. */
+    struct sim_backlog queued_behind; /* Sampled when the deadline was set. */
+    /* Invariant: attempts <= max_attempts, unless that is 0. */
     uint32_t attempts;
-    uint64_t elections; /* So many were counted when the audit began. */
-    uint64_t seen;      /* So many were counted when the deadline was set. */
+    uint64_t elections; /* Number of elections when the audit began. */
+    uint64_t seen;      /* Number of elections when the deadline was set. */
 
-    /* These fields describe the current attempt. */
-    bool is_open;
-    uint64_t attempt_us; /* This attempt began then, or the next one will. */
-    uint64_t attempt_elections;
-    uint64_t mark;    /* A check keeps an index, a count or a node here. */
-    uint64_t read_us; /* The read after a write was sent then, or SIM_NEVER. */
+    bool is_open;               /* An attempt is under way. */
+    uint64_t attempt_us;        /* Start of this attempt, or of the next. */
+    uint64_t attempt_elections; /* Number of elections at that start. */
+    uint64_t mark;    /* An index, a count or a node, as the check likes. */
+    uint64_t read_us; /* When the read after a write was sent, or SIM_NEVER. */
     bool was_taken;   /* The node did not reject the read at once. */
-    struct sim_action request; /* The operator got this request last. */
-    /* The operator had counted so many before that request. */
-    uint64_t refusals;
+    struct sim_action request; /* The last request to the operator. */
+    uint64_t refusals;         /* The operator's count before that request. */
 
     /* The last reads and requests use the time limit of the current check. */
     bool has_read_back;
-    uint64_t key; /* This is the number of the key that is being read, or 0. */
-    uint32_t reader;              /* This client reads it. */
-    enum sim_probe_request asked; /* The probe waits for this request. */
+    uint64_t key;    /* Number of the key that is being read back, or 0. */
+    uint32_t reader; /* The client that reads it. */
+    enum sim_probe_request asked; /* The request that the probe waits for. */
 
-    /* Later checks use these results. */
-    uint32_t subject;  /* This node leaves the members and comes back. */
-    uint32_t paced_by; /* This node led when `healed_us` was measured. */
-    /* The quickest burst took so long; 0 is quick enough. */
-    uint64_t healed_us;
+    uint32_t subject;   /* The node that leaves the members and comes back. */
+    uint32_t paced_by;  /* The leader when `healed_us` was measured. */
+    uint64_t healed_us; /* Time of the quickest burst, or 0 if quick enough. */
 };
 
 /* Begins or continues the last reads, and returns whether they go on. Call it

@@ -12,13 +12,12 @@ enum liveness_state {
 };
 
 struct liveness_check {
-    const char *what; /* These words continue "node 3 did not". */
+    const char *what; /* The text that continues "node 3 did not". */
     /* Returns whether the check is for this node; it is made for each such
      * node. NULL: it is for the leader. */
     bool (*is_for)(const struct sim_audit *audit, uint32_t node);
-    /* With NULL, it always applies. */
-    bool (*applies)(struct sim_audit *audit);
-    void (*attempt)(struct sim_audit *audit); /* It may be NULL. */
+    bool (*applies)(struct sim_audit *audit); /* NULL: it always applies. */
+    void (*attempt)(struct sim_audit *audit); /* May be NULL. */
     enum liveness_state (*state)(struct sim_audit *audit);
     /* Runs after the last attempt came to nothing; NULL: the check fails. */
     void (*give_up)(struct sim_audit *audit);
@@ -29,7 +28,7 @@ struct liveness_check {
     enum sim_symptom_kind symptom;
     /* Attempts are a heartbeat apart. With 0, they go on until the deadline. */
     uint32_t max_attempts;
-    uint32_t timeouts; /* The deadline is at least so many election timeouts. */
+    uint32_t timeouts;    /* Least time for the check, in election timeouts. */
     bool outlasts_leader; /* An election does not end an attempt. */
     bool needs_all; /* The check is left out unless all nodes are reliable. */
     bool in_every_run; /* Such a check sets its own deadlines. */

@@ -2,8 +2,8 @@
  *
  * With "no_leaks", the cluster is left alone after the audit, with the faults
  * that stay. No client asks anything, so no thread can be waiting for a request
- * of its own. The watch ends with the first period in which no count grows, and
- * none falls to a new low. For most Rafts, that is the first one.
+ * of its own. The search ends with the first period in which no count grows,
+ * and none falls to a new low. For most Rafts, that is the first one.
  *
  * Pools fill and timeouts end, so a count has to grow in each period until it
  * has gained more than Linux's usual limit of descriptors. It also has to
@@ -21,18 +21,20 @@
 
 enum sim_resource { SIM_DESCRIPTORS, SIM_THREADS, SIM_RESOURCES };
 
+/* How one node's count of a resource has grown.
+ * Invariant: lowest <= last, and first <= last. */
 struct sim_growth {
-    uint32_t last, lowest; /* These are counts at the ends of periods. */
-    uint32_t first;        /* It has grown from this count in each period */
-    uint64_t since_us;     /* since this time. */
+    uint32_t last, lowest; /* Counts at the ends of periods. */
+    uint32_t first;        /* The count since which it grew in each period. */
+    uint64_t since_us;     /* The time of that count. */
 };
 
-/* All zero is a watch that has not begun. */
+/* The search for leaks. All zero means that it has not begun. */
 struct sim_leaks {
     bool has_begun, is_over;
     uint64_t began_us, period_from_us, next_look_us, last_step;
     struct sim_growth of[SIM_MAX_NODES + 1][SIM_RESOURCES];
-    char remark[256]; /* It is empty if nothing has piled up. */
+    char remark[256]; /* Empty if nothing has piled up. */
 };
 
 /* Returns whether the run has to go on. It is called before each event after

@@ -14,21 +14,22 @@
  * node that is furthest behind is also watched alone, for a flood of messages
  * or of bytes.
  *
- * This applies only with "keeps_promises", and only to programs that tell their
- * longest wait, as the kits do.
+ * This applies only with "keeps_promises", and only to programs that report
+ * their longest wait, as the kits do.
  */
 #ifndef SIM_LIVELOCK_H
 #define SIM_LIVELOCK_H
 
 #include "sim/world/cluster.h"
 
-/* The state when a node last committed or applied something. */
+/* The state when a node last committed or applied something.
+ * Invariant: waits_from_us <= since_us. */
 struct sim_livelock {
     uint64_t since_us;
     uint64_t position;      /* the sum of all commit indexes and applied ones */
     uint64_t messages;      /* delivered so far */
     uint64_t rounds;        /* that a correct Raft may need from here */
-    uint64_t flood;         /* A flood has so many messages per follower. */
+    uint64_t flood;         /* messages per follower that make a flood */
     uint64_t waits_from_us; /* when the wait for progress began */
 };
 
@@ -44,8 +45,8 @@ struct sim_laggard {
 enum sim_livelock_kind {
     SIM_LIVELOCK_NONE,
     SIM_LIVELOCK_OF_ALL,
-    SIM_LIVELOCK_OF_MESSAGES, /* The laggard is flooded with those, */
-    SIM_LIVELOCK_OF_BYTES,    /* or with these. */
+    SIM_LIVELOCK_OF_MESSAGES, /* The laggard gets too many messages. */
+    SIM_LIVELOCK_OF_BYTES,    /* The laggard gets too many bytes. */
 };
 
 /* Returns whether this cluster can be judged so. */

@@ -1,6 +1,6 @@
-/* When a correct Raft has to work although something is broken.
+/* Decides when a correct Raft has to work although something is broken.
  *
- * Both answers here start from the core: the most voters that run, with the
+ * Both decisions here start from the core: the most voters that run, with the
  * scenario's disks and clocks, and with usual links to each other and to
  * clients. Another node is absent if it is down, paused or cut off from the
  * core in both directions. That is harmless, unless it still leads without
@@ -41,11 +41,12 @@ bool sim_majority_is_undisturbed(const struct sim_cluster *cluster,
  *     its own may give up a call much sooner, so it serves only with its usual
  *     disk and a short round trip;
  *   - others, which must not lead. If they may miss heartbeats, or were
- * removed, the nodes need pre-vote and check quorum (dissertation, 4.2.3
- * and 9.6).
+ *     removed, they need pre-vote and check quorum (dissertation, 4.2.3, 9.6).
  *
  * A follower that is only slow has to catch up, however slow it is, unless the
  * leader's calls to it may time out.
+ *
+ * Invariant: `serving` is a subset of `following`.
  */
 struct sim_tolerance {
     const struct sim_cluster *cluster;

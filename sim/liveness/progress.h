@@ -39,37 +39,34 @@ struct sim_progress {
     struct sim_clients *clients;
     struct sim_faults *faults;
     struct sim_tolerance tolerance;
-    bool waits;
-    uint64_t number;         /* The number identifies the wait. */
+    bool waits;              /* A wait is under way. */
+    uint64_t number;         /* Number of the latest wait, from 1. */
     bool committed;          /* The probe's command is committed. */
-    uint64_t needs_index;    /* Every member then has to apply up to here. */
-    uint64_t seen_elections; /* So many were counted at that commit. */
-    uint32_t repeats; /* The probe has asked again so often in this wait. */
-    uint64_t since_us;
-    uint64_t waited_us; /* The earlier waits took so long together. */
-    /* A livelock or the last quarter is looked for then. */
+    uint64_t needs_index;    /* What every member then has to apply. */
+    uint64_t seen_elections; /* Number of elections at that commit. */
+    uint32_t repeats;  /* Probe's retries. Invariant: repeats <= MAX_REPEATS. */
+    uint64_t since_us; /* Start of the wait. Invariant: since_us <= now. */
+    uint64_t waited_us; /* Total time of the earlier waits. */
+    /* When to look for a livelock or the last quarter. */
     uint64_t next_look_us;
     struct sim_livelock livelock;
     struct sim_laggard laggard;
     enum sim_livelock_kind livelocked;
-    /* The straggler's log ended here when the probe last asked again. */
-    uint64_t repeated_last;
-    /* sim_livelock_exhausts() keeps these, also between the waits. */
+    uint64_t repeated_last; /* End of the straggler's log at the last retry. */
+    /* Kept by sim_livelock_exhausts(), also between the waits. */
     struct sim_laggard nodes[SIM_MAX_NODES + 1];
     bool is_late;           /* The last quarter of the wait has begun. */
-    uint64_t seen_answered; /* Other clients had so many answers then. */
-    struct sim_backlog queued_behind; /* The probe's turn was sampled then. */
-    uint32_t seen_straggler; /* This member was the first one behind then. */
-    uint64_t seen_applied;   /* That member had applied up to here. */
-    uint64_t seen_faults;    /* So many were counted at the last look. */
-    uint64_t seen_changes;   /* So many were counted at the last look. */
-    bool was_calm;           /* Progress was due at the last look. */
-    bool is_last_due;        /* The last wait has not begun. */
-    uint64_t overloaded; /* The load ended so many waits without a result. */
-    /* So many entries were uncommitted at the last of them. */
-    uint64_t backlog;
-    /* This is the first miss of any check of liveness, or all zero. */
-    struct sim_symptom missed;
+    uint64_t seen_answered; /* Responses to other clients by then. */
+    struct sim_backlog queued_behind; /* The entries before the probe's. */
+    uint32_t seen_straggler;   /* The first member that was behind then. */
+    uint64_t seen_applied;     /* That member's last applied index. */
+    uint64_t seen_faults;      /* Number of faults at the last look. */
+    uint64_t seen_changes;     /* Number of member changes at the last look. */
+    bool was_calm;             /* Progress was due at the last look. */
+    bool is_last_due;          /* The last wait has not begun. */
+    uint64_t overloaded;       /* Waits that the load ended without a result. */
+    uint64_t backlog;          /* Uncommitted entries at the last of them. */
+    struct sim_symptom missed; /* The first failure of liveness, or all zero. */
 };
 
 /* Heals the faults at the end of the scenario's duration, unless they have to

@@ -1,4 +1,4 @@
-/* Are clients served while a majority works?
+/* Checks that clients are served while a majority works.
  *
  * This looks at the clients of the run, and changes nothing in it. Time counts
  * from the last moment at which anything was broken or mended, a node went down
@@ -18,17 +18,18 @@
 struct sim_served {
     struct sim_progress *progress;
     const struct sim_operator *op;
-    bool on;
-    uint64_t grace_us;  /* After this time, leaders have to stay. */
-    uint64_t within_us; /* After this time, clients have to have answers. */
-    uint64_t seen_changes;
-    uint32_t seen_running;
-    uint64_t since_us;         /* One of these two last changed then. */
-    uint64_t committed_before; /* This was the highest commit index then. */
-    uint64_t elections_before; /* So many elections were counted then. */
+    bool on;               /* The check applies to this run. */
+    uint64_t grace_us;     /* After this time, leaders have to stay. */
+    uint64_t within_us;    /* After this time, clients have to have answers. */
+    uint64_t seen_changes; /* Sum of the counts of faults and changes. */
+    uint32_t seen_running; /* Number of running nodes. */
+    /* When either last changed. Invariant: since_us <= now. */
+    uint64_t since_us;
+    uint64_t committed_before; /* The highest commit index then. */
+    uint64_t elections_before; /* Number of elections then. */
     uint64_t next_look_us;
     bool counts_elections; /* The time `grace_us` is over. */
-    uint64_t elections;    /* So many were counted when it ended. */
+    uint64_t elections;    /* Number of elections when it ended. */
 };
 
 /* Returns the initial state. All arguments must outlive it. */

@@ -11,12 +11,12 @@
  *     in a RESULT what it told the client. No entry is tied to that;
  *   - keep its own data on the simulated disk. Its WRITEs then only show what
  *     is in its memory. They count as stored at once and are never reported;
- *     WRITTEN reports a sync. A new incarnation shows what it has recovered,
- * and that is held against what the node had promised (sim/check/recovery.c);
+ *     WRITTEN reports a sync. After a restart it shows what it has recovered,
+ *     which must include what it had promised (sim/check/recovery.c);
  *   - make system calls of its machine's kernel. A step that begins while the
- *     kernel has news is there to tell them. If the node ends after its disk
- *     has let a call fail, or after it has read a corrupted byte, its step
- *     gives SIM_NODE_STOPPED.
+ *     kernel has events delivers them. If the node ends after its disk has let
+ *     a call fail, or after it has read a corrupted byte, its step gives
+ *     SIM_NODE_STOPPED.
  */
 #ifndef SIM_PROGRAM_H
 #define SIM_PROGRAM_H
@@ -52,13 +52,11 @@ struct sim_data {
     bool is_joined;
 };
 
-/* A step did this to a node's own data. */
+/* What a step did to a node's own data. */
 struct sim_data_changes {
     const struct sim_data *items;
     size_t count;
-    /* Unless it is 0, this number is reported when all changes so far are
-     * durable. */
-    uint64_t sync;
+    uint64_t sync; /* Number to report when all changes are durable, or 0. */
 };
 
 /* The votes that a step may have given, although the node does not show them:
@@ -79,14 +77,13 @@ struct sim_logs {
     bool (*is_committed)(const struct sim_logs *logs,
                          struct sim_position entry);
     const void *cluster;
-    uint32_t node; /* The log of this node is searched first. */
+    uint32_t node; /* The node whose log is searched first. */
 };
 
 /* How the entries of a run came to be applied. */
 struct sim_apply_counts {
-    uint64_t listed; /* A program named these entries one by one. */
-    /* raftsim took these commands from a program's log, because the program
-     * only said how far to go. */
+    uint64_t listed; /* Entries that a program named one by one. */
+    /* Commands taken from the log of a program that only said how far to go. */
     uint64_t inferred;
 };
 
@@ -102,7 +99,7 @@ static inline const char *sim_outcome_name(enum sim_outcome outcome)
 /* The reason of a call that raftsim has kept from its node. */
 #define SIM_REASON_OF_BACKLOG "by raftsim, because the node has a backlog"
 
-/* The orders that a node which hides its state can be given. */
+/* The admin requests that a node which hides its state can be given. */
 enum sim_admin_request {
     SIM_ADMIN_SNAPSHOT,
     SIM_ADMIN_TRANSFER,
@@ -113,69 +110,64 @@ enum sim_admin_request {
 
 /* What a node that hides its state has said of itself in a step. */
 struct sim_claim {
-    bool leads, follows; /* Both are false if it has no news of that. */
-    uint64_t term;       /* It leads this term, or 0 if it does not say. */
-    uint32_t
-        done; /* Each sim_admin_request that it has carried out has a bit. */
-    /* An order to add or remove this node has ended so, unless it is SIM_NONE.
-     */
+    bool leads, follows; /* Both false if it said nothing of that. */
+    uint64_t term;       /* The term that it leads, or 0 if it does not say. */
+    uint32_t done; /* A bit for each sim_admin_request that it carried out. */
+    /* The node whose addition or removal ended, or SIM_NONE. */
     uint32_t changed;
     enum sim_outcome outcome;
 };
 
-/* The nodes' own service has answered so much in a run. */
+/* What the nodes' own service has done in a run. */
 struct sim_service_counts {
-    uint64_t writes;              /* These writes were answered with OK. */
-    uint64_t values;              /* Reads returned these values. */
+    uint64_t writes;              /* Writes that were answered with OK. */
+    uint64_t values;              /* Reads that returned a value. */
     uint64_t empty_reads;         /* Reads of a key without a value. */
     uint64_t uninterpreted_reads; /* Reads whose reply fits no pattern. */
-    /* These nodes have claimed the latest lead: that of `term`, or without
-     * terms, in close succession. */
+    /* The nodes that claimed the latest lead: that of `term`, or without terms,
+     * in close succession. */
     struct sim_set leaders;
     uint64_t term;
-    uint32_t done;          /* It is the sum of those of all claims. */
-    struct sim_set removed; /* Orders have asked to remove these nodes. */
-    uint32_t changing; /* The open order adds or removes it, or is SIM_NONE. */
+    uint32_t done;          /* Union of `done` of all claims. */
+    struct sim_set removed; /* Nodes whose removal was requested. */
+    uint32_t changing;      /* The node being added or removed, or SIM_NONE. */
 };
 
-/* What an incarnation begins with, beside the options and the image of
- * create(). */
+/* What an incarnation begins with, beside the arguments of create(). */
 struct sim_program_start {
     uint64_t now_us;
     uint32_t incarnation; /* The first incarnation is 1. */
-    uint32_t generation;  /* Orders have added the node again so often. */
+    uint32_t generation;  /* How often the node was added again. */
     bool is_upgraded;     /* The node has to run its new version. */
     const struct sim_configuration *first_members;
-    /* These are the options of /raft, without its exceptions. */
+    /* The options of /raft, without its exceptions. */
     const struct sim_node_options *usual;
     uint64_t snapshot_every, snapshot_keep;
-    /* /host/preempts holds until then, by the node's clock. 0 means never. */
+    /* End of /host/preempts, by the node's clock, or 0. */
     uint64_t preempts_until_us;
     uint32_t machine_version; /* The scenario's, or 0 if it has none. */
     const struct sim_image *image;
-    /* It is NULL if the node makes no system calls. */
-    struct sim_kernel *kernel;
-    const struct sim_data *data; /* This is the node's own data, by key. */
+    struct sim_kernel *kernel;   /* NULL if the node makes no system calls. */
+    const struct sim_data *data; /* The node's own data, sorted by key. */
     size_t n_data;
     struct sim_logs logs;
     /* The run's commands that a node has got in a shorter form. */
     struct sim_intern *long_commands;
-    /* The node adds to these counts of the run. */
-    struct sim_apply_counts *applies;
-    /* These count the whole run. The node adds to `uninterpreted_reads`. */
+    struct sim_apply_counts *applies; /* Counts of the run, to add to. */
+    /* Counts of the run. The node adds to `uninterpreted_reads`. */
     struct sim_service_counts *served;
     /* The run's longest sleep or timeout, in virtual time, which the node may
-     * raise. It stays 0 if the nodes do not tell theirs. */
+     * raise. It stays 0 if the nodes do not report theirs. */
     uint64_t *longest_wait_us;
     const struct sim_node_exemptions *exempt; /* Always up to date. */
-    uint32_t *threads; /* The node keeps their number here, if it tells it. */
+    uint32_t *threads; /* Where the node reports its number of threads. */
 };
 
 #define SIM_CAUSE_SIZE 48u
 
 /* Why a step was SIM_NODE_REFUSED, as far as that tells failures apart. */
 struct sim_program_end {
-    /* It is empty, or such as "KeyError at raft.py:120". */
+    /* Empty, or such as "KeyError at raft.py:120". */
     char crash[SIM_CAUSE_SIZE];
     bool has_ended;  /* The program has crashed, or its process has ended. */
     bool is_silent;  /* The program did not answer in time. */

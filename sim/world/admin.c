@@ -1,5 +1,5 @@
-/* Follows the orders to nodes that hide their state, and so knows their members
- * as an operator does: from the answers alone.
+/* Follows the admin requests to nodes that hide their state, and so knows their
+ * members as an operator does: from the responses alone.
  *
  * All nodes begin as voters. One of them at a time is removed or added again,
  * and that change stays open until an attempt is answered with OK, or all are

@@ -1,6 +1,5 @@
-/* Nodes that hide their commits show a lost write only in a later read. Their
- * crashes are kept, so that the check of the history can name them. Those of
- * other nodes are not. */
+/* Lists the crashes of nodes that hide their commits. Such nodes show a lost
+ * write only in a later read, whose report then names the crashes before it. */
 #ifndef SIM_WORLD_CRASHES_H
 #define SIM_WORLD_CRASHES_H
 
@@ -12,7 +11,7 @@ struct sim_cluster;
 struct sim_crash {
     uint64_t time_us;
     uint32_t node;
-    char *files; /* It says what the node's files lost, or is NULL. */
+    char *files; /* Text on what the node's files lost, or NULL. */
 };
 
 /* The crashes are in the order of time. */

@@ -28,10 +28,10 @@ struct sim_host {
     struct sim_prng prng;
     uint64_t longest_us;    /* the most by which it was ever late */
     uint64_t late_until_us; /* when its lateness ended, or will end */
-    struct sim_event
-        *inbox; /* ring of inputs that wait for the state machine */
+    /* Ring of inputs that wait for the state machine. */
+    struct sim_event *inbox;
     size_t inbox_capacity;
-    uint8_t *image; /* the image in `state.snapshot` */
+    uint8_t *image; /* The image in `state.snapshot`. */
     size_t image_capacity;
 
     struct sim_host_state {

@@ -1,4 +1,4 @@
-/* The leader of the moment, and the members by its log. */
+/* Tracks the current leader, and the members by its log. */
 #include "sim/world/cluster_internal.h"
 
 /* Takes the leader's members. Unreadable ones are left to the checker. */
@@ -43,7 +43,7 @@ bool cluster__look_at_members(struct sim_cluster *cluster, uint32_t node)
     struct sim_machine *machine = &cluster->machines[node];
     struct sim_configuration members = cluster->initial;
     if (cluster->traits.hides_role && machine->incarnation > 1) {
-        return false; /* Only orders.c changes them. */
+        return false; /* Only admin.c changes them. */
     }
     if (cluster->type->members != NULL) {
         cluster__ask_for_members(cluster, node, &members);

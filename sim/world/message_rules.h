@@ -12,7 +12,7 @@ struct sim_message_rules *
 sim_message_rules_new(const struct sim_scenario *scenario);
 void sim_message_rules_free(struct sim_message_rules *rules);
 
-/* Counts the message. Returns the place of the first rule that covers it, or
+/* Counts the message. Returns the index of the first rule that covers it, or
  * else the number of rules. */
 uint32_t sim_message_rules_take(struct sim_message_rules *rules, uint32_t from,
                                 uint32_t to, enum sim_message_kind kind);

@@ -88,7 +88,7 @@ enum observed_outcome {
     OBSERVED_LOST, /* It was lost as it left. */
     OBSERVED_LOST_IN_FLIGHT,
     OBSERVED_FOUND_DOWN,
-    OBSERVED_ABSORBED, /* A kernel took it, and had no news for the node. */
+    OBSERVED_ABSORBED, /* A kernel took it, and had no event for the node. */
     OBSERVED_DOUBLED,
     OBSERVED_HELD,
     OBSERVED_RELEASED,
