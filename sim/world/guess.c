@@ -50,6 +50,13 @@ struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster)
                : (struct sim_aim){SIM_NONE, guess->leader};
 }
 
+bool sim_seems_to_lead(const struct sim_cluster *cluster, uint32_t node)
+{
+    return cluster->traits.hides_role
+               ? sim_cluster_aim(cluster).leader == node
+               : cluster->machines[node].view.role == SIM_LEADER;
+}
+
 /* Heartbeats are more frequent than the shortest election timeout. */
 static uint64_t recent_until_us(const struct sim_cluster *cluster)
 {
