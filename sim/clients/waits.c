@@ -263,27 +263,22 @@ static void end_outage(struct outage *outage, uint64_t now_us, bool answered)
 }
 
 void clients__wait_ends(struct sim_clients *clients, struct client *client,
-                        uint64_t now_us, enum client_wait_end end)
+                        uint64_t now_us, enum sim_wait_end end)
 {
-    static const enum sim_wait_end ends[] = {
-        [CLIENT_SERVED] = SIM_WAIT_ANSWERED,
-        [CLIENT_ANSWERED] = SIM_WAIT_FORGOTTEN,
-        [CLIENT_GAVE_UP] = SIM_WAIT_GIVEN_UP,
-    };
     struct client_waits *waits = clients->waits;
     struct client_wait *own = &client->wait;
     uint32_t kind = kind_of(client);
-    bool gave_up = end == CLIENT_GAVE_UP;
+    bool gave_up = end == SIM_WAIT_GIVEN_UP;
     if (!own->waits) {
         return;
     }
     own->given_up += gave_up;
-    if (end != CLIENT_SERVED || waits->n_spans > 1 ||
+    if (end != SIM_WAIT_ANSWERED || waits->n_spans > 1 ||
         now_us - own->since_us > waits->spans->longest.waited_us) {
-        compare_all(clients, client, now_us, ends[end]);
+        compare_all(clients, client, now_us, end);
     }
-    end_outage(&waits->outages[kind], now_us, end == CLIENT_SERVED);
-    if (end == CLIENT_SERVED) {
+    end_outage(&waits->outages[kind], now_us, end == SIM_WAIT_ANSWERED);
+    if (end == SIM_WAIT_ANSWERED) {
         sim_histogram_add(&waits->by_kind[kind], now_us - client->since_us);
     }
     own->waits = false;
