@@ -10,6 +10,10 @@ static bool add(struct sim_evidence *evidence, struct sim_evidence_item item)
     return true;
 }
 
+/* Adds an item with the caller's `label` to its `evidence`. */
+#define ADD(kind, ...)                                                         \
+    add(evidence, (struct sim_evidence_item){kind, label, __VA_ARGS__})
+
 bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
 {
     if (evidence != NULL) {
@@ -28,8 +32,7 @@ bool sim_show_headline(struct sim_evidence *evidence, const char *format, ...)
 bool sim_show_entry(struct sim_evidence *evidence, const char *label,
                     struct sim_position position)
 {
-    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_ENTRY, label,
-                                                    .position = position});
+    return ADD(SIM_EVIDENCE_ENTRY, .position = position);
 }
 
 bool sim_show_index(struct sim_evidence *evidence, const char *label,
@@ -51,9 +54,7 @@ bool sim_show_entry_at(struct sim_evidence *evidence, const char *label,
                        uint64_t index)
 {
     if (index > sim_log_tree_position(tree, tip).index) {
-        return add(evidence,
-                   (struct sim_evidence_item){SIM_EVIDENCE_NO_ENTRY, label,
-                                              .position = {.index = index}});
+        return ADD(SIM_EVIDENCE_NO_ENTRY, .position = {.index = index});
     }
     sim_tip entry = sim_log_tree_ancestor(tree, tip, index);
     return entry == SIM_NO_TIP ? sim_show_index(evidence, label, index)
@@ -65,38 +66,31 @@ bool sim_show_entry_at(struct sim_evidence *evidence, const char *label,
 bool sim_show_term(struct sim_evidence *evidence, const char *label,
                    uint64_t term)
 {
-    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TERM, label,
-                                                    .number = term});
+    return ADD(SIM_EVIDENCE_TERM, .number = term);
 }
 
 bool sim_show_number(struct sim_evidence *evidence, const char *label,
                      uint64_t number)
 {
-    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_NUMBER, label,
-                                                    .number = number});
+    return ADD(SIM_EVIDENCE_NUMBER, .number = number);
 }
 
 bool sim_show_duration(struct sim_evidence *evidence, const char *label,
                        uint64_t duration_us)
 {
-    return add(evidence,
-               (struct sim_evidence_item){SIM_EVIDENCE_DURATION, label,
-                                          .number = duration_us});
+    return ADD(SIM_EVIDENCE_DURATION, .number = duration_us);
 }
 
 bool sim_show_text(struct sim_evidence *evidence, const char *label,
                    const char *text)
 {
-    return add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TEXT, label,
-                                                    .text = text});
+    return ADD(SIM_EVIDENCE_TEXT, .text = text);
 }
 
 bool sim_show_hard_state(struct sim_evidence *evidence, const char *label,
                          struct sim_hard_state hard_state)
 {
-    return add(evidence,
-               (struct sim_evidence_item){SIM_EVIDENCE_HARD_STATE, label,
-                                          .hard_state = hard_state});
+    return ADD(SIM_EVIDENCE_HARD_STATE, .hard_state = hard_state);
 }
 
 bool sim_show_vote(struct sim_evidence *evidence, const char *label,
@@ -109,9 +103,7 @@ bool sim_show_vote(struct sim_evidence *evidence, const char *label,
 bool sim_show_operation(struct sim_evidence *evidence, const char *label,
                         const struct sim_history_operation *operation)
 {
-    return add(evidence,
-               (struct sim_evidence_item){SIM_EVIDENCE_OPERATION, label,
-                                          .operation = *operation});
+    return ADD(SIM_EVIDENCE_OPERATION, .operation = *operation);
 }
 
 /* --- nodes ---------------------------------------------------------------- */
@@ -119,9 +111,7 @@ bool sim_show_operation(struct sim_evidence *evidence, const char *label,
 bool sim_show_nodes(struct sim_evidence *evidence, const char *label,
                     const struct sim_set *nodes)
 {
-    return sim_set_is_empty(nodes) ||
-           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_NODES, label,
-                                                    .nodes = *nodes});
+    return sim_set_is_empty(nodes) || ADD(SIM_EVIDENCE_NODES, .nodes = *nodes);
 }
 
 bool sim_show_node(struct sim_evidence *evidence, const char *label,
@@ -137,9 +127,7 @@ bool sim_show_node(struct sim_evidence *evidence, const char *label,
 bool sim_show_members(struct sim_evidence *evidence, const char *label,
                       const struct sim_configuration *members)
 {
-    return members == NULL ||
-           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_MEMBERS, label,
-                                                    .members = *members});
+    return members == NULL || ADD(SIM_EVIDENCE_MEMBERS, .members = *members);
 }
 
 bool sim_show_tally(struct sim_evidence *evidence, const char *label,
@@ -147,7 +135,5 @@ bool sim_show_tally(struct sim_evidence *evidence, const char *label,
                     const struct sim_configuration *members)
 {
     return members == NULL ||
-           add(evidence, (struct sim_evidence_item){SIM_EVIDENCE_TALLY, label,
-                                                    .nodes = *nodes,
-                                                    .members = *members});
+           ADD(SIM_EVIDENCE_TALLY, .nodes = *nodes, .members = *members);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/check/settings_internal.h"
 
 struct sim_settings *sim_settings_new(struct sim_checker *checker,
@@ -12,6 +13,7 @@ struct sim_settings *sim_settings_new(struct sim_checker *checker,
 {
     struct sim_settings *settings = sim_calloc(1, sizeof *settings);
     settings->checker = checker;
+    settings->evidence = &checker->evidence;
     settings->type = type;
     settings->nodes =
         sim_calloc((size_t)checker->n_nodes + 1, sizeof *settings->nodes);
@@ -78,8 +80,8 @@ static void check_limit(struct sim_settings *settings, enum sim_check check,
                         const char *key, uint64_t limit)
 {
     if (fails(settings, number > limit)) {
-        sim_show_number(&settings->checker->evidence, what, number);
-        sim_show_number(&settings->checker->evidence, key, limit);
+        sim_show_number(settings->evidence, what, number);
+        sim_show_number(settings->evidence, key, limit);
         checker__violate(settings->checker, check, id, SIM_NONE,
                          "node %" PRIu32 " has %" PRIu64
                          " %s, but \"%s\" is %" PRIu64 ".",
@@ -145,14 +147,14 @@ static void check_new_voters(struct sim_settings *settings,
         bool caught_up = sim_set_has(&node->members.learners, id) &&
                          (peer->has_acknowledged ? is_near : peer->is_opaque);
         if (fails(settings, !caught_up)) {
-            sim_show_index(&settings->checker->evidence,
-                           "the new voter has up to", peer->match_index);
-            sim_show_index(&settings->checker->evidence, "it has to reach",
+            sim_show_index(settings->evidence, "the new voter has up to",
+                           peer->match_index);
+            sim_show_index(settings->evidence, "it has to reach",
                            peer->joined_index);
-            sim_show_text(&settings->checker->evidence, "it was a learner",
+            sim_show_text(settings->evidence, "it was a learner",
                           sim_set_has(&node->members.learners, id) ? "yes"
                                                                    : "no");
-            sim_show_text(&settings->checker->evidence, "it has answered",
+            sim_show_text(settings->evidence, "it has answered",
                           peer->has_acknowledged ? "yes" : "no");
             checker__violate(settings->checker, SIM_CHECK_VOTER_NOT_CAUGHT_UP,
                              seen->node, id,
@@ -223,9 +225,8 @@ static void check_lease(struct sim_settings *settings, uint32_t id)
         }
     }
     if (fails(settings, !sim_configuration_is_quorum(&node->members, &bound))) {
-        sim_show_duration(&settings->checker->evidence, "a lease may last",
-                          lease_us);
-        sim_show_nodes(&settings->checker->evidence, "bound by it", &bound);
+        sim_show_duration(settings->evidence, "a lease may last", lease_us);
+        sim_show_nodes(settings->evidence, "bound by it", &bound);
         checker__violate(
             settings->checker, SIM_CHECK_LEASE_TOO_LONG, id, SIM_NONE,
             "leader %" PRIu32 " answers a read by lease, although no majority "
@@ -320,9 +321,7 @@ static void take_message(struct sim_settings *settings,
                 message->kind == SIM_MESSAGE_INSTALL_RESPONSE)) {
         peer->has_acknowledged = true;
         peer->acknowledged_us = node->now_us;
-        peer->match_index = message->match_index > peer->match_index
-                                ? message->match_index
-                                : peer->match_index;
+        peer->match_index = sim_max(peer->match_index, message->match_index);
     }
 }
 
@@ -391,7 +390,7 @@ static void check_campaign(struct sim_settings *settings, uint32_t id,
     bool may = node->may_campaign || !node->options->pre_vote ||
                sim_configuration_is_quorum(&node->members, &node->pre_votes);
     if (fails(settings, !may)) {
-        sim_show_tally(&settings->checker->evidence, "granted a pre-vote",
+        sim_show_tally(settings->evidence, "granted a pre-vote",
                        &node->pre_votes, &node->members);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_IGNORED, id,
                          SIM_NONE,
@@ -414,10 +413,9 @@ static void check_pre_vote(struct sim_settings *settings, uint32_t id,
               node->leader != SIM_NONE && node->leader != id &&
                   node->leader != to &&
                   since_us < node->options->election_timeout_min_us)) {
-        sim_show_duration(&settings->checker->evidence,
-                          "since it heard its leader", since_us);
-        sim_show_duration(&settings->checker->evidence,
-                          "shortest election timeout",
+        sim_show_duration(settings->evidence, "since it heard its leader",
+                          since_us);
+        sim_show_duration(settings->evidence, "shortest election timeout",
                           node->options->election_timeout_min_us);
         checker__violate(
             settings->checker, SIM_CHECK_PRE_VOTE_DISTURBS, id, to,
@@ -434,8 +432,8 @@ static void check_transfer(struct sim_settings *settings, uint32_t id,
 {
     uint32_t transfer_to = settings->nodes[id].transfer_to;
     if (transfer_to != SIM_NONE && fails(settings, to != transfer_to)) {
-        sim_show_node(&settings->checker->evidence, "asked for", transfer_to);
-        sim_show_node(&settings->checker->evidence, "told to campaign", to);
+        sim_show_node(settings->evidence, "asked for", transfer_to);
+        sim_show_node(settings->evidence, "told to campaign", to);
         checker__violate(
             settings->checker, SIM_CHECK_TRANSFER_TO_ANOTHER, id, to,
             "leader %" PRIu32 " accepts a transfer to node %" PRIu32

@@ -60,6 +60,7 @@ struct settings_node {
 
 struct sim_settings {
     struct sim_checker *checker;
+    struct sim_evidence *evidence; /* the checker's */
     const struct sim_node_type *type;
     uint32_t largest_command;    /* in bytes, so far */
     uint64_t open_sessions;      /* once this entry, */

@@ -54,7 +54,7 @@ void settings__check_response(struct sim_settings *settings, uint32_t id,
             (asker->fair_term == 0 || response->term > asker->fair_term);
         asker->unanswered -= asker->unanswered > 0;
     } else if (asker->campaigns && fails(settings, !response->granted)) {
-        struct sim_evidence *evidence = &settings->checker->evidence;
+        struct sim_evidence *evidence = settings->evidence;
         sim_show_entry(evidence, "the candidate ends with", asker->last);
         sim_show_entry(evidence, "the voter ended with", asker->own);
         checker__violate(settings->checker, SIM_CHECK_PRE_VOTE_MISLEADS, id, to,

@@ -2,6 +2,7 @@
  * when a leader steps down. */
 #include <inttypes.h>
 
+#include "sim/base/numbers.h"
 #include "sim/check/settings_internal.h"
 
 /* Allows a node of lower priority two of the shortest timeouts more. */
@@ -21,9 +22,9 @@ void settings__check_deadline(struct sim_settings *settings,
         most_us += 2 * options->election_timeout_min_us;
     }
     if (fails(settings, deadline_us > node->now_us + most_us)) {
-        sim_show_duration(&settings->checker->evidence, "it sets its timer to",
+        sim_show_duration(settings->evidence, "it sets its timer to",
                           deadline_us - node->now_us);
-        sim_show_duration(&settings->checker->evidence, "allowed", most_us);
+        sim_show_duration(settings->evidence, "allowed", most_us);
         checker__violate(
             settings->checker,
             leads ? SIM_CHECK_HEARTBEAT_LATE : SIM_CHECK_TIMEOUT_TOO_LONG,
@@ -43,10 +44,9 @@ static void check_min_timeout(struct sim_settings *settings,
     uint64_t waited_us = node->now_us - node->heard_leader_us;
     if (seen->before->leader != SIM_NONE && seen->after->role != SIM_FOLLOWER &&
         fails(settings, waited_us < node->options->election_timeout_min_us)) {
-        sim_show_duration(&settings->checker->evidence,
-                          "since it heard its leader", waited_us);
-        sim_show_duration(&settings->checker->evidence,
-                          "shortest election timeout",
+        sim_show_duration(settings->evidence, "since it heard its leader",
+                          waited_us);
+        sim_show_duration(settings->evidence, "shortest election timeout",
                           node->options->election_timeout_min_us);
         checker__violate(
             settings->checker, SIM_CHECK_TIMEOUT_TOO_SHORT, seen->node,
@@ -70,12 +70,11 @@ static void check_heartbeats(struct sim_settings *settings, uint32_t id)
          to = sim_set_next(&members, to)) {
         if (to != id && fails(settings, node->peers[to].sent_us + interval_us <
                                             node->timer_us)) {
-            sim_show_duration(&settings->checker->evidence,
-                              "it sent nothing for",
+            sim_show_duration(settings->evidence, "it sent nothing for",
                               node->timer_us - node->peers[to].sent_us);
-            sim_show_duration(&settings->checker->evidence,
-                              "heartbeat interval", interval_us);
-            sim_show_node(&settings->checker->evidence, "to", to);
+            sim_show_duration(settings->evidence, "heartbeat interval",
+                              interval_us);
+            sim_show_node(settings->evidence, "to", to);
             checker__violate(
                 settings->checker, SIM_CHECK_HEARTBEAT_LATE, id, to,
                 "leader %" PRIu32 " sent node %" PRIu32
@@ -96,9 +95,7 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     const struct sim_node_options *options = node->options;
     uint64_t passed_us = node->now_us - node->beat_us;
     node->beat_us = node->now_us;
-    node->unheard_us += passed_us < options->heartbeat_interval_us
-                            ? passed_us
-                            : options->heartbeat_interval_us;
+    node->unheard_us += sim_min(passed_us, options->heartbeat_interval_us);
     sim_set_add(&node->heard, id);
     if (sim_configuration_is_quorum(&node->members, &node->heard)) {
         node->heard = (struct sim_set){{0}};
@@ -106,12 +103,11 @@ static void check_quorum(struct sim_settings *settings, uint32_t id)
     }
     if (fails(settings,
               node->unheard_us > 3 * options->election_timeout_max_us)) {
-        sim_show_tally(&settings->checker->evidence, "answered it",
-                       &node->heard, &node->members);
-        sim_show_duration(&settings->checker->evidence, "no majority for",
+        sim_show_tally(settings->evidence, "answered it", &node->heard,
+                       &node->members);
+        sim_show_duration(settings->evidence, "no majority for",
                           node->unheard_us);
-        sim_show_duration(&settings->checker->evidence,
-                          "longest election timeout",
+        sim_show_duration(settings->evidence, "longest election timeout",
                           options->election_timeout_max_us);
         checker__violate(
             settings->checker, SIM_CHECK_QUORUM_NOT_CHECKED, id, SIM_NONE,
@@ -135,22 +131,21 @@ static void check_stepping_down(struct sim_settings *settings,
         waited_us >= DISK_TIMEOUTS * node->options->election_timeout_max_us;
     struct sim_set others =
         sim_set_without(&node->members.voters, &node->members.witnesses);
-    struct sim_set response = {{0}};
+    struct sim_set responders = {{0}};
     sim_set_remove(&others, id);
     for (uint32_t from = 1; from <= settings->checker->n_nodes; from++) {
         uint64_t heard_us = node->peers[from].heard_us;
         if (from == id ||
             (heard_us > 0 && node->now_us - heard_us <
                                  node->options->election_timeout_min_us)) {
-            sim_set_add(&response, from);
+            sim_set_add(&responders, from);
         }
     }
     if (seen->after->role == SIM_LEADER) {
         if (fails(settings, hangs && !sim_set_is_empty(&others))) {
-            sim_show_duration(&settings->checker->evidence,
-                              "no finished write for", waited_us);
-            sim_show_duration(&settings->checker->evidence,
-                              "longest election timeout",
+            sim_show_duration(settings->evidence, "no finished write for",
+                              waited_us);
+            sim_show_duration(settings->evidence, "longest election timeout",
                               node->options->election_timeout_max_us);
             checker__violate(
                 settings->checker, SIM_CHECK_LEADS_WITHOUT_DISK, id, SIM_NONE,
@@ -161,8 +156,8 @@ static void check_stepping_down(struct sim_settings *settings,
     } else if (fails(settings, !hangs &&
                                    sim_set_has(&node->members.voters, id) &&
                                    sim_configuration_is_quorum(&node->members,
-                                                               &response))) {
-        sim_show_tally(&settings->checker->evidence, "answered it", &response,
+                                                               &responders))) {
+        sim_show_tally(settings->evidence, "answered it", &responders,
                        &node->members);
         checker__violate(settings->checker, SIM_CHECK_STEPS_DOWN_WITHOUT_CAUSE,
                          id, SIM_NONE,

@@ -15,6 +15,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/clients/internal.h"
 #include "sim/model/kv.h"
@@ -229,9 +230,7 @@ bool sim_clients_read_next(struct sim_clients *clients, uint64_t now_us,
 bool sim_clients_read_back(struct sim_clients *clients, uint64_t now_us,
                            uint64_t *key, struct sim_client_action *action)
 {
-    if (now_us < clients->workload.stop_us) {
-        clients->workload.stop_us = now_us;
-    }
+    clients->workload.stop_us = sim_min(clients->workload.stop_us, now_us);
     /* The new client takes this timeout. */
     clients->workload.timeout_us = PROBE_TIMEOUT_US;
     struct sim_client_order request = {.operation = SIM_OPERATION_READ,

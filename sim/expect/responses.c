@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/expect/internal.h"
 
@@ -20,12 +21,10 @@ void sim_expect_measure_waits(struct sim_expect_tracker *tracker,
                                   : window - expect->during + 1];
         state->answers = answers;
         if (answers->within_us > 0) {
-            state->wait_window =
-                sim_clients_watch(clients, window->from_us,
-                                  window->until_us < scenario->duration_us
-                                      ? window->until_us
-                                      : scenario->duration_us,
-                                  answers->within_us);
+            state->wait_window = sim_clients_watch(
+                clients, window->from_us,
+                sim_min(window->until_us, scenario->duration_us),
+                answers->within_us);
         }
     }
 }

@@ -163,52 +163,37 @@ static bool corrupt(struct sim_injector *injector,
 
 /* --- links ---------------------------------------------------------------- */
 
-static bool cut(struct sim_injector *injector, const struct active_fault *fault)
+/* Begins or ends a cut or a clog. Returns whether it has any link. */
+static bool set_links(struct sim_cluster *cluster,
+                      const struct active_fault *fault, bool begins)
 {
-    struct sim_cluster *cluster = injector->cluster;
     for (uint32_t i = 0; i < fault->event->n_links; i++) {
         struct sim_pair link = fault->event->links[i];
-        if (link.a == SIM_NONE || link.b == SIM_NONE) {
-            sim_cluster_cut_clients(cluster, link.a, link.b, true);
+        if (fault->action->kind == SIM_ACTION_CLOG) {
+            (begins ? sim_network_hold : sim_network_unhold)(cluster->network,
+                                                             link.a, link.b);
+        } else if (link.a == SIM_NONE || link.b == SIM_NONE) {
+            sim_cluster_cut_clients(cluster, link.a, link.b, begins);
         } else {
-            sim_network_block(cluster->network, link.a, link.b);
+            (begins ? sim_network_block : sim_network_unblock)(cluster->network,
+                                                               link.a, link.b);
         }
     }
     return fault->event->n_links > 0;
+}
+
+static bool cut(struct sim_injector *injector, const struct active_fault *fault)
+{
+    return set_links(injector->cluster, fault, true);
 }
 
 static void end_cut(struct sim_injector *injector,
                     const struct active_fault *fault)
 {
-    struct sim_cluster *cluster = injector->cluster;
-    for (uint32_t i = 0; i < fault->event->n_links; i++) {
-        struct sim_pair link = fault->event->links[i];
-        if (link.a == SIM_NONE || link.b == SIM_NONE) {
-            sim_cluster_cut_clients(cluster, link.a, link.b, false);
-        } else {
-            sim_network_unblock(cluster->network, link.a, link.b);
-        }
+    set_links(injector->cluster, fault, false);
+    if (fault->action->kind == SIM_ACTION_CLOG) {
+        sim_cluster_forward_released(injector->cluster);
     }
-}
-
-static bool hold(struct sim_injector *injector,
-                 const struct active_fault *fault)
-{
-    const struct sim_pair *links = fault->event->links;
-    for (uint32_t i = 0; i < fault->event->n_links; i++) {
-        sim_network_hold(injector->cluster->network, links[i].a, links[i].b);
-    }
-    return fault->event->n_links > 0;
-}
-
-static void end_hold(struct sim_injector *injector,
-                     const struct active_fault *fault)
-{
-    const struct sim_pair *links = fault->event->links;
-    for (uint32_t i = 0; i < fault->event->n_links; i++) {
-        sim_network_unhold(injector->cluster->network, links[i].a, links[i].b);
-    }
-    sim_cluster_forward_released(injector->cluster);
 }
 
 static bool disturb_links(struct sim_injector *injector,
@@ -323,7 +308,7 @@ static const struct fault_handler handlers[SIM_ACTION_KIND_COUNT] = {
     [SIM_ACTION_CUT] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_BRIDGE] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_MESH] = {.apply = cut, .undo = end_cut},
-    [SIM_ACTION_CLOG] = {.apply = hold, .undo = end_hold},
+    [SIM_ACTION_CLOG] = {.apply = cut, .undo = end_cut},
     [SIM_ACTION_LINK] = {.apply = disturb_links, .undo = mend_links},
     [SIM_ACTION_HEAL] = {.apply = heal},
     [SIM_ACTION_PROPOSE] = {.apply_at = ask},

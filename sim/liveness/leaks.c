@@ -10,13 +10,11 @@
  * far, which evens out bursts. A count grows if it gains 1 in two timeouts. */
 #define PERIOD_TIMEOUTS 6u
 
-#define LEAKED 1024u /* This is the usual value of `ulimit -n`. */
-#define MOST 3000u   /* The native kit can hold 4096 of each. */
-#define PILED_UP                                                               \
-    100u /* A node with so many more than another gets a remark.               \
-          */
+#define LEAKED 1024u  /* This is the usual value of `ulimit -n`. */
+#define MOST 3000u    /* The native kit can hold 4096 of each. */
+#define PILED_UP 100u /* This excess over another node gets a remark. */
 
-/* A longer watch could be taken for a run that hangs. */
+/* A longer search could be taken for a run that hangs. */
 #define MAX_STEPS 50000u
 
 /* These are seconds of the program. A connect() gives up after 127. A timer
@@ -25,23 +23,21 @@
 #define SHORT_GRACE_S 15u
 #define LONGEST_TIMEOUT_S 600u
 
-static uint32_t count_of(const struct sim_cluster *cluster, uint32_t node,
-                         enum sim_resource resource)
-{
-    const struct sim_machine *machine = &cluster->machines[node];
-    if (!sim_cluster_runs(cluster, node)) {
-        return 0;
-    }
-    return resource == SIM_THREADS   ? machine->threads
-           : machine->kernel != NULL ? sim_kernel_census(machine->kernel).all
-                                     : 0;
-}
-
 static struct sim_census census_of(const struct sim_cluster *cluster,
                                    uint32_t node)
 {
     const struct sim_kernel *kernel = cluster->machines[node].kernel;
     return kernel != NULL ? sim_kernel_census(kernel) : (struct sim_census){0};
+}
+
+static uint32_t count_of(const struct sim_cluster *cluster, uint32_t node,
+                         enum sim_resource resource)
+{
+    if (!sim_cluster_runs(cluster, node)) {
+        return 0;
+    }
+    return resource == SIM_THREADS ? cluster->machines[node].threads
+                                   : census_of(cluster, node).all;
 }
 
 /* Adds the node's count, how it has grown, and what most descriptors are. */
@@ -99,7 +95,7 @@ static bool is_leak(const struct sim_cluster *cluster, uint32_t node,
                                       grown_us > timeout_us + timeout_us / 4);
 }
 
-/* Ends the watch with a remark on a count that still grows, or is far above
+/* Ends the search with a remark on a count that still grows, or is far above
  * that of another node. */
 static void end(struct sim_leaks *leaks, const struct sim_cluster *cluster)
 {

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
+#include "sim/base/numbers.h"
 #include "sim/base/text.h"
 #include "sim/check/checks.h"
 
@@ -20,9 +21,7 @@ struct sim_served sim_served_new(struct sim_progress *progress,
     const struct sim_scenario *scenario = cluster->scenario;
     uint64_t grace_us = scenario->expect.progress_within_us;
     bool expects_progress = grace_us != SIM_UNLIMITED;
-    if (grace_us < MIN_GRACE_US) {
-        grace_us = MIN_GRACE_US;
-    }
+    grace_us = sim_max(grace_us, MIN_GRACE_US);
     return (struct sim_served){
         .progress = progress,
         .op = op,

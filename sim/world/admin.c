@@ -33,10 +33,8 @@ struct admin {
 
 void cluster__add_admin(struct sim_cluster *cluster)
 {
-    if (cluster->traits.hides_role) {
-        world_of(cluster)->admin = sim_calloc(
-            1, sizeof(struct admin) + (cluster->n + 1) * sizeof(struct member));
-    }
+    world_of(cluster)->admin = sim_calloc(
+        1, sizeof(struct admin) + (cluster->n + 1) * sizeof(struct member));
 }
 
 uint32_t cluster__generation(const struct sim_cluster *cluster, uint32_t node)

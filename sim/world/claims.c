@@ -21,11 +21,8 @@ struct claims {
 
 void cluster__add_claims(struct sim_cluster *cluster)
 {
-    if (cluster->traits.hides_role) {
-        world_of(cluster)->claims =
-            sim_calloc(1, sizeof(struct claims) +
-                              (cluster->n + 1) * sizeof(struct claimant));
-    }
+    world_of(cluster)->claims = sim_calloc(
+        1, sizeof(struct claims) + (cluster->n + 1) * sizeof(struct claimant));
 }
 
 /* --- the leader ----------------------------------------------------------- */

@@ -29,11 +29,8 @@ struct guess {
 
 void cluster__add_guess(struct sim_cluster *cluster)
 {
-    if (cluster->traits.hides_role) {
-        world_of(cluster)->guess =
-            sim_calloc(1, sizeof(struct guess) +
-                              (cluster->n + 1) * sizeof(struct traffic));
-    }
+    world_of(cluster)->guess = sim_calloc(
+        1, sizeof(struct guess) + (cluster->n + 1) * sizeof(struct traffic));
 }
 
 struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
+#include "sim/base/numbers.h"
 #include "sim/world/cluster_internal.h"
 
 /* What a SIM_QUEUE_HOST is for. Its `b` is this, plus TASKS times the
@@ -18,11 +19,6 @@ enum task {
 
 /* Lateness ends by then, so that sums of times stay in their range. */
 #define LATEST_US (2 * SIM_MAX_SCENARIO_US)
-
-static uint64_t later(uint64_t a_us, uint64_t b_us)
-{
-    return a_us > b_us ? a_us : b_us;
-}
 
 /* --- new and free --------------------------------------------------------- */
 
@@ -70,9 +66,9 @@ static uint64_t draw_end(struct sim_cluster *cluster, struct sim_host *host,
         return from_us;
     }
     uint64_t end_us = from_us + us < LATEST_US ? from_us + us : LATEST_US;
-    host->longest_us = later(host->longest_us, end_us - cluster->now_us);
-    host->late_until_us = later(host->late_until_us, end_us);
-    cluster->late_until_us = later(cluster->late_until_us, end_us);
+    host->longest_us = sim_max(host->longest_us, end_us - cluster->now_us);
+    host->late_until_us = sim_max(host->late_until_us, end_us);
+    cluster->late_until_us = sim_max(cluster->late_until_us, end_us);
     return end_us;
 }
 
@@ -98,7 +94,7 @@ uint64_t host__timer_us(struct sim_cluster *cluster, uint32_t node)
         state->timer_us =
             draw_end(cluster, host, &host->settings->timer, cluster->now_us);
     }
-    return later(state->timer_us, cluster->now_us);
+    return sim_max(state->timer_us, cluster->now_us);
 }
 
 void host__owe_report(struct sim_cluster *cluster, uint32_t node)
@@ -121,7 +117,7 @@ uint64_t host__departure_us(struct sim_cluster *cluster, uint32_t node,
         (cluster->type->permits & SIM_PERMITS_SEND_BEFORE_WRITTEN) == 0;
     return draw_end(
         cluster, host, &host->settings->send,
-        later(cluster->now_us, awaits_report ? host->state.report_us : 0));
+        sim_max(cluster->now_us, awaits_report ? host->state.report_us : 0));
 }
 
 bool host__saves(struct sim_cluster *cluster, uint32_t node,
@@ -164,7 +160,7 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
         restores ? &cluster->scenario->snapshot_restore
                  : &host->settings->apply;
     uint32_t n = restores ? output->restore.size > 0 : output->apply.n_entries;
-    uint64_t from_us = later(cluster->now_us, host->state.busy_until_us);
+    uint64_t from_us = sim_max(cluster->now_us, host->state.busy_until_us);
     uint64_t end_us = from_us;
     for (uint32_t i = 0; i < n; i++) {
         end_us = draw_end(cluster, host, time, end_us);
@@ -173,7 +169,7 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
         return;
     }
     host->state.busy_until_us = end_us;
-    cluster->busy_until_us = later(cluster->busy_until_us, end_us);
+    cluster->busy_until_us = sim_max(cluster->busy_until_us, end_us);
     if (end_us - from_us > machine->options->heartbeat_interval_us) {
         host->state.stalled_until_us = end_us;
         cluster->counts.roles++;
@@ -230,7 +226,7 @@ static void serve_inbox(struct sim_cluster *cluster, uint32_t node)
     }
     if (state->inbox_count > 0) {
         plan(cluster, node, TASK_INBOX,
-             later(cluster->now_us, state->busy_until_us));
+             sim_max(cluster->now_us, state->busy_until_us));
     }
 }
 
