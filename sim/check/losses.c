@@ -20,7 +20,7 @@ void sim_checker_lose(struct sim_checker *checker, uint32_t node,
     bool keeps_log = sim_log_tree_contains(tree, durable, loser->durable);
     bool keeps_state = is_same(hard_state, loser->hard_state);
     if (!keeps_log || !keeps_state) {
-        sim_set_add(&checker->losers, node);
+        sim_set_add(&checker->lossy_nodes, node);
         checker->loss = (struct checker_loss){
             .node = node,
             .time_us = checker->time_us,
@@ -46,7 +46,7 @@ void checker__add_losses(const struct sim_checker *checker,
                          struct sim_text *text)
 {
     const struct checker_loss *loss = &checker->loss;
-    uint32_t n = sim_set_count(&checker->losers);
+    uint32_t n = sim_set_count(&checker->lossy_nodes);
     if (n == 0) {
         return;
     }

@@ -65,27 +65,27 @@ static uint64_t digest_of(const struct sim_entry *entry)
 }
 
 /* Returns where the promise of an entry at `position` is, or belongs. */
-static size_t promise_slot(const struct sim_checker *checker,
-                           struct sim_position position)
+static size_t acceptance_slot(const struct sim_checker *checker,
+                              struct sim_position position)
 {
     size_t at;
-    SIM_BISECT(at, 0, checker->n_promises,
-               sim_position_compare(checker->promises[at].position, position) <
-                   0);
+    SIM_BISECT(
+        at, 0, checker->n_acceptances,
+        sim_position_compare(checker->acceptances[at].position, position) < 0);
     return at;
 }
 
-static void add_promise(struct sim_checker *checker,
-                        const struct checker_promise *promise)
+static void add_acceptance(struct sim_checker *checker,
+                           const struct checker_acceptance *acceptance)
 {
-    size_t slot = promise_slot(checker, promise->position);
-    checker->promises =
-        sim_grow(checker->promises, &checker->promises_capacity,
-                 checker->n_promises + 1, sizeof *checker->promises);
-    memmove(&checker->promises[slot + 1], &checker->promises[slot],
-            (checker->n_promises - slot) * sizeof *checker->promises);
-    checker->promises[slot] = *promise;
-    checker->n_promises++;
+    size_t slot = acceptance_slot(checker, acceptance->position);
+    checker->acceptances =
+        sim_grow(checker->acceptances, &checker->acceptances_capacity,
+                 checker->n_acceptances + 1, sizeof *checker->acceptances);
+    memmove(&checker->acceptances[slot + 1], &checker->acceptances[slot],
+            (checker->n_acceptances - slot) * sizeof *checker->acceptances);
+    checker->acceptances[slot] = *acceptance;
+    checker->n_acceptances++;
 }
 
 SIM_RARE static bool report_unasked(struct sim_checker *checker, uint32_t id,
@@ -117,20 +117,20 @@ SIM_RARE static bool report_different(struct sim_checker *checker, uint32_t id,
         id, sim_phrase_position(position).text, what);
 }
 
-static bool was_taken(const struct sim_checker *checker,
-                      const struct sim_entry *entry)
+static bool is_unindexed(const struct sim_checker *checker,
+                         const struct sim_entry *entry)
 {
     uint64_t digest = digest_of(entry);
-    size_t i = checker->n_taken;
-    while (i > 0 && checker->taken[i - 1].digest != digest) {
+    size_t i = checker->n_unindexed;
+    while (i > 0 && checker->unindexed[i - 1].digest != digest) {
         i--;
     }
     return i > 0;
 }
 
 /* Notes the commands that a program takes in a step, or rejects after all. */
-SIM_RARE static void note_taken(struct sim_checker *checker,
-                                const struct sim_observation *seen)
+SIM_RARE static void note_unindexed(struct sim_checker *checker,
+                                    const struct sim_observation *seen)
 {
     for (size_t i = 0; i < seen->outputs->count; i++) {
         const struct sim_output *output = &seen->outputs->items[i];
@@ -138,16 +138,18 @@ SIM_RARE static void note_taken(struct sim_checker *checker,
             output->accepted.position.index == 0 &&
             seen->input->kind == SIM_INPUT_PROPOSAL) {
             struct sim_entry entry = entry_of(seen->input);
-            checker->taken =
-                sim_grow(checker->taken, &checker->taken_capacity,
-                         checker->n_taken + 1, sizeof *checker->taken);
-            checker->taken[checker->n_taken++] =
-                (struct checker_taken){output->accepted.tag, digest_of(&entry)};
+            checker->unindexed =
+                sim_grow(checker->unindexed, &checker->unindexed_capacity,
+                         checker->n_unindexed + 1, sizeof *checker->unindexed);
+            checker->unindexed[checker->n_unindexed++] =
+                (struct checker_unindexed){output->accepted.tag,
+                                           digest_of(&entry)};
         }
         for (size_t k = 0;
-             output->kind == SIM_OUTPUT_REJECTED && k < checker->n_taken; k++) {
-            if (checker->taken[k].tag == output->rejected.tag) {
-                checker->taken[k].digest = 0;
+             output->kind == SIM_OUTPUT_REJECTED && k < checker->n_unindexed;
+             k++) {
+            if (checker->unindexed[k].tag == output->rejected.tag) {
+                checker->unindexed[k].digest = 0;
             }
         }
     }
@@ -166,17 +168,18 @@ bool checker__is_requested(struct sim_checker *checker, uint32_t id,
     if (checker->accepts && checker__is_same(position, checker->accepted)) {
         return true; /* checker__accepts() will look */
     }
-    size_t slot = promise_slot(checker, position);
-    if (slot == checker->n_promises ||
-        !checker__is_same(checker->promises[slot].position, position)) {
-        return was_taken(checker, &entry) || report_unasked(checker, id, tip);
+    size_t slot = acceptance_slot(checker, position);
+    if (slot == checker->n_acceptances ||
+        !checker__is_same(checker->acceptances[slot].position, position)) {
+        return is_unindexed(checker, &entry) ||
+               report_unasked(checker, id, tip);
     }
-    struct checker_promise promise = checker->promises[slot];
-    checker->n_promises--;
-    memmove(&checker->promises[slot], &checker->promises[slot + 1],
-            (checker->n_promises - slot) * sizeof *checker->promises);
-    return entry.omitted || promise.digest == digest_of(&entry) ||
-           report_different(checker, promise.node, position, "content");
+    struct checker_acceptance acceptance = checker->acceptances[slot];
+    checker->n_acceptances--;
+    memmove(&checker->acceptances[slot], &checker->acceptances[slot + 1],
+            (checker->n_acceptances - slot) * sizeof *checker->acceptances);
+    return entry.omitted || acceptance.digest == digest_of(&entry) ||
+           report_different(checker, acceptance.node, position, "content");
 }
 
 static void postpone(struct checker_changes *changes, uint64_t term,
@@ -216,7 +219,7 @@ void checker__take_request(struct sim_checker *checker,
     checker->request = checker->sees_all_requests ? seen->input : NULL;
     checker->accepts = false;
     if (checker->exempt.unknown_index) {
-        note_taken(checker, seen);
+        note_unindexed(checker, seen);
     }
     if (checker->request != NULL && seen->input->kind == SIM_INPUT_CHANGE) {
         note_postponed(checker, seen);
@@ -257,10 +260,10 @@ bool checker__accepts(struct sim_checker *checker, uint32_t id)
     struct sim_entry asked = entry_of(checker->request);
     struct sim_position position = checker->accepted;
     if (position.index > checker->nodes[id].last.index) {
-        add_promise(checker,
-                    &(struct checker_promise){.position = position,
-                                              .node = id,
-                                              .digest = digest_of(&asked)});
+        add_acceptance(
+            checker, &(struct checker_acceptance){.position = position,
+                                                  .node = id,
+                                                  .digest = digest_of(&asked)});
         return true;
     }
     checker__count(checker, SIM_EXACTLY_ONCE);
@@ -275,15 +278,15 @@ bool checker__accepts(struct sim_checker *checker, uint32_t id)
     return wrong == NULL || report_different(checker, id, position, wrong);
 }
 
-void checker__forget_promises(struct sim_checker *checker, uint64_t index)
+void checker__forget_acceptances(struct sim_checker *checker, uint64_t index)
 {
     size_t left = 0;
-    for (size_t i = 0; i < checker->n_promises; i++) {
-        if (checker->promises[i].position.index >= index) {
-            checker->promises[left++] = checker->promises[i];
+    for (size_t i = 0; i < checker->n_acceptances; i++) {
+        if (checker->acceptances[i].position.index >= index) {
+            checker->acceptances[left++] = checker->acceptances[i];
         }
     }
-    checker->n_promises = left;
+    checker->n_acceptances = left;
 }
 
 /* --- members -------------------------------------------------------------- */

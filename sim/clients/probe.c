@@ -79,7 +79,7 @@ void sim_clients_fall_silent(struct sim_clients *clients)
 {
     for (uint32_t i = 0; i < clients->count; i++) {
         struct client *client = &clients->items[i];
-        if (client->sort != CLIENT_PROBE) {
+        if (client->kind != CLIENT_PROBE) {
             client->phase = CLIENT_FINISHED;
             client->wake_at_us = SIM_NEVER;
         }

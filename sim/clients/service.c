@@ -38,7 +38,7 @@ void sim_clients_use_service(struct sim_clients *clients, bool reads)
 static bool calls_service(const struct sim_clients *clients,
                           const struct client *client)
 {
-    if (client->sort == CLIENT_PROBE) {
+    if (client->kind == CLIENT_PROBE) {
         return false;
     }
     return client->request == SIM_REQUEST_COMMAND

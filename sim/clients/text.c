@@ -47,7 +47,7 @@ static const char *key_text(const struct sim_history_words *base, uint64_t key,
 
 static bool is_written(const struct sim_clients *clients, uint64_t value)
 {
-    return value != 0 && *sim_intern_note(clients->values, value) != NOBODY;
+    return value != 0 && *sim_intern_note(clients->values, value) != NO_WRITER;
 }
 
 uint64_t clients__take_part(const struct sim_clients *clients,
@@ -112,7 +112,7 @@ static const char *origin_text(const struct sim_history_words *base,
     if (list_text(clients, value).text[0] != '\0') {
         return "";
     }
-    if (writer == NOBODY) {
+    if (writer == NO_WRITER) {
         snprintf(text, size, " (written by nobody%s)",
                  clients->dropped_values ? ", or long ago" : "");
     } else {

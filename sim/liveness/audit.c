@@ -29,7 +29,7 @@ static void set_deadline(struct sim_audit *audit,
             audit->cluster->machines[node].options->election_timeout_max_us;
         within_us = needs_us > within_us ? needs_us : within_us;
     }
-    audit->seen = audit->cluster->counts.elections;
+    audit->seen_elections = audit->cluster->counts.elections;
     audit->queued_behind = sim_backlog_mark(audit->cluster);
     audit->deadline_us = SIM_NEVER;
     if (check->state != NULL && !check->in_every_run) {
@@ -44,8 +44,9 @@ static bool find_node(struct sim_audit *audit,
 {
     if (check->is_for == NULL) {
         bool is_first = audit->node == SIM_NONE;
-        audit->node =
-            audit->cluster->led[0] != SIM_NONE ? audit->cluster->led[0] : 1;
+        audit->node = audit->cluster->last_leaders[0] != SIM_NONE
+                          ? audit->cluster->last_leaders[0]
+                          : 1;
         return is_first && (check->applies == NULL || check->applies(audit));
     }
     while (++audit->node <= audit->cluster->n) {
@@ -207,7 +208,7 @@ static void pass_deadline(struct sim_audit *audit,
 {
     assert(audit->due_us <= audit->began_us);
     const struct sim_cluster *cluster = audit->cluster;
-    if (cluster->counts.elections != audit->seen ||
+    if (cluster->counts.elections != audit->seen_elections ||
         sim_backlog_is_draining(&audit->queued_behind, cluster) ||
         (check->max_attempts > 0 && audit->attempt_us > audit->began_us)) {
         audit->began_us = cluster->now_us;

@@ -41,7 +41,8 @@ struct sim_audit {
     /* Invariant: attempts <= max_attempts, unless that is 0. */
     uint32_t attempts;
     uint64_t elections; /* Number of elections when the audit began. */
-    uint64_t seen;      /* Number of elections when the deadline was set. */
+    uint64_t
+        seen_elections; /* Number of elections when the deadline was set. */
 
     bool is_open;               /* An attempt is under way. */
     uint64_t attempt_us;        /* Start of this attempt, or of the next. */

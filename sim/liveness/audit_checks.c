@@ -284,7 +284,8 @@ static enum liveness_state is_transferred(struct sim_audit *audit)
 static bool can_hold_lease(struct sim_audit *audit)
 {
     const struct sim_cluster *cluster = audit->cluster;
-    uint32_t leader = cluster->led[0] != SIM_NONE ? cluster->led[0] : 1;
+    uint32_t leader =
+        cluster->last_leaders[0] != SIM_NONE ? cluster->last_leaders[0] : 1;
     const struct sim_node_options *options = cluster->machines[leader].options;
     return sim_cluster_can(cluster, SIM_FEATURE_LEASES) &&
            options->lease_reads && options_of(audit)->lease_reads &&

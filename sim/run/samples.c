@@ -178,7 +178,7 @@ static void look_at_leadership(struct sim_sampler *sampler)
     if (!stays) {
         leadership->was_needless =
             leadership->struck_us == SIM_NEVER &&
-            cluster->handed_term <= leadership->term &&
+            cluster->transfer_term <= leadership->term &&
             sim_set_has(&machine->members.voters, leadership->node);
         leadership->node = SIM_NONE;
         leadership->lost_us = cluster->now_us;
@@ -238,8 +238,8 @@ SIM_RARE static void look_closely(struct sim_sampler *sampler)
 
 void sim_sampler_update(struct sim_sampler *sampler, bool undone)
 {
-    uint64_t changes = sampler->cluster->counts.roles +
-                       sampler->cluster->counts.views +
+    uint64_t changes = sampler->cluster->counts.role_changes +
+                       sampler->cluster->counts.view_changes +
                        sim_faults_count(sampler->faults);
     if (undone || changes != sampler->seen_changes) {
         sampler->seen_changes = changes;

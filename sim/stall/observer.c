@@ -104,8 +104,8 @@ void sim_stall_observer_update(struct sim_stall_observer *observer, bool undone)
         return;
     }
     uint64_t seen = sim_faults_count(observer->faults) +
-                    observer->cluster->counts.roles +
-                    observer->cluster->counts.views;
+                    observer->cluster->counts.role_changes +
+                    observer->cluster->counts.view_changes;
     if (seen != observer->seen || undone) {
         observer->seen = seen;
         note(observer);

@@ -118,7 +118,7 @@ static void complete(struct sim_cluster *cluster, uint32_t node,
     for (uint32_t each = 1; each <= cluster->n; each++) {
         cluster->machines[each].members = admin->next;
     }
-    cluster->counts.views++;
+    cluster->counts.view_changes++;
     sim_cluster_report(
         cluster,
         &(struct sim_world_event){

@@ -10,37 +10,37 @@ static uint64_t client_delay_us(struct sim_cluster *cluster, uint32_t node)
                                  &cluster->machines[node].client_prng);
 }
 
-static struct sim_waking *waking_of(struct sim_cluster *cluster,
+static struct sim_wakeup *wakeup_of(struct sim_cluster *cluster,
                                     uint32_t client)
 {
     struct world *world = world_of(cluster);
-    if (client >= world->n_wakings) {
-        world->wakings = sim_grow(world->wakings, &world->wakings_capacity,
-                                  (size_t)client + 1, sizeof *world->wakings);
+    if (client >= world->n_wakeups) {
+        world->wakeups = sim_grow(world->wakeups, &world->wakeups_capacity,
+                                  (size_t)client + 1, sizeof *world->wakeups);
     }
-    for (; world->n_wakings <= client; world->n_wakings++) {
-        world->wakings[world->n_wakings] = (struct sim_waking){0};
+    for (; world->n_wakeups <= client; world->n_wakeups++) {
+        world->wakeups[world->n_wakeups] = (struct sim_wakeup){0};
     }
-    return &world->wakings[client];
+    return &world->wakeups[client];
 }
 
 /* Queues an event for the client's latest wake-up, unless one comes earlier. */
-static void queue_waking(struct sim_cluster *cluster, uint32_t client,
-                         struct sim_waking *waking)
+static void queue_wakeup(struct sim_cluster *cluster, uint32_t client,
+                         struct sim_wakeup *wakeup)
 {
-    for (uint32_t i = 0; i < waking->n_queued; i++) {
-        if (waking->queued[i].time_us <= waking->at_us) {
+    for (uint32_t i = 0; i < wakeup->n_queued; i++) {
+        if (wakeup->queued[i].time_us <= wakeup->at_us) {
             return;
         }
     }
-    if (waking->n_queued < SIM_MAX_WAKINGS) {
-        waking->queued[waking->n_queued].time_us = waking->at_us;
-        waking->queued[waking->n_queued].sequence = waking->at_sequence;
-        waking->n_queued++;
+    if (wakeup->n_queued < SIM_MAX_WAKEUPS) {
+        wakeup->queued[wakeup->n_queued].time_us = wakeup->at_us;
+        wakeup->queued[wakeup->n_queued].sequence = wakeup->at_sequence;
+        wakeup->n_queued++;
     }
     sim_event_queue_insert(cluster->queue,
-                           &(struct sim_event){.time_us = waking->at_us,
-                                               .sequence = waking->at_sequence,
+                           &(struct sim_event){.time_us = wakeup->at_us,
+                                               .sequence = wakeup->at_sequence,
                                                .kind = SIM_QUEUE_WAKE,
                                                .a = client});
 }
@@ -48,26 +48,26 @@ static void queue_waking(struct sim_cluster *cluster, uint32_t client,
 static void wake_at(struct sim_cluster *cluster, uint32_t client,
                     uint64_t at_us)
 {
-    struct sim_waking *waking = waking_of(cluster, client);
-    waking->at_us = at_us;
-    waking->at_sequence = sim_event_queue_number(cluster->queue);
-    queue_waking(cluster, client, waking);
+    struct sim_wakeup *wakeup = wakeup_of(cluster, client);
+    wakeup->at_us = at_us;
+    wakeup->at_sequence = sim_event_queue_number(cluster->queue);
+    queue_wakeup(cluster, client, wakeup);
 }
 
-bool sim_cluster_is_waking(struct sim_cluster *cluster,
-                           const struct sim_event *event)
+bool sim_cluster_is_wakeup_due(struct sim_cluster *cluster,
+                               const struct sim_event *event)
 {
-    struct sim_waking *waking = waking_of(cluster, event->a);
-    for (uint32_t i = 0; i < waking->n_queued; i++) {
-        if (waking->queued[i].sequence == event->sequence) {
-            waking->queued[i] = waking->queued[--waking->n_queued];
+    struct sim_wakeup *wakeup = wakeup_of(cluster, event->a);
+    for (uint32_t i = 0; i < wakeup->n_queued; i++) {
+        if (wakeup->queued[i].sequence == event->sequence) {
+            wakeup->queued[i] = wakeup->queued[--wakeup->n_queued];
             break;
         }
     }
-    if (event->time_us >= waking->at_us) {
+    if (event->time_us >= wakeup->at_us) {
         return true;
     }
-    queue_waking(cluster, event->a, waking);
+    queue_wakeup(cluster, event->a, wakeup);
     return false;
 }
 

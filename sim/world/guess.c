@@ -38,7 +38,8 @@ struct sim_aim sim_cluster_aim(const struct sim_cluster *cluster)
     const struct guess *guess = world_of(cluster)->guess;
     if (guess == NULL) {
         return (struct sim_aim){
-            cluster->leader, cluster->led[cluster->leader != SIM_NONE ? 1 : 0]};
+            cluster->leader,
+            cluster->last_leaders[cluster->leader != SIM_NONE ? 1 : 0]};
     }
     const struct sim_machine *machine = &cluster->machines[guess->leader];
     return machine->node != NULL &&

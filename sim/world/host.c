@@ -172,7 +172,7 @@ void host__work(struct sim_cluster *cluster, uint32_t node,
     cluster->busy_until_us = sim_max(cluster->busy_until_us, end_us);
     if (end_us - from_us > machine->options->heartbeat_interval_us) {
         host->state.stalled_until_us = end_us;
-        cluster->counts.roles++;
+        cluster->counts.role_changes++;
         plan(cluster, node, TASK_UNSTALL, end_us);
         sim_cluster_report(
             cluster,
@@ -270,7 +270,7 @@ void host__event(struct sim_cluster *cluster, const struct sim_event *event)
         serve_inbox(cluster, node);
         break;
     case TASK_UNSTALL:
-        cluster->counts.roles++;
+        cluster->counts.role_changes++;
         break;
     case TASKS:
         break;

@@ -18,7 +18,7 @@ void cluster__find_leader(struct sim_cluster *cluster)
 {
     uint64_t term = 0;
     uint32_t before = cluster->leader;
-    cluster->counts.roles++;
+    cluster->counts.role_changes++;
     cluster->leader = SIM_NONE;
     for (uint32_t node = 1; node <= cluster->n; node++) {
         const struct sim_machine *machine = &cluster->machines[node];
@@ -29,11 +29,12 @@ void cluster__find_leader(struct sim_cluster *cluster)
         }
     }
     if (cluster->leader != before) {
-        cluster->counts.views++;
+        cluster->counts.view_changes++;
     }
-    if (cluster->leader != SIM_NONE && cluster->leader != cluster->led[0]) {
-        cluster->led[1] = cluster->led[0];
-        cluster->led[0] = cluster->leader;
+    if (cluster->leader != SIM_NONE &&
+        cluster->leader != cluster->last_leaders[0]) {
+        cluster->last_leaders[1] = cluster->last_leaders[0];
+        cluster->last_leaders[0] = cluster->leader;
     }
     look_at_leaders_members(cluster);
 }
@@ -60,6 +61,6 @@ bool cluster__look_at_members(struct sim_cluster *cluster, uint32_t node)
     }
     machine->members = members;
     cluster->witnesses = sim_set_union(&cluster->witnesses, &members.witnesses);
-    cluster->counts.views++;
+    cluster->counts.view_changes++;
     return true;
 }

@@ -203,7 +203,7 @@ static void handle_client(struct rig *rig, const struct sim_event *event)
             action = (struct sim_client_action){.wake_at_us = SIM_NEVER};
         }
         sim_packets_drop(rig->cluster->packets, slot);
-    } else if (!sim_cluster_is_waking(rig->cluster, event)) {
+    } else if (!sim_cluster_is_wakeup_due(rig->cluster, event)) {
         return;
     } else {
         sim_clients_wake(rig->clients, event->a, event->time_us, &action);
@@ -330,8 +330,8 @@ uint64_t rig_drain_messages(struct rig *rig)
     }
     for (uint32_t node = 1; node <= rig->cluster->n; node++) {
         const struct sim_machine *machine = &rig->cluster->machines[node];
-        for (size_t i = 0; i < machine->piled_count; i++) {
-            count += is_message(rig, &machine->piled[i]);
+        for (size_t i = 0; i < machine->deferred_count; i++) {
+            count += is_message(rig, &machine->deferred[i]);
         }
     }
     return count;
