@@ -7,7 +7,7 @@
  * seen at once. Between two moments, time runs evenly.
  */
 
-import { lastUpTo } from "view/past";
+import { lastUpTo } from "view/recording";
 
 /** The room between two moments of a folded axis: 1 if they are a moment apart. */
 const ROOM_OF_TENFOLD = 0.45;

@@ -7,7 +7,7 @@ import { range, termChip } from "view/chips";
 /** @typedef {import("view/evidence").Operation} Operation */
 /** @typedef {import("view/evidence").State} State */
 /** @typedef {import("view/evidence").Step} Step */
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 
 /**
  * A message has the first name if it says no, and the last if it says yes.

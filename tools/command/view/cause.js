@@ -8,14 +8,14 @@ import { contentOf } from "view/captions";
 import { tag, termChip } from "view/chips";
 import { get, make } from "view/dom";
 import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
-import { barsOf, factsOf } from "view/exhibits";
+import { barsOf, factsOf } from "view/facts";
 import { logGrid } from "view/grid";
-import { sentenceOf, unmetOf } from "view/opening";
+import { sentenceOf, unmetOf } from "view/summary";
 import { showSequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
 import { troublesIn } from "view/spans";
 import { trafficOf } from "view/traffic";
-import { wordsOfInput } from "view/words";
+import { wordsOfInput } from "view/descriptions";
 
 /** @typedef {import("view/evidence").Evidence} Evidence */
 /** @typedef {import("view/evidence").Finding} Finding */

@@ -3,7 +3,7 @@
 import { durationOf } from "view/axis";
 import { wordsOfOperation } from "view/captions";
 import { operationsOf } from "view/evidence";
-import { lastUpTo } from "view/past";
+import { lastUpTo } from "view/recording";
 import { FONT } from "view/lanes";
 import { stripes } from "view/theme";
 

@@ -3,7 +3,7 @@
 import { secondsOf, ticksOf } from "view/axis";
 import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
-import { nameCrowd } from "view/crowds";
+import { nameCrowd } from "view/bursts";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
 import { FONT, nameTroubles, paintRoles, paintTroubles, paintWords, paintWrites } from "view/lanes";

@@ -1,11 +1,11 @@
 /** Finds text in what happened. */
 
-import { changesOf, wordsOfInput } from "view/words";
+import { changesOf, wordsOfInput } from "view/descriptions";
 
 /**
  * Returns the next record after `from` whose words hold the text, or -1.
  *
- * @param {import("view/past").Past} past
+ * @param {import("view/recording").Past} past
  * @param {string} text
  * @param {number} from
  * @param {number} by 1: onwards; -1: back
@@ -28,7 +28,7 @@ export function findText(past, text, from, by) {
 /**
  * Returns all words about a record, with the commands that it appended.
  *
- * @param {import("view/past").Past} past
+ * @param {import("view/recording").Past} past
  * @param {number} record
  */
 function wordsOf(past, record) {

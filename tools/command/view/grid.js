@@ -8,7 +8,7 @@ import { make } from "view/dom";
 
 /** @typedef {import("view/evidence").Members} Members */
 /** @typedef {import("view/evidence").State} State */
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 
 /**
  * @typedef {Object} LogRow

@@ -1,9 +1,9 @@
 /** The lanes: roles and terms, troubles, writes, and what nodes did, in words. */
 
 import { BAR, HIGH_LANE } from "view/scene";
-import { lastUpTo } from "view/past";
+import { lastUpTo } from "view/recording";
 import { colourOf, stripes } from "view/theme";
-import { changesOf, MAJOR, USEFUL } from "view/words";
+import { changesOf, MAJOR, USEFUL } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {import("view/scene").Lane} Lane */

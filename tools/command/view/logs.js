@@ -4,7 +4,7 @@
  * the entry is committed, and dashed until the entry is on disk.
  */
 
-import { lastUpTo } from "view/past";
+import { lastUpTo } from "view/recording";
 import { BAR } from "view/scene";
 import { colourOf } from "view/theme";
 

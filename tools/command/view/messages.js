@@ -4,7 +4,7 @@
  * overtaken by a later one is dashed.
  */
 
-import { crowdsOf, paintCrowd } from "view/crowds";
+import { crowdsOf, paintCrowd } from "view/bursts";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -33,7 +33,7 @@ const STYLES = [
 const [HEARTBEAT, ANSWER, ENTRIES, VOTE] = [0, 1, 2, 3];
 
 export class MessageIndex {
-  /** @param {import("view/past").Past} past */
+  /** @param {import("view/recording").Past} past */
   constructor(past) {
     const { messages, names, end_us } = past.run;
     this.messages = messages;

@@ -5,10 +5,10 @@ import { get, make } from "view/dom";
 import { countedBy, indexesOf } from "view/evidence";
 import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
-import { unmetOf } from "view/opening";
+import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
 import { troublesIn } from "view/spans";
-import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/words";
+import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
 

@@ -2,7 +2,7 @@
 
 import { get } from "view/dom";
 import { lineOf } from "view/messages";
-import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/words";
+import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/descriptions";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 

@@ -3,7 +3,7 @@
 import { Labels } from "view/labels";
 import { roleSpansOf, troublesOf, writesOf } from "view/spans";
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 /** @typedef {import("view/axis").Window} Window */
 /** @typedef {import("view/theme").Theme} Theme */
 

@@ -1,6 +1,6 @@
 /** The time spans of a node's roles, writes and faults. */
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 
 /**
  * @typedef {Object} RoleSpan

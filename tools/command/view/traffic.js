@@ -3,7 +3,7 @@
 import { nameOf } from "view/captions";
 import { make } from "view/dom";
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 /** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
 
 /** This many can be taken in at a glance. */

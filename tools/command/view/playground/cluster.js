@@ -7,7 +7,7 @@ import { draw } from "view/dom";
 import { standingOf } from "view/grid";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 
 /** The radius of a server: the largest, and the smallest that has room for words. */
 const [LARGEST, WITH_WORDS] = [54, 35];

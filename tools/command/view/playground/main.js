@@ -6,12 +6,12 @@
 
 import { Simulator } from "play/simulator";
 import { add, toggle } from "play/script";
-import { CHOSEN, OWN } from "play/chosen";
+import { CHOSEN, OWN } from "play/presets";
 import { Cluster, timeoutOf } from "play/cluster";
 import { Axis } from "view/axis";
 import { get, make } from "view/dom";
 import { Page } from "view/main";
-import { showHeadline } from "view/opening";
+import { showHeadline } from "view/summary";
 import { showLogs, showMoment } from "view/panels";
 import { unpack } from "view/records";
 

@@ -27,7 +27,7 @@ if can_compile_wasm
     input: [simulator_module, files(shipped.stdout().strip().split('\n'))],
     output: 'playground.html',
     command: [find_program('page.py'), '@INPUT@'],
-    depend_files: files('page.py', 'controls.html', 'chosen.js',
+    depend_files: files('page.py', 'controls.html', 'presets.js',
       'playground.css', 'cluster.js', 'main.js', 'script.js', 'simulator.js',
       '../assemble.py', '../page.html', '../page.css', '../cause.css') + view_modules,
     capture: true,

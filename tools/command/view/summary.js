@@ -3,7 +3,7 @@
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 /** @typedef {import("view/records").Explanation} Explanation */
 /** @typedef {import("view/scene").Mark} Mark */
 

@@ -1,6 +1,6 @@
 /** Describes in a few words what happened. */
 
-/** @typedef {import("view/past").Past} Past */
+/** @typedef {import("view/recording").Past} Past */
 
 /** These weights decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
