@@ -114,7 +114,7 @@ export class Window {
     const least = this.axis.end * 1e-8;
     const size = Math.min(Math.max(to - from, least), this.axis.end * 1.04);
     const middle = (from + to) / 2;
-    /* Beyond both ends there is room for words. */
+    /* Beyond both ends there is room for text. */
     const low = -0.02 * size;
     const high = this.axis.end + 0.25 * size;
     this.from = Math.min(Math.max(middle - size / 2, low), high - size);

@@ -68,7 +68,7 @@ const valueOf = (value) => value ?? "no value";
  *
  * @param {Operation} operation
  */
-export function wordsOfOperation({ kind, value, expected, seen, succeeded, answered_us }) {
+export function describeOperation({ kind, value, expected, seen, succeeded, answered_us }) {
   const change = `${valueOf(expected)} \u2192 ${valueOf(value)}`;
   if (kind === "write" && (value ?? null) === null) {
     return answered_us === undefined ? "tries to delete" : "deleted";
@@ -90,12 +90,12 @@ export function wordsOfOperation({ kind, value, expected, seen, succeeded, answe
  * @returns {Part[]}
  */
 function ofRole(before, after) {
-  const words = {
+  const text = {
     leader: "becomes leader of ",
     candidate: "campaigns in ",
     "pre-candidate": "asks for pre-votes, in ",
   }[after.role];
-  return [words ?? (before.role === "leader" ? "steps down, in " : "adopts "), termChip(after.term)];
+  return [text ?? (before.role === "leader" ? "steps down, in " : "adopts "), termChip(after.term)];
 }
 
 /**
@@ -107,11 +107,11 @@ function ofRole(before, after) {
 function ofChange(past, entry) {
   const { voters, old_voters: old, learners } = past.membersOf(entry);
   const former = past.membersOf(past.run.entries.parent[entry]);
-  const words = old.length > 0 ? `joint: ${old.join(" ")} \u2192 ${voters.join(" ")}`
+  const text = old.length > 0 ? `joint: ${old.join(" ")} \u2192 ${voters.join(" ")}`
     : former.old_voters.length === 0 && `${former.voters}` === `${voters}`
       ? `learners ${learners.join(" ") || "none"}`
       : `voters ${voters.join(" ")}`;
-  return ` (${words.length < 30 ? words.replaceAll(" ", "\u00a0") : words})`;
+  return ` (${text.length < 30 ? text.replaceAll(" ", "\u00a0") : text})`;
 }
 
 /**
@@ -231,7 +231,7 @@ function ofCuts(past, { cuts = [], until_us }) {
 export function captionOf(past, step) {
   const { operation, after, about } = step;
   if (operation !== undefined) {
-    return [`client ${operation.client} ${wordsOfOperation(operation)}`];
+    return [`client ${operation.client} ${describeOperation(operation)}`];
   }
   if (!after || past.run.hidesRoles) {
     return [ofCuts(past, step) ?? step.caption ?? step.text];

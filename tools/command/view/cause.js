@@ -15,7 +15,7 @@ import { showSequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
 import { troublesIn } from "view/spans";
 import { trafficOf } from "view/traffic";
-import { wordsOfInput } from "view/descriptions";
+import { describeInput } from "view/descriptions";
 
 /** @typedef {import("view/evidence").Evidence} Evidence */
 /** @typedef {import("view/evidence").Finding} Finding */
@@ -62,7 +62,7 @@ function failedRow({ explanation, past }, evidence, rows) {
   const step = { step: run_steps, time_us, node: found?.step.node ?? node, breach: false,
     text: caption, about: [] };
   if (found === undefined && node > 0 && past.run.records.node[record] === node) {
-    rows.push({ step, number: 0, tags: [], caption: wordsOfInput(past, record) });
+    rows.push({ step, number: 0, tags: [], caption: describeInput(past, record) });
   }
   rows.push({ step, number: 0, tags: [], caption });
   return rows[rows.length - 1];

@@ -1,7 +1,7 @@
 /** The clients' operations: a bar each, and the times in which none had an answer. */
 
 import { durationOf } from "view/axis";
-import { wordsOfOperation } from "view/captions";
+import { describeOperation } from "view/captions";
 import { operationsOf } from "view/evidence";
 import { lastUpTo } from "view/recording";
 import { FONT } from "view/lanes";
@@ -105,10 +105,10 @@ export function paintClients(pen, scene, requests, top, height) {
   paintContradiction(pen, scene, top, height);
   for (const { from_us, to_us } of requests.silences) {
     const from = Math.max(window.x(from_us), 0);
-    const words = `no answer for ${durationOf(to_us - from_us)}`;
-    const size = pen.measureText(words).width;
+    const text = `no answer for ${durationOf(to_us - from_us)}`;
+    const size = pen.measureText(text).width;
     if (size + 10 < Math.min(window.x(to_us), window.width) - from) {
-      scene.labels.write(pen, words, [[from + 6, top + height / 2 + 4]], theme.ink, theme.paper);
+      scene.labels.write(pen, text, [[from + 6, top + height / 2 + 4]], theme.ink, theme.paper);
     }
   }
 }
@@ -130,7 +130,7 @@ function paintContradiction(pen, { window, theme, evidence, labels }, top, heigh
     if (to >= from) {
       pen.fillStyle = colour;
       pen.fillRect(from, y + 15, Math.max(to - from, 3), 8);
-      labels.write(pen, wordsOfOperation(operation), [[from, y + 11]], colour, theme.paper);
+      labels.write(pen, describeOperation(operation), [[from, y + 11]], colour, theme.paper);
     }
   });
 }

@@ -22,15 +22,15 @@ function indexes(first, last) {
  *
  * @param {import("view/records").Members} members
  */
-function wordsOfMembers({ voters, old_voters: old, learners }) {
-  const words = [`members ${voters.join(", ")}`];
+function describeMembers({ voters, old_voters: old, learners }) {
+  const parts = [`members ${voters.join(", ")}`];
   if (old.length > 0) {
-    words.push(`before: ${old.join(", ")}`);
+    parts.push(`before: ${old.join(", ")}`);
   }
   if (learners.length > 0) {
-    words.push(`learners ${learners.join(", ")}`);
+    parts.push(`learners ${learners.join(", ")}`);
   }
-  return words.join("; ");
+  return parts.join("; ");
 }
 
 /**
@@ -39,7 +39,7 @@ function wordsOfMembers({ voters, old_voters: old, learners }) {
  * @param {Past} past
  * @param {number} record
  */
-function wordsOfVotes(past, record) {
+function describeVotes(past, record) {
   const { records, elections } = past.run;
   const election = elections.find(({ step }) => step === records.step[record]);
   const few = election?.shares.find(({ count, needed }) => count < needed);
@@ -59,9 +59,9 @@ function changesOfRole(past, record, previous) {
   if (role[record] !== role[previous] || term[record] !== term[previous]) {
     if (name === "leader") {
       const lacks = past.lacks(record);
-      const words = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
-      const votes = wordsOfVotes(past, record);
-      changes.push({ text: `leads term ${term[record]}${votes}${words}`, weight: MAJOR });
+      const missing = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
+      const votes = describeVotes(past, record);
+      changes.push({ text: `leads term ${term[record]}${votes}${missing}`, weight: MAJOR });
     } else if (name === "candidate") {
       changes.push({ text: `campaigns in term ${term[record]}`, weight: MAJOR });
     } else if (name === "pre-candidate" && role[record] !== role[previous]) {
@@ -95,9 +95,9 @@ function changesOfLog(past, record, previous) {
     if (grown) {
       const members = past.membersOf(log[record]);
       const isChange = members !== past.membersOf(log[previous]) && log[previous] > 0;
-      const words = isChange ? `: ${wordsOfMembers(members)}` : "";
+      const change = isChange ? `: ${describeMembers(members)}` : "";
       const weight = isChange && role[record] === past.LEADER ? MAJOR : USEFUL;
-      changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${words}`, weight });
+      changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${change}`, weight });
     } else {
       const first = past.shared(log[record], log[previous]) + 1;
       changes.push({ text: `replaces ${indexes(first, lastBefore)}`, weight: MAJOR });
@@ -107,17 +107,17 @@ function changesOfLog(past, record, previous) {
     changes.push({ text: `has a snapshot up to ${snapshot[record]}`, weight: USEFUL });
   }
   if (commit[record] > commit[previous]) {
-    const words = indexes(commit[previous] + 1, commit[record]);
+    const range = indexes(commit[previous] + 1, commit[record]);
     const entry = past.entryAt(log[record], commit[record]);
     const isOld = past.run.entries.term[entry] < past.run.records.term[record];
     if (role[record] !== past.LEADER) {
-      changes.push({ text: `learns: ${words} committed`, weight: ROUTINE });
+      changes.push({ text: `learns: ${range} committed`, weight: ROUTINE });
     } else if (isOld) {
       /* Counting copies does not commit it (paper, 5.4.2). */
       const term = past.run.entries.term[entry];
-      changes.push({ text: `commits ${words} of old term ${term}`, weight: MAJOR });
+      changes.push({ text: `commits ${range} of old term ${term}`, weight: MAJOR });
     } else {
-      changes.push({ text: `commits ${words}`, weight: USEFUL });
+      changes.push({ text: `commits ${range}`, weight: USEFUL });
     }
   }
   return changes;
@@ -154,27 +154,27 @@ export function changesOf(past, record) {
  * @param {Past} past
  * @param {number} message
  */
-export function wordsOfMessage(past, message) {
+export function describeMessage(past, message) {
   const { messages, names } = past.run;
   const kind = names.message[messages.kind[message]];
   if (past.run.hidesMessages) {
     return "a message";
   }
-  const words = [`${kind} of term ${messages.term[message]}`];
+  const parts = [`${kind} of term ${messages.term[message]}`];
   const after = messages.place_index[message];
   if (kind === "append_request") {
     const count = messages.entries[message];
-    words.push(count === 0 ? "without entries" : `with ${indexes(after + 1, after + count)}`);
-    words.push(`committed ${messages.commit[message]}`);
+    parts.push(count === 0 ? "without entries" : `with ${indexes(after + 1, after + count)}`);
+    parts.push(`committed ${messages.commit[message]}`);
   } else if (kind.endsWith("vote_request")) {
-    words.push(`the log ends with ${after} of term ${messages.place_term[message]}`);
+    parts.push(`the log ends with ${after} of term ${messages.place_term[message]}`);
   } else if (kind.endsWith("response")) {
-    words.push(messages.granted[message] ? "yes" : "no");
+    parts.push(messages.granted[message] ? "yes" : "no");
     if (messages.match[message] > 0) {
-      words.push(`stored up to ${messages.match[message]}`);
+      parts.push(`stored up to ${messages.match[message]}`);
     }
   }
-  return words.join(", ");
+  return parts.join(", ");
 }
 
 /** @type {Record<string, string>} */
@@ -193,7 +193,7 @@ const FATES = {
  * @param {Past} past
  * @param {number} message
  */
-export function wordsOfFate(past, message) {
+export function describeFate(past, message) {
   const { messages, names, records } = past.run;
   const fate = names.fate[messages.fate[message]];
   const made = past.stepRecords[messages.made[message]];
@@ -209,7 +209,7 @@ export function wordsOfFate(past, message) {
  * @param {Past} past
  * @param {number} record
  */
-export function wordsOfInput(past, record) {
+export function describeInput(past, record) {
   const { records, messages, names } = past.run;
   const message = past.received[records.step[record]];
   if (records.kind[record] === past.EVENT) {
@@ -227,7 +227,7 @@ export function wordsOfInput(past, record) {
     case "message":
       return message < 0
         ? "receives a message"
-        : `receives from ${messages.from[message]}: ${wordsOfMessage(past, message)}`;
+        : `receives from ${messages.from[message]}: ${describeMessage(past, message)}`;
     case "timer":
       return "its timer fires";
     case "written":

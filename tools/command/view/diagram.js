@@ -6,7 +6,7 @@ import { paintClients, Requests } from "view/clients";
 import { nameCrowd } from "view/bursts";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
-import { FONT, nameTroubles, paintRoles, paintTroubles, paintWords, paintWrites } from "view/lanes";
+import { FONT, nameTroubles, paintRoles, paintTroubles, paintChanges, paintWrites } from "view/lanes";
 import { paintLogs } from "view/logs";
 import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
 import { paintOverview } from "view/overview";
@@ -153,7 +153,7 @@ export class Diagram {
     this.#paintLateVotes(pen);
     for (const lane of scene.lanes) {
       paintLogs(pen, scene, lane);
-      paintWords(pen, scene, lane);
+      paintChanges(pen, scene, lane);
       nameTroubles(pen, scene, lane);
     }
     this.#paintEvents(pen);

@@ -1,7 +1,7 @@
 /** The exhibits of a check or a rule, each drawn as what it is. */
 
 import { durationOf } from "view/axis";
-import { wordsOfOperation } from "view/captions";
+import { describeOperation } from "view/captions";
 import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
@@ -171,7 +171,7 @@ export function barsOf(operations, verdict, width) {
   const rows = sorted.map((operation, i) => {
     const { from, to } = places[i];
     const { client, node, way = "", kind, called_us, answered_us } = operation;
-    const action = wordsOfOperation(operation);
+    const action = describeOperation(operation);
     const fitsIn = (/** @type {string} */ text) => text.length * 8.5 + 8 < (to - from) * width;
     const fits = fitsIn(action);
     const value = shown(operation);
@@ -182,12 +182,12 @@ export function barsOf(operations, verdict, width) {
     bar.title = `${called_us / 1e6} s to ${answered_us === undefined ? "the end" : `${answered_us / 1e6} s`}`;
     const where = node ? ` at node ${node}${kind === "read" ? WAYS[way] ?? "" : ""}` : ", never answered";
     const isWrong = operation === operations[0];
-    const words = make(
+    const caption = make(
       "div.who", isWrong ? make("b.wrong", `\u2715 ${verdict}: `) : "",
       `client ${client}`, fits ? "" : make("b", ` ${action}`), where,
     );
     return make(isWrong ? "div.operation.first" : "div.operation",
-      make("div.line", make("i"), words), bar);
+      make("div.line", make("i"), caption), bar);
   });
   rows.forEach((row, i) => row.style.setProperty("--from", `${100 * places[i].from}%`));
   return make("div.operations", ...rows,

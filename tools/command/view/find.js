@@ -1,9 +1,9 @@
 /** Finds text in what happened. */
 
-import { changesOf, wordsOfInput } from "view/descriptions";
+import { changesOf, describeInput } from "view/descriptions";
 
 /**
- * Returns the next record after `from` whose words hold the text, or -1.
+ * Returns the next record after `from` whose description contains the text, or -1.
  *
  * @param {import("view/recording").Past} past
  * @param {string} text
@@ -18,7 +18,7 @@ export function findText(past, text, from, by) {
   }
   for (let i = 1; i <= count; i++) {
     const record = (((from + by * i) % count) + count) % count;
-    if (wordsOf(past, record).toLowerCase().includes(wanted)) {
+    if (searchTextOf(past, record).toLowerCase().includes(wanted)) {
       return record;
     }
   }
@@ -26,17 +26,17 @@ export function findText(past, text, from, by) {
 }
 
 /**
- * Returns all words about a record, with the commands that it appended.
+ * Returns all text about a record, with the commands that it appended.
  *
  * @param {import("view/recording").Past} past
  * @param {number} record
  */
-function wordsOf(past, record) {
+function searchTextOf(past, record) {
   const { log, node } = past.run.records;
-  const words = [wordsOfInput(past, record), ...changesOf(past, record).map(({ text }) => text)];
+  const parts = [describeInput(past, record), ...changesOf(past, record).map(({ text }) => text)];
   const before = record === 0 ? -1 : past.stateAt(node[record], record - 1);
   if (node[record] > 0 && before >= 0 && log[before] !== log[record]) {
-    words.push(past.commands.get(log[record]) ?? "");
+    parts.push(past.commands.get(log[record]) ?? "");
   }
-  return words.join("; ");
+  return parts.join("; ");
 }

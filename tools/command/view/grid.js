@@ -84,7 +84,7 @@ function legendOf(used) {
   return make(
     "div.legend",
     make("span", "the number is the term"),
-    ...signs.map(([look, words]) => make("span", make(`i.entry.${look}`), words)),
+    ...signs.map(([look, text]) => make("span", make(`i.entry.${look}`), text)),
   );
 }
 
@@ -144,8 +144,8 @@ export function logGrid(past, rows, members, marked, width) {
       const entry = at >= (row.first ?? 1) ? past.entryAt(row.state.log, at) : 0;
       return cellOf(at, entry > 0 ? boxOf(past, row, entry, used) : "");
     });
-    const words = end === 0 ? "empty" : isSeen && end >= (marked[0] ?? 0) ? "" : `ends at ${end}`;
-    grid.append(nameOf(row, members), ...cells, make("div.end", words));
+    const text = end === 0 ? "empty" : isSeen && end >= (marked[0] ?? 0) ? "" : `ends at ${end}`;
+    grid.append(nameOf(row, members), ...cells, make("div.end", text));
     grid.append(row.note === undefined ? "" : make("div.below", row.note));
   }
   const sizes = places.map((at) => `${at === 0 ? 14 : cell}px`);

@@ -1,4 +1,4 @@
-/** The lanes: roles and terms, troubles, writes, and what nodes did, in words. */
+/** The lanes: roles and terms, troubles, writes, and what nodes did, as text. */
 
 import { BAR, HIGH_LANE } from "view/scene";
 import { lastUpTo } from "view/recording";
@@ -94,9 +94,9 @@ export function paintRoles(pen, scene, lane) {
       pen.fillStyle = stripes(pen, theme.paper, 6, 2);
       pen.fillRect(from, top, width, height);
     }
-    const words = span.role === "leader" ? `leader, term ${span.term}` : "";
-    if (words !== "" && pen.measureText(words).width + 16 < to - Math.max(from, 0)) {
-      scene.labels.write(pen, words, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
+    const text = span.role === "leader" ? `leader, term ${span.term}` : "";
+    if (text !== "" && pen.measureText(text).width + 16 < to - Math.max(from, 0)) {
+      scene.labels.write(pen, text, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
     }
   }
 }
@@ -155,7 +155,7 @@ function inSight(scene, node) {
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintWords(pen, scene, lane) {
+export function paintChanges(pen, scene, lane) {
   const { past, window, theme } = scene;
   if (!lane.wide) {
     return;
@@ -175,17 +175,17 @@ export function paintWords(pen, scene, lane) {
   };
   const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();
   for (const record of new Set(marks.map((mark) => mark.record))) {
-    const words = changesOf(past, record).map((change) => change.text);
+    const texts = changesOf(past, record).map((change) => change.text);
     const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.breach);
-    tell(record, words.join("; "), isWrong ? theme.wrong : theme.ink);
+    tell(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of MANY) {
     for (let i = last; i >= first && last - first <= steps; i--) {
       if (!scene.explained.has(records[i])) {
-        const words = changesOf(past, records[i])
+        const texts = changesOf(past, records[i])
           .filter((change) => change.weight === weight)
           .map((change) => change.text);
-        tell(records[i], words.join("; "), theme.muted);
+        tell(records[i], texts.join("; "), theme.muted);
       }
     }
   }

@@ -8,7 +8,7 @@ import { messagesOf } from "view/messages";
 import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
 import { troublesIn } from "view/spans";
-import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/descriptions";
+import { changesOf, describeFate, describeInput, describeMessage } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
 
@@ -25,17 +25,17 @@ export function showMoment(scene) {
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {
     if (message !== step) {
-      const fate = wordsOfFate(past, message);
-      const words = `${wordsOfMessage(past, message)}${fate === "" ? "" : ` (${fate})`}`;
-      sent.set(words, [...(sent.get(words) ?? []), messages.to[message]]);
+      const fate = describeFate(past, message);
+      const text = `${describeMessage(past, message)}${fate === "" ? "" : ` (${fate})`}`;
+      sent.set(text, [...(sent.get(text) ?? []), messages.to[message]]);
     }
   }
-  for (const [words, nodes] of sent) {
-    items.push(make("li.muted", `sends to ${nodes.join(", ")}: ${words}`));
+  for (const [text, nodes] of sent) {
+    items.push(make("li.muted", `sends to ${nodes.join(", ")}: ${text}`));
   }
   get("moment").replaceChildren(
     make("h2", `Step ${records.step[record]}, ${secondsOf(records.time_us[record])}, ${place}`),
-    make("p", wordsOfInput(past, record)),
+    make("p", describeInput(past, record)),
     make("ul", ...items),
   );
 }
@@ -66,13 +66,13 @@ export function showLogs(scene) {
     .flatMap((at) => (at < 0 ? [] : [past.state(at)]));
   const rows = states.map((state) => {
     const troubles = conditions === null ? [] : troublesIn(conditions, state.node, past.run.nodes);
-    const words = [
+    const parts = [
       ...troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
       state.vote > 0 ? `vote ${state.vote}` : "no vote",
       `committed ${state.commit}`,
       `applied ${state.applied}`,
     ];
-    return { state, note: words.join(" \u00b7 ") };
+    return { state, note: parts.join(" \u00b7 ") };
   });
   const [leader] = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
   const exhibits = exhibitsNow(scene);

@@ -2,7 +2,7 @@
 
 import { get } from "view/dom";
 import { lineOf } from "view/messages";
-import { changesOf, wordsOfFate, wordsOfInput, wordsOfMessage } from "view/descriptions";
+import { changesOf, describeFate, describeInput, describeMessage } from "view/descriptions";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
@@ -24,8 +24,8 @@ function recordNear({ scene }, x, node) {
   let distance = Infinity;
   /** @param {number} record */
   const weigh = (record) => {
-    const words = changesOf(past, record).length > 0 ? 0 : 4;
-    const away = Math.abs(window.x(time_us[record]) - x) + words;
+    const penalty = changesOf(past, record).length > 0 ? 0 : 4;
+    const away = Math.abs(window.x(time_us[record]) - x) + penalty;
     if (kind[record] === past.STEP && away < distance) {
       best = record;
       distance = away;
@@ -71,14 +71,14 @@ function messageNear({ scene, index }, x, y) {
 }
 
 /**
- * Returns the words for a point under the mouse, or "" if there is nothing.
+ * Returns the hint for a point under the mouse, or "" if there is nothing.
  *
  * @param {Diagram} diagram
  * @param {number} x
  * @param {number} y
  * @param {number} node
  */
-function wordsAt(diagram, x, y, node) {
+function hintAt(diagram, x, y, node) {
   const { past, laneOf, window } = diagram.scene;
   const lane = laneOf[node];
   if (lane !== undefined && Math.abs(y - lane.bar) < NEAR) {
@@ -86,7 +86,7 @@ function wordsAt(diagram, x, y, node) {
     const { records } = past.run;
     if (record >= 0 && Math.abs(window.x(records.time_us[record]) - x) < NEAR) {
       const changes = changesOf(past, record).map(({ text }) => text);
-      return [`Step ${records.step[record]}: ${wordsOfInput(past, record)}`, ...changes].join("; ");
+      return [`Step ${records.step[record]}: ${describeInput(past, record)}`, ...changes].join("; ");
     }
   }
   const message = messageNear(diagram, x, y);
@@ -94,9 +94,9 @@ function wordsAt(diagram, x, y, node) {
     return "";
   }
   const { from, to } = past.run.messages;
-  const fate = wordsOfFate(past, message);
-  const words = `${from[message]} to ${to[message]}: ${wordsOfMessage(past, message)}`;
-  return fate === "" ? words : `${words} (${fate})`;
+  const fate = describeFate(past, message);
+  const text = `${from[message]} to ${to[message]}: ${describeMessage(past, message)}`;
+  return fate === "" ? text : `${text} (${fate})`;
 }
 
 /**
@@ -140,9 +140,9 @@ export function follow(diagram, choose, signal) {
   canvas.addEventListener("pointermove", (event) => {
     const { x, lane } = placeOf(event);
     if (held === null) {
-      const words = wordsAt(diagram, x, event.offsetY, lane);
-      hint.textContent = words;
-      hint.hidden = words === "";
+      const text = hintAt(diagram, x, event.offsetY, lane);
+      hint.textContent = text;
+      hint.hidden = text === "";
       hint.style.left = `${Math.min(event.offsetX + 14, canvas.clientWidth - 240)}px`;
       hint.style.top = `${event.offsetY + 16}px`;
     } else if (held.overview) {

@@ -60,12 +60,12 @@ export class Past {
       records.count > 0 ? records.step[records.count - 1] + 1 : 1,
     ).fill(-1);
     /**
-     * The words of each event.
+     * The text of each event.
      * @type {Map<number, string>}
      */
     this.events = new Map();
     /**
-     * The words of each command.
+     * The text of each command.
      * @type {Map<number, string>}
      */
     this.commands = new Map();
@@ -113,12 +113,12 @@ export class Past {
     const all = Array.from({ length: nodes + 1 }, () => []);
     /** @type {number[][]} */
     const changes = Array.from({ length: nodes + 1 }, () => []);
-    const words = events[Symbol.iterator]();
+    const texts = events[Symbol.iterator]();
     for (let i = 0; i < records.count; i++) {
       const node = records.node[i];
       const kind = records.kind[i];
       if (kind === this.EVENT) {
-        this.events.set(i, words.next().value ?? "");
+        this.events.set(i, texts.next().value ?? "");
         continue;
       }
       const before = all[node].length > 0 ? all[node][all[node].length - 1] : -1;

@@ -13,7 +13,7 @@ import { roleSpansOf, troublesOf, writesOf } from "view/spans";
  * @property {number} top
  * @property {number} height
  * @property {number} bar    the middle of the bar, from which messages leave
- * @property {boolean} wide  there is room for words and logs
+ * @property {boolean} wide  there is room for text and logs
  */
 
 /**
@@ -33,7 +33,7 @@ export const BAR = 15;
 export const WIDE_LANE = 90;
 const NARROW_LANE = 24;
 
-/** From this height on, there is room for two lines of words. */
+/** From this height on, there is room for two lines of text. */
 export const HIGH_LANE = 104;
 
 export class Scene {

@@ -126,9 +126,9 @@ class Sequence {
   #makeRow({ step, number, tags, caption }) {
     const { past } = this.scene;
     const isWorld = !this.nodes.includes(nodeOf(step));
-    const words = caption === undefined ? captionOf(past, step) : [caption];
+    const parts = caption === undefined ? captionOf(past, step) : [caption];
     const who = isWorld && step.node > 0 && caption === undefined ? `node ${step.node} ` : "";
-    const label = make("span.caption", ...tags.map(tag), who, ...words);
+    const label = make("span.caption", ...tags.map(tag), who, ...parts);
     const time = make("time", `${(step.time_us / 1e6).toFixed(3)} s`);
     const row = make("button.row", make("span.when", make("b", `${number || ""}`), time), label);
     row.classList.toggle("world", isWorld);
@@ -311,10 +311,10 @@ class Sequence {
     );
     this.picture.append(arrow);
     if (message !== step.sent) {
-      const words = `${nameOf(message)}${isWrong && !isSent ? ` of old term ${message.term}` : ""}`;
+      const text = `${nameOf(message)}${isWrong && !isSent ? ` of old term ${message.term}` : ""}`;
       const places = [0.5, 0.3, 0.7, 0.15].map((share) =>
         ({ x: x1 + share * (x2 - x1), y: y1 + share * (y2 - y1) - 8 }));
-      this.#write(words, isWrong ? "note wrong" : "note", places);
+      this.#write(text, isWrong ? "note wrong" : "note", places);
     }
   }
 

@@ -53,17 +53,17 @@ function sourceOf({ line, source = [], source_from = 0 }, look) {
 }
 
 /**
- * @param {string} words
+ * @param {string} intro
  * @param {Place} place
  * @param {"guilty" | "related" | "held-up" | "usual"} look of its own line
  */
-function placeOf(words, place, look) {
+function placeOf(intro, place, look) {
   const { file, callers = [] } = place;
   if (file === undefined) {
-    return make("div.place", make("p", `${words}.`));
+    return make("div.place", make("p", `${intro}.`));
   }
   return make(
-    "div.place", make("p", `${words}:`), make("b", nameOf(place)), sourceOf(place, look),
+    "div.place", make("p", `${intro}:`), make("b", nameOf(place)), sourceOf(place, look),
     ...(look === "usual" ? [] : callers).flatMap(
       (caller) => [make("small", `called from ${nameOf(caller)}`), sourceOf(caller, "usual")]),
   );
@@ -76,9 +76,9 @@ function placeOf(words, place, look) {
 function threadOf(thread, isAnyStuck) {
   const { what, nodes, stuck, suspect, text, holder } = thread;
   const does = what === "catch" ? "keeps catching " : stuck ? "is stuck: it " : "";
-  const words = `On node${nodes.length > 1 ? "s" : ""} ${nodes.join(", ")}, a thread ${does}${text}`;
+  const intro = `On node${nodes.length > 1 ? "s" : ""} ${nodes.join(", ")}, a thread ${does}${text}`;
   const isHeldUp = stuck ? holder?.file !== undefined : isAnyStuck;
-  return placeOf(words, thread, !suspect ? "usual" : isHeldUp ? "held-up" : "guilty");
+  return placeOf(intro, thread, !suspect ? "usual" : isHeldUp ? "held-up" : "guilty");
 }
 
 /**
@@ -96,9 +96,9 @@ function groupsOf(suspects) {
   const isAnyStuck = suspects.some(({ stuck }) => stuck);
   return [...groups.values()].map((threads) => {
     const { holder } = threads[0];
-    const words = `${threads.length > 1 ? "For each of these, the" : "The"} thread that holds the lock`;
+    const intro = `${threads.length > 1 ? "For each of these, the" : "The"} thread that holds the lock`;
     return make("div.threads", ...threads.map((thread) => threadOf(thread, isAnyStuck)),
-      holder === undefined ? "" : placeOf(`${words} ${holder.text || "is here"}`, holder, "guilty"));
+      holder === undefined ? "" : placeOf(`${intro} ${holder.text || "is here"}`, holder, "guilty"));
   });
 }
 

@@ -82,25 +82,25 @@ export function writesOf(past, node) {
  * @param {[number, number][]} blocked
  * @param {number} node
  */
-function wordsOfCuts(blocked, node) {
+function describeCuts(blocked, node) {
   const to = new Set(blocked.filter(([from]) => from === node).map(([, other]) => other));
   const from = new Set(
     blocked.filter(([, other]) => other === node).map(([other]) => other),
   );
   const both = [...to].filter((other) => from.has(other));
-  const words = [];
+  const parts = [];
   if (both.length > 0) {
-    words.push(`cut off from ${both.join(", ")}`);
+    parts.push(`cut off from ${both.join(", ")}`);
   }
   const deaf = [...from].filter((other) => !to.has(other));
   if (deaf.length > 0) {
-    words.push(`does not hear ${deaf.join(", ")}`);
+    parts.push(`does not hear ${deaf.join(", ")}`);
   }
   const mute = [...to].filter((other) => !from.has(other));
   if (mute.length > 0) {
-    words.push(`not heard by ${mute.join(", ")}`);
+    parts.push(`not heard by ${mute.join(", ")}`);
   }
-  return words.join("; ");
+  return parts.join("; ");
 }
 
 /**
@@ -120,7 +120,7 @@ export function troublesIn(conditions, node, nodes) {
   if (conditions.paused.includes(node)) {
     troubles.push({ kind: "paused", text: "paused", severe: true });
   }
-  const cuts = wordsOfCuts(conditions.blocked, node);
+  const cuts = describeCuts(conditions.blocked, node);
   if (cuts !== "") {
     const lost = new Set(conditions.blocked.filter((link) => link.includes(node)).flat());
     troubles.push({ kind: "cut", text: cuts, severe: 2 * (lost.size - 1) >= nodes });

@@ -79,8 +79,8 @@ export function sentenceOf(explanation, evidence) {
     return { good: false, text: breach?.headline ?? first.text[0].toUpperCase() + first.text.slice(1) };
   }
   const good = verdict === "as_expected";
-  const words = good ? "went as expected" : "was stopped";
-  return { good, text: `The run ${words}: ${steps.toLocaleString("en")} steps in ${secondsOf(end_us)}` };
+  const ending = good ? "went as expected" : "was stopped";
+  return { good, text: `The run ${ending}: ${steps.toLocaleString("en")} steps in ${secondsOf(end_us)}` };
 }
 
 /**

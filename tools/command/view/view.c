@@ -131,17 +131,17 @@ static void put_implementation(struct sim_json_writer *json,
     const struct runner_options *runner = &subject->runner;
     struct sim_text note = {0};
     char *name = implementation_describe(runner->node, NULL);
-    char *words = report_implementation(runner);
+    char *text = report_implementation(runner);
     char *origin = origin_of_subject(subject, "view");
     if (program_substituted(runner->simulation.node_type)->count > 0) {
-        sim_text_add(&note, "This is a run of %s.\n", words);
+        sim_text_add(&note, "This is a run of %s.\n", text);
     }
     sim_text_put(&note, origin != NULL ? origin : "");
     sim_json_put_text(json, "implementation", name);
     sim_json_put_text(json, "note", note.bytes);
     free(note.bytes);
     free(origin);
-    free(words);
+    free(text);
     free(name);
 }
 
@@ -180,10 +180,10 @@ static void put_run(struct sim_json_writer *json, struct view *view,
         subject->scenario, &subject->runner.simulation, &outcome->result,
         death == NULL ? steps_to_decide(&subject->runner) : 0, &inevitability);
     if (is_cut) {
-        char words[DEATH_TEXT_SIZE];
+        char text[DEATH_TEXT_SIZE];
         outcome->result.verdict = SIM_VERDICT_CONTRACT;
         snprintf(outcome->result.contract, sizeof outcome->result.contract,
-                 "%.255s", death_describe(death, words));
+                 "%.255s", death_describe(death, text));
     }
     sim_json_open_object(json, "explanation");
     explain_put_members(json, subject->path, outcome,
@@ -265,7 +265,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
     struct page_work work = {{go_isolated}, view, path, NULL};
     struct death death;
     struct death again;
-    char words[DEATH_TEXT_SIZE];
+    char text[DEATH_TEXT_SIZE];
     enum exit_code code;
     if (!isolation_is_needed_for(&subject->artifact, &subject->runner)) {
         return write_page(view, path, NULL);
@@ -285,7 +285,7 @@ static enum exit_code write_page_safely(struct view *view, const char *path)
         return code;
     }
     fprintf(stderr, "raftsim: %s: %s; there are no steps to show before it\n",
-            input_name(subject->path), death_describe(&death, words));
+            input_name(subject->path), death_describe(&death, text));
     return EXIT_BROKEN;
 }
 

@@ -9,8 +9,8 @@ import { colourOf } from "view/theme";
 
 /** @typedef {import("view/recording").Past} Past */
 
-/** The radius of a server: the largest, and the smallest that has room for words. */
-const [LARGEST, WITH_WORDS] = [54, 35];
+/** The radius of a server: the largest, and the smallest that has room for text. */
+const [LARGEST, WITH_TEXT] = [54, 35];
 
 /** From a server to its timer, in pixels. */
 const TIMER = 7;
@@ -102,16 +102,16 @@ export class Cluster {
   #makeServer(node) {
     const { radius } = this;
     const { x, y } = this.#placeOf(node);
-    const hasWords = radius >= WITH_WORDS;
+    const hasText = radius >= WITH_TEXT;
     const server = draw("g", { class: "server", "data-server": node,
       transform: `translate(${x} ${y})` });
-    const small = { class: "state", "font-size": radius * 0.26, display: hasWords ? "" : "none" };
+    const small = { class: "state", "font-size": radius * 0.26, display: hasText ? "" : "none" };
     server.append(
       draw("circle", { class: "track", r: radius + TIMER }),
       draw("circle", { class: "timer", r: radius + TIMER, pathLength: 1, transform: "rotate(-90)" }),
       draw("circle", { class: "body", r: radius }),
-      draw("text", { class: "number", y: radius * (hasWords ? -0.2 : 0.3),
-        "font-size": radius * (hasWords ? 0.5 : 0.85) }, `${node}`),
+      draw("text", { class: "number", y: radius * (hasText ? -0.2 : 0.3),
+        "font-size": radius * (hasText ? 0.5 : 0.85) }, `${node}`),
       draw("text", { ...small, y: radius * 0.22 }),
       draw("text", { ...small, y: radius * 0.58 }),
     );
