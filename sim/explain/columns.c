@@ -191,7 +191,7 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
     static const char *const names[] = {
         "from",   "to",         "made",        "left_us", "arrived", "end_us",
         "fate",   "kind",       "term",        "granted", "match",   "entries",
-        "commit", "place_term", "place_index", NULL};
+        "commit", "log_term", "log_index", NULL};
     struct sim_columns columns = {.names = names};
     for (uint32_t i = part->first_message; i < part->end_message; i++) {
         const struct rec_message *sent = &rec->messages[i];

@@ -176,8 +176,8 @@ static void put_message(const struct sim_recorder *rec,
     sim_json_put_number(json, "match", message->match_index);
     sim_json_put_number(json, "entries", message->n_entries);
     sim_json_put_number(json, "commit", message->commit_index);
-    sim_json_put_number(json, "place_index", message->place.index);
-    sim_json_put_number(json, "place_term", message->place.term);
+    sim_json_put_number(json, "log_index", message->place.index);
+    sim_json_put_number(json, "log_term", message->place.term);
     sim_json_put_number(json, "log", made->tip);
     sim_json_put_number(json, "made_us", made->time_us);
     sim_json_put_bool(json, "lost",

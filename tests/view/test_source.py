@@ -79,11 +79,11 @@ class Source(unittest.TestCase):
         self.assertEqual(lines[int(number) - 1].strip(), "self.commit = index")
         self.assertEqual(self.texts(".guilty code"), ["self.commit = index"])
         [helper] = self.texts(".related i")
-        self.assertEqual(self.texts(".place b"),
+        self.assertEqual(self.texts(".location b"),
                          [f"threaded_raft.py:{number}, in Raft.advance_commit",
                           f"threaded_raft.py:{helper}, in Raft.is_majority"])
-        self.assertIn("called from threaded_raft.py:", self.texts(".place small")[0])
-        self.assertEqual(self.texts(".place small + .lines code")[-1],
+        self.assertIn("called from threaded_raft.py:", self.texts(".location small")[0])
+        self.assertEqual(self.texts(".location small + .lines code")[-1],
                          "self.advance_commit()")
 
     def test_a_deadlock_marks_the_holder_once_and_not_the_threads_that_wait(self):
@@ -93,11 +93,11 @@ class Source(unittest.TestCase):
 
     def test_an_exception_is_shown_and_usual_waits_are_folded_away(self):
         self.open("exception")
-        [words] = self.texts(".place p")
+        [words] = self.texts(".location p")
         self.assertIn("keeps catching ValueError", words)
         self.assertIn(EVIL, words)
         self.page.evaluate("document.querySelector('.card summary').click()")
-        self.assertIn("waits in accept()", "".join(self.texts(".place p")))
+        self.assertIn("waits in accept()", "".join(self.texts(".location p")))
         self.assertEqual(self.texts(".guilty code"), [f"return int('{EVIL}')"])
 
 

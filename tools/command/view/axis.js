@@ -15,12 +15,12 @@ const ROOM_OF_TENFOLD = 0.45;
 export class Axis {
   /**
    * @param {number[]} times rising, in us
-   * @param {number[]} places rising, of these times
+   * @param {number[]} positions rising, of these times
    */
-  constructor(times, places) {
+  constructor(times, positions) {
     this.times = times;
-    this.places = places;
-    this.end = places[places.length - 1];
+    this.positions = positions;
+    this.end = positions[positions.length - 1];
     this.folded = times.length > 2;
   }
 
@@ -42,24 +42,24 @@ export class Axis {
     const end = Math.max(end_us, from_us + 1);
     const seen = moments.filter((time) => time > from_us && time < end);
     const times = [...new Set([from_us, ...seen, end])].sort((a, b) => a - b);
-    let place = 0;
-    const places = times.map((time, i) => {
+    let position = 0;
+    const positions = times.map((time, i) => {
       if (i > 0) {
-        place += 1 + ROOM_OF_TENFOLD * Math.log10(1 + (time - times[i - 1]) / 1000);
+        position += 1 + ROOM_OF_TENFOLD * Math.log10(1 + (time - times[i - 1]) / 1000);
       }
-      return place;
+      return position;
     });
-    return new Axis(times, places);
+    return new Axis(times, positions);
   }
 
   /** @param {number} time_us */
-  placeOf(time_us) {
-    return between(this.times, this.places, time_us);
+  positionOf(time_us) {
+    return between(this.times, this.positions, time_us);
   }
 
-  /** @param {number} place */
-  timeOf(place) {
-    return between(this.places, this.times, place);
+  /** @param {number} position */
+  timeOf(position) {
+    return between(this.positions, this.times, position);
   }
 }
 
@@ -90,7 +90,7 @@ export class Window {
 
   /** @param {number} time_us */
   x(time_us) {
-    return ((this.axis.placeOf(time_us) - this.from) / (this.to - this.from)) * this.width;
+    return ((this.axis.positionOf(time_us) - this.from) / (this.to - this.from)) * this.width;
   }
 
   /** @param {number} x */

@@ -52,11 +52,11 @@ export function nameOf({ kind, granted, entries }) {
  * @param {Message} message
  */
 export function contentOf(message) {
-  const { kind, entries, place_index: place, granted, match } = message;
+  const { kind, entries, log_index: index, granted, match } = message;
   if (kind === "append_request" && entries > 0) {
-    return `${entries > 1 ? "entries" : "entry"} ${range(place + 1, place + entries)}`;
+    return `${entries > 1 ? "entries" : "entry"} ${range(index + 1, index + entries)}`;
   }
-  const end = kind === "install_request" ? place : granted ? match : 0;
+  const end = kind === "install_request" ? index : granted ? match : 0;
   return end > 0 ? `${nameOf(message)} up to ${end}` : nameOf(message);
 }
 

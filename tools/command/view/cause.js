@@ -136,9 +136,9 @@ function extraLogs(scene, { before, received, sent, about, breach }, state) {
   const above = [];
   if (breach && received?.kind === "append_request" &&
     (about.includes("log") || about.includes("commit"))) {
-    const log = past.entryAt(received.log, received.place_index + received.entries);
+    const log = past.entryAt(received.log, received.log_index + received.entries);
     const request = { ...state, log, disk: log, commit: received.commit };
-    above.push({ state: request, name: `request from ${received.from}`, first: received.place_index });
+    above.push({ state: request, name: `request from ${received.from}`, first: received.log_index });
   }
   if (before && about.includes("log") && before.log !== state.log &&
     (above.length > 0 || !past.holds(state.log, before.log))) {
@@ -246,7 +246,7 @@ function causeCard(scene, cause, width) {
     "p.letter", `${step.sent ? `sends to ${message.to}` : `gets from ${message.from}`}: ${contentOf(message)}, `,
     termChip(message.term),
     message.kind === "append_request"
-      ? `, after entry ${message.place_index}, commit index ${message.commit}` : "",
+      ? `, after entry ${message.log_index}, commit index ${message.commit}` : "",
   );
   return card("cause", secondsOf(step.time_us), headline, way, statementOf(scene.diagnosis),
     ...bodyOf(scene, cause, step, width, true));

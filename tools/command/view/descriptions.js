@@ -161,13 +161,13 @@ export function describeMessage(past, message) {
     return "a message";
   }
   const parts = [`${kind} of term ${messages.term[message]}`];
-  const after = messages.place_index[message];
+  const after = messages.log_index[message];
   if (kind === "append_request") {
     const count = messages.entries[message];
     parts.push(count === 0 ? "without entries" : `with ${indexes(after + 1, after + count)}`);
     parts.push(`committed ${messages.commit[message]}`);
   } else if (kind.endsWith("vote_request")) {
-    parts.push(`the log ends with ${after} of term ${messages.place_term[message]}`);
+    parts.push(`the log ends with ${after} of term ${messages.log_term[message]}`);
   } else if (kind.endsWith("response")) {
     parts.push(messages.granted[message] ? "yes" : "no");
     if (messages.match[message] > 0) {

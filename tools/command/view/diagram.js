@@ -134,7 +134,7 @@ export class Diagram {
     pen.rect(0, 0, window.width, this.canvas.height);
     pen.clip();
     scene.labels = new Labels(window.width);
-    this.#placeBadges();
+    this.#layOutBadges();
     this.#paintAxis(pen);
     for (const lane of scene.lanes) {
       paintTroubles(pen, scene, lane);
@@ -247,7 +247,7 @@ export class Diagram {
   }
 
   /** Finds room for the numbers of the explained steps, before any other label. */
-  #placeBadges() {
+  #layOutBadges() {
     const { marks, laneOf, window, labels } = this.scene;
     const sorted = [...marks].reverse().sort((a, b) => Number(b.breach) - Number(a.breach));
     this.badges = sorted.flatMap((mark) => {

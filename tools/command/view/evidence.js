@@ -26,8 +26,8 @@
  * @property {number} match
  * @property {number} entries
  * @property {number} commit
- * @property {number} place_index
- * @property {number} place_term
+ * @property {number} log_index
+ * @property {number} log_term
  * @property {number} log  of its sender
  * @property {number} made_us
  * @property {number} [arrived_us]

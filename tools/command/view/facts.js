@@ -139,18 +139,18 @@ export function factsOf(exhibits) {
  * @param {Operation[]} operations
  * @returns {{from: number, to: number}[]}
  */
-function placesOf(operations) {
+function positionsOf(operations) {
   const ends = operations.flatMap(({ called_us, answered_us = Infinity }, i) => [
     { i, time: called_us, opens: 1 }, { i, time: Math.max(answered_us, called_us + 0.5), opens: -1 },
   ]).sort((a, b) => (a.time === b.time ? a.opens - b.opens : a.time - b.time));
-  const places = operations.map(() => ({ from: 0, to: 0 }));
+  const positions = operations.map(() => ({ from: 0, to: 0 }));
   let [at, open] = [0, 0];
   ends.forEach(({ i, opens }, k) => {
     at += k === 0 ? 0 : open === 0 ? 0.3 : 1;
     open += opens;
-    places[i][opens > 0 ? "from" : "to"] = at;
+    positions[i][opens > 0 ? "from" : "to"] = at;
   });
-  return places.map(({ from, to }) => ({ from: from / at, to: to / at }));
+  return positions.map(({ from, to }) => ({ from: from / at, to: to / at }));
 }
 
 /**
@@ -163,13 +163,13 @@ function placesOf(operations) {
  */
 export function barsOf(operations, verdict, width) {
   const sorted = [...operations].sort((a, b) => a.called_us - b.called_us);
-  const places = placesOf(sorted);
+  const positions = positionsOf(sorted);
   /** @param {Operation} operation */
   const shown = ({ kind, succeeded, seen, value }) =>
     (kind === "read" || (succeeded === false && seen) ? seen : value) ?? "";
   const values = [...new Set(sorted.map(shown))];
   const rows = sorted.map((operation, i) => {
-    const { from, to } = places[i];
+    const { from, to } = positions[i];
     const { client, node, way = "", kind, called_us, answered_us } = operation;
     const action = describeOperation(operation);
     const fitsIn = (/** @type {string} */ text) => text.length * 8.5 + 8 < (to - from) * width;
@@ -189,7 +189,7 @@ export function barsOf(operations, verdict, width) {
     return make(isWrong ? "div.operation.first" : "div.operation",
       make("div.line", make("i"), caption), bar);
   });
-  rows.forEach((row, i) => row.style.setProperty("--from", `${100 * places[i].from}%`));
+  rows.forEach((row, i) => row.style.setProperty("--from", `${100 * positions[i].from}%`));
   return make("div.operations", ...rows,
     make("div.arrow", `key ${operations[0].key}, in the order of time \u2192`));
 }

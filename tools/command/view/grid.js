@@ -125,7 +125,7 @@ export function logGrid(past, rows, members, marked, width) {
   const room = width - NAME - END - 6 * `${last}`.length - 14 * (wanted.length - 1);
   const columns = columnsOf(wanted, last, Math.min(Math.max(Math.floor(room / cell), 3), 13));
   /** 0 stands for indexes that are left out. */
-  const places = columns.flatMap((at, i) => (i > 0 && at > columns[i - 1] + 1 ? [0, at] : [at]));
+  const slots = columns.flatMap((at, i) => (i > 0 && at > columns[i - 1] + 1 ? [0, at] : [at]));
   /** @param {number} at @param {...(string | Node)} children */
   const cellOf = (at, ...children) =>
     make(`div.cell${at === 0 ? ".gap" : at === marked[0] ? ".first" : marked.includes(at) ? ".marked" : ""}`, ...children);
@@ -133,14 +133,14 @@ export function logGrid(past, rows, members, marked, width) {
   const used = new Set();
   const grid = make(
     "div.grid",
-    make("div.name.extra", places.length > 0 ? "index" : ""),
-    ...places.map((at) => cellOf(at, make("small", `${at || "\u2026"}`))),
+    make("div.name.extra", slots.length > 0 ? "index" : ""),
+    ...slots.map((at) => cellOf(at, make("small", `${at || "\u2026"}`))),
     make("div"),
   );
   for (const row of rows) {
     const end = index[row.state.log];
     const isSeen = columns.includes(end) && (columns.includes(end + 1) || end === last);
-    const cells = places.map((at) => {
+    const cells = slots.map((at) => {
       const entry = at >= (row.first ?? 1) ? past.entryAt(row.state.log, at) : 0;
       return cellOf(at, entry > 0 ? boxOf(past, row, entry, used) : "");
     });
@@ -148,7 +148,7 @@ export function logGrid(past, rows, members, marked, width) {
     grid.append(nameOf(row, members), ...cells, make("div.end", text));
     grid.append(row.note === undefined ? "" : make("div.below", row.note));
   }
-  const sizes = places.map((at) => `${at === 0 ? 14 : cell}px`);
+  const sizes = slots.map((at) => `${at === 0 ? 14 : cell}px`);
   grid.style.gridTemplateColumns = `${NAME}px ${sizes.join(" ")} 1fr`;
   grid.style.setProperty("--entry", `${Math.min(cell, 31) - 5}px`);
   return make("div.logs", grid, used.size > 0 ? legendOf(used) : "");

@@ -1,5 +1,5 @@
 /**
- * Keeps labels apart. Whatever is written into a picture at a computed place asks
+ * Keeps labels apart. Whatever is written into a picture at a computed position asks
  * for its room here: what asks first stays, and what finds no room is left out.
  */
 
@@ -37,17 +37,17 @@ export class Labels {
   }
 
   /**
-   * Writes one line in the pen's font, at the first of these places that has room.
+   * Writes one line in the pen's font, at the first of these positions that has room.
    *
    * @param {CanvasRenderingContext2D} pen
    * @param {string} text
-   * @param {[number, number][]} places where its baseline begins
+   * @param {[number, number][]} candidates where its baseline begins
    * @param {string} colour
    * @param {string} [halo] keeps it readable where lines cross it
    */
-  write(pen, text, places, colour, halo) {
+  write(pen, text, candidates, colour, halo) {
     const { width } = pen.measureText(text);
-    const box = this.take(...places.map(([x, y]) => ({ x, y: y - 10, width, height: 13 })));
+    const box = this.take(...candidates.map(([x, y]) => ({ x, y: y - 10, width, height: 13 })));
     if (box === undefined) {
       return;
     }

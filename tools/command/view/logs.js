@@ -71,10 +71,10 @@ function paintLog(pen, scene, record, x, y) {
   });
   if (lacks !== null) {
     const last = index[log[record]];
-    const place = Math.max(entries.length - (last - lacks[0] + 1), 0);
+    const column = Math.max(entries.length - (last - lacks[0] + 1), 0);
     pen.strokeStyle = theme.wrong;
     pen.lineWidth = 2.5;
-    pen.strokeRect(x + place * BOX, y - 0.5, BOX, BOX + 1);
+    pen.strokeRect(x + column * BOX, y - 0.5, BOX, BOX + 1);
   }
   pen.textAlign = "left";
 }
@@ -93,7 +93,7 @@ export function paintLogs(pen, scene, lane) {
   const { changes } = past.nodes[lane.node];
   const y = lane.bar + BAR / 2 + 15;
   /** @param {number} x @param {number} record @param {number} gap */
-  const place = (x, record, gap) => {
+  const paintIfFree = (x, record, gap) => {
     const width = Math.max(entriesAt(scene, record).length, 1) * BOX;
     if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX + 11 })) {
       paintLog(pen, scene, record, x, y);
@@ -103,18 +103,18 @@ export function paintLogs(pen, scene, lane) {
     return;
   }
   if (failed >= 0 && past.stateAt(lane.node, failed) >= 0) {
-    place(window.x(time_us[failed]) + SHIFT, past.stateAt(lane.node, failed), 1);
+    paintIfFree(window.x(time_us[failed]) + SHIFT, past.stateAt(lane.node, failed), 1);
   }
   for (const mark of [...marks].reverse()) {
     if (mark.node === lane.node && past.up[mark.record] === 1) {
-      place(window.x(time_us[mark.record]) + SHIFT, mark.record, 1);
+      paintIfFree(window.x(time_us[mark.record]) + SHIFT, mark.record, 1);
     }
   }
   const step = SHOWN * BOX + WIDE_GAP;
   for (let right = window.width; right > 0; right -= step) {
     const last = lastUpTo(changes, past.recordAt(window.time(right - step)));
     if (last >= 0 && past.up[changes[last]] === 1) {
-      place(Math.max(window.x(time_us[changes[last]]), 0) + SHIFT, changes[last], GAP);
+      paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + SHIFT, changes[last], GAP);
     }
   }
 }

@@ -229,7 +229,7 @@ export class Page {
     const to = window.to_us;
     const isFolded = window.axis.folded;
     window.axis = isFolded ? Axis.even(this.past.run.end_us, this.past.run.from_us) : axisOf(this.past, scene.marks);
-    window.show(window.axis.placeOf(from), window.axis.placeOf(to));
+    window.show(window.axis.positionOf(from), window.axis.positionOf(to));
     get("fold").textContent = isFolded ? "Story time" : "Even time";
   }
 

@@ -37,7 +37,7 @@ export function paintOverview(pen, scene, requests, height) {
   const end = window.axis.end;
   const width = window.width;
   /** @param {number} time_us */
-  const xOf = (time_us) => (window.axis.placeOf(time_us) / end) * width;
+  const xOf = (time_us) => (window.axis.positionOf(time_us) / end) * width;
   const row = Math.min((height - 8) / past.run.nodes, 7);
   pen.fillStyle = theme.panel;
   pen.fillRect(0, 0, width, height);

@@ -52,10 +52,10 @@ size_t page_size(const char *json, size_t size)
 
 char *page_make(const char *json, size_t size, size_t *made_size)
 {
-    const char *place = strstr(page_text, mark);
-    assert(place != NULL);
-    size_t before = (size_t)(place - page_text);
-    const char *rest = place + strlen(mark);
+    const char *found = strstr(page_text, mark);
+    assert(found != NULL);
+    size_t before = (size_t)(found - page_text);
+    const char *rest = found + strlen(mark);
 
     uLongf packed_size;
     unsigned char *packed = pack(json, size, &packed_size);

@@ -17,7 +17,7 @@ export function showMoment(scene) {
   const { past, record } = scene;
   const { records, messages } = past.run;
   const node = records.node[record];
-  const place = node === 0 ? "the world" : `node ${node}`;
+  const where = node === 0 ? "the world" : `node ${node}`;
   const step = past.received[records.step[record]];
   const items = changesOf(past, record).map(({ text }) => make("li", text));
   /* A message that is sent to several nodes is listed once. */
@@ -34,7 +34,7 @@ export function showMoment(scene) {
     items.push(make("li.muted", `sends to ${nodes.join(", ")}: ${text}`));
   }
   get("moment").replaceChildren(
-    make("h2", `Step ${records.step[record]}, ${secondsOf(records.time_us[record])}, ${place}`),
+    make("h2", `Step ${records.step[record]}, ${secondsOf(records.time_us[record])}, ${where}`),
     make("p", describeInput(past, record)),
     make("ul", ...items),
   );

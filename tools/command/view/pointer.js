@@ -36,9 +36,9 @@ function recordNear({ scene }, x, node) {
     return best < 0 ? Math.max(after, 0) : best;
   }
   const { records } = past.nodes[node];
-  let place = records.findIndex((record) => record > after);
-  place = place < 0 ? records.length : place;
-  for (let i = Math.max(place - 60, 0); i < Math.min(place + 60, records.length); i++) {
+  let position = records.findIndex((record) => record > after);
+  position = position < 0 ? records.length : position;
+  for (let i = Math.max(position - 60, 0); i < Math.min(position + 60, records.length); i++) {
     weigh(records[i]);
   }
   return best;
@@ -111,7 +111,7 @@ export function follow(diagram, choose, signal) {
   /** @type {{x: number, overview: boolean, moved: boolean} | null} */
   let held = null;
   /** @param {MouseEvent} event */
-  const placeOf = (event) => diagram.find(event.offsetX, event.offsetY);
+  const positionOf = (event) => diagram.find(event.offsetX, event.offsetY);
   /** @param {number} x */
   const jump = (x) => {
     const middle = (x / window.width) * window.axis.end;
@@ -125,12 +125,12 @@ export function follow(diagram, choose, signal) {
     if (isSideways || event.shiftKey) {
       window.move(event.deltaX || event.deltaY);
     } else {
-      window.zoom(1.0015 ** event.deltaY, placeOf(event).x);
+      window.zoom(1.0015 ** event.deltaY, positionOf(event).x);
     }
     diagram.refresh();
   }, { passive: false, signal });
   canvas.addEventListener("pointerdown", (event) => {
-    const { x, overview } = placeOf(event);
+    const { x, overview } = positionOf(event);
     canvas.setPointerCapture(event.pointerId);
     held = { x, overview, moved: false };
     if (overview) {
@@ -138,7 +138,7 @@ export function follow(diagram, choose, signal) {
     }
   }, { signal });
   canvas.addEventListener("pointermove", (event) => {
-    const { x, lane } = placeOf(event);
+    const { x, lane } = positionOf(event);
     if (held === null) {
       const text = hintAt(diagram, x, event.offsetY, lane);
       hint.textContent = text;
@@ -154,7 +154,7 @@ export function follow(diagram, choose, signal) {
     }
   }, { signal });
   canvas.addEventListener("pointerup", (event) => {
-    const { x, lane } = placeOf(event);
+    const { x, lane } = positionOf(event);
     if (held !== null && !held.moved && !held.overview) {
       const record = recordNear(diagram, x, lane);
       const message = messageNear(diagram, x, event.offsetY);

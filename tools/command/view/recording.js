@@ -168,8 +168,8 @@ export class Past {
    */
   stateAt(node, record) {
     const list = this.nodes[node].records;
-    const place = lastUpTo(list, record);
-    return place < 0 ? -1 : list[place];
+    const position = lastUpTo(list, record);
+    return position < 0 ? -1 : list[position];
   }
 
   /**

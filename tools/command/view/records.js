@@ -42,8 +42,8 @@
  * @property {Float64Array} match
  * @property {Float64Array} entries
  * @property {Float64Array} commit
- * @property {Float64Array} place_term
- * @property {Float64Array} place_index
+ * @property {Float64Array} log_term
+ * @property {Float64Array} log_index
  */
 
 /**
@@ -160,7 +160,7 @@
 /** These columns may need more than 32 bits. */
 const LARGE = new Set([
   "step", "time_us", "term", "commit", "applied", "snapshot", "disk_term", "made",
-  "left_us", "arrived", "end_us", "match", "entries", "place_term", "place_index",
+  "left_us", "arrived", "end_us", "match", "entries", "log_term", "log_index",
   "index", "called_us", "answered_us", "deadline_us",
 ]);
 

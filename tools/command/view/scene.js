@@ -25,7 +25,7 @@ import { roleSpansOf, troublesOf, writesOf } from "view/spans";
  * @property {number} time_us
  * @property {number} node    0: the world
  * @property {boolean} breach
- * @property {string} text    without its place in the scenario
+ * @property {string} text    the line of the explanation
  */
 
 /** The height of a lane's parts. */
@@ -92,7 +92,7 @@ export class Scene {
   }
 
   /**
-   * Gives the nodes that are shown their places.
+   * Gives the nodes that are shown their lanes.
    *
    * @param {number} top
    * @param {number} height

@@ -60,15 +60,15 @@ function textWidthOf(element) {
 
 class Sequence {
   /**
-   * @param {HTMLElement} place
+   * @param {HTMLElement} container
    * @param {Scene} scene
    * @param {Row[]} rows
    */
-  constructor(place, scene, rows) {
-    this.place = place;
+  constructor(container, scene, rows) {
+    this.container = container;
     this.scene = scene;
     this.rows = rows;
-    this.width = place.clientWidth;
+    this.width = container.clientWidth;
     this.gutter = this.width < 480 ? 24 : 88;
     const { nodes } = scene.past.run;
     const steps = [...rows].reverse().sort((a, b) => b.tags.length - a.tags.length).map((row) => row.step);
@@ -162,18 +162,18 @@ class Sequence {
 
   /** @param {(step: Step) => void} choose */
   build(choose) {
-    const { place, rows } = this;
+    const { container, rows } = this;
     const heads = make("div.heads", ...this.nodes.map((node) => {
       const chip = nodeChip(node);
       chip.style.left = `${this.x(node)}px`;
       return chip;
     }));
     const elements = rows.map((row) => this.#makeRow(row));
-    place.style.setProperty("--gutter", `${this.gutter}px`);
+    container.style.setProperty("--gutter", `${this.gutter}px`);
     const room = (innerHeight - 170) / rows.length;
-    place.style.setProperty("--row", `${Math.min(Math.max(room, 36), this.gutter < 50 ? 46 : 68)}px`);
-    place.classList.toggle("narrow", this.gutter < 50);
-    place.replaceChildren(this.picture, this.notes, heads, ...elements);
+    container.style.setProperty("--row", `${Math.min(Math.max(room, 36), this.gutter < 50 ? 46 : 68)}px`);
+    container.classList.toggle("narrow", this.gutter < 50);
+    container.replaceChildren(this.picture, this.notes, heads, ...elements);
     const captions = elements.map((row) => /** @type {HTMLElement} */ (row.lastElementChild));
     const widths = captions.map((caption) => caption.offsetWidth + 1);
     rows.forEach(({ step }, i) => {
@@ -186,7 +186,7 @@ class Sequence {
       captions[i].style.setProperty("width", `${width}px`));
     this.ys = elements.map((row) => row.offsetTop + row.offsetHeight / 2);
     this.top = heads.offsetHeight;
-    this.bottom = place.offsetHeight;
+    this.bottom = container.offsetHeight;
     captions.forEach(({ offsetLeft: x, offsetWidth: width, offsetHeight: height }, i) =>
       this.labels.taken.push(
         { x, y: this.ys[i] - height / 2, width, height },
@@ -273,9 +273,9 @@ class Sequence {
         step.after?.term === term && step.after.role === role);
       if (!isShown && end - top > 24) {
         const aside = role === "down" ? 0 : 42;
-        const places = [0.5, 0.25, 0.75].flatMap((share) =>
+        const candidates = [0.5, 0.25, 0.75].flatMap((share) =>
           [aside, -aside].map((by) => ({ x: this.x(node) + by, y: top + share * (end - top) })));
-        this.#write(role === "down" ? "down" : `leads term ${term}`, "note", places);
+        this.#write(role === "down" ? "down" : `leads term ${term}`, "note", candidates);
       }
     }
   }
@@ -312,23 +312,23 @@ class Sequence {
     this.picture.append(arrow);
     if (message !== step.sent) {
       const text = `${nameOf(message)}${isWrong && !isSent ? ` of old term ${message.term}` : ""}`;
-      const places = [0.5, 0.3, 0.7, 0.15].map((share) =>
+      const candidates = [0.5, 0.3, 0.7, 0.15].map((share) =>
         ({ x: x1 + share * (x2 - x1), y: y1 + share * (y2 - y1) - 8 }));
-      this.#write(text, isWrong ? "note wrong" : "note", places);
+      this.#write(text, isWrong ? "note wrong" : "note", candidates);
     }
   }
 
   /**
    * @param {string} text
    * @param {string} look
-   * @param {{x: number, y: number}[]} places of its middle, the best first
+   * @param {{x: number, y: number}[]} candidates of its middle, the best first
    */
-  #write(text, look, places) {
+  #write(text, look, candidates) {
     const label = /** @type {SVGTextElement} */ (draw("text", { class: look }, text));
     this.notes.append(label);
     const width = label.getComputedTextLength();
     const box = this.labels.take(
-      ...places.map(({ x, y }) => ({ x: x - width / 2, y: y - 6.5, width, height: 13 })),
+      ...candidates.map(({ x, y }) => ({ x: x - width / 2, y: y - 6.5, width, height: 13 })),
     );
     if (box === undefined) {
       label.remove();
@@ -342,11 +342,11 @@ class Sequence {
 /**
  * Fills an element of the page, for its present width.
  *
- * @param {HTMLElement} place
+ * @param {HTMLElement} container
  * @param {Scene} scene
  * @param {Row[]} rows one at least, in the order of their times
  * @param {(step: Step) => void} choose
  */
-export function showSequence(place, scene, rows, choose) {
-  new Sequence(place, scene, rows).build(choose);
+export function showSequence(container, scene, rows, choose) {
+  new Sequence(container, scene, rows).build(choose);
 }

@@ -11,15 +11,15 @@ import { make } from "view/dom";
  * @property {number} [source_from]
  */
 
-/** @typedef {Frame & {text: string, callers?: Frame[]}} Place */
-/** @typedef {Place & {decision?: Place}} Decided */
-/** @typedef {Place & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Place}} Thread */
+/** @typedef {Frame & {text: string, callers?: Frame[]}} Location */
+/** @typedef {Location & {decision?: Location}} Decided */
+/** @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread */
 
 /**
  * As in `raftsim help explain`.
  *
  * @typedef {Object} Diagnosis
- * @property {Decided & {what?: string, earlier?: Place, reply?: Decided, write?: Place, read?: Place}} [statement]
+ * @property {Decided & {what?: string, earlier?: Location, reply?: Decided, write?: Location, read?: Location}} [statement]
  * @property {Thread[]} [threads]
  * @property {{node: number, lines: string[]}[]} [printed]
  */
@@ -54,16 +54,16 @@ function sourceOf({ line, source = [], source_from = 0 }, look) {
 
 /**
  * @param {string} intro
- * @param {Place} place
+ * @param {Location} location
  * @param {"guilty" | "related" | "held-up" | "usual"} look of its own line
  */
-function placeOf(intro, place, look) {
-  const { file, callers = [] } = place;
+function locationOf(intro, location, look) {
+  const { file, callers = [] } = location;
   if (file === undefined) {
-    return make("div.place", make("p", `${intro}.`));
+    return make("div.location", make("p", `${intro}.`));
   }
   return make(
-    "div.place", make("p", `${intro}:`), make("b", nameOf(place)), sourceOf(place, look),
+    "div.location", make("p", `${intro}:`), make("b", nameOf(location)), sourceOf(location, look),
     ...(look === "usual" ? [] : callers).flatMap(
       (caller) => [make("small", `called from ${nameOf(caller)}`), sourceOf(caller, "usual")]),
   );
@@ -78,11 +78,11 @@ function threadOf(thread, isAnyStuck) {
   const does = what === "catch" ? "keeps catching " : stuck ? "is stuck: it " : "";
   const intro = `On node${nodes.length > 1 ? "s" : ""} ${nodes.join(", ")}, a thread ${does}${text}`;
   const isHeldUp = stuck ? holder?.file !== undefined : isAnyStuck;
-  return placeOf(intro, thread, !suspect ? "usual" : isHeldUp ? "held-up" : "guilty");
+  return locationOf(intro, thread, !suspect ? "usual" : isHeldUp ? "held-up" : "guilty");
 }
 
 /**
- * Threads whose locks are held at the same place form one group, which ends with that place.
+ * Threads whose locks are held at the same location form one group, which ends with that location.
  *
  * @param {Thread[]} suspects
  */
@@ -98,7 +98,7 @@ function groupsOf(suspects) {
     const { holder } = threads[0];
     const intro = `${threads.length > 1 ? "For each of these, the" : "The"} thread that holds the lock`;
     return make("div.threads", ...threads.map((thread) => threadOf(thread, isAnyStuck)),
-      holder === undefined ? "" : placeOf(`${intro} ${holder.text || "is here"}`, holder, "guilty"));
+      holder === undefined ? "" : locationOf(`${intro} ${holder.text || "is here"}`, holder, "guilty"));
   });
 }
 
@@ -114,9 +114,9 @@ export function statementOf(diagnosis) {
   }
   const { what, earlier, decision, reply, write, read } = statement;
   const others = [earlier, decision, reply, reply?.decision, write, read].flatMap(
-    (place) => place === undefined ? [] : [placeOf(place.text, place, "related")]);
+    (location) => location === undefined ? [] : [locationOf(location.text, location, "related")]);
   const look = what === "answer" ? "related" : "guilty";
-  return make("div", placeOf(statement.text, statement, look), ...others);
+  return make("div", locationOf(statement.text, statement, look), ...others);
 }
 
 /**
@@ -141,9 +141,9 @@ export function threadsOf(diagnosis) {
  * @param {Diagnosis} [diagnosis]
  */
 export function printedOf(diagnosis) {
-  const places = (diagnosis?.printed ?? []).map(({ node, lines }) => make(
-    "div.place", make("p", `Node ${node} printed last:`),
+  const blocks = (diagnosis?.printed ?? []).map(({ node, lines }) => make(
+    "div.location", make("p", `Node ${node} printed last:`),
     make("div.lines", ...lines.map((line) => make("div", make("code", line)))),
   ));
-  return places.length === 0 ? "" : make("section.card", make("h2", "The last lines"), ...places);
+  return blocks.length === 0 ? "" : make("section.card", make("h2", "The last lines"), ...blocks);
 }

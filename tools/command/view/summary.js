@@ -128,8 +128,8 @@ export function showStory(window, marks) {
     window.show(0, axis.end);
     return;
   }
-  const first = axis.placeOf(marks[0].time_us);
-  const last = axis.placeOf(marks[marks.length - 1].time_us);
+  const first = axis.positionOf(marks[0].time_us);
+  const last = axis.positionOf(marks[marks.length - 1].time_us);
   if (!axis.folded) {
     const room = Math.max((last - first) * 0.1, 100);
     window.show(first - room, last + room * 2);

@@ -63,12 +63,12 @@ export function timeoutOf({ run: { records }, FOLLOWER }, deadlines) {
 
 export class Cluster {
   /**
-   * @param {Element} place
+   * @param {Element} container
    * @param {(node: number) => void} clickServer
    * @param {(a: number, b: number) => void} clickLink
    */
-  constructor(place, clickServer, clickLink) {
-    this.place = place;
+  constructor(container, clickServer, clickLink) {
+    this.container = container;
     this.clickServer = clickServer;
     this.clickLink = clickLink;
     this.nodes = 0;
@@ -80,11 +80,11 @@ export class Cluster {
     this.links = [];
     /** @type {Element[]} */
     this.servers = [];
-    place.replaceChildren(this.picture);
+    container.replaceChildren(this.picture);
   }
 
   /** @param {number} node */
-  #placeOf(node) {
+  #positionOf(node) {
     const { nodes, size: { width, height } } = this;
     const margin = this.radius + TIMER + 5;
     const angle = (2 * Math.PI * (node - 1)) / nodes;
@@ -101,7 +101,7 @@ export class Cluster {
   /** @param {number} node */
   #makeServer(node) {
     const { radius } = this;
-    const { x, y } = this.#placeOf(node);
+    const { x, y } = this.#positionOf(node);
     const hasText = radius >= WITH_TEXT;
     const server = draw("g", { class: "server", "data-server": node,
       transform: `translate(${x} ${y})` });
@@ -128,7 +128,7 @@ export class Cluster {
     this.links = [];
     for (let a = 1; a <= nodes; a++) {
       for (let b = a + 1; b <= nodes; b++) {
-        const [from, to] = [this.#placeOf(a), this.#placeOf(b)];
+        const [from, to] = [this.#positionOf(a), this.#positionOf(b)];
         const ends = { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
         const link = draw("g", { class: "link", "data-link": `${a}-${b}` });
         link.append(draw("line", { ...ends, class: "reach" }), draw("line", ends));
@@ -143,7 +143,7 @@ export class Cluster {
   /** @param {Moment} moment */
   show(moment) {
     const { past, now_us } = moment;
-    const { clientWidth: width, clientHeight: height } = this.place;
+    const { clientWidth: width, clientHeight: height } = this.container;
     if (past.run.nodes !== this.nodes || width !== this.size.width || height !== this.size.height) {
       this.nodes = past.run.nodes;
       this.size = { width, height };
@@ -199,7 +199,7 @@ export class Cluster {
       if (share > 1 || dots.length >= MOST_MESSAGES || names.fate[messages.fate[i]] === "never_left") {
         return;
       }
-      const [from, to] = [this.#placeOf(messages.from[i]), this.#placeOf(messages.to[i])];
+      const [from, to] = [this.#positionOf(messages.from[i]), this.#positionOf(messages.to[i])];
       const edge = this.radius / Math.hypot(to.x - from.x, to.y - from.y);
       const way = edge + share * (1 - 2 * edge) * (isLost ? 0.5 : 1);
       const [fill] = colourOf(messages.term[i]);
