@@ -39,7 +39,7 @@ static void put_names(struct sim_json_writer *json)
     };
     sim_json_open_object(json, "names");
     put_strings(json, "record", records, sizeof records / sizeof *records);
-    put_strings(json, "fate", outcomes, sizeof outcomes / sizeof *outcomes);
+    put_strings(json, "outcome", outcomes, sizeof outcomes / sizeof *outcomes);
     put_strings(json, "entry", entries, sizeof entries / sizeof *entries);
     sim_json_open_list(json, "input");
     for (int kind = 0; kind <= SIM_INPUT_SNAPSHOT; kind++) {
@@ -189,9 +189,9 @@ static void put_messages(const struct part *part, struct sim_json_writer *json)
 {
     const struct sim_recorder *rec = part->rec;
     static const char *const names[] = {
-        "from",   "to",         "made",        "left_us", "arrived", "end_us",
-        "fate",   "kind",       "term",        "granted", "match",   "entries",
-        "commit", "log_term", "log_index", NULL};
+        "from",    "to",       "made",      "left_us", "arrived", "end_us",
+        "outcome", "kind",     "term",      "granted", "match",   "entries",
+        "commit",  "log_term", "log_index", NULL};
     struct sim_columns columns = {.names = names};
     for (uint32_t i = part->first_message; i < part->end_message; i++) {
         const struct rec_message *sent = &rec->messages[i];

@@ -3,7 +3,7 @@
  * members, where "columns" are those of sim/base/columns.h:
  *
  *   names       the names of the enumerations in the columns: "record",
- *               "input", "role", "message", "fate", "entry"
+ *               "input", "role", "message", "outcome", "entry"
  *   nodes       the number of nodes
  *   records     columns: each start, crash, step, durable write and event, in
  *               order. "step" is the latest step by then, and the rest is the

@@ -178,7 +178,7 @@ export function describeMessage(past, message) {
 }
 
 /** @type {Record<string, string>} */
-const FATES = {
+const OUTCOMES = {
   lost: "lost",
   cut: "lost: the link is cut",
   found_down: "lost: the receiver is down",
@@ -193,14 +193,14 @@ const FATES = {
  * @param {Past} past
  * @param {number} message
  */
-export function describeFate(past, message) {
+export function describeOutcome(past, message) {
   const { messages, names, records } = past.run;
-  const fate = names.fate[messages.fate[message]];
+  const outcome = names.outcome[messages.outcome[message]];
   const made = past.stepRecords[messages.made[message]];
-  const waits = fate === "never_left" && !past.nodes[messages.from[message]].changes.some(
+  const waits = outcome === "never_left" && !past.nodes[messages.from[message]].changes.some(
     (record) => record > made && records.kind[record] === past.CRASH,
   );
-  return waits ? "waited for the disk when the run ended" : FATES[fate] ?? "";
+  return waits ? "waited for the disk when the run ended" : OUTCOMES[outcome] ?? "";
 }
 
 /**

@@ -8,7 +8,7 @@ import { messagesOf } from "view/messages";
 import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
 import { troublesIn } from "view/spans";
-import { changesOf, describeFate, describeInput, describeMessage } from "view/descriptions";
+import { changesOf, describeOutcome, describeInput, describeMessage } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
 
@@ -25,8 +25,8 @@ export function showMoment(scene) {
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {
     if (message !== step) {
-      const fate = describeFate(past, message);
-      const text = `${describeMessage(past, message)}${fate === "" ? "" : ` (${fate})`}`;
+      const outcome = describeOutcome(past, message);
+      const text = `${describeMessage(past, message)}${outcome === "" ? "" : ` (${outcome})`}`;
       sent.set(text, [...(sent.get(text) ?? []), messages.to[message]]);
     }
   }

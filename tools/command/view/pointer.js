@@ -2,7 +2,7 @@
 
 import { get } from "view/dom";
 import { lineOf } from "view/messages";
-import { changesOf, describeFate, describeInput, describeMessage } from "view/descriptions";
+import { changesOf, describeOutcome, describeInput, describeMessage } from "view/descriptions";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
@@ -94,9 +94,9 @@ function hintAt(diagram, x, y, node) {
     return "";
   }
   const { from, to } = past.run.messages;
-  const fate = describeFate(past, message);
+  const outcome = describeOutcome(past, message);
   const text = `${from[message]} to ${to[message]}: ${describeMessage(past, message)}`;
-  return fate === "" ? text : `${text} (${fate})`;
+  return outcome === "" ? text : `${text} (${outcome})`;
 }
 
 /**

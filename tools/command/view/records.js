@@ -35,7 +35,7 @@
  * @property {Float64Array} left_us
  * @property {Float64Array} arrived  It arrived in this step; 0 means in none.
  * @property {Float64Array} end_us   It is 0 if the message neither arrived nor was lost.
- * @property {Int32Array} fate       It indexes names.fate.
+ * @property {Int32Array} outcome       It indexes names.outcome.
  * @property {Int32Array} kind       It indexes names.message.
  * @property {Float64Array} term
  * @property {Int32Array} granted
@@ -89,7 +89,7 @@
 
 /**
  * @typedef {Object} Run
- * @property {{record: string[], fate: string[], entry: string[], input: string[],
+ * @property {{record: string[], outcome: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names
  * @property {number} nodes
  * @property {boolean} hidesRoles     The nodes show neither roles nor terms.

@@ -19,11 +19,11 @@ const MOST_LINKS = 8;
 function linksOf({ run: { messages, names, records }, received, stepRecords }, from_us, until_us) {
   /** @type {Map<string, Link>} */
   const links = new Map();
-  /** @param {number} i @param {number} time_us @param {string} fate */
-  const count = (i, time_us, fate) => {
+  /** @param {number} i @param {number} time_us @param {string} outcome */
+  const count = (i, time_us, outcome) => {
     if (time_us >= from_us && time_us < until_us) {
       const [from, to, kind] = [messages.from[i], messages.to[i], names.message[messages.kind[i]]];
-      const name = nameOf({ kind, granted: messages.granted[i] > 0, entries: messages.entries[i] }) + fate;
+      const name = nameOf({ kind, granted: messages.granted[i] > 0, entries: messages.entries[i] }) + outcome;
       const link = links.get(`${from} ${to}`) ?? { from, to, count: 0, kinds: new Map() };
       link.kinds.set(name, (link.kinds.get(name) ?? 0) + 1);
       link.count++;

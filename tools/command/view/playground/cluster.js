@@ -196,7 +196,7 @@ export class Cluster {
       const isLost = messages.arrived[i] === 0;
       const span = Math.max((messages.end_us[i] || end_us) - messages.left_us[i], flight_us);
       const share = (now_us - messages.left_us[i]) / span;
-      if (share > 1 || dots.length >= MOST_MESSAGES || names.fate[messages.fate[i]] === "never_left") {
+      if (share > 1 || dots.length >= MOST_MESSAGES || names.outcome[messages.outcome[i]] === "never_left") {
         return;
       }
       const [from, to] = [this.#positionOf(messages.from[i]), this.#positionOf(messages.to[i])];
