@@ -244,7 +244,7 @@ static void put_fact_kinds(const struct sim_why_line *line,
         [REC_FACT_SNAPSHOT] = "snapshot",
         [REC_FACT_READ] = "question",
         [REC_FACT_READ_READY] = "answer",
-        [REC_FACT_VIOLATION] = "breach",
+        [REC_FACT_VIOLATION] = "violation",
         [REC_FACT_MESSAGE] = "message",
         [REC_FACT_OPERATION] = "operation",
         [REC_FACT_RESULT] = "result",
@@ -326,7 +326,7 @@ static void put_step(const struct why_case *failure,
     sim_json_put_number(json, "step", line->step);
     sim_json_put_number(json, "time_us", line->time_us);
     sim_json_put_number(json, "node", line->node);
-    sim_json_put_bool(json, "breach", line->breach);
+    sim_json_put_bool(json, "violates", line->breach);
     sim_json_put_text(json, "text", line->text);
     put_fact_kinds(line, json);
     if (describes(line, REC_FACT_OPERATION)) {

@@ -132,7 +132,7 @@ function ofLog(past, step, before, after) {
   const leads = after.role === "leader" || before.role === "leader" && before.term === after.term;
   const adds = leads ? "appends" : "stores";
   const verb = had > shared ? `replaces ${range(shared + 1, had)}, ${adds}` : adds;
-  const first = step.entry && !step.breach ? index[entry] : shared + 1;
+  const first = step.entry && !step.violates ? index[entry] : shared + 1;
   const change = kind[entry] === past.CONFIGURATION && leads ? ofChange(past, entry) : "";
   return [`${verb} ${range(first, index[entry])} of `, termChip(term[entry]), change];
 }
@@ -196,7 +196,7 @@ function phrasesOf(past, step, after) {
     snapshot: () => [ofSnapshot(step)],
     question: () => [`gets a ${read} of client ${client}`],
     answer: () => [`answers client ${client}'s ${read} as ${after.role}`],
-    breach: () => ofInput(step),
+    violation: () => ofInput(step),
     message: () => (sent ? [`sends ${sent.to}: ${contentOf(sent)}, `, termChip(sent.term)] : []),
     state: () => [`${after.role} in `, termChip(after.term),
       `, log ${last}, committed ${after.commit}`],
@@ -243,7 +243,7 @@ export function captionOf(past, step) {
   }
   const phrases = phrasesOf(past, step, after);
   const sides = about.filter((side) =>
-    about.length === 1 || (side !== "breach" && side !== "apply"));
+    about.length === 1 || (side !== "violation" && side !== "apply"));
   /* A leader that commits and appends in one step commits first. */
   const commitsFirst = sides.includes("commit") && step.received?.granted;
   const order = commitsFirst ? ["commit", ...sides.filter((side) => side !== "commit")] : sides;

@@ -59,7 +59,7 @@ function failedRow({ explanation, past }, evidence, rows) {
     ...rows.map(({ step }) => step.time_us));
   const record = past.stepRecords[run_steps] ?? -1;
   const node = violation?.nodes[0] ?? (contract && record >= 0 ? past.run.records.node[record] : 0);
-  const step = { step: run_steps, time_us, node: found?.step.node ?? node, breach: false,
+  const step = { step: run_steps, time_us, node: found?.step.node ?? node, violates: false,
     text: caption, about: [] };
   if (found === undefined && node > 0 && past.run.records.node[record] === node) {
     rows.push({ step, number: 0, tags: [], caption: describeInput(past, record) });
@@ -94,7 +94,7 @@ function rowsOf(scene, evidence) {
   const rows = steps.map((step, i) => ({ step: { ...step, made: [] }, number: i + 1, tags: [] }));
   if (cause !== null) {
     /* A step that changes nothing is described by what it fails to do. */
-    const caption = `${cause.step.about}` === "breach" ? cause.headline : undefined;
+    const caption = `${cause.step.about}` === "violation" ? cause.headline : undefined;
     rows.splice(cause.line ?? 0, cause.line === undefined ? 0 : 1, {
       step: cause.step, number: (cause.line ?? -1) + 1, tags: ["cause"], caption,
     });
@@ -105,7 +105,7 @@ function rowsOf(scene, evidence) {
    * If no step is to blame for a violation, a fault is. */
   const ofFault = cause === null && evidence.failure.until_us === undefined ? 3 : 1;
   /** @param {Row} row */
-  const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.breach || step.operation ? 3
+  const worth = ({ step, tags }) => tags.length > 0 ? 4 : step.violates || step.operation ? 3
     : step.sent ? 0 : step.node === 0 ? ofFault : 2;
   const since_us = beginningOf(scene, evidence);
   /** @param {Step} step */
@@ -130,11 +130,11 @@ function rowsOf(scene, evidence) {
  * @param {State} state It is that of the step's node.
  * @returns {{above: LogRow[], below: LogRow[]}}
  */
-function extraLogs(scene, { before, received, sent, about, breach }, state) {
+function extraLogs(scene, { before, received, sent, about, violates }, state) {
   const { past } = scene;
   /** @type {LogRow[]} */
   const above = [];
-  if (breach && received?.kind === "append_request" &&
+  if (violates && received?.kind === "append_request" &&
     (about.includes("log") || about.includes("commit"))) {
     const log = past.entryAt(received.log, received.log_index + received.entries);
     const request = { ...state, log, disk: log, commit: received.commit };

@@ -249,7 +249,7 @@ export class Diagram {
   /** Finds room for the numbers of the explained steps, before any other label. */
   #layOutBadges() {
     const { marks, laneOf, window, labels } = this.scene;
-    const sorted = [...marks].reverse().sort((a, b) => Number(b.breach) - Number(a.breach));
+    const sorted = [...marks].reverse().sort((a, b) => Number(b.violates) - Number(a.violates));
     this.badges = sorted.flatMap((mark) => {
       const middle = mark.node === 0 ? AXIS - 16 : laneOf[mark.node]?.bar;
       const x = window.x(mark.time_us);
@@ -265,7 +265,7 @@ export class Diagram {
     pen.font = "600 10px system-ui, sans-serif";
     pen.textAlign = "center";
     for (const { mark, x, y } of this.badges) {
-      pen.fillStyle = mark.breach ? scene.theme.wrong : scene.theme.ink;
+      pen.fillStyle = mark.violates ? scene.theme.wrong : scene.theme.ink;
       pen.beginPath();
       pen.arc(x, y, BAR / 2, 0, 2 * Math.PI);
       pen.fill();

@@ -1,7 +1,7 @@
 /** Makes elements. Their content is always text, never markup. */
 
 /**
- * @param {string} name of the element, with a class if it has one: "li.breach"
+ * @param {string} name of the element, with a class if it has one: "li.muted"
  * @param {...(string | Node)} children
  * @returns {HTMLElement}
  */

@@ -69,7 +69,7 @@
  * @property {number} step
  * @property {number} time_us
  * @property {number} node  0: the world, or a client
- * @property {boolean} breach
+ * @property {boolean} violates
  * @property {string} text
  * @property {string[]} about
  * @property {State | null} [before]
@@ -140,8 +140,8 @@ export function lateVotesOf({ votes = [], after }) {
  *
  * @param {Step} step
  */
-export function inputOf({ received, about, after, breach }) {
+export function inputOf({ received, about, after, violates }) {
   const isEarlier = received?.kind === "append_response" && about.includes("commit") &&
     received.match < (after?.commit ?? 0);
-  return isEarlier || (received?.kind === "pre_vote_response" && !breach) ? undefined : received;
+  return isEarlier || (received?.kind === "pre_vote_response" && !violates) ? undefined : received;
 }

@@ -176,7 +176,7 @@ export function paintChanges(pen, scene, lane) {
   const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();
   for (const record of new Set(marks.map((mark) => mark.record))) {
     const texts = changesOf(past, record).map((change) => change.text);
-    const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.breach);
+    const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.violates);
     tell(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of MANY) {

@@ -127,7 +127,7 @@ export function buildStory(scene, choose) {
         make("span.number", `${mark.number}`),
         make("span", make("time", `${secondsOf(mark.time_us)} `), make("b", who), line.text),
       );
-      button.classList.toggle("breach", mark.breach);
+      button.classList.toggle("violation", mark.violates);
       button.dataset.record = `${mark.record}`;
       button.addEventListener("click", () => choose(mark.record));
       return make("li", button);

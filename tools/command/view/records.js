@@ -116,7 +116,7 @@
  * @property {number} step
  * @property {number} time_us
  * @property {number | null} node
- * @property {boolean} breach
+ * @property {boolean} breach Whether the step violates a rule.
  * @property {string} text
  */
 
@@ -139,7 +139,6 @@
  * @property {StoryLine[]} [steps]
  * @property {number} [steps_left_out]
  * @property {string | null} [rule]
- * @property {StoryLine | null} [first_breach]
  * @property {{always_us: number, tries: number,
  *   moments: {time_us: number, failed: number}[]}} [decided]
  * @property {string | null} repeat

@@ -24,7 +24,7 @@ import { roleSpansOf, troublesOf, writesOf } from "view/spans";
  * @property {number} record
  * @property {number} time_us
  * @property {number} node    0: the world
- * @property {boolean} breach
+ * @property {boolean} violates
  * @property {string} text    the line of the explanation
  */
 

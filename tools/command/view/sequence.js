@@ -133,7 +133,7 @@ class Sequence {
     const row = make("button.row", make("span.when", make("b", `${number || ""}`), time), label);
     row.classList.toggle("world", isWorld);
     row.classList.toggle("client", step.operation !== undefined);
-    row.classList.toggle("wrong", tags.length > 0 || step.breach);
+    row.classList.toggle("wrong", tags.length > 0 || step.violates);
     row.classList.toggle("tagged", tags.length > 0);
     row.classList.toggle("sends", (step.made ?? []).length > 0);
     row.title = step.text;
@@ -219,7 +219,7 @@ class Sequence {
         const seen = messagesOf(step).filter(({ from, to }) =>
           this.nodes.includes(from) && this.nodes.includes(to));
         for (const message of seen) {
-          const isWrong = step.breach && (late.includes(message) || message.from === step.node);
+          const isWrong = step.violates && (late.includes(message) || message.from === step.node);
           if (isWrong === wrong && (message === step.sent || !isSent(message))) {
             this.#paintMessage(message, step, ys[i], isWrong);
           }
@@ -228,7 +228,7 @@ class Sequence {
     }
     rows.forEach(({ step, tags }, i) => {
       if (this.nodes.includes(nodeOf(step))) {
-        const look = tags.length > 0 || step.breach ? "wrong" : step.operation ? "client" : "";
+        const look = tags.length > 0 || step.violates ? "wrong" : step.operation ? "client" : "";
         this.picture.append(draw("circle", {
           class: `dot ${look}`, cx: this.x(nodeOf(step)), cy: ys[i], r: tags.length > 0 ? 7.5 : 5,
         }));

@@ -42,7 +42,7 @@ export function marksOf(past, explanation) {
     record: recordOf(past, line),
     time_us: line.time_us,
     node: line.node ?? 0,
-    breach: line.breach,
+    violates: line.breach,
     text: line.text,
   }));
 }
@@ -75,8 +75,8 @@ export function sentenceOf(explanation, evidence) {
     return { good: false, text: evidence?.cause?.headline ?? explanation.headline ?? CONTRACT };
   }
   if (first !== undefined) {
-    const breach = evidence?.failure.until_us === undefined ? evidence?.cause : null;
-    return { good: false, text: breach?.headline ?? first.text[0].toUpperCase() + first.text.slice(1) };
+    const cause = evidence?.failure.until_us === undefined ? evidence?.cause : null;
+    return { good: false, text: cause?.headline ?? first.text[0].toUpperCase() + first.text.slice(1) };
   }
   const good = verdict === "as_expected";
   const ending = good ? "went as expected" : "was stopped";
