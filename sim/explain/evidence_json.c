@@ -145,7 +145,7 @@ static void put_evidence(const struct why_case *failure,
                          struct sim_json_writer *json)
 {
     sim_json_put_text(json, "headline", evidence->headline);
-    sim_json_open_list(json, "exhibits");
+    sim_json_open_list(json, "facts");
     for (uint32_t i = 0; i < evidence->count; i++) {
         put_item(failure, &evidence->items[i], json);
     }

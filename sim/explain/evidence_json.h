@@ -11,8 +11,8 @@
  * "cuts", and "until_us" if it ended. A violation that changes nothing has the
  * messages that it "made" cause    the violation of a rule that is to blame, or
  * null: its "step" in the same form, the "line" of the text if it is one, its
- * "headline", its "exhibits" (sim/check/evidence.h), and all "nodes" then
- *   failure  "headline" and "exhibits" of the violation or the stall, and all
+ * "headline", its "facts" (sim/check/evidence.h), and all "nodes" then
+ *   failure  "headline" and "facts" of the violation or the stall, and all
  *            "nodes" at its end. A stall has "from_us" and "until_us"
  *
  * In a state, "log" and "disk" are numbers of entries. So is the "log" of a

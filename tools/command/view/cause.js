@@ -8,7 +8,7 @@ import { contentOf } from "view/captions";
 import { tag, termChip } from "view/chips";
 import { get, make } from "view/dom";
 import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
-import { barsOf, factsOf } from "view/facts";
+import { barsOf, factList } from "view/facts";
 import { logGrid } from "view/grid";
 import { sentenceOf, unmetOf } from "view/summary";
 import { showSequence } from "view/sequence";
@@ -42,8 +42,8 @@ const PADDING = 30;
  */
 function failedRow({ explanation, past }, evidence, rows) {
   const { violation, contract, run_steps, run_time_us } = explanation;
-  const { exhibits, until_us } = evidence.failure;
-  const [operation] = operationsOf(exhibits);
+  const { facts, until_us } = evidence.failure;
+  const [operation] = operationsOf(facts);
   const last = violation?.step ?? (contract ? run_steps : undefined);
   const found = [...rows].reverse().find(({ step }) => operation !== undefined
     ? step.operation?.client === operation.client && step.operation.called_us === operation.called_us
@@ -167,7 +167,7 @@ function logsOf(scene, finding, marked, step, width) {
     ...(scene.explanation.violation?.nodes ?? [])];
   /* If the cause shows logs, only the nodes that take part are shown below it. */
   const { cause, failure } = scene.evidence ?? {};
-  const isBrief = finding === failure && indexesOf(cause?.exhibits ?? []).length > 0;
+  const isBrief = finding === failure && indexesOf(cause?.facts ?? []).length > 0;
   const shown = [...states]
     .sort((a, b) => Number(near.includes(b.node)) - Number(near.includes(a.node)))
     .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MOST_LOGS).sort((a, b) => a.node - b.node);
@@ -185,12 +185,12 @@ function logsOf(scene, finding, marked, step, width) {
   });
   const own = states.find(({ node }) => node === step.node);
   const ruling = step.before ?? own ?? leaders[0] ?? states[0];
-  const members = countedBy(finding.exhibits) ?? past.membersOf(ruling?.log ?? 0);
+  const members = countedBy(finding.facts) ?? past.membersOf(ruling?.log ?? 0);
   return logGrid(past, rows, members, marked, width);
 }
 
 /**
- * Returns the indexes that a step is about, where no exhibit names any.
+ * Returns the indexes that a step is about, where no fact names any.
  *
  * @param {Scene} scene
  * @param {Step} step
@@ -212,15 +212,15 @@ function ownIndexes({ past }, step) {
  * @param {boolean} hasLogs If true, a body about entries shows the logs.
  */
 function bodyOf(scene, finding, step, width, hasLogs) {
-  const { exhibits } = finding;
-  const operations = operationsOf(exhibits);
+  const { facts } = finding;
+  const operations = operationsOf(facts);
   if (operations.length > 0) {
-    return [barsOf(operations, exhibits[0].label, width)];
+    return [barsOf(operations, facts[0].label, width)];
   }
-  const named = indexesOf(exhibits);
-  const marked = named.length > 0 || exhibits.length > 0 ? named : ownIndexes(scene, step);
+  const named = indexesOf(facts);
+  const marked = named.length > 0 || facts.length > 0 ? named : ownIndexes(scene, step);
   const logs = hasLogs && marked.length > 0 ? logsOf(scene, finding, marked, step, width) : "";
-  return [factsOf(exhibits), logs];
+  return [factList(facts), logs];
 }
 
 /**
@@ -272,20 +272,20 @@ function failureCard(scene, evidence, { step }, width) {
     const details = cause === null ? violation?.text : undefined;
     const way = violation ? in_the_way ?? details : unmetOf(explanation)[0]?.in_the_way;
     const span = `for ${durationOf(until_us - from_us)}, from ${secondsOf(from_us)}`;
-    const hasLogs = cause === null || indexesOf(cause.exhibits).length === 0;
+    const hasLogs = cause === null || indexesOf(cause.facts).length === 0;
     return card(
       name, violation ? `${what}; ${span}` : span, headline,
       way && (cause === null || way.length < 160) ? make("p.way", way) : "",
-      factsOf(failure.exhibits), trafficOf(scene.past, failure.exhibits, from_us, until_us),
-      hasLogs ? logsOf(scene, failure, indexesOf(failure.exhibits),
+      factList(failure.facts), trafficOf(scene.past, failure.facts, from_us, until_us),
+      hasLogs ? logsOf(scene, failure, indexesOf(failure.facts),
         { ...step, node: 0, time_us: until_us - 1 }, width) : "",
     );
   }
-  /* An exhibit that the cause shows is not shown again. */
-  const shown = cause?.exhibits ?? [];
-  /** @param {import("view/evidence").Exhibit} exhibit */
-  const keyOf = (exhibit) => JSON.stringify({ ...exhibit, label: "" });
-  const isShown = failure.exhibits.every((one) => shown.some((other) => keyOf(one) === keyOf(other)));
+  /* A fact that the cause shows is not shown again. */
+  const shown = cause?.facts ?? [];
+  /** @param {import("view/evidence").Fact} fact */
+  const keyOf = (fact) => JSON.stringify({ ...fact, label: "" });
+  const isShown = failure.facts.every((one) => shown.some((other) => keyOf(one) === keyOf(other)));
   /** @param {Finding} finding */
   const logs = ({ nodes }) => `${nodes.map((state) => state?.log)}`;
   const hasLogs = cause === null || indexesOf(shown).length === 0 || logs(cause) !== logs(failure);
@@ -302,9 +302,9 @@ function failureCard(scene, evidence, { step }, width) {
  * @param {(step: Step) => void} choose
  */
 export function showCause(scene, found, choose) {
-  /* A rule that only a check can see broken has the exhibits of that check. */
-  const evidence = found.cause?.exhibits.length === 0
-    ? { ...found, cause: { ...found.cause, exhibits: found.failure.exhibits } }
+  /* A rule that only a check can see broken has the facts of that check. */
+  const evidence = found.cause?.facts.length === 0
+    ? { ...found, cause: { ...found.cause, facts: found.failure.facts } }
     : found;
   const rows = rowsOf(scene, evidence);
   const failed = rows.find(({ tags }) => tags.some((name) => name !== "cause")) ?? rows[0];

@@ -122,7 +122,7 @@ export function paintClients(pen, scene, requests, top, height) {
  * @param {number} height
  */
 function paintContradiction(pen, { window, theme, evidence, labels }, top, height) {
-  operationsOf(evidence?.failure.exhibits ?? []).forEach((operation, i) => {
+  operationsOf(evidence?.failure.facts ?? []).forEach((operation, i) => {
     const from = Math.max(window.x(operation.called_us), 0);
     const to = Math.min(window.x(operation.answered_us ?? window.to_us), window.width);
     const y = top + (i % 2) * (height / 2);

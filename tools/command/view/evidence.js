@@ -61,7 +61,7 @@
  *   {kind: "hard_state", term: number, vote: number} |
  *   ({kind: "nodes" | "members" | "tally", nodes: number[],
  *     shares: import("view/records").Share[]} & Members) |
- *   {kind: "operation", operation: Operation})} Exhibit
+ *   {kind: "operation", operation: Operation})} Fact
  */
 
 /**
@@ -92,7 +92,7 @@
  * @property {number} [until_us]
  */
 
-/** @typedef {{headline: string, exhibits: Exhibit[], nodes: (State | null)[]}} Finding */
+/** @typedef {{headline: string, facts: Fact[], nodes: (State | null)[]}} Finding */
 
 /**
  * @typedef {Object} Evidence
@@ -102,27 +102,27 @@
  */
 
 /**
- * Returns the indexes that exhibits name, that of what is wrong first.
+ * Returns the indexes that facts name, that of what is wrong first.
  *
- * @param {Exhibit[]} exhibits
+ * @param {Fact[]} facts
  */
-export function indexesOf(exhibits) {
-  return exhibits.flatMap((exhibit) => ("index" in exhibit ? [exhibit.index] : []));
+export function indexesOf(facts) {
+  return facts.flatMap((fact) => ("index" in fact ? [fact.index] : []));
 }
 
-/** @param {Exhibit[]} exhibits */
-export function operationsOf(exhibits) {
-  return exhibits.flatMap((exhibit) => ("operation" in exhibit ? [exhibit.operation] : []));
+/** @param {Fact[]} facts */
+export function operationsOf(facts) {
+  return facts.flatMap((fact) => ("operation" in fact ? [fact.operation] : []));
 }
 
 /**
- * Returns the members by which exhibits count, if they do.
+ * Returns the members by which facts count, if they do.
  *
- * @param {Exhibit[]} exhibits
+ * @param {Fact[]} facts
  * @returns {Members | undefined}
  */
-export function countedBy(exhibits) {
-  return exhibits.flatMap((exhibit) => (exhibit.kind === "tally" ? [exhibit] : []))[0];
+export function countedBy(facts) {
+  return facts.flatMap((fact) => (fact.kind === "tally" ? [fact] : []))[0];
 }
 
 /**

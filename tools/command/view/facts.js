@@ -1,4 +1,4 @@
-/** The exhibits of a check or a rule, each drawn as what it is. */
+/** The facts of a check or a rule, each drawn as what it is. */
 
 import { durationOf } from "view/axis";
 import { describeOperation } from "view/captions";
@@ -6,7 +6,7 @@ import { nodeChip, termChip, tint } from "view/chips";
 import { make } from "view/dom";
 
 /** @typedef {import("view/chips").Part} Part */
-/** @typedef {import("view/evidence").Exhibit} Exhibit */
+/** @typedef {import("view/evidence").Fact} Fact */
 /** @typedef {import("view/evidence").Members} Members */
 /** @typedef {import("view/evidence").Operation} Operation */
 
@@ -77,58 +77,58 @@ function membersOf(members, all, other) {
 }
 
 /**
- * @param {Exhibit} exhibit
- * @param {Exhibit[]} exhibits all of its card
+ * @param {Fact} fact
+ * @param {Fact[]} facts all of its card
  * @returns {Part[]}
  */
-function valueOf(exhibit, exhibits) {
-  const sets = exhibits.flatMap((one) => (one.kind === "members" || one.kind === "tally" ? [one] : []));
+function valueOf(fact, facts) {
+  const sets = facts.flatMap((one) => (one.kind === "members" || one.kind === "tally" ? [one] : []));
   const all = [...new Set(sets.flatMap((one) =>
     [...one.nodes, ...one.voters, ...one.old_voters, ...one.learners]))].sort((a, b) => a - b);
-  switch (exhibit.kind) {
+  switch (fact.kind) {
   case "entry":
-    return exhibit.index === 0 ? [make("b", "no entry")]
-      : [make("b", `entry ${exhibit.index}`),
-        ...(exhibit.term > 0 ? [" of ", termChip(exhibit.term)] : [])];
+    return fact.index === 0 ? [make("b", "no entry")]
+      : [make("b", `entry ${fact.index}`),
+        ...(fact.term > 0 ? [" of ", termChip(fact.term)] : [])];
   case "no_entry":
-    return [make("b", `no entry ${exhibit.index}`)];
+    return [make("b", `no entry ${fact.index}`)];
   case "term":
-    return [termChip(exhibit.number)];
+    return [termChip(fact.number)];
   case "number":
-    return [make("b", exhibit.number.toLocaleString("en"))];
+    return [make("b", fact.number.toLocaleString("en"))];
   case "duration": {
-    const longest = Math.max(1, ...exhibits.map((one) => (one.kind === "duration" ? one.number : 0)));
+    const longest = Math.max(1, ...facts.map((one) => (one.kind === "duration" ? one.number : 0)));
     const bar = make("span.span");
-    bar.style.width = `${(60 * exhibit.number) / longest}%`;
-    return [bar, make("b", durationOf(exhibit.number))];
+    bar.style.width = `${(60 * fact.number) / longest}%`;
+    return [bar, make("b", durationOf(fact.number))];
   }
   case "words":
-    return [make("b", exhibit.words)];
+    return [make("b", fact.words)];
   case "hard_state":
-    return [termChip(exhibit.term),
-      make("b", exhibit.vote > 0 ? ` vote for ${exhibit.vote}` : " no vote")];
+    return [termChip(fact.term),
+      make("b", fact.vote > 0 ? ` vote for ${fact.vote}` : " no vote")];
   case "nodes":
-    return [make("span.nodes", ...exhibit.nodes.map((node) => nodeChip(node)))];
+    return [make("span.nodes", ...fact.nodes.map((node) => nodeChip(node)))];
   case "members":
-    return [membersOf(exhibit, all, exhibit === sets[0] ? sets[1] : undefined)];
+    return [membersOf(fact, all, fact === sets[0] ? sets[1] : undefined)];
   case "tally":
-    return [tallyOf(exhibit, all)];
+    return [tallyOf(fact, all)];
   case "operation":
     return [];
   }
 }
 
 /**
- * Returns a row for each exhibit except operations.
+ * Returns a row for each fact except operations.
  *
- * @param {Exhibit[]} exhibits
+ * @param {Fact[]} facts
  */
-export function factsOf(exhibits) {
-  return make("dl.facts", ...exhibits.flatMap((exhibit, i) => {
-    const look = `${exhibit.kind}-row${i === 0 ? ".first" : ""}`;
-    return exhibit.kind === "operation"
+export function factList(facts) {
+  return make("dl.facts", ...facts.flatMap((fact, i) => {
+    const look = `${fact.kind}-row${i === 0 ? ".first" : ""}`;
+    return fact.kind === "operation"
       ? []
-      : [make(`dt.${look}`, exhibit.label), make(`dd.${look}`, ...valueOf(exhibit, exhibits))];
+      : [make(`dt.${look}`, fact.label), make(`dd.${look}`, ...valueOf(fact, facts))];
   }));
 }
 

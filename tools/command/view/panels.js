@@ -45,11 +45,11 @@ export function showMoment(scene) {
  *
  * @param {Scene} scene
  */
-function exhibitsNow({ evidence, past, record, failed }) {
+function factsNow({ evidence, past, record, failed }) {
   const isCause = evidence?.cause?.step.step === past.run.records.step[record];
   return [
-    ...(isCause ? evidence?.cause?.exhibits ?? [] : []),
-    ...(record === failed ? evidence?.failure.exhibits ?? [] : []),
+    ...(isCause ? evidence?.cause?.facts ?? [] : []),
+    ...(record === failed ? evidence?.failure.facts ?? [] : []),
   ];
 }
 
@@ -75,11 +75,11 @@ export function showLogs(scene) {
     return { state, note: parts.join(" \u00b7 ") };
   });
   const [leader] = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-  const exhibits = exhibitsNow(scene);
-  const members = countedBy(exhibits) ?? past.membersOf(leader?.log ?? 0);
+  const facts = factsNow(scene);
+  const members = countedBy(facts) ?? past.membersOf(leader?.log ?? 0);
   const width = (get("logs").clientWidth || 380) - 28;
   get("logs").replaceChildren(
-    make("h2", "Logs at this moment"), logGrid(past, rows, members, indexesOf(exhibits), width),
+    make("h2", "Logs at this moment"), logGrid(past, rows, members, indexesOf(facts), width),
   );
 }
 

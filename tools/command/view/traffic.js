@@ -40,15 +40,15 @@ function linksOf({ run: { messages, names, records }, received, stepRecords }, f
 }
 
 /**
- * Returns a row for each link: the busiest, after those between the exhibits' nodes.
+ * Returns a row for each link: the busiest, after those between the facts' nodes.
  *
  * @param {Past} past
- * @param {import("view/evidence").Exhibit[]} exhibits
+ * @param {import("view/evidence").Fact[]} facts
  * @param {number} from_us
  * @param {number} until_us
  */
-export function trafficOf(past, exhibits, from_us, until_us) {
-  const named = exhibits.flatMap((exhibit) => (exhibit.kind === "nodes" ? exhibit.nodes : []));
+export function trafficOf(past, facts, from_us, until_us) {
+  const named = facts.flatMap((fact) => (fact.kind === "nodes" ? fact.nodes : []));
   /** @param {Link} link */
   const nearness = ({ from, to }) => Number(named.includes(from) && named.includes(to));
   /** @param {Link} a @param {Link} b */
