@@ -253,9 +253,9 @@ class Causes(unittest.TestCase):
         [way] = self.texts(".card .way")
         count = way.partition("node 2 gets ")[2].split()[0]
         self.assertRegex(links["1 \u2192 2"], f"^{count} ")
-        self.assertNotIn(way, self.texts("#story p"))
+        self.assertNotIn(way, self.texts("#narrative p"))
         self.page.press("v")
-        self.assertIn(way, self.texts("#story p"))
+        self.assertIn(way, self.texts("#narrative p"))
 
     def test_the_messages_of_a_long_stall_are_pale_and_counted(self):
         self.open("long-stall")

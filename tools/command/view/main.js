@@ -6,8 +6,8 @@ import { Diagram } from "view/diagram";
 import { get, make } from "view/dom";
 import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
-import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, showStory } from "view/summary";
-import { buildStory, markRepeated, markStory, showLogs, showMoment } from "view/panels";
+import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, frameNarrative } from "view/summary";
+import { buildNarrative, markRepeated, markNarrative, showLogs, showMoment } from "view/panels";
 import { Past } from "view/recording";
 import { follow } from "view/pointer";
 import { readRunData } from "view/records";
@@ -58,9 +58,9 @@ export class Page {
     get("about").title = get("about").textContent ?? "";
     get("view").hidden = scene.evidence === undefined || !isPast;
     get("fold").hidden = scene.marks.length === 0;
-    get("to-story").hidden = scene.marks.length === 0;
+    get("to-narrative").hidden = scene.marks.length === 0;
     buildHelp();
-    buildStory(scene, (record) => this.choose(record));
+    buildNarrative(scene, (record) => this.choose(record));
     this.buildFilter();
     scene.record = this.recordOfAddress() ?? this.firstRecord();
     this.showView(!get("view").hidden && this.recordOfAddress() === null ? "cause" : "timeline");
@@ -113,13 +113,13 @@ export class Page {
     get("to-timeline").ariaPressed = `${view === "timeline"}`;
     this.layOut();
     if (view === "cause") {
-      get("story").scrollTop = 0;
+      get("narrative").scrollTop = 0;
       history.replaceState(null, "", location.href.split("#")[0]);
       return;
     }
     if (!this.isFramed) {
       this.isFramed = true;
-      showStory(this.window, this.scene.marks);
+      frameNarrative(this.window, this.scene.marks);
     }
     this.showRecord(this.scene.record);
   }
@@ -174,7 +174,7 @@ export class Page {
     }
     showMoment(scene);
     showLogs(scene);
-    markStory(scene);
+    markNarrative(scene);
     this.diagram.refresh();
     history.replaceState(null, "", `#step=${step[record]}`);
   }
@@ -202,7 +202,7 @@ export class Page {
   }
 
   /** @param {number} by */
-  stepInStory(by) {
+  stepInNarrative(by) {
     const { marks, record } = this.scene;
     const next = by > 0
       ? marks.find((mark) => mark.record > record)
@@ -254,15 +254,15 @@ export class Page {
       "next-own": () => this.step(1, node),
       up: () => this.changeNode(-1),
       down: () => this.changeNode(1),
-      "story-back": () => this.stepInStory(-1),
-      "story-on": () => this.stepInStory(1),
+      "narrative-back": () => this.stepInNarrative(-1),
+      "narrative-on": () => this.stepInNarrative(1),
       nearer: () => window.zoom(0.6, middle),
       further: () => window.zoom(1 / 0.6, middle),
       left: () => window.move(-window.width / 4),
       right: () => window.move(window.width / 4),
       whole: () => window.show(0, window.axis.end),
       failure: () => {
-        showStory(window, scene.marks);
+        frameNarrative(window, scene.marks);
         this.choose(this.firstRecord());
       },
       fold: () => this.fold(),

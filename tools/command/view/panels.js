@@ -87,7 +87,7 @@ export function showLogs(scene) {
  * @param {Scene} scene
  * @param {(record: number) => void} choose
  */
-export function buildStory(scene, choose) {
+export function buildNarrative(scene, choose) {
   const { explanation, marks } = scene;
   const { violation, property, rule, contract, steps, decided, repeat } = explanation;
   /** @type {(string | Node)[]} */
@@ -120,7 +120,7 @@ export function buildStory(scene, choose) {
   }
   if (marks.length > 0) {
     const items = marks.map((mark, i) => {
-      const line = /** @type {import("view/records").StoryLine} */ ((steps ?? [])[i]);
+      const line = /** @type {import("view/records").NarrativeLine} */ ((steps ?? [])[i]);
       const who = mark.node === 0 ? "" : `node ${mark.node} `;
       const button = make(
         "button",
@@ -147,13 +147,13 @@ export function buildStory(scene, choose) {
   if (repeat) {
     parts.push(make("h2", "To run it again"), make("code", repeat));
   }
-  get("story").replaceChildren(...parts);
+  get("narrative").replaceChildren(...parts);
 }
 
 /** Marks the paragraphs at the side that a card has too, with their headings. */
 export function markRepeated() {
   const shown = [...get("cards").querySelectorAll("p")].map((one) => one.textContent);
-  for (const paragraph of get("story").querySelectorAll("h2 + p")) {
+  for (const paragraph of get("narrative").querySelectorAll("h2 + p")) {
     for (const part of [paragraph, paragraph.previousElementSibling]) {
       part?.classList.toggle("repeated", shown.includes(paragraph.textContent));
     }
@@ -161,16 +161,16 @@ export function markRepeated() {
 }
 
 /** @param {Scene} scene */
-export function markStory(scene) {
-  const story = get("story");
-  for (const button of story.querySelectorAll("button")) {
+export function markNarrative(scene) {
+  const panel = get("narrative");
+  for (const button of panel.querySelectorAll("button")) {
     const isHere = button.dataset.record === `${scene.record}`;
     button.setAttribute("aria-current", `${isHere}`);
     if (isHere) {
       /* Only the panel scrolls, not the page. */
-      const top = button.offsetTop - story.offsetTop;
-      const low = top + button.offsetHeight - story.clientHeight;
-      story.scrollTop = Math.min(Math.max(story.scrollTop, low + 8), top);
+      const top = button.offsetTop - panel.offsetTop;
+      const low = top + button.offsetHeight - panel.clientHeight;
+      panel.scrollTop = Math.min(Math.max(panel.scrollTop, low + 8), top);
     }
   }
 }

@@ -112,7 +112,7 @@
  */
 
 /**
- * @typedef {Object} StoryLine
+ * @typedef {Object} NarrativeLine
  * @property {number} step
  * @property {number} time_us
  * @property {number | null} node
@@ -136,7 +136,7 @@
  * @property {string} [contract]
  * @property {string} [headline]
  * @property {string} [in_the_way]
- * @property {StoryLine[]} [steps]
+ * @property {NarrativeLine[]} [steps]
  * @property {number} [steps_left_out]
  * @property {string | null} [rule]
  * @property {{always_us: number, tries: number,

@@ -20,7 +20,7 @@ import { roleSpansOf, troublesOf, writesOf } from "view/spans";
  * A step of the explanation, in the picture.
  *
  * @typedef {Object} Mark
- * @property {number} number  in the story, from 1
+ * @property {number} number  in the narrative, from 1
  * @property {number} record
  * @property {number} time_us
  * @property {number} node    0: the world

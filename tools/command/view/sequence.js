@@ -17,7 +17,7 @@ import { colourOf } from "view/theme";
 /**
  * @typedef {Object} Row
  * @property {Step} step
- * @property {number} number in the story, from 1; 0: it is not a part of it
+ * @property {number} number in the narrative, from 1; 0: it is not a part of it
  * @property {("cause" | "violation" | "failure")[]} tags
  * @property {string} [caption] instead of that of the step
  */

@@ -122,7 +122,7 @@ export function axisOf(past, marks) {
  * @param {import("view/axis").Window} window
  * @param {Mark[]} marks
  */
-export function showStory(window, marks) {
+export function frameNarrative(window, marks) {
   const { axis } = window;
   if (marks.length === 0) {
     window.show(0, axis.end);

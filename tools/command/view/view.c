@@ -25,7 +25,7 @@
 #include "tools/command/view/page.h"
 
 /* This many lines are read at a glance, as in 'raftsim explain'. */
-#define STORY_LINES 24u
+#define NARRATIVE_LINES 24u
 
 /* They take the built-in nodes a few seconds, and others ten times as long. */
 #define STEPS_TO_DECIDE UINT64_C(6000000)
@@ -61,10 +61,10 @@ struct excerpt {
 };
 
 /* Returns a moment that is always in sight: the failure, or the run's end. */
-static uint64_t focus_of(const struct sim_why_story *story, uint64_t end_us)
+static uint64_t focus_of(const struct sim_why_story *narrative, uint64_t end_us)
 {
-    return story != NULL && story->n_lines > 0
-               ? story->lines[story->n_lines - 1].time_us
+    return narrative != NULL && narrative->n_lines > 0
+               ? narrative->lines[narrative->n_lines - 1].time_us
                : end_us;
 }
 
@@ -83,14 +83,14 @@ static void narrow(struct excerpt *excerpt, uint64_t focus_us, uint64_t share)
 /* Writes what fits, and cuts the same share before the focus and after it. */
 static void write_excerpt(struct runner_inspector *base,
                           const struct sim_simulation *simulation,
-                          const struct sim_why_story *story)
+                          const struct sim_why_story *narrative)
 {
     struct excerpt *excerpt = (struct excerpt *)base;
     excerpt->whole_us = sim_simulation_whereabouts(simulation).time_us;
     excerpt->to_us = excerpt->whole_us;
-    uint64_t focus_us = focus_of(story, excerpt->whole_us);
-    if (story != NULL) {
-        sim_simulation_put_evidence(simulation, story, &excerpt->evidence,
+    uint64_t focus_us = focus_of(narrative, excerpt->whole_us);
+    if (narrative != NULL) {
+        sim_simulation_put_evidence(simulation, narrative, &excerpt->evidence,
                                     NULL);
     }
     uint64_t steps = sim_simulation_whereabouts(simulation).step;
@@ -152,7 +152,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
                     const struct death *death, struct excerpt *excerpt,
                     struct runner_outcome *outcome)
 {
-    struct sim_why_story story;
+    struct sim_why_story narrative;
     struct progress_bar bar;
     struct subject *subject = &view->subject;
     char *repeat = subject_repeat(subject);
@@ -162,8 +162,9 @@ static void put_run(struct sim_json_writer *json, struct view *view,
         subject->runner.simulation.max_steps = death->at.step - 1;
     }
     progress_bar_start(&bar);
-    bool is_explained = runner_explain(subject->scenario, &subject->runner,
-                                       &bar, STORY_LINES, outcome, &story);
+    bool is_explained =
+        runner_explain(subject->scenario, &subject->runner, &bar,
+                       NARRATIVE_LINES, outcome, &narrative);
     sim_json_open_object(json, NULL);
     sim_json_put_text(json, "version", RAFTSIM_VERSION);
     sim_json_put_text(json, "description",
@@ -187,7 +188,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     }
     sim_json_open_object(json, "explanation");
     explain_put_members(json, subject->path, outcome,
-                        is_explained ? &story : NULL, NULL, &inevitability,
+                        is_explained ? &narrative : NULL, NULL, &inevitability,
                         repeat);
     sim_json_close_object(json);
     free(repeat);
@@ -200,7 +201,7 @@ static void put_run(struct sim_json_writer *json, struct view *view,
     sim_json_close_object(json);
     sim_json_writer_clear(&excerpt->records);
     if (is_explained) {
-        sim_why_story_free(&story);
+        sim_why_story_free(&narrative);
     }
 }
 

@@ -177,7 +177,7 @@ class Playground {
     const { isAtEnd } = this;
     scene.record = Math.max(past.recordAt(this.now_us), 0);
     get("moment").hidden = this.isPlaying;
-    get("story").hidden = !isAtEnd;
+    get("narrative").hidden = !isAtEnd;
     get("future").hidden = isAtEnd;
     get("view").hidden = !isAtEnd || scene.evidence === undefined;
     const headline = isAtEnd ? this.verdict : HINT;

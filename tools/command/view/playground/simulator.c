@@ -24,7 +24,7 @@
 #define SLICE 64u
 
 /* Lines of an explanation, as in 'raftsim view'. */
-#define STORY_LINES 24u
+#define NARRATIVE_LINES 24u
 
 static struct {
     char *text; /* the page's; the scenario is read from it */
@@ -102,23 +102,24 @@ void EXPORT(play_run)(double until_us)
 static void put_explanation(const struct sim_result *result)
 {
     struct runner_outcome *outcome = calloc(1, sizeof *outcome);
-    struct sim_why_story story;
+    struct sim_why_story narrative;
     outcome->result = *result;
     bool is_explained =
-        sim_simulation_tell_why(play.simulation, STORY_LINES, &story) ||
+        sim_simulation_tell_why(play.simulation, NARRATIVE_LINES, &narrative) ||
         (result->n_unmet > 0 &&
-         sim_simulation_tell_missed(play.simulation, STORY_LINES, &story));
+         sim_simulation_tell_missed(play.simulation, NARRATIVE_LINES,
+                                    &narrative));
     for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         sim_simulation_tell_obstacle(play.simulation, i, outcome->obstacles[i]);
     }
     sim_json_open_object(&play.answer, "explanation");
     explain_put_members(&play.answer, "this scenario", outcome,
-                        is_explained ? &story : NULL, NULL, NULL, NULL);
+                        is_explained ? &narrative : NULL, NULL, NULL, NULL);
     sim_json_close_object(&play.answer);
     if (is_explained) {
-        sim_simulation_put_evidence(play.simulation, &story, &play.answer,
+        sim_simulation_put_evidence(play.simulation, &narrative, &play.answer,
                                     "evidence");
-        sim_why_story_free(&story);
+        sim_why_story_free(&narrative);
     }
     free(outcome);
 }
