@@ -222,10 +222,10 @@ class Causes(unittest.TestCase):
 
     def test_the_rest_is_one_key_away(self):
         self.open("stale-lease")
-        self.assertEqual(self.texts("#diagram, #moment"), [])
+        self.assertEqual(self.texts("#diagram, #step"), [])
         self.page.press("v")
         self.assertEqual(self.texts(".card"), [])
-        self.assertIn("receives a read", self.texts("#moment")[0])
+        self.assertIn("receives a read", self.texts("#step")[0])
         self.page.press("v")
         self.page.press("s")
         self.assertEqual(self.texts("aside"), [])
@@ -339,8 +339,8 @@ class Causes(unittest.TestCase):
         self.page.open("about:blank")
         page = self.folder / "stale-vote-counted.html"
         self.page.open(f"{page.as_uri()}#step={step}")
-        self.page.wait_for("document.querySelector('#moment h2') !== null")
-        self.assertIn("leads term 2 with 1 vote of 2", self.texts("#moment li"))
+        self.page.wait_for("document.querySelector('#step h2') !== null")
+        self.assertIn("leads term 2 with 1 vote of 2", self.texts("#step li"))
 
 
 if __name__ == "__main__":

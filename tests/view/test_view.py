@@ -121,7 +121,7 @@ class Pages(unittest.TestCase):
 
     def step(self):
         """Returns the number of the step that is shown."""
-        return int(self.text("#moment h2").split(",")[0].split()[1])
+        return int(self.text("#step h2").split(",")[0].split()[1])
 
     def test_it_opens_with_what_went_wrong_and_loads_nothing(self):
         self.open()
@@ -157,10 +157,10 @@ class Pages(unittest.TestCase):
         done = view("members.json", "-o", "members.html", folder=self.scratch.name)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.page.open(f"file://{self.scratch.name}/members.html#step={step}")
-        self.page.wait_for("document.querySelector('#moment h2') !== null")
-        self.assertIn(": members 1, 2", self.text("#moment"))
+        self.page.wait_for("document.querySelector('#step h2') !== null")
+        self.assertIn(": members 1, 2", self.text("#step"))
 
-    def test_a_moment_has_an_address(self):
+    def test_a_step_has_an_address(self):
         self.open("#step=5")
         self.assertEqual(self.step(), 5)
 

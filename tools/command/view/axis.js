@@ -1,15 +1,15 @@
 /**
- * Where moments lie from left to right.
+ * Where instants lie from left to right.
  *
- * The position of a moment grows with time, but not always evenly: an axis that is
- * folded gives each of its moments some room, however close they are, and long
+ * The position of an instant grows with time, but not always evenly: an axis that is
+ * folded gives each of its instants some room, however close they are, and long
  * stretches between them little more. So a chain of microseconds and seconds is
- * seen at once. Between two moments, time runs evenly.
+ * seen at once. Between two instants, time runs evenly.
  */
 
 import { lastUpTo } from "view/recording";
 
-/** The room between two moments of a folded axis: 1 if they are a moment apart. */
+/** The room between two instants of a folded axis: 1 if they are very close. */
 const ROOM_OF_TENFOLD = 0.45;
 
 export class Axis {
@@ -34,13 +34,13 @@ export class Axis {
   }
 
   /**
-   * @param {number[]} moments in us
+   * @param {number[]} instants in us
    * @param {number} end_us
    * @param {number} [from_us]
    */
-  static folded(moments, end_us, from_us = 0) {
+  static folded(instants, end_us, from_us = 0) {
     const end = Math.max(end_us, from_us + 1);
-    const seen = moments.filter((time) => time > from_us && time < end);
+    const seen = instants.filter((time) => time > from_us && time < end);
     const times = [...new Set([from_us, ...seen, end])].sort((a, b) => a - b);
     let position = 0;
     const positions = times.map((time, i) => {
@@ -122,7 +122,7 @@ export class Window {
   }
 
   /**
-   * Zooms so that the moment at `x` stays where it is.
+   * Zooms so that the instant at `x` stays where it is.
    *
    * @param {number} factor below 1: nearer
    * @param {number} x
@@ -146,7 +146,7 @@ export class Window {
 }
 
 /**
- * Returns moments to label, with the time since the one before where the axis is folded.
+ * Returns instants to label, with the time since the one before where the axis is folded.
  *
  * @param {Window} window
  * @param {number} room between two labels, in pixels

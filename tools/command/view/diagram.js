@@ -88,7 +88,7 @@ export class Diagram {
     this.paint(); /* It paints at once, because resizing empties a canvas. */
   }
 
-  /** Returns all that decides how the picture looks, except the chosen moment. */
+  /** Returns all that decides how the picture looks, except the chosen step. */
   #look() {
     const { window, theme, hiddenNodes, hiddenKinds } = this.scene;
     const { width, height } = this.canvas;
@@ -116,7 +116,7 @@ export class Diagram {
     pen.beginPath();
     pen.rect(0, 0, scene.window.width, canvas.height);
     pen.clip();
-    this.#paintMoment();
+    this.#paintCursor();
     this.#paintMarks();
     pen.restore();
   }
@@ -228,8 +228,8 @@ export class Diagram {
     }
   }
 
-  /** Draws the chosen moment, and what led there. */
-  #paintMoment() {
+  /** Draws the chosen step, and what led there. */
+  #paintCursor() {
     const { pen, scene } = this;
     const { records } = scene.past.run;
     const x = scene.window.x(records.time_us[scene.record]);

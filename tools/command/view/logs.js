@@ -18,7 +18,7 @@ const GAP = 5;
 /** The gap between logs that the explanation does not mention. */
 const WIDE_GAP = 16;
 
-/** Right of the moment, so that a line through it does not cross the boxes. */
+/** Right of the step, so that a line through it does not cross the boxes. */
 const SHIFT = 3;
 
 /**

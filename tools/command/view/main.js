@@ -7,7 +7,7 @@ import { get, make } from "view/dom";
 import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
 import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, frameNarrative } from "view/summary";
-import { buildNarrative, markRepeated, markNarrative, showLogs, showMoment } from "view/panels";
+import { buildNarrative, markRepeated, markNarrative, showLogs, showStep } from "view/panels";
 import { Past } from "view/recording";
 import { follow } from "view/pointer";
 import { readRunData } from "view/records";
@@ -172,7 +172,7 @@ export class Page {
     if (x < 0 || x > window.width) {
       window.move(x - window.width / 2);
     }
-    showMoment(scene);
+    showStep(scene);
     showLogs(scene);
     markNarrative(scene);
     this.diagram.refresh();

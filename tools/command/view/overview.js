@@ -5,7 +5,7 @@ import { colourOf } from "view/theme";
 /** @typedef {import("view/scene").Scene} Scene */
 
 /**
- * Draws how often the run fails if chance goes another way from a moment on.
+ * Draws how often the run fails if chance goes another way from an instant on.
  *
  * @param {CanvasRenderingContext2D} pen
  * @param {Scene} scene

@@ -1,4 +1,4 @@
-/** Fills the panels beside the diagram: the chosen moment, the logs and the explanation. */
+/** Fills the panels beside the diagram: the chosen step, the logs and the explanation. */
 
 import { secondsOf } from "view/axis";
 import { get, make } from "view/dom";
@@ -13,7 +13,7 @@ import { changesOf, describeOutcome, describeInput, describeMessage } from "view
 /** @typedef {import("view/scene").Scene} Scene */
 
 /** @param {Scene} scene */
-export function showMoment(scene) {
+export function showStep(scene) {
   const { past, record } = scene;
   const { records, messages } = past.run;
   const node = records.node[record];
@@ -33,7 +33,7 @@ export function showMoment(scene) {
   for (const [text, nodes] of sent) {
     items.push(make("li.muted", `sends to ${nodes.join(", ")}: ${text}`));
   }
-  get("moment").replaceChildren(
+  get("step").replaceChildren(
     make("h2", `Step ${records.step[record]}, ${secondsOf(records.time_us[record])}, ${where}`),
     make("p", describeInput(past, record)),
     make("ul", ...items),

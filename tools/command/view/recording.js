@@ -1,5 +1,5 @@
 /**
- * Questions about a run: how a node was at a moment, what its log held, what a step
+ * Questions about a run: how a node was at an instant, what its log held, what a step
  * changed. Each is answered in O(log n).
  */
 

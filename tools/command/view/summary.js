@@ -1,4 +1,4 @@
-/** How the page opens: with a sentence that says how the run ended, at that moment. */
+/** How the page opens: with a sentence that says how the run ended, at that instant. */
 
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";

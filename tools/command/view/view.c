@@ -60,7 +60,7 @@ struct excerpt {
     uint64_t from_us, to_us, whole_us;
 };
 
-/* Returns a moment that is always in sight: the failure, or the run's end. */
+/* Returns an instant that is always in sight: the failure, or the run's end. */
 static uint64_t focus_of(const struct sim_why_story *narrative, uint64_t end_us)
 {
     return narrative != NULL && narrative->n_lines > 0

@@ -1,5 +1,5 @@
 /**
- * The cluster at a moment, as a ring: click a server to crash or start it, a link to cut
+ * The cluster at an instant, as a ring: click a server to crash or start it, a link to cut
  * it. All that is written of a server is inside it, where no link crosses it.
  */
 
@@ -18,7 +18,7 @@ const TIMER = 7;
 const MOST_MESSAGES = 200;
 
 /**
- * @typedef {Object} Moment
+ * @typedef {Object} Frame
  * @property {Past} past
  * @property {import("view/messages").MessageIndex} index
  * @property {Float64Array} deadlines of the records
@@ -140,9 +140,9 @@ export class Cluster {
     this.picture.replaceChildren(...this.links, this.messages, ...this.servers);
   }
 
-  /** @param {Moment} moment */
-  show(moment) {
-    const { past, now_us } = moment;
+  /** @param {Frame} frame */
+  show(frame) {
+    const { past, now_us } = frame;
     const { clientWidth: width, clientHeight: height } = this.container;
     if (past.run.nodes !== this.nodes || width !== this.size.width || height !== this.size.height) {
       this.nodes = past.run.nodes;
@@ -155,14 +155,14 @@ export class Cluster {
     for (const link of this.links) {
       link.classList.toggle("cut", blocked.has(link.getAttribute("data-link") ?? ""));
     }
-    this.servers.forEach((server, i) => this.#showServer(server, i + 1, moment));
-    this.#showMessages(moment);
+    this.servers.forEach((server, i) => this.#showServer(server, i + 1, frame));
+    this.#showMessages(frame);
   }
 
   /**
    * @param {Element} server
    * @param {number} node
-   * @param {Moment} moment
+   * @param {Frame} frame
    */
   #showServer(server, node, { past, record, deadlines, timeout_us, now_us }) {
     const at = past.stateAt(node, record);
@@ -186,7 +186,7 @@ export class Cluster {
    * Draws each request as a dot in the colour of its term, larger with entries, and each
    * answer as a ring.
    *
-   * @param {Moment} moment
+   * @param {Frame} frame
    */
   #showMessages({ past, index, now_us, flight_us }) {
     const { messages, names, end_us } = past.run;

@@ -1,7 +1,7 @@
 /**
  * The playground: a cluster that lives in the page. Time runs over a run that is
  * simulated a little ahead; whatever is clicked becomes a step of the scenario at that
- * moment, and the run is made again from its beginning. Its past stays as it was.
+ * instant, and the run is made again from its beginning. Its past stays as it was.
  */
 
 import { Simulator } from "play/simulator";
@@ -12,7 +12,7 @@ import { Axis } from "view/axis";
 import { get, make } from "view/dom";
 import { Page } from "view/main";
 import { showHeadline } from "view/summary";
-import { showLogs, showMoment } from "view/panels";
+import { showLogs, showStep } from "view/panels";
 import { unpack } from "view/records";
 
 /** @typedef {import("play/script").Scenario} Scenario */
@@ -176,7 +176,7 @@ class Playground {
     const { past, scene, diagram, window } = page;
     const { isAtEnd } = this;
     scene.record = Math.max(past.recordAt(this.now_us), 0);
-    get("moment").hidden = this.isPlaying;
+    get("step").hidden = this.isPlaying;
     get("narrative").hidden = !isAtEnd;
     get("future").hidden = isAtEnd;
     get("view").hidden = !isAtEnd || scene.evidence === undefined;
@@ -186,7 +186,7 @@ class Playground {
       showHeadline(headline.text, headline.look);
     }
     if (!this.isPlaying) {
-      showMoment(scene);
+      showStep(scene);
     }
     showLogs(scene);
     diagram.refresh();
