@@ -77,12 +77,12 @@ class Browser:
             message["sessionId"] = self.session
         os.write(self.send_to, json.dumps(message).encode() + b"\0")
         while True:
-            answer = self.read()
-            if answer.get("id") == number:
-                if "error" in answer:
-                    raise RuntimeError(f"{method}: {answer['error']['message']}")
-                return answer["result"]
-            self.events.append(answer)
+            response = self.read()
+            if response.get("id") == number:
+                if "error" in response:
+                    raise RuntimeError(f"{method}: {response['error']['message']}")
+                return response["result"]
+            self.events.append(response)
 
     def open(self, url):
         """Goes there from an empty page, so that the page is always read anew."""

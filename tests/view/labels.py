@@ -8,7 +8,7 @@ document, and each call that writes on a canvas.
 SIZES = ((1440, 900), (1024, 700), (390, 844))
 
 # Runs before the page. A canvas that is copied into another brings its words along.
-WATCH = """{
+RECORD_TEXTS = """{
   const pen = CanvasRenderingContext2D.prototype;
   const { fillText, drawImage } = pen;
   pen.fillText = function (text, x, y, most = Infinity) {
@@ -91,9 +91,9 @@ FIND = """(async () => {
 })()"""
 
 
-def watch(page):
+def record_texts(page):
     """Records what is written on canvases. Call it once, before pages are opened."""
-    page.call("Page.addScriptToEvaluateOnNewDocument", source=WATCH)
+    page.call("Page.addScriptToEvaluateOnNewDocument", source=RECORD_TEXTS)
 
 
 def resize(page, width, height):

@@ -28,7 +28,7 @@ SECOND_VOTE = """
 
 CANDIDATE_ASKS = """
   [...document.querySelectorAll('.state')].some((one) => one.textContent === 'candidate')
-  && document.querySelectorAll('#cluster .letter').length > 2"""
+  && document.querySelectorAll('#cluster .message').length > 2"""
 
 
 def save(page, name, part="body"):

@@ -169,7 +169,7 @@ class Causes(unittest.TestCase):
                            cwd=cls.folder, capture_output=True, check=True)
         cls.page = browser.Browser(browser.find())
         cls.addClassCleanup(cls.page.close)
-        labels.watch(cls.page)
+        labels.record_texts(cls.page)
 
     def open(self, name):
         """Opens the page of a case in a wide window."""
@@ -212,9 +212,9 @@ class Causes(unittest.TestCase):
         [headline] = self.texts("#sentence")
         self.assertRegex(headline, r"^Stale read: client \d+ got v1 instead of v2$")
         for command in ("run", "explain"):
-            told = subprocess.run([RAFTSIM, command, "stale-lease.json"], cwd=self.folder,
+            done = subprocess.run([RAFTSIM, command, "stale-lease.json"], cwd=self.folder,
                                   capture_output=True, text=True, check=False)
-            self.assertIn(f"\n  {headline}\n", told.stdout)
+            self.assertIn(f"\n  {headline}\n", done.stdout)
         self.assertEqual(self.texts(".operation.first .bar"), ["read v1 = a"])
         self.assertIn("wrote v2", " ".join(self.texts(".operation")))
         self.assertIn("trusts its lease", self.texts(".card.cause h2")[0])
@@ -244,7 +244,7 @@ class Causes(unittest.TestCase):
         self.open("stall")
         self.assertIn("rejection", self.texts(".card .traffic")[0])
 
-    def test_a_stall_has_a_row_for_each_link_and_tells_each_thing_once(self):
+    def test_a_stall_has_a_row_for_each_link_and_says_each_thing_once(self):
         self.open("stall-in-term-7")
         links = dict(zip(self.texts(".traffic .link"), self.texts(".traffic .kinds")))
         self.assertEqual(
@@ -331,11 +331,11 @@ class Causes(unittest.TestCase):
     @needs_mutants
     def test_a_leader_without_a_majority_is_shown_with_its_tally(self):
         self.open("stale-vote-counted")
-        told = subprocess.run(
+        done = subprocess.run(
             [f"{MUTANTS}/raftsim-stale-vote-counted", "explain", "--json",
              "stale-vote-counted.json"], cwd=self.folder, capture_output=True,
             check=False)
-        step = json.loads(told.stdout)["first_breach"]["step"]
+        step = json.loads(done.stdout)["first_breach"]["step"]
         self.page.open("about:blank")
         page = self.folder / "stale-vote-counted.html"
         self.page.open(f"{page.as_uri()}#step={step}")

@@ -165,11 +165,11 @@ class Pages(unittest.TestCase):
                         "))")
                     self.assertGreaterEqual(fewest, 2)
 
-    def test_the_plots_show_the_figures(self):
+    def test_the_plots_show_the_metrics(self):
         for name in "plain", "paper":
             self.open(name)
-            told = [row["to_leader_ms"] for row in self.reports[name]["rows"]]
-            told = [row for row in told if not row["lower_bounds"]]
+            metrics = [row["to_leader_ms"] for row in self.reports[name]["rows"]]
+            metrics = [row for row in metrics if not row["lower_bounds"]]
             self.browser.evaluate(
                 "document.querySelectorAll('.row:has(.beyond)').forEach((row) => "
                 "document.querySelector(`.curve.${row.classList[1]}`).remove())")
@@ -177,8 +177,8 @@ class Pages(unittest.TestCase):
             for places, labels, statistic in [("medians", "rowLabels", "median"),
                                               ("tails", "rowLabels", "p99"),
                                               ("halves", "curveLabels", "median")]:
-                self.assertEqual(len(seen[places]), len(told))
-                for x, row in zip(seen[places], told):
+                self.assertEqual(len(seen[places]), len(metrics))
+                for x, row in zip(seen[places], metrics):
                     self.assertAlmostEqual(read_axis(seen[labels], x) / row[statistic], 1,
                                            delta=0.03, msg=(name, places))
 
@@ -191,15 +191,15 @@ class Pages(unittest.TestCase):
 
     def test_each_row_names_the_command_that_shows_its_worst_run(self):
         self.open("plain")
-        told = [row["to_leader_ms"] for row in self.reports["plain"]["rows"]]
-        commands = [row["worst_command"] for row in told]
+        metrics = [row["to_leader_ms"] for row in self.reports["plain"]["rows"]]
+        commands = [row["worst_command"] for row in metrics]
         self.assertEqual(self.texts("#worst code"), commands)
         self.assertEqual(self.texts("#to_leader_ms code"), commands)
         program, _, *words = shlex.split(commands[-1])
         done = subprocess.run([program, "run", *words, "--json", "--samples"],
                               cwd=self.folder, capture_output=True, check=True)
         self.assertEqual(json.loads(done.stdout)["samples"]["to_leader_us"],
-                         str(round(told[-1]["worst"] * 1000)))
+                         str(round(metrics[-1]["worst"] * 1000)))
 
     def test_what_users_write_stays_text_and_nothing_is_loaded(self):
         self.browser.events.clear()

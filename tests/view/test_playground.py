@@ -47,7 +47,7 @@ LEADER = "(document.querySelector('.server.leads')?.dataset.server ?? '')"
 CLICK = "document.querySelector('%s').dispatchEvent(new MouseEvent('click'))"
 TIMER = """document.querySelector('.server:not(.leads) .timer')
   .getAttribute('stroke-dasharray')"""
-MESSAGE = "document.querySelector('#cluster .letter')?.getAttribute('cy')"
+MESSAGE = "document.querySelector('#cluster .message')?.getAttribute('cy')"
 RING = "document.getElementById('cluster').getBoundingClientRect().toJSON()"
 TEXT = "document.getElementById('text')"
 
@@ -68,7 +68,7 @@ class Playground(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.page = browser.Browser(browser.find())
-        labels.watch(cls.page)
+        labels.record_texts(cls.page)
 
     @classmethod
     def tearDownClass(cls):
@@ -151,13 +151,13 @@ class Playground(unittest.TestCase):
             self.assertEqual(labels.faults(self.page), [])
         self.assertEqual(self.page.faults(), [])
 
-    def test_problems_are_told_at_their_lines(self):
+    def test_problems_are_shown_at_their_lines(self):
         self.write('{\n  "description": "x",\n  "nodes": 0\n}')
-        told = self.page.evaluate("document.getElementById('problems').textContent")
-        self.assertIn("Line 3, column 12: /nodes 0", told)
+        shown = self.page.evaluate("document.getElementById('problems').textContent")
+        self.assertIn("Line 3, column 12: /nodes 0", shown)
         self.write('{"description": "x", "nodes": 3}')
-        told = self.page.evaluate("document.getElementById('problems').textContent")
-        self.assertEqual(told, "")
+        shown = self.page.evaluate("document.getElementById('problems').textContent")
+        self.assertEqual(shown, "")
 
     def test_what_users_write_stays_text_and_nothing_is_fetched(self):
         self.write(json.dumps({"description": EVIL, "nodes": 3}))

@@ -40,7 +40,7 @@ class Source(unittest.TestCase):
     def setUpClass(cls):
         cls.page = browser.Browser(browser.find())
         cls.addClassCleanup(cls.page.close)
-        labels.watch(cls.page)
+        labels.record_texts(cls.page)
 
     def open(self, defect):
         """Opens the page of a defect, and checks what holds for each."""

@@ -150,9 +150,9 @@ class Pages(unittest.TestCase):
             json.dump({"description": "A server leaves.", "duration": "2s",
                        "faults": [{"at": "1s", "remove": 3}],
                        "expect": {"voters": [1, 2, 3]}}, file)
-        told = subprocess.run([RAFTSIM, "explain", "--json", path],
+        done = subprocess.run([RAFTSIM, "explain", "--json", path],
                               capture_output=True, text=True, check=False)
-        step = next(line["step"] for line in json.loads(told.stdout)["steps"]
+        step = next(line["step"] for line in json.loads(done.stdout)["steps"]
                     if "(members 1, 2)" in line["text"])
         done = view("members.json", "-o", "members.html", folder=self.scratch.name)
         self.assertEqual(done.returncode, 0, done.stderr)

@@ -243,7 +243,7 @@ function causeCard(scene, cause, width) {
   const { step, headline } = cause;
   const message = step.sent ?? inputOf(step);
   const way = message === undefined ? "" : make(
-    "p.letter", `${step.sent ? `sends to ${message.to}` : `gets from ${message.from}`}: ${contentOf(message)}, `,
+    "p.message", `${step.sent ? `sends to ${message.to}` : `gets from ${message.from}`}: ${contentOf(message)}, `,
     termChip(message.term),
     message.kind === "append_request"
       ? `, after entry ${message.log_index}, commit index ${message.commit}` : "",

@@ -44,19 +44,19 @@ export class Requests {
  * @returns {{from_us: number, to_us: number}[]}
  */
 function findSilences({ count, called_us, answered_us }) {
-  const answers = answered_us.filter((time) => time > 0).sort();
+  const responses = answered_us.filter((time) => time > 0).sort();
   const silences = [];
   const lengths = [];
   let next = 0;
-  for (let i = 0; i + 1 < answers.length; i++) {
-    while (next < count && called_us[next] <= answers[i]) {
+  for (let i = 0; i + 1 < responses.length; i++) {
+    while (next < count && called_us[next] <= responses[i]) {
       next++;
     }
     const asked = next < count ? called_us[next] : Infinity;
     /* With clients that still wait, the silence began with the answer before. */
-    const from_us = next > i + 1 ? answers[i] : Math.min(asked, answers[i + 1]);
-    lengths.push(answers[i + 1] - from_us);
-    silences.push({ from_us, to_us: answers[i + 1] });
+    const from_us = next > i + 1 ? responses[i] : Math.min(asked, responses[i + 1]);
+    lengths.push(responses[i + 1] - from_us);
+    silences.push({ from_us, to_us: responses[i + 1] });
   }
   const usual = lengths.sort((a, b) => a - b)[lengths.length >> 1] ?? 0;
   return silences.filter(

@@ -136,7 +136,7 @@ export function changesOf(past, record) {
   if (kind[record] === past.CRASH) {
     return [{ text: "crashes", weight: MAJOR }];
   }
-  if (kind[record] === past.LIFE) {
+  if (kind[record] === past.START) {
     return previous < 0 ? [] : [{ text: "starts again", weight: MAJOR }];
   }
   if (kind[record] !== past.STEP || previous < 0) {

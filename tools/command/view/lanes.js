@@ -166,7 +166,7 @@ export function paintChanges(pen, scene, lane) {
   const ys = (lane.height < HIGH_LANE ? [0] : [0, 14]).map((up) => lane.bar - BAR / 2 - 6 - up);
   pen.font = FONT;
   /** @param {number} record @param {string} text @param {string} colour */
-  const tell = (record, text, colour) => {
+  const label = (record, text, colour) => {
     const at = window.x(time_us[record]) + 4;
     if (text !== "" && at < window.width) {
       const x = Math.min(at, window.width - pen.measureText(text).width - 4);
@@ -177,7 +177,7 @@ export function paintChanges(pen, scene, lane) {
   for (const record of new Set(marks.map((mark) => mark.record))) {
     const texts = changesOf(past, record).map((change) => change.text);
     const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.violates);
-    tell(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
+    label(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of MANY) {
     for (let i = last; i >= first && last - first <= steps; i--) {
@@ -185,7 +185,7 @@ export function paintChanges(pen, scene, lane) {
         const texts = changesOf(past, records[i])
           .filter((change) => change.weight === weight)
           .map((change) => change.text);
-        tell(records[i], texts.join("; "), theme.muted);
+        label(records[i], texts.join("; "), theme.muted);
       }
     }
   }

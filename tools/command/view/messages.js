@@ -26,11 +26,11 @@ const MANY = 2500;
 /** @type {Style[]} */
 const STYLES = [
   { name: "heartbeat", width: 1, alpha: 0.22, routine: true },
-  { name: "answer", width: 1, alpha: 0.3, routine: true },
+  { name: "response", width: 1, alpha: 0.3, routine: true },
   { name: "entries", width: 1.4, alpha: 0.65, routine: false },
   { name: "vote", width: 1.5, alpha: 0.85, routine: false },
 ];
-const [HEARTBEAT, ANSWER, ENTRIES, VOTE] = [0, 1, 2, 3];
+const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
 export class MessageIndex {
   /** @param {import("view/recording").Past} past */
@@ -58,7 +58,7 @@ export class MessageIndex {
       this.style[i] = name.includes("vote") || name === "timeout_now"
         ? VOTE
         : name.endsWith("response")
-          ? ANSWER
+          ? RESPONSE
           : name === "append_request" && messages.entries[i] === 0
             ? HEARTBEAT
             : ENTRIES;

@@ -109,7 +109,7 @@ export function follow(diagram, choose, signal) {
   const { window } = scene;
   const hint = get("hint");
   /** @type {{x: number, overview: boolean, moved: boolean} | null} */
-  let held = null;
+  let drag = null;
   /** @param {MouseEvent} event */
   const positionOf = (event) => diagram.find(event.offsetX, event.offsetY);
   /** @param {number} x */
@@ -132,37 +132,37 @@ export function follow(diagram, choose, signal) {
   canvas.addEventListener("pointerdown", (event) => {
     const { x, overview } = positionOf(event);
     canvas.setPointerCapture(event.pointerId);
-    held = { x, overview, moved: false };
+    drag = { x, overview, moved: false };
     if (overview) {
       jump(x);
     }
   }, { signal });
   canvas.addEventListener("pointermove", (event) => {
     const { x, lane } = positionOf(event);
-    if (held === null) {
+    if (drag === null) {
       const text = hintAt(diagram, x, event.offsetY, lane);
       hint.textContent = text;
       hint.hidden = text === "";
       hint.style.left = `${Math.min(event.offsetX + 14, canvas.clientWidth - 240)}px`;
       hint.style.top = `${event.offsetY + 16}px`;
-    } else if (held.overview) {
+    } else if (drag.overview) {
       jump(x);
-    } else if (held.moved || Math.abs(x - held.x) > 3) {
-      window.move(held.x - x);
-      held = { ...held, x, moved: true };
+    } else if (drag.moved || Math.abs(x - drag.x) > 3) {
+      window.move(drag.x - x);
+      drag = { ...drag, x, moved: true };
       diagram.refresh();
     }
   }, { signal });
   canvas.addEventListener("pointerup", (event) => {
     const { x, lane } = positionOf(event);
-    if (held !== null && !held.moved && !held.overview) {
+    if (drag !== null && !drag.moved && !drag.overview) {
       const record = recordNear(diagram, x, lane);
       const message = messageNear(diagram, x, event.offsetY);
       const arrived = scene.past.run.messages.arrived[message] ?? 0;
       const isOnBar = lane > 0 && Math.abs(event.offsetY - (scene.laneOf[lane]?.bar ?? 0)) < NEAR;
       choose(!isOnBar && arrived > 0 ? scene.past.stepRecords[arrived] : record);
     }
-    held = null;
+    drag = null;
   }, { signal });
   canvas.addEventListener("pointerleave", () => {
     hint.hidden = true;

@@ -40,7 +40,7 @@ export class Past {
   constructor(run) {
     this.run = run;
     const { records, names } = run;
-    this.LIFE = names.record.indexOf("life");
+    this.START = names.record.indexOf("life");
     this.CRASH = names.record.indexOf("crash");
     this.STEP = names.record.indexOf("step");
     this.DURABLE = names.record.indexOf("durable");

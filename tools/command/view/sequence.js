@@ -258,7 +258,7 @@ class Sequence {
   #paintNode(node) {
     const x = this.x(node);
     const ends = { x1: x, x2: x, y1: this.top, y2: this.bottom };
-    this.picture.append(draw("line", { class: "life", ...ends }));
+    this.picture.append(draw("line", { class: "lifeline", ...ends }));
     for (const { role, term, top, end } of this.#roleSpansOf(node)) {
       const look = role === "leader" ? { stroke: colourOf(term)[0] } : { stroke: "var(--paper)" };
       this.picture.append(draw("line", { class: role, ...ends, y1: top, y2: end, ...look }));

@@ -77,8 +77,8 @@ function threadOf(thread, isAnyStuck) {
   const { what, nodes, stuck, suspect, text, holder } = thread;
   const does = what === "catch" ? "keeps catching " : stuck ? "is stuck: it " : "";
   const intro = `On node${nodes.length > 1 ? "s" : ""} ${nodes.join(", ")}, a thread ${does}${text}`;
-  const isHeldUp = stuck ? holder?.file !== undefined : isAnyStuck;
-  return locationOf(intro, thread, !suspect ? "usual" : isHeldUp ? "held-up" : "guilty");
+  const isBlocked = stuck ? holder?.file !== undefined : isAnyStuck;
+  return locationOf(intro, thread, !suspect ? "usual" : isBlocked ? "held-up" : "guilty");
 }
 
 /**

@@ -203,10 +203,10 @@ export class Cluster {
       const edge = this.radius / Math.hypot(to.x - from.x, to.y - from.y);
       const way = edge + share * (1 - 2 * edge) * (isLost ? 0.5 : 1);
       const [fill] = colourOf(messages.term[i]);
-      const isAnswer = names.message[messages.kind[i]].endsWith("response");
+      const isResponse = names.message[messages.kind[i]].endsWith("response");
       dots.push(draw("circle", {
-        class: "letter", cx: from.x + way * (to.x - from.x), cy: from.y + way * (to.y - from.y),
-        r: messages.entries[i] > 0 ? 9 : 5.5, stroke: fill, fill: isAnswer ? "var(--paper)" : fill,
+        class: "message", cx: from.x + way * (to.x - from.x), cy: from.y + way * (to.y - from.y),
+        r: messages.entries[i] > 0 ? 9 : 5.5, stroke: fill, fill: isResponse ? "var(--paper)" : fill,
         opacity: isLost ? 1 - share : 1,
       }));
     });

@@ -30,19 +30,19 @@ static struct {
     char *text; /* the page's; the scenario is read from it */
     struct sim_scenario *scenario;
     struct sim_simulation *simulation;
-    struct sim_json_writer answer;
+    struct sim_json_writer output;
 } play;
 
-char *EXPORT(play_room)(size_t size)
+char *EXPORT(play_input)(size_t size)
 {
     free(play.text);
     play.text = malloc(size);
     return play.text;
 }
 
-const char *EXPORT(play_answer)(void)
+const char *EXPORT(play_output)(void)
 {
-    return play.answer.text;
+    return play.output.text;
 }
 
 static void close_run(void)
@@ -55,18 +55,18 @@ static void close_run(void)
 
 static void put_problems(const struct sim_scenario_problems *problems)
 {
-    sim_json_rewind(&play.answer);
-    sim_json_open_list(&play.answer, NULL);
+    sim_json_rewind(&play.output);
+    sim_json_open_list(&play.output, NULL);
     for (uint32_t i = 0; i < problems->count; i++) {
         const struct sim_scenario_problem *problem = &problems->items[i];
-        sim_json_open_object(&play.answer, NULL);
-        sim_json_put_number(&play.answer, "line", problem->line);
-        sim_json_put_number(&play.answer, "column", problem->column);
-        sim_json_put_text(&play.answer, "pointer", problem->pointer);
-        sim_json_put_text(&play.answer, "message", problem->message);
-        sim_json_close_object(&play.answer);
+        sim_json_open_object(&play.output, NULL);
+        sim_json_put_number(&play.output, "line", problem->line);
+        sim_json_put_number(&play.output, "column", problem->column);
+        sim_json_put_text(&play.output, "pointer", problem->pointer);
+        sim_json_put_text(&play.output, "message", problem->message);
+        sim_json_close_object(&play.output);
     }
-    sim_json_close_list(&play.answer);
+    sim_json_close_list(&play.output);
 }
 
 size_t EXPORT(play_open)(size_t size)
@@ -77,7 +77,7 @@ size_t EXPORT(play_open)(size_t size)
     if (scenario == NULL) {
         put_problems(&problems);
         sim_scenario_problems_free(&problems);
-        return play.answer.size;
+        return play.output.size;
     }
     close_run();
     struct sim_options options = {.seed = scenario->seed,
@@ -112,12 +112,12 @@ static void put_explanation(const struct sim_result *result)
     for (uint32_t i = 0; i <= SIM_OBSTACLE_TO_PROGRESS; i++) {
         sim_simulation_tell_obstacle(play.simulation, i, outcome->obstacles[i]);
     }
-    sim_json_open_object(&play.answer, "explanation");
-    explain_put_members(&play.answer, "this scenario", outcome,
+    sim_json_open_object(&play.output, "explanation");
+    explain_put_members(&play.output, "this scenario", outcome,
                         is_explained ? &narrative : NULL, NULL, NULL, NULL);
-    sim_json_close_object(&play.answer);
+    sim_json_close_object(&play.output);
     if (is_explained) {
-        sim_simulation_put_evidence(play.simulation, &narrative, &play.answer,
+        sim_simulation_put_evidence(play.simulation, &narrative, &play.output,
                                     "evidence");
         sim_why_story_free(&narrative);
     }
@@ -127,7 +127,7 @@ static void put_explanation(const struct sim_result *result)
 size_t EXPORT(play_data)(void)
 {
     const struct sim_result *result = sim_simulation_result(play.simulation);
-    struct sim_json_writer *json = &play.answer;
+    struct sim_json_writer *json = &play.output;
     char hash[20];
     sim_json_rewind(json);
     sim_json_open_object(json, NULL);
@@ -147,8 +147,8 @@ size_t EXPORT(play_data)(void)
 size_t EXPORT(play_pretty)(size_t size)
 {
     char *pretty = sim_json_pretty(play.text, size);
-    sim_json_rewind(&play.answer);
-    sim_json_put_raw(&play.answer, NULL, pretty, strlen(pretty));
+    sim_json_rewind(&play.output);
+    sim_json_put_raw(&play.output, NULL, pretty, strlen(pretty));
     free(pretty);
-    return play.answer.size;
+    return play.output.size;
 }

@@ -6,8 +6,8 @@ import { readRun, sumUp } from "view/records";
  * @typedef {Object} Exports
  * @property {WebAssembly.Memory} memory
  * @property {() => void} _initialize
- * @property {(size: number) => number} play_room
- * @property {() => number} play_answer
+ * @property {(size: number) => number} play_input
+ * @property {() => number} play_output
  * @property {(size: number) => number} play_open
  * @property {(until_us: number) => void} play_run
  * @property {() => number} play_data
@@ -76,7 +76,7 @@ export class Simulator {
    */
   #put(text) {
     const bytes = new TextEncoder().encode(text);
-    const at = this.exports.play_room(bytes.length + 1);
+    const at = this.exports.play_input(bytes.length + 1);
     new Uint8Array(this.exports.memory.buffer, at, bytes.length).set(bytes);
     return bytes.length;
   }
@@ -86,7 +86,7 @@ export class Simulator {
    * @returns {string}
    */
   #take(size) {
-    const at = this.exports.play_answer();
+    const at = this.exports.play_output();
     return new TextDecoder().decode(new Uint8Array(this.exports.memory.buffer, at, size));
   }
 
