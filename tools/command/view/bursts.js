@@ -22,11 +22,11 @@ const FEWEST_IN_COLUMN = 16;
  * @param {number[]} messages
  * @returns {Crowd[]}
  */
-export function crowdsOf({ window, past }, messages) {
+export function crowdsOf({ window, recording }, messages) {
   /** @type {number[][]} */
   const columns = Array.from({ length: Math.ceil(window.width / COLUMN) + 2 }, () => []);
   for (const message of messages) {
-    columns[Math.floor(window.x(past.run.messages.left_us[message]) / COLUMN)]?.push(message);
+    columns[Math.floor(window.x(recording.run.messages.left_us[message]) / COLUMN)]?.push(message);
   }
   /** @type {Crowd[]} */
   const crowds = [];
@@ -49,8 +49,8 @@ export function crowdsOf({ window, past }, messages) {
  * @param {Scene} scene
  * @param {Crowd} crowd
  */
-export function paintCrowd(pen, { window, past, theme, laneOf }, crowd) {
-  const { left_us, from, to } = past.run.messages;
+export function paintCrowd(pen, { window, recording, theme, laneOf }, crowd) {
+  const { left_us, from, to } = recording.run.messages;
   /** @type {Map<number, number[]>} */
   const reach = new Map();
   for (const message of crowd.messages) {
@@ -74,8 +74,8 @@ export function paintCrowd(pen, { window, past, theme, laneOf }, crowd) {
  * @param {Scene} scene
  * @param {Crowd} crowd
  */
-export function nameCrowd(pen, { past, theme, lanes, labels }, { left, right, messages }) {
-  const { left_us } = past.run.messages;
+export function nameCrowd(pen, { recording, theme, lanes, labels }, { left, right, messages }) {
+  const { left_us } = recording.run.messages;
   const time_us = left_us[messages[messages.length - 1]] - left_us[messages[0]];
   const text = `${messages.length.toLocaleString("en")} messages in ${durationOf(time_us)}`;
   pen.font = "600 11px system-ui, sans-serif";

@@ -7,7 +7,7 @@ import { range, termChip } from "view/chips";
 /** @typedef {import("view/evidence").Operation} Operation */
 /** @typedef {import("view/evidence").State} State */
 /** @typedef {import("view/evidence").Step} Step */
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 
 /**
  * A message has the first name if it says no, and the last if it says yes.
@@ -101,12 +101,12 @@ function ofRole(before, after) {
 /**
  * Returns " (voters 1 2 3 \u2192 1 2)"
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} entry It holds a configuration.
  */
-function ofChange(past, entry) {
-  const { voters, old_voters: old, learners } = past.membersOf(entry);
-  const former = past.membersOf(past.run.entries.parent[entry]);
+function ofChange(recording, entry) {
+  const { voters, old_voters: old, learners } = recording.membersOf(entry);
+  const former = recording.membersOf(recording.run.entries.parent[entry]);
   const text = old.length > 0 ? `joint: ${old.join(" ")} \u2192 ${voters.join(" ")}`
     : former.old_voters.length === 0 && `${former.voters}` === `${voters}`
       ? `learners ${learners.join(" ") || "none"}`
@@ -115,15 +115,15 @@ function ofChange(past, entry) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Step} step
  * @param {State} before
  * @param {State} after
  * @returns {Part[]}
  */
-function ofLog(past, step, before, after) {
-  const { index, term, kind } = past.run.entries;
-  const shared = past.shared(before.log, after.log);
+function ofLog(recording, step, before, after) {
+  const { index, term, kind } = recording.run.entries;
+  const shared = recording.shared(before.log, after.log);
   const [had, has] = [index[before.log], index[after.log]];
   if (has === shared) {
     return had > shared ? [`deletes ${range(shared + 1, had)}`] : ofInput(step);
@@ -133,23 +133,23 @@ function ofLog(past, step, before, after) {
   const adds = leads ? "appends" : "stores";
   const verb = had > shared ? `replaces ${range(shared + 1, had)}, ${adds}` : adds;
   const first = step.entry && !step.violates ? index[entry] : shared + 1;
-  const change = kind[entry] === past.CONFIGURATION && leads ? ofChange(past, entry) : "";
+  const change = kind[entry] === recording.CONFIGURATION && leads ? ofChange(recording, entry) : "";
   return [`${verb} ${range(first, index[entry])} of `, termChip(term[entry]), change];
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {State} before
  * @param {State} after
  * @returns {Part[]}
  */
-function ofCommit(past, before, after) {
+function ofCommit(recording, before, after) {
   if (after.commit < before.commit) {
     return [`lowers its commit index to ${after.commit}`];
   }
-  const entry = past.entryAt(after.log, after.commit);
+  const entry = recording.entryAt(after.log, after.commit);
   const verb = after.role === "leader" || before.role === "leader" ? "commits" : "marks committed";
-  const term = entry > 0 ? [" of ", termChip(past.run.entries.term[entry])] : [];
+  const term = entry > 0 ? [" of ", termChip(recording.run.entries.term[entry])] : [];
   return [`${verb} ${after.commit}`, ...term];
 }
 
@@ -170,15 +170,15 @@ function ofSnapshot({ writes_snapshot: writes, restores, received }) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Step} step
  * @param {State} after
  * @returns {Record<string, () => Part[]>} The keys are the sides of the step.
  */
-function phrasesOf(past, step, after) {
+function phrasesOf(recording, step, after) {
   const before = step.before ?? after;
   const { sent, client, applies = 0, applies_from: from = 0 } = step;
-  const last = past.run.entries.index[after.log];
+  const last = recording.run.entries.index[after.log];
   const read = `${step.lease ? "lease " : ""}read`;
   return {
     start: () => [step.before ? "restarts in " : "starts in ", termChip(after.term),
@@ -188,8 +188,8 @@ function phrasesOf(past, step, after) {
     vote: () => after.vote > 0
       ? [`votes for ${after.vote} in `, termChip(after.term)]
       : ["has no vote in ", termChip(after.term)],
-    log: () => ofLog(past, step, before, after),
-    commit: () => ofCommit(past, before, after),
+    log: () => ofLog(recording, step, before, after),
+    commit: () => ofCommit(recording, before, after),
     apply: () => applies > 0
       ? [`applies ${range(from, from + applies - 1)}`]
       : [`restores the state after ${step.restores}`],
@@ -206,13 +206,13 @@ function phrasesOf(past, step, after) {
 /**
  * Returns "network split: 1 3 | 2 4, until 0.121 s", if the step cuts links between nodes.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Step} step
  */
-function ofCuts(past, { cuts = [], until_us }) {
+function ofCuts(recording, { cuts = [], until_us }) {
   const end = until_us === undefined ? "" : `, until ${(until_us / 1e6).toFixed(3)} s`;
   const cut = new Set(cuts.map((link) => `${link}`));
-  const nodes = Array.from({ length: past.run.nodes }, (_, i) => i + 1);
+  const nodes = Array.from({ length: recording.run.nodes }, (_, i) => i + 1);
   const reached = nodes.map((from) => nodes.filter((to) => !cut.has(`${from},${to}`)));
   const sides = [...new Set(reached.map((side) => side.join(" ")))];
   if (sides.join(" ").split(" ").length === nodes.length) {
@@ -224,24 +224,24 @@ function ofCuts(past, { cuts = [], until_us }) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Step} step
  * @returns {Part[]}
  */
-export function captionOf(past, step) {
+export function captionOf(recording, step) {
   const { operation, after, about } = step;
   if (operation !== undefined) {
     return [`client ${operation.client} ${describeOperation(operation)}`];
   }
-  if (!after || past.run.hidesRoles) {
-    return [ofCuts(past, step) ?? step.caption ?? step.text];
+  if (!after || recording.run.hidesRoles) {
+    return [ofCuts(recording, step) ?? step.caption ?? step.text];
   }
   if (about.length === 0) {
     /* For a stall, only the elections that failed are shown. */
     const lost = after.role.endsWith("candidate") ? ", and loses" : "";
     return [...ofRole(step.before ?? after, after), lost];
   }
-  const phrases = phrasesOf(past, step, after);
+  const phrases = phrasesOf(recording, step, after);
   const sides = about.filter((side) =>
     about.length === 1 || (side !== "violation" && side !== "apply"));
   /* A leader that commits and appends in one step commits first. */

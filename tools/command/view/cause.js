@@ -40,7 +40,7 @@ const PADDING = 30;
  * @param {Evidence} evidence
  * @param {Row[]} rows
  */
-function failedRow({ explanation, past }, evidence, rows) {
+function failedRow({ explanation, recording }, evidence, rows) {
   const { violation, contract, run_steps, run_time_us } = explanation;
   const { facts, until_us } = evidence.failure;
   const [operation] = operationsOf(facts);
@@ -57,12 +57,12 @@ function failedRow({ explanation, past }, evidence, rows) {
   const caption = sentenceOf(explanation, evidence).text;
   const time_us = Math.max(until_us ?? violation?.time_us ?? run_time_us,
     ...rows.map(({ step }) => step.time_us));
-  const record = past.stepRecords[run_steps] ?? -1;
-  const node = violation?.nodes[0] ?? (contract && record >= 0 ? past.run.records.node[record] : 0);
+  const record = recording.stepRecords[run_steps] ?? -1;
+  const node = violation?.nodes[0] ?? (contract && record >= 0 ? recording.run.records.node[record] : 0);
   const step = { step: run_steps, time_us, node: found?.step.node ?? node, violates: false,
     text: caption, about: [] };
-  if (found === undefined && node > 0 && past.run.records.node[record] === node) {
-    rows.push({ step, number: 0, tags: [], caption: describeInput(past, record) });
+  if (found === undefined && node > 0 && recording.run.records.node[record] === node) {
+    rows.push({ step, number: 0, tags: [], caption: describeInput(recording, record) });
   }
   rows.push({ step, number: 0, tags: [], caption });
   return rows[rows.length - 1];
@@ -131,17 +131,17 @@ function rowsOf(scene, evidence) {
  * @returns {{above: LogRow[], below: LogRow[]}}
  */
 function extraLogs(scene, { before, received, sent, about, violates }, state) {
-  const { past } = scene;
+  const { recording } = scene;
   /** @type {LogRow[]} */
   const above = [];
   if (violates && received?.kind === "append_request" &&
     (about.includes("log") || about.includes("commit"))) {
-    const log = past.entryAt(received.log, received.log_index + received.entries);
+    const log = recording.entryAt(received.log, received.log_index + received.entries);
     const request = { ...state, log, disk: log, commit: received.commit };
     above.push({ state: request, name: `request from ${received.from}`, first: received.log_index });
   }
   if (before && about.includes("log") && before.log !== state.log &&
-    (above.length > 0 || !past.holds(state.log, before.log))) {
+    (above.length > 0 || !recording.holds(state.log, before.log))) {
     above.push({ state: before, name: `${state.node} before` });
   }
   const disk = { state: { ...state, log: state.disk }, name: `disk of ${state.node}` };
@@ -157,8 +157,8 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
  * @param {number} width
  */
 function logsOf(scene, finding, marked, step, width) {
-  const { past } = scene;
-  if (past.run.hidesLogs) {
+  const { recording } = scene;
+  if (recording.run.hidesLogs) {
     return "";
   }
   const states = finding.nodes.flatMap((state) => state ?? []);
@@ -171,10 +171,10 @@ function logsOf(scene, finding, marked, step, width) {
   const shown = [...states]
     .sort((a, b) => Number(near.includes(b.node)) - Number(near.includes(a.node)))
     .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MOST_LOGS).sort((a, b) => a.node - b.node);
-  const conditions = step.node === 0 ? past.conditionsAt(step.time_us) : null;
+  const conditions = step.node === 0 ? recording.conditionsAt(step.time_us) : null;
   const rows = shown.flatMap((state) => {
     if (state.node !== step.node) {
-      const troubles = conditions === null ? [] : troublesIn(conditions, state.node, past.run.nodes);
+      const troubles = conditions === null ? [] : troublesIn(conditions, state.node, recording.run.nodes);
       const note = troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])).join("; ");
       return [{ state, note: note || undefined }];
     }
@@ -185,8 +185,8 @@ function logsOf(scene, finding, marked, step, width) {
   });
   const own = states.find(({ node }) => node === step.node);
   const ruling = step.before ?? own ?? leaders[0] ?? states[0];
-  const members = countedBy(finding.facts) ?? past.membersOf(ruling?.log ?? 0);
-  return logGrid(past, rows, members, marked, width);
+  const members = countedBy(finding.facts) ?? recording.membersOf(ruling?.log ?? 0);
+  return logGrid(recording, rows, members, marked, width);
 }
 
 /**
@@ -195,12 +195,12 @@ function logsOf(scene, finding, marked, step, width) {
  * @param {Scene} scene
  * @param {Step} step
  */
-function ownIndexes({ past }, step) {
+function ownIndexes({ recording }, step) {
   const { about, after, applies = 0, applies_from = 0, restores, writes_snapshot } = step;
   return [
     about.includes("apply") && applies > 0 ? applies_from + applies - 1 : 0,
     about.includes("snapshot") ? restores || writes_snapshot || 0 : 0,
-    about.includes("log") && after ? past.run.entries.index[after.log] : 0,
+    about.includes("log") && after ? recording.run.entries.index[after.log] : 0,
   ].filter((index) => index > 0).slice(0, 1);
 }
 
@@ -276,7 +276,7 @@ function failureCard(scene, evidence, { step }, width) {
     return card(
       name, violation ? `${what}; ${span}` : span, headline,
       way && (cause === null || way.length < 160) ? make("p.way", way) : "",
-      factList(failure.facts), trafficOf(scene.past, failure.facts, from_us, until_us),
+      factList(failure.facts), trafficOf(scene.recording, failure.facts, from_us, until_us),
       hasLogs ? logsOf(scene, failure, indexesOf(failure.facts),
         { ...step, node: 0, time_us: until_us - 1 }, width) : "",
     );

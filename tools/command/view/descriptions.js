@@ -1,6 +1,6 @@
 /** Describes in a few words what happened. */
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 
 /** These weights decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
@@ -36,37 +36,37 @@ function describeMembers({ voters, old_voters: old, learners }) {
 /**
  * Returns " with 1 vote of 2" if a node leads without votes from a majority.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} record
  */
-function describeVotes(past, record) {
-  const { records, elections } = past.run;
+function describeVotes(recording, record) {
+  const { records, elections } = recording.run;
   const election = elections.find(({ step }) => step === records.step[record]);
   const few = election?.shares.find(({ count, needed }) => count < needed);
   return few ? ` with ${few.count} vote${few.count === 1 ? "" : "s"} of ${few.voters.length}` : "";
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} record
  * @param {number} previous
  * @returns {{text: string, weight: number}[]}
  */
-function changesOfRole(past, record, previous) {
-  const { role, term, vote, node } = past.run.records;
+function changesOfRole(recording, record, previous) {
+  const { role, term, vote, node } = recording.run.records;
   const changes = [];
-  const name = past.run.names.role[role[record]];
+  const name = recording.run.names.role[role[record]];
   if (role[record] !== role[previous] || term[record] !== term[previous]) {
     if (name === "leader") {
-      const lacks = past.lacks(record);
+      const lacks = recording.lacks(record);
       const missing = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
-      const votes = describeVotes(past, record);
+      const votes = describeVotes(recording, record);
       changes.push({ text: `leads term ${term[record]}${votes}${missing}`, weight: MAJOR });
     } else if (name === "candidate") {
       changes.push({ text: `campaigns in term ${term[record]}`, weight: MAJOR });
     } else if (name === "pre-candidate" && role[record] !== role[previous]) {
       changes.push({ text: "asks for pre-votes", weight: USEFUL });
-    } else if (role[previous] === past.LEADER) {
+    } else if (role[previous] === recording.LEADER) {
       changes.push({ text: "steps down", weight: MAJOR });
     }
   }
@@ -78,28 +78,28 @@ function changesOfRole(past, record, previous) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} record
  * @param {number} previous
  * @returns {{text: string, weight: number}[]}
  */
-function changesOfLog(past, record, previous) {
-  const { log, commit, role, snapshot } = past.run.records;
-  const { index } = past.run.entries;
+function changesOfLog(recording, record, previous) {
+  const { log, commit, role, snapshot } = recording.run.records;
+  const { index } = recording.run.entries;
   const changes = [];
   const last = index[log[record]];
   const lastBefore = index[log[previous]];
   if (log[record] !== log[previous]) {
-    const grown = past.holds(log[record], log[previous]);
-    const verb = role[record] === past.LEADER ? "appends" : "stores";
+    const grown = recording.holds(log[record], log[previous]);
+    const verb = role[record] === recording.LEADER ? "appends" : "stores";
     if (grown) {
-      const members = past.membersOf(log[record]);
-      const isChange = members !== past.membersOf(log[previous]) && log[previous] > 0;
+      const members = recording.membersOf(log[record]);
+      const isChange = members !== recording.membersOf(log[previous]) && log[previous] > 0;
       const change = isChange ? `: ${describeMembers(members)}` : "";
-      const weight = isChange && role[record] === past.LEADER ? MAJOR : USEFUL;
+      const weight = isChange && role[record] === recording.LEADER ? MAJOR : USEFUL;
       changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${change}`, weight });
     } else {
-      const first = past.shared(log[record], log[previous]) + 1;
+      const first = recording.shared(log[record], log[previous]) + 1;
       changes.push({ text: `replaces ${indexes(first, lastBefore)}`, weight: MAJOR });
     }
   }
@@ -108,13 +108,13 @@ function changesOfLog(past, record, previous) {
   }
   if (commit[record] > commit[previous]) {
     const range = indexes(commit[previous] + 1, commit[record]);
-    const entry = past.entryAt(log[record], commit[record]);
-    const isOld = past.run.entries.term[entry] < past.run.records.term[record];
-    if (role[record] !== past.LEADER) {
+    const entry = recording.entryAt(log[record], commit[record]);
+    const isOld = recording.run.entries.term[entry] < recording.run.records.term[record];
+    if (role[record] !== recording.LEADER) {
       changes.push({ text: `learns: ${range} committed`, weight: ROUTINE });
     } else if (isOld) {
       /* Counting copies does not commit it (paper, 5.4.2). */
-      const term = past.run.entries.term[entry];
+      const term = recording.run.entries.term[entry];
       changes.push({ text: `commits ${range} of old term ${term}`, weight: MAJOR });
     } else {
       changes.push({ text: `commits ${range}`, weight: USEFUL });
@@ -126,38 +126,38 @@ function changesOfLog(past, record, previous) {
 /**
  * Returns what a record changed at its node.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} record
  * @returns {{text: string, weight: number}[]}
  */
-export function changesOf(past, record) {
-  const { kind } = past.run.records;
-  const previous = past.previous[record];
-  if (kind[record] === past.CRASH) {
+export function changesOf(recording, record) {
+  const { kind } = recording.run.records;
+  const previous = recording.previous[record];
+  if (kind[record] === recording.CRASH) {
     return [{ text: "crashes", weight: MAJOR }];
   }
-  if (kind[record] === past.START) {
+  if (kind[record] === recording.START) {
     return previous < 0 ? [] : [{ text: "starts again", weight: MAJOR }];
   }
-  if (kind[record] !== past.STEP || previous < 0) {
+  if (kind[record] !== recording.STEP || previous < 0) {
     return [];
   }
   return [
-    ...changesOfRole(past, record, previous),
-    ...changesOfLog(past, record, previous),
+    ...changesOfRole(recording, record, previous),
+    ...changesOfLog(recording, record, previous),
   ];
 }
 
 /**
  * Returns "append_request of term 3 with entries 4 to 5"
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} message
  */
-export function describeMessage(past, message) {
-  const { messages, names } = past.run;
+export function describeMessage(recording, message) {
+  const { messages, names } = recording.run;
   const kind = names.message[messages.kind[message]];
-  if (past.run.hidesMessages) {
+  if (recording.run.hidesMessages) {
     return "a message";
   }
   const parts = [`${kind} of term ${messages.term[message]}`];
@@ -190,15 +190,15 @@ const OUTCOMES = {
 /**
  * Returns what became of a message; "" if it arrived.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} message
  */
-export function describeOutcome(past, message) {
-  const { messages, names, records } = past.run;
+export function describeOutcome(recording, message) {
+  const { messages, names, records } = recording.run;
   const outcome = names.outcome[messages.outcome[message]];
-  const made = past.stepRecords[messages.made[message]];
-  const waits = outcome === "never_left" && !past.nodes[messages.from[message]].changes.some(
-    (record) => record > made && records.kind[record] === past.CRASH,
+  const made = recording.stepRecords[messages.made[message]];
+  const waits = outcome === "never_left" && !recording.nodes[messages.from[message]].changes.some(
+    (record) => record > made && records.kind[record] === recording.CRASH,
   );
   return waits ? "waited for the disk when the run ended" : OUTCOMES[outcome] ?? "";
 }
@@ -206,19 +206,19 @@ export function describeOutcome(past, message) {
 /**
  * Returns what a node was given in a step, or what the record stands for.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} record
  */
-export function describeInput(past, record) {
-  const { records, messages, names } = past.run;
-  const message = past.received[records.step[record]];
-  if (records.kind[record] === past.EVENT) {
-    return past.events.get(record) ?? "";
+export function describeInput(recording, record) {
+  const { records, messages, names } = recording.run;
+  const message = recording.received[records.step[record]];
+  if (records.kind[record] === recording.EVENT) {
+    return recording.events.get(record) ?? "";
   }
-  if (records.kind[record] === past.DURABLE) {
+  if (records.kind[record] === recording.DURABLE) {
     return "its disk finishes a write";
   }
-  if (records.kind[record] !== past.STEP) {
+  if (records.kind[record] !== recording.STEP) {
     return "";
   }
   const input = names.input[records.input[record]];
@@ -227,7 +227,7 @@ export function describeInput(past, record) {
     case "message":
       return message < 0
         ? "receives a message"
-        : `receives from ${messages.from[message]}: ${describeMessage(past, message)}`;
+        : `receives from ${messages.from[message]}: ${describeMessage(recording, message)}`;
     case "timer":
       return "its timer fires";
     case "written":

@@ -33,8 +33,8 @@ export class Diagram {
     /** This canvas holds all that stays the same from step to step. */
     this.still = document.createElement("canvas");
     this.drawn = "";
-    this.index = new MessageIndex(scene.past);
-    this.requests = new Requests(scene.past.run);
+    this.index = new MessageIndex(scene.recording);
+    this.requests = new Requests(scene.recording.run);
     /**
      * These steps of the explanation are in sight.
      * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
@@ -124,7 +124,7 @@ export class Diagram {
   /** @param {CanvasRenderingContext2D} pen */
   #paintStill(pen) {
     const { scene } = this;
-    const { window, theme, past } = scene;
+    const { window, theme, recording } = scene;
     pen.setTransform(this.scale, 0, 0, this.scale, 0, 0);
     pen.fillStyle = theme.paper;
     pen.fillRect(0, 0, this.canvas.width, this.canvas.height);
@@ -146,7 +146,7 @@ export class Diagram {
       paintWrites(pen, scene, lane);
     }
     const explained = scene.marks.flatMap((mark) => {
-      const received = past.received[past.run.records.step[mark.record]];
+      const received = recording.received[recording.run.records.step[mark.record]];
       return mark.node > 0 && received >= 0 ? [received] : [];
     });
     paintChosen(pen, scene, explained, 1.75);
@@ -170,11 +170,11 @@ export class Diagram {
 
   #paintNames() {
     const { pen, scene } = this;
-    const { past, theme, record } = scene;
-    const { records, names } = past.run;
+    const { recording, theme, record } = scene;
+    const { records, names } = recording.run;
     for (const lane of scene.lanes) {
-      const state = past.stateAt(lane.node, record);
-      const isUp = state >= 0 && past.up[state] === 1;
+      const state = recording.stateAt(lane.node, record);
+      const isUp = state >= 0 && recording.up[state] === 1;
       pen.fillStyle = theme.ink;
       pen.font = "600 15px system-ui, sans-serif";
       pen.fillText(`${lane.node}`, 8, lane.bar + 5);
@@ -185,7 +185,7 @@ export class Diagram {
           : "down";
         pen.font = "10px system-ui, sans-serif";
         pen.fillStyle = theme.muted;
-        const shows = !past.run.hidesRoles;
+        const shows = !recording.run.hidesRoles;
         pen.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
         pen.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
       }
@@ -231,7 +231,7 @@ export class Diagram {
   /** Draws the chosen step, and what led there. */
   #paintCursor() {
     const { pen, scene } = this;
-    const { records } = scene.past.run;
+    const { records } = scene.recording.run;
     const x = scene.window.x(records.time_us[scene.record]);
     const lane = scene.laneOf[records.node[scene.record]];
     paintChosen(pen, scene, messagesOf(scene, scene.record), 3);
@@ -281,11 +281,11 @@ export class Diagram {
    * @param {CanvasRenderingContext2D} pen
    */
   #paintEvents(pen) {
-    const { past, labels, theme, evidence } = this.scene;
+    const { recording, labels, theme, evidence } = this.scene;
     pen.font = FONT;
     for (const { mark, x, y } of this.badges.filter((badge) => badge.mark.node === 0)) {
       const step = evidence?.steps[mark.number - 1];
-      const text = step === undefined ? mark.text : captionOf(past, step).join("");
+      const text = step === undefined ? mark.text : captionOf(recording, step).join("");
       labels.write(pen, text, [[x + 11, y + 4]], theme.ink, theme.paper);
     }
   }
@@ -297,7 +297,7 @@ export class Diagram {
    */
   #paintLateVotes(pen) {
     const { scene } = this;
-    const { messages } = scene.past.run;
+    const { messages } = scene.recording.run;
     pen.font = FONT;
     for (const vote of scene.evidence?.cause ? lateVotesOf(scene.evidence.cause.step) : []) {
       const message = messages.end_us.findIndex((end_us, i) =>

@@ -8,7 +8,7 @@ import { make } from "view/dom";
 
 /** @typedef {import("view/evidence").Members} Members */
 /** @typedef {import("view/evidence").State} State */
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 
 /**
  * @typedef {Object} LogRow
@@ -57,22 +57,22 @@ function columnsOf(wanted, last, count) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {LogRow} row
  * @param {number} entry
  * @param {Set<string>} used gets the looks that it has
  */
-function boxOf(past, { state }, entry, used) {
-  const { index, term, kind } = past.run.entries;
+function boxOf(recording, { state }, entry, used) {
+  const { index, term, kind } = recording.run.entries;
   const box = tint(make("span.entry", `${term[entry]}`), term[entry]);
   const looks = [
     index[entry] <= state.commit ? "committed" : "open",
-    ...(past.holds(state.disk, entry) ? [] : ["volatile"]),
-    ...(kind[entry] === past.CONFIGURATION ? ["members"] : []),
+    ...(recording.holds(state.disk, entry) ? [] : ["volatile"]),
+    ...(kind[entry] === recording.CONFIGURATION ? ["members"] : []),
   ];
   looks.forEach((look) => used.add(look));
   box.classList.add(...looks);
-  box.title = past.commands.get(entry) ?? past.run.names.entry[kind[entry]];
+  box.title = recording.commands.get(entry) ?? recording.run.names.entry[kind[entry]];
   return box;
 }
 
@@ -107,14 +107,14 @@ function nameOf({ state, name, blamed }, members) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {LogRow[]} rows
  * @param {Members} members by which the nodes are named
  * @param {number[]} marked indexes; the first is the one that is wrong
  * @param {number} width in pixels
  */
-export function logGrid(past, rows, members, marked, width) {
-  const { index } = past.run.entries;
+export function logGrid(recording, rows, members, marked, width) {
+  const { index } = recording.run.entries;
   const last = Math.max(0, ...rows.map(({ state }) => index[state.log]));
   const cell = Math.max(width > 500 ? 31 : 27, 7.5 * `${Math.max(last, ...marked)}`.length);
   const named = marked.filter((at) => at > 0);
@@ -141,8 +141,8 @@ export function logGrid(past, rows, members, marked, width) {
     const end = index[row.state.log];
     const isSeen = columns.includes(end) && (columns.includes(end + 1) || end === last);
     const cells = slots.map((at) => {
-      const entry = at >= (row.first ?? 1) ? past.entryAt(row.state.log, at) : 0;
-      return cellOf(at, entry > 0 ? boxOf(past, row, entry, used) : "");
+      const entry = at >= (row.first ?? 1) ? recording.entryAt(row.state.log, at) : 0;
+      return cellOf(at, entry > 0 ? boxOf(recording, row, entry, used) : "");
     });
     const text = end === 0 ? "empty" : isSeen && end >= (marked[0] ?? 0) ? "" : `ends at ${end}`;
     grid.append(nameOf(row, members), ...cells, make("div.end", text));

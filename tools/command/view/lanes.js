@@ -136,11 +136,11 @@ export function paintWrites(pen, scene, lane) {
  * @param {number} node
  */
 function inSight(scene, node) {
-  const { past, window } = scene;
-  const list = past.nodes[node].records;
-  const { time_us } = past.run.records;
-  const first = past.recordAt(window.from_us);
-  const last = past.recordAt(window.to_us);
+  const { recording, window } = scene;
+  const list = recording.nodes[node].records;
+  const { time_us } = recording.run.records;
+  const first = recording.recordAt(window.from_us);
+  const last = recording.recordAt(window.to_us);
   let from = lastUpTo(list, first);
   while (from > 0 && time_us[list[from]] >= window.from_us) {
     from--;
@@ -156,12 +156,12 @@ function inSight(scene, node) {
  * @param {Lane} lane
  */
 export function paintChanges(pen, scene, lane) {
-  const { past, window, theme } = scene;
+  const { recording, window, theme } = scene;
   if (!lane.wide) {
     return;
   }
-  const { time_us } = past.run.records;
-  const { records } = past.nodes[lane.node];
+  const { time_us } = recording.run.records;
+  const { records } = recording.nodes[lane.node];
   const [first, last] = inSight(scene, lane.node);
   const ys = (lane.height < HIGH_LANE ? [0] : [0, 14]).map((up) => lane.bar - BAR / 2 - 6 - up);
   pen.font = FONT;
@@ -175,14 +175,14 @@ export function paintChanges(pen, scene, lane) {
   };
   const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();
   for (const record of new Set(marks.map((mark) => mark.record))) {
-    const texts = changesOf(past, record).map((change) => change.text);
+    const texts = changesOf(recording, record).map((change) => change.text);
     const isWrong = record === scene.failed || marks.some((mark) => mark.record === record && mark.violates);
     label(record, texts.join("; "), isWrong ? theme.wrong : theme.ink);
   }
   for (const { weight, steps } of MANY) {
     for (let i = last; i >= first && last - first <= steps; i--) {
       if (!scene.explained.has(records[i])) {
-        const texts = changesOf(past, records[i])
+        const texts = changesOf(recording, records[i])
           .filter((change) => change.weight === weight)
           .map((change) => change.text);
         label(records[i], texts.join("; "), theme.muted);

@@ -26,8 +26,8 @@ const SHIFT = 3;
  * @param {number} record
  */
 function entriesAt(scene, record) {
-  const { past } = scene;
-  return past.tail(past.run.records.log[record], SHOWN);
+  const { recording } = scene;
+  return recording.tail(recording.run.records.log[record], SHOWN);
 }
 
 /**
@@ -38,17 +38,17 @@ function entriesAt(scene, record) {
  * @param {number} y of the boxes
  */
 function paintLog(pen, scene, record, x, y) {
-  const { past, theme } = scene;
-  const { log, disk, commit, role } = past.run.records;
-  const { index, term } = past.run.entries;
+  const { recording, theme } = scene;
+  const { log, disk, commit, role } = recording.run.records;
+  const { index, term } = recording.run.entries;
   const entries = entriesAt(scene, record);
-  const lacks = role[record] === past.LEADER ? past.lacks(record) : null;
+  const lacks = role[record] === recording.LEADER ? recording.lacks(record) : null;
   pen.textAlign = "center";
   entries.forEach((entry, i) => {
     const left = x + i * BOX;
     const [fill, ink] = colourOf(term[entry]);
     const isCommitted = index[entry] <= commit[record];
-    const isDurable = past.holds(disk[record], entry);
+    const isDurable = recording.holds(disk[record], entry);
     pen.fillStyle = theme.paper;
     pen.fillRect(left, y, BOX, BOX);
     pen.globalAlpha = isCommitted ? 1 : 0.22;
@@ -88,9 +88,9 @@ function paintLog(pen, scene, record, x, y) {
  * @param {Lane} lane
  */
 export function paintLogs(pen, scene, lane) {
-  const { past, window, marks, failed } = scene;
-  const { time_us } = past.run.records;
-  const { changes } = past.nodes[lane.node];
+  const { recording, window, marks, failed } = scene;
+  const { time_us } = recording.run.records;
+  const { changes } = recording.nodes[lane.node];
   const y = lane.bar + BAR / 2 + 15;
   /** @param {number} x @param {number} record @param {number} gap */
   const paintIfFree = (x, record, gap) => {
@@ -102,18 +102,18 @@ export function paintLogs(pen, scene, lane) {
   if (!lane.wide) {
     return;
   }
-  if (failed >= 0 && past.stateAt(lane.node, failed) >= 0) {
-    paintIfFree(window.x(time_us[failed]) + SHIFT, past.stateAt(lane.node, failed), 1);
+  if (failed >= 0 && recording.stateAt(lane.node, failed) >= 0) {
+    paintIfFree(window.x(time_us[failed]) + SHIFT, recording.stateAt(lane.node, failed), 1);
   }
   for (const mark of [...marks].reverse()) {
-    if (mark.node === lane.node && past.up[mark.record] === 1) {
+    if (mark.node === lane.node && recording.up[mark.record] === 1) {
       paintIfFree(window.x(time_us[mark.record]) + SHIFT, mark.record, 1);
     }
   }
   const step = SHOWN * BOX + WIDE_GAP;
   for (let right = window.width; right > 0; right -= step) {
-    const last = lastUpTo(changes, past.recordAt(window.time(right - step)));
-    if (last >= 0 && past.up[changes[last]] === 1) {
+    const last = lastUpTo(changes, recording.recordAt(window.time(right - step)));
+    if (last >= 0 && recording.up[changes[last]] === 1) {
       paintIfFree(Math.max(window.x(time_us[changes[last]]), 0) + SHIFT, changes[last], GAP);
     }
   }

@@ -8,7 +8,7 @@ import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
 import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, frameNarrative } from "view/summary";
 import { buildNarrative, markRepeated, markNarrative, showLogs, showStep } from "view/panels";
-import { Past } from "view/recording";
+import { Recording } from "view/recording";
 import { follow } from "view/pointer";
 import { readRunData } from "view/records";
 import { Scene } from "view/scene";
@@ -24,11 +24,11 @@ export class Page {
   constructor(data) {
     this.data = data;
     chooseColours(data.run);
-    const past = new Past(data.run);
-    const marks = marksOf(past, data.explanation);
-    this.past = past;
-    this.window = new Window(axisOf(past, marks), 800);
-    this.scene = new Scene(past, this.window, marks, data);
+    const recording = new Recording(data.run);
+    const marks = marksOf(recording, data.explanation);
+    this.recording = recording;
+    this.window = new Window(axisOf(recording, marks), 800);
+    this.scene = new Scene(recording, this.window, marks, data);
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene);
     this.left = new AbortController();
@@ -45,18 +45,18 @@ export class Page {
     this.left.abort();
   }
 
-  /** @param {boolean} [isPast] false: its end is not to be given away */
-  start(isPast = true) {
-    const { scene, diagram, past } = this;
+  /** @param {boolean} [showsEnd] false: its end is not to be given away */
+  start(showsEnd = true) {
+    const { scene, diagram, recording } = this;
     const { explanation, description, implementation, note = "" } = this.data;
     const title = `${explanation.file}, seed ${explanation.seed}`;
-    document.title = isPast ? title : document.title;
+    document.title = showsEnd ? title : document.title;
     const whose = implementation ? ` (${implementation})` : "";
     get("note").textContent = note.trimEnd();
     get("note").hidden = note === "";
-    get("about").textContent = `${title}${whose}. ${omissionOf(past.run)}${description}`;
+    get("about").textContent = `${title}${whose}. ${omissionOf(recording.run)}${description}`;
     get("about").title = get("about").textContent ?? "";
-    get("view").hidden = scene.evidence === undefined || !isPast;
+    get("view").hidden = scene.evidence === undefined || !showsEnd;
     get("fold").hidden = scene.marks.length === 0;
     get("to-narrative").hidden = scene.marks.length === 0;
     buildHelp();
@@ -80,7 +80,7 @@ export class Page {
     const find = /** @type {HTMLInputElement} */ (get("find"));
     find.addEventListener("keydown", (event) => {
       if (event.key === "Enter") {
-        const found = findText(past, find.value, scene.record, event.shiftKey ? -1 : 1);
+        const found = findText(recording, find.value, scene.record, event.shiftKey ? -1 : 1);
         find.setCustomValidity(found < 0 ? "Nothing in this run says that" : "");
         find.reportValidity();
         this.choose(found < 0 ? scene.record : found);
@@ -99,7 +99,7 @@ export class Page {
     const { scene } = this;
     showHeadline(this.headline.text, this.headline.look);
     if (this.showsCause && scene.evidence !== undefined) {
-      showCause(scene, scene.evidence, (step) => this.choose(recordOf(this.past, step)));
+      showCause(scene, scene.evidence, (step) => this.choose(recordOf(this.recording, step)));
       markRepeated();
     } else {
       this.diagram.resize();
@@ -130,9 +130,9 @@ export class Page {
    */
   firstRecord() {
     const { marks, failed, evidence } = this.scene;
-    const { records } = this.past.run;
+    const { records } = this.recording.run;
     if (evidence?.cause) {
-      return recordOf(this.past, evidence.cause.step);
+      return recordOf(this.recording, evidence.cause.step);
     }
     if (failed >= 0) {
       return failed;
@@ -140,9 +140,9 @@ export class Page {
     if (marks.length > 0) {
       return marks[marks.length - 1].record;
     }
-    const { from_us } = this.past.run;
+    const { from_us } = this.recording.run;
     const led = records.role.findIndex(
-      (role, record) => role === this.past.LEADER && records.time_us[record] >= from_us,
+      (role, record) => role === this.recording.LEADER && records.time_us[record] >= from_us,
     );
     return Math.max(led, 0);
   }
@@ -150,7 +150,7 @@ export class Page {
   /** Returns the record that the page's address names, or null. */
   recordOfAddress() {
     const match = /^#step=(\d+)$/.exec(location.hash);
-    const record = match === null ? -1 : this.past.stepRecords[Number(match[1])] ?? -1;
+    const record = match === null ? -1 : this.recording.stepRecords[Number(match[1])] ?? -1;
     return record < 0 ? null : record;
   }
 
@@ -166,7 +166,7 @@ export class Page {
   /** @param {number} record */
   showRecord(record) {
     const { scene, window } = this;
-    const { step, time_us } = this.past.run.records;
+    const { step, time_us } = this.recording.run.records;
     scene.record = record;
     const x = window.x(time_us[record]);
     if (x < 0 || x > window.width) {
@@ -186,12 +186,12 @@ export class Page {
    * @param {number} node 0: any
    */
   step(by, node) {
-    const { records } = this.past.run;
+    const { records } = this.recording.run;
     const { hiddenNodes } = this.scene;
     let at = this.scene.record + by;
     while (
       at >= 0 && at < records.count &&
-      (records.kind[at] !== this.past.STEP || hiddenNodes.has(records.node[at]) ||
+      (records.kind[at] !== this.recording.STEP || hiddenNodes.has(records.node[at]) ||
         (node > 0 && records.node[at] !== node))
     ) {
       at += by;
@@ -215,9 +215,9 @@ export class Page {
   /** @param {number} by lanes down */
   changeNode(by) {
     const { lanes, record } = this.scene;
-    const here = lanes.findIndex(({ node }) => node === this.past.run.records.node[record]);
+    const here = lanes.findIndex(({ node }) => node === this.recording.run.records.node[record]);
     const lane = lanes[here + by];
-    const state = lane === undefined ? -1 : this.past.stateAt(lane.node, record);
+    const state = lane === undefined ? -1 : this.recording.stateAt(lane.node, record);
     if (state >= 0) {
       this.choose(state);
     }
@@ -228,7 +228,7 @@ export class Page {
     const from = window.from_us;
     const to = window.to_us;
     const isFolded = window.axis.folded;
-    window.axis = isFolded ? Axis.even(this.past.run.end_us, this.past.run.from_us) : axisOf(this.past, scene.marks);
+    window.axis = isFolded ? Axis.even(this.recording.run.end_us, this.recording.run.from_us) : axisOf(this.recording, scene.marks);
     window.show(window.axis.positionOf(from), window.axis.positionOf(to));
     get("fold").textContent = isFolded ? "Story time" : "Even time";
   }
@@ -239,9 +239,9 @@ export class Page {
       this.showView("timeline");
     }
     const { window, scene } = this;
-    const x = window.x(this.past.run.records.time_us[scene.record]);
+    const x = window.x(this.recording.run.records.time_us[scene.record]);
     const middle = x > 0 && x < window.width ? x : window.width / 2;
-    const node = this.past.run.records.node[scene.record];
+    const node = this.recording.run.records.node[scene.record];
     /** @type {Record<string, () => void>} */
     const commands = {
       view: () => this.showView(this.showsCause || get("view").hidden ? "timeline" : "cause"),
@@ -277,7 +277,7 @@ export class Page {
   /** @param {number} node */
   toggleNode(node) {
     const { hiddenNodes } = this.scene;
-    if (node <= this.past.run.nodes && !hiddenNodes.delete(node)) {
+    if (node <= this.recording.run.nodes && !hiddenNodes.delete(node)) {
       hiddenNodes.add(node);
     }
     this.buildFilter();
@@ -303,8 +303,8 @@ export class Page {
       box.addEventListener("change", change);
       return make("label", box, ` ${text}`);
     };
-    const nodes = Array.from({ length: this.past.run.nodes }, (_, i) => i + 1);
-    const kinds = this.past.run.names.message;
+    const nodes = Array.from({ length: this.recording.run.nodes }, (_, i) => i + 1);
+    const kinds = this.recording.run.names.message;
     get("choices").replaceChildren(
       make("h2", "Nodes"),
       ...nodes.map((node) =>

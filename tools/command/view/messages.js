@@ -33,9 +33,9 @@ const STYLES = [
 const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
 export class MessageIndex {
-  /** @param {import("view/recording").Past} past */
-  constructor(past) {
-    const { messages, names, end_us } = past.run;
+  /** @param {import("view/recording").Recording} recording */
+  constructor(recording) {
+    const { messages, names, end_us } = recording.run;
     this.messages = messages;
     const blocks = Math.ceil(messages.count / BLOCK);
     this.from = new Float64Array(blocks).fill(Infinity);
@@ -43,13 +43,13 @@ export class MessageIndex {
     this.style = new Uint8Array(messages.count);
     this.late = new Uint8Array(messages.count);
     /** The latest arrival so far, by link, of a message that left later. */
-    const seen = new Float64Array((past.run.nodes + 1) ** 2).fill(Infinity);
+    const seen = new Float64Array((recording.run.nodes + 1) ** 2).fill(Infinity);
     for (let i = messages.count - 1; i >= 0; i--) {
       const block = Math.floor(i / BLOCK);
       const end = messages.end_us[i] || end_us;
       this.from[block] = Math.min(this.from[block], messages.left_us[i]);
       this.to[block] = Math.max(this.to[block], end);
-      const link = messages.from[i] * (past.run.nodes + 1) + messages.to[i];
+      const link = messages.from[i] * (recording.run.nodes + 1) + messages.to[i];
       if (messages.arrived[i] > 0) {
         this.late[i] = end > seen[link] ? 1 : 0;
         seen[link] = Math.min(seen[link], end);
@@ -96,7 +96,7 @@ export class MessageIndex {
  * @returns {{x0: number, y0: number, x1: number, y1: number, lost: boolean} | null}
  */
 export function lineOf(scene, message) {
-  const { messages, end_us } = scene.past.run;
+  const { messages, end_us } = scene.recording.run;
   const from = scene.laneOf[messages.from[message]];
   const to = scene.laneOf[messages.to[message]];
   if (from === undefined || to === undefined) {
@@ -145,8 +145,8 @@ function arrow(pen, { x0, y0, x1, y1 }, size) {
  * @param {MessageIndex} index
  */
 export function paintMessages(pen, scene, index) {
-  const { window, past, theme } = scene;
-  const { messages, names, nodes } = past.run;
+  const { window, recording, theme } = scene;
+  const { messages, names, nodes } = recording.run;
   /** @type {number[]} */
   const shown = [];
   index.each(window.from_us, window.to_us, (message) => {
@@ -228,13 +228,13 @@ export function paintMessages(pen, scene, index) {
  * @param {Set<number>} drawn Only these messages get their twins, besides earlier ones.
  */
 function paintRepeats(pen, scene, drawn) {
-  const { window, past, theme } = scene;
-  const { repeats, messages, records } = past.run;
+  const { window, recording, theme } = scene;
+  const { repeats, messages, records } = recording.run;
   pen.strokeStyle = theme.ink;
   pen.setLineDash([1, 3]);
   pen.beginPath();
   for (let i = 0; i < repeats.count; i++) {
-    const time_us = records.time_us[past.stepRecords[repeats.step[i]]];
+    const time_us = records.time_us[recording.stepRecords[repeats.step[i]]];
     const message = repeats.message[i];
     const isEarlier = messages.end_us[message] < window.from_us;
     const line = drawn.has(message) || isEarlier ? lineOf(scene, message) : null;
@@ -255,13 +255,13 @@ function paintRepeats(pen, scene, drawn) {
  * @returns {number[]}
  */
 export function messagesOf(scene, record) {
-  const { past } = scene;
-  const { records, messages } = past.run;
-  if (records.kind[record] !== past.STEP) {
+  const { recording } = scene;
+  const { records, messages } = recording.run;
+  if (records.kind[record] !== recording.STEP) {
     return [];
   }
   const step = records.step[record];
-  const found = past.received[step] >= 0 ? [past.received[step]] : [];
+  const found = recording.received[step] >= 0 ? [recording.received[step]] : [];
   let low = 0;
   let high = messages.count;
   while (low < high) {
@@ -290,11 +290,11 @@ export function messagesOf(scene, record) {
 export function paintChosen(pen, scene, chosen, width, areWrong = false) {
   for (const message of chosen) {
     const line = lineOf(scene, message);
-    const isUnderWay = scene.past.run.messages.end_us[message] === 0;
+    const isUnderWay = scene.recording.run.messages.end_us[message] === 0;
     if (line === null || isUnderWay || line.x1 < 0 || line.x0 > scene.window.width) {
       continue;
     }
-    const colour = colourOf(scene.past.run.messages.term[message])[0];
+    const colour = colourOf(scene.recording.run.messages.term[message])[0];
     pen.strokeStyle = line.lost || areWrong ? scene.theme.wrong : colour;
     pen.lineWidth = width;
     pen.beginPath();

@@ -33,15 +33,15 @@ function paintDecided(pen, { theme, explanation }, xOf, height) {
  * @param {number} height
  */
 export function paintOverview(pen, scene, requests, height) {
-  const { window, theme, past, explanation } = scene;
+  const { window, theme, recording, explanation } = scene;
   const end = window.axis.end;
   const width = window.width;
   /** @param {number} time_us */
   const xOf = (time_us) => (window.axis.positionOf(time_us) / end) * width;
-  const row = Math.min((height - 8) / past.run.nodes, 7);
+  const row = Math.min((height - 8) / recording.run.nodes, 7);
   pen.fillStyle = theme.panel;
   pen.fillRect(0, 0, width, height);
-  for (let node = 1; node <= past.run.nodes; node++) {
+  for (let node = 1; node <= recording.run.nodes; node++) {
     const y = 4 + (node - 1) * row;
     let drawn = -1;
     for (const span of scene.roleSpans[node]) {

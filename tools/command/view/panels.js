@@ -14,19 +14,19 @@ import { changesOf, describeOutcome, describeInput, describeMessage } from "view
 
 /** @param {Scene} scene */
 export function showStep(scene) {
-  const { past, record } = scene;
-  const { records, messages } = past.run;
+  const { recording, record } = scene;
+  const { records, messages } = recording.run;
   const node = records.node[record];
   const where = node === 0 ? "the world" : `node ${node}`;
-  const step = past.received[records.step[record]];
-  const items = changesOf(past, record).map(({ text }) => make("li", text));
+  const step = recording.received[records.step[record]];
+  const items = changesOf(recording, record).map(({ text }) => make("li", text));
   /* A message that is sent to several nodes is listed once. */
   /** @type {Map<string, number[]>} */
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {
     if (message !== step) {
-      const outcome = describeOutcome(past, message);
-      const text = `${describeMessage(past, message)}${outcome === "" ? "" : ` (${outcome})`}`;
+      const outcome = describeOutcome(recording, message);
+      const text = `${describeMessage(recording, message)}${outcome === "" ? "" : ` (${outcome})`}`;
       sent.set(text, [...(sent.get(text) ?? []), messages.to[message]]);
     }
   }
@@ -35,7 +35,7 @@ export function showStep(scene) {
   }
   get("step").replaceChildren(
     make("h2", `Step ${records.step[record]}, ${secondsOf(records.time_us[record])}, ${where}`),
-    make("p", describeInput(past, record)),
+    make("p", describeInput(recording, record)),
     make("ul", ...items),
   );
 }
@@ -45,8 +45,8 @@ export function showStep(scene) {
  *
  * @param {Scene} scene
  */
-function factsNow({ evidence, past, record, failed }) {
-  const isCause = evidence?.cause?.step.step === past.run.records.step[record];
+function factsNow({ evidence, recording, record, failed }) {
+  const isCause = evidence?.cause?.step.step === recording.run.records.step[record];
   return [
     ...(isCause ? evidence?.cause?.facts ?? [] : []),
     ...(record === failed ? evidence?.failure.facts ?? [] : []),
@@ -55,17 +55,17 @@ function factsNow({ evidence, past, record, failed }) {
 
 /** @param {Scene} scene */
 export function showLogs(scene) {
-  const { past, record } = scene;
-  if (past.run.hidesLogs) {
+  const { recording, record } = scene;
+  if (recording.run.hidesLogs) {
     get("logs").replaceChildren(make("p", WHY_HIDDEN));
     return;
   }
-  const conditions = past.conditionsAt(past.run.records.time_us[record]);
-  const states = past.nodes
-    .map((_, node) => (node === 0 ? -1 : past.stateAt(node, record)))
-    .flatMap((at) => (at < 0 ? [] : [past.state(at)]));
+  const conditions = recording.conditionsAt(recording.run.records.time_us[record]);
+  const states = recording.nodes
+    .map((_, node) => (node === 0 ? -1 : recording.stateAt(node, record)))
+    .flatMap((at) => (at < 0 ? [] : [recording.state(at)]));
   const rows = states.map((state) => {
-    const troubles = conditions === null ? [] : troublesIn(conditions, state.node, past.run.nodes);
+    const troubles = conditions === null ? [] : troublesIn(conditions, state.node, recording.run.nodes);
     const parts = [
       ...troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
       state.vote > 0 ? `vote ${state.vote}` : "no vote",
@@ -76,10 +76,10 @@ export function showLogs(scene) {
   });
   const [leader] = states.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
   const facts = factsNow(scene);
-  const members = countedBy(facts) ?? past.membersOf(leader?.log ?? 0);
+  const members = countedBy(facts) ?? recording.membersOf(leader?.log ?? 0);
   const width = (get("logs").clientWidth || 380) - 28;
   get("logs").replaceChildren(
-    make("h2", "Logs at this moment"), logGrid(past, rows, members, indexesOf(facts), width),
+    make("h2", "Logs at this moment"), logGrid(recording, rows, members, indexesOf(facts), width),
   );
 }
 

@@ -17,16 +17,16 @@ const NEAR = 14;
  * @param {number} node
  */
 function recordNear({ scene }, x, node) {
-  const { past, window } = scene;
-  const { time_us, kind } = past.run.records;
-  const after = past.recordAt(window.time(x));
+  const { recording, window } = scene;
+  const { time_us, kind } = recording.run.records;
+  const after = recording.recordAt(window.time(x));
   let best = -1;
   let distance = Infinity;
   /** @param {number} record */
   const weigh = (record) => {
-    const penalty = changesOf(past, record).length > 0 ? 0 : 4;
+    const penalty = changesOf(recording, record).length > 0 ? 0 : 4;
     const away = Math.abs(window.x(time_us[record]) - x) + penalty;
-    if (kind[record] === past.STEP && away < distance) {
+    if (kind[record] === recording.STEP && away < distance) {
       best = record;
       distance = away;
     }
@@ -35,7 +35,7 @@ function recordNear({ scene }, x, node) {
     weigh(Math.max(after, 0));
     return best < 0 ? Math.max(after, 0) : best;
   }
-  const { records } = past.nodes[node];
+  const { records } = recording.nodes[node];
   let position = records.findIndex((record) => record > after);
   position = position < 0 ? records.length : position;
   for (let i = Math.max(position - 60, 0); i < Math.min(position + 60, records.length); i++) {
@@ -79,23 +79,23 @@ function messageNear({ scene, index }, x, y) {
  * @param {number} node
  */
 function hintAt(diagram, x, y, node) {
-  const { past, laneOf, window } = diagram.scene;
+  const { recording, laneOf, window } = diagram.scene;
   const lane = laneOf[node];
   if (lane !== undefined && Math.abs(y - lane.bar) < NEAR) {
     const record = recordNear(diagram, x, node);
-    const { records } = past.run;
+    const { records } = recording.run;
     if (record >= 0 && Math.abs(window.x(records.time_us[record]) - x) < NEAR) {
-      const changes = changesOf(past, record).map(({ text }) => text);
-      return [`Step ${records.step[record]}: ${describeInput(past, record)}`, ...changes].join("; ");
+      const changes = changesOf(recording, record).map(({ text }) => text);
+      return [`Step ${records.step[record]}: ${describeInput(recording, record)}`, ...changes].join("; ");
     }
   }
   const message = messageNear(diagram, x, y);
   if (message < 0) {
     return "";
   }
-  const { from, to } = past.run.messages;
-  const outcome = describeOutcome(past, message);
-  const text = `${from[message]} to ${to[message]}: ${describeMessage(past, message)}`;
+  const { from, to } = recording.run.messages;
+  const outcome = describeOutcome(recording, message);
+  const text = `${from[message]} to ${to[message]}: ${describeMessage(recording, message)}`;
   return outcome === "" ? text : `${text} (${outcome})`;
 }
 
@@ -158,9 +158,9 @@ export function follow(diagram, choose, signal) {
     if (drag !== null && !drag.moved && !drag.overview) {
       const record = recordNear(diagram, x, lane);
       const message = messageNear(diagram, x, event.offsetY);
-      const arrived = scene.past.run.messages.arrived[message] ?? 0;
+      const arrived = scene.recording.run.messages.arrived[message] ?? 0;
       const isOnBar = lane > 0 && Math.abs(event.offsetY - (scene.laneOf[lane]?.bar ?? 0)) < NEAR;
-      choose(!isOnBar && arrived > 0 ? scene.past.stepRecords[arrived] : record);
+      choose(!isOnBar && arrived > 0 ? scene.recording.stepRecords[arrived] : record);
     }
     drag = null;
   }, { signal });

@@ -29,13 +29,13 @@ export function lastUpTo(list, value, count = list.length) {
 /**
  * What a run did to one node.
  *
- * @typedef {Object} NodePast
+ * @typedef {Object} NodeRecords
  * @property {Int32Array} records  its records
  * @property {Int32Array} changes  those after which its log or commit index is
  *   another
  */
 
-export class Past {
+export class Recording {
   /** @param {Run} run */
   constructor(run) {
     this.run = run;
@@ -69,7 +69,7 @@ export class Past {
      * @type {Map<number, string>}
      */
     this.commands = new Map();
-    /** @type {NodePast[]} */
+    /** @type {NodeRecords[]} */
     this.nodes = this.#sort();
     /** The message that each step was given; -1: none. */
     this.received = new Int32Array(this.stepRecords.length).fill(-1);

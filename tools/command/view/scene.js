@@ -3,7 +3,7 @@
 import { Labels } from "view/labels";
 import { roleSpansOf, troublesOf, writesOf } from "view/spans";
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {import("view/axis").Window} Window */
 /** @typedef {import("view/theme").Theme} Theme */
 
@@ -38,13 +38,13 @@ export const HIGH_LANE = 104;
 
 export class Scene {
   /**
-   * @param {Past} past
+   * @param {Recording} recording
    * @param {Window} window
    * @param {Mark[]} marks
    * @param {import("view/records").RunData} data
    */
-  constructor(past, window, marks, { explanation, evidence, diagnosis }) {
-    this.past = past;
+  constructor(recording, window, marks, { explanation, evidence, diagnosis }) {
+    this.recording = recording;
     this.window = window;
     this.marks = marks;
     this.explanation = explanation;
@@ -74,13 +74,13 @@ export class Scene {
      */
     this.laneOf = [];
 
-    const nodes = Array.from({ length: past.run.nodes }, (_, i) => i + 1);
-    this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(past, node))];
-    this.troubles = [[], ...nodes.map((node) => troublesOf(past, node))];
-    this.writes = [null, ...nodes.map((node) => writesOf(past, node))];
+    const nodes = Array.from({ length: recording.run.nodes }, (_, i) => i + 1);
+    this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(recording, node))];
+    this.troubles = [[], ...nodes.map((node) => troublesOf(recording, node))];
+    this.writes = [null, ...nodes.map((node) => writesOf(recording, node))];
     /** The record of the violation; -1: there is none. */
     this.failed = explanation.violation
-      ? past.stepRecords[explanation.violation.step] ?? -1
+      ? recording.stepRecords[explanation.violation.step] ?? -1
       : -1;
     /** The steps that the explanation has. */
     this.explained = new Set(marks.map((mark) => mark.record));
@@ -99,7 +99,7 @@ export class Scene {
    */
   layOut(top, height) {
     const shown = [];
-    for (let node = 1; node <= this.past.run.nodes; node++) {
+    for (let node = 1; node <= this.recording.run.nodes; node++) {
       if (!this.hiddenNodes.has(node)) {
         shown.push(node);
       }

@@ -70,7 +70,7 @@ class Sequence {
     this.rows = rows;
     this.width = container.clientWidth;
     this.gutter = this.width < 480 ? 24 : 88;
-    const { nodes } = scene.past.run;
+    const { nodes } = scene.recording.run;
     const steps = [...rows].reverse().sort((a, b) => b.tags.length - a.tags.length).map((row) => row.step);
     const wanted = new Set([
       ...steps.map(nodeOf),
@@ -124,9 +124,9 @@ class Sequence {
 
   /** @param {Row} row */
   #makeRow({ step, number, tags, caption }) {
-    const { past } = this.scene;
+    const { recording } = this.scene;
     const isWorld = !this.nodes.includes(nodeOf(step));
-    const parts = caption === undefined ? captionOf(past, step) : [caption];
+    const parts = caption === undefined ? captionOf(recording, step) : [caption];
     const who = isWorld && step.node > 0 && caption === undefined ? `node ${step.node} ` : "";
     const label = make("span.caption", ...tags.map(tag), who, ...parts);
     const time = make("time", `${(step.time_us / 1e6).toFixed(3)} s`);
@@ -249,7 +249,7 @@ class Sequence {
       .map((span) => ({
         ...span,
         top: this.y(span.from_us, node, span.role === "down" ? "crash" : "role"),
-        end: span.to_us >= this.scene.past.run.end_us ? this.bottom : this.y(span.to_us, node),
+        end: span.to_us >= this.scene.recording.run.end_us ? this.bottom : this.y(span.to_us, node),
       }))
       .filter(({ top, end }) => end - top >= 6);
   }

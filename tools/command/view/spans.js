@@ -1,6 +1,6 @@
 /** The time spans of a node's roles, writes and faults. */
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 
 /**
  * @typedef {Object} RoleSpan
@@ -22,16 +22,16 @@
 /**
  * Returns roles and terms of a node.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} node
  * @returns {RoleSpan[]}
  */
-export function roleSpansOf(past, node) {
-  const { records, names, end_us } = past.run;
+export function roleSpansOf(recording, node) {
+  const { records, names, end_us } = recording.run;
   /** @type {RoleSpan[]} */
   const roleSpans = [];
-  for (const record of past.nodes[node].records) {
-    const role = past.up[record] ? names.role[records.role[record]] : "down";
+  for (const record of recording.nodes[node].records) {
+    const role = recording.up[record] ? names.role[records.role[record]] : "down";
     const term = records.term[record];
     const last = roleSpans[roleSpans.length - 1];
     if (last === undefined || last.role !== role || last.term !== term) {
@@ -48,19 +48,19 @@ export function roleSpansOf(past, node) {
 /**
  * Returns when a node had written what its disk did not hold yet, as two sorted lists.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} node
  */
-export function writesOf(past, node) {
-  const { log, disk, term, disk_term, vote, disk_vote, time_us } = past.run.records;
+export function writesOf(recording, node) {
+  const { log, disk, term, disk_term, vote, disk_vote, time_us } = recording.run.records;
   /** @type {number[]} */
   const from = [];
   /** @type {number[]} */
   const to = [];
-  for (const record of past.nodes[node].records) {
+  for (const record of recording.nodes[node].records) {
     const isOpen = from.length > to.length;
     const waits =
-      past.up[record] === 1 &&
+      recording.up[record] === 1 &&
       (log[record] !== disk[record] ||
         term[record] !== disk_term[record] ||
         vote[record] !== disk_vote[record]);
@@ -71,7 +71,7 @@ export function writesOf(past, node) {
     }
   }
   if (from.length > to.length) {
-    to.push(past.run.end_us);
+    to.push(recording.run.end_us);
   }
   return { from: Float64Array.from(from), to: Float64Array.from(to) };
 }
@@ -140,12 +140,12 @@ export function troublesIn(conditions, node, nodes) {
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} node
  * @returns {Trouble[]}
  */
-export function troublesOf(past, node) {
-  const { conditions, end_us } = past.run;
+export function troublesOf(recording, node) {
+  const { conditions, end_us } = recording.run;
   /** @type {Trouble[]} */
   const troubles = [];
   /** @type {Map<string, Trouble>} */
@@ -153,7 +153,7 @@ export function troublesOf(past, node) {
   for (const next of conditions) {
     /** @type {Map<string, Trouble>} */
     const now = new Map();
-    for (const found of troublesIn(next, node, past.run.nodes)) {
+    for (const found of troublesIn(next, node, recording.run.nodes)) {
       const key = `${found.kind} ${found.text}`;
       const known = open.get(key);
       const trouble = known ?? { from_us: next.time_us, to_us: end_us, ...found };

@@ -3,7 +3,7 @@
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {import("view/records").Explanation} Explanation */
 /** @typedef {import("view/scene").Mark} Mark */
 
@@ -15,31 +15,31 @@ const ROOM_OF_STEP = 66;
 /**
  * Returns the record that a line of the explanation is about.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {{step: number, time_us: number, node: number | null}} line
  */
-export function recordOf(past, line) {
-  const { records } = past.run;
-  const last = past.recordAt(line.time_us);
+export function recordOf(recording, line) {
+  const { records } = recording.run;
+  const last = recording.recordAt(line.time_us);
   if (!line.node) {
     return Math.max(last, 0);
   }
-  const own = past.stepRecords[line.step] ?? -1;
+  const own = recording.stepRecords[line.step] ?? -1;
   if (own >= 0 && records.node[own] === line.node && records.time_us[own] === line.time_us) {
     return own;
   }
-  return Math.max(past.stateAt(line.node, last), 0);
+  return Math.max(recording.stateAt(line.node, last), 0);
 }
 
 /**
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Explanation} explanation
  * @returns {Mark[]}
  */
-export function marksOf(past, explanation) {
+export function marksOf(recording, explanation) {
   return (explanation.steps ?? []).map((line, i) => ({
     number: i + 1,
-    record: recordOf(past, line),
+    record: recordOf(recording, line),
     time_us: line.time_us,
     node: line.node ?? 0,
     violates: line.breach,
@@ -106,11 +106,11 @@ export function showHeadline(text, look) {
 /**
  * Returns the axis that shows all explained steps at once, or else the whole run.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Mark[]} marks
  */
-export function axisOf(past, marks) {
-  const { from_us, end_us } = past.run;
+export function axisOf(recording, marks) {
+  const { from_us, end_us } = recording.run;
   return marks.length === 0
     ? Axis.even(end_us, from_us)
     : Axis.folded(marks.map((mark) => mark.time_us), end_us, from_us);

@@ -3,7 +3,7 @@
 import { nameOf } from "view/captions";
 import { make } from "view/dom";
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
 
 /** This many can be taken in at a glance. */
@@ -12,7 +12,7 @@ const MOST_LINKS = 8;
 /**
  * Counts each arrival, duplicates too, as the explanation does; and each lost message.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {number} from_us
  * @param {number} until_us
  */
@@ -42,19 +42,19 @@ function linksOf({ run: { messages, names, records }, received, stepRecords }, f
 /**
  * Returns a row for each link: the busiest, after those between the facts' nodes.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {import("view/evidence").Fact[]} facts
  * @param {number} from_us
  * @param {number} until_us
  */
-export function trafficOf(past, facts, from_us, until_us) {
+export function trafficOf(recording, facts, from_us, until_us) {
   const named = facts.flatMap((fact) => (fact.kind === "nodes" ? fact.nodes : []));
   /** @param {Link} link */
   const nearness = ({ from, to }) => Number(named.includes(from) && named.includes(to));
   /** @param {Link} a @param {Link} b */
   const byPair = (a, b) => Math.min(a.from, a.to) - Math.min(b.from, b.to) ||
     Math.max(a.from, a.to) - Math.max(b.from, b.to) || a.from - b.from;
-  const links = linksOf(past, from_us, until_us)
+  const links = linksOf(recording, from_us, until_us)
     .sort((a, b) => nearness(b) - nearness(a) || b.count - a.count);
   const rows = links.slice(0, MOST_LINKS).sort(byPair).flatMap(({ from, to, kinds }) => [
     make("span.link", `${from} \u2192 ${to}`),
@@ -62,9 +62,9 @@ export function trafficOf(past, facts, from_us, until_us) {
       ([name, count]) => make("span", `${count.toLocaleString("en")} \u00d7 ${name}`),
     )),
   ]);
-  const isCut = past.run.from_us > from_us || past.run.end_us < until_us;
+  const isCut = recording.run.from_us > from_us || recording.run.end_us < until_us;
   const notes = [
-    rows.length > 0 && past.run.repeats.count > 0 ? "a duplicated message counts each time it arrives" : "",
+    rows.length > 0 && recording.run.repeats.count > 0 ? "a duplicated message counts each time it arrives" : "",
     links.length > MOST_LINKS ? `${MOST_LINKS} of ${links.length} links` : "",
     isCut ? "counted in the part of the run that this page has" : rows.length > 0 ? "" : "no messages",
   ].filter((note) => note !== "");

@@ -7,7 +7,7 @@ import { draw } from "view/dom";
 import { standingOf } from "view/grid";
 import { colourOf } from "view/theme";
 
-/** @typedef {import("view/recording").Past} Past */
+/** @typedef {import("view/recording").Recording} Recording */
 
 /** The radius of a server: the largest, and the smallest that has room for text. */
 const [LARGEST, WITH_TEXT] = [54, 35];
@@ -19,7 +19,7 @@ const MOST_MESSAGES = 200;
 
 /**
  * @typedef {Object} Frame
- * @property {Past} past
+ * @property {Recording} recording
  * @property {import("view/messages").MessageIndex} index
  * @property {Float64Array} deadlines of the records
  * @property {number} timeout_us a full ring
@@ -53,7 +53,7 @@ function makeButton(element, label, act) {
 /**
  * Returns the longest time for which a follower sets its timer.
  *
- * @param {Past} past
+ * @param {Recording} recording
  * @param {Float64Array} deadlines
  */
 export function timeoutOf({ run: { records }, FOLLOWER }, deadlines) {
@@ -142,15 +142,15 @@ export class Cluster {
 
   /** @param {Frame} frame */
   show(frame) {
-    const { past, now_us } = frame;
+    const { recording, now_us } = frame;
     const { clientWidth: width, clientHeight: height } = this.container;
-    if (past.run.nodes !== this.nodes || width !== this.size.width || height !== this.size.height) {
-      this.nodes = past.run.nodes;
+    if (recording.run.nodes !== this.nodes || width !== this.size.width || height !== this.size.height) {
+      this.nodes = recording.run.nodes;
       this.size = { width, height };
       this.#build();
     }
     const blocked = new Set(
-      (past.conditionsAt(now_us)?.blocked ?? []).map(([a, b]) => `${Math.min(a, b)}-${Math.max(a, b)}`),
+      (recording.conditionsAt(now_us)?.blocked ?? []).map(([a, b]) => `${Math.min(a, b)}-${Math.max(a, b)}`),
     );
     for (const link of this.links) {
       link.classList.toggle("cut", blocked.has(link.getAttribute("data-link") ?? ""));
@@ -164,14 +164,14 @@ export class Cluster {
    * @param {number} node
    * @param {Frame} frame
    */
-  #showServer(server, node, { past, record, deadlines, timeout_us, now_us }) {
-    const at = past.stateAt(node, record);
-    const { role, term, log } = at < 0 ? { role: "down", term: 0, log: 0 } : past.state(at);
+  #showServer(server, node, { recording, record, deadlines, timeout_us, now_us }) {
+    const at = recording.stateAt(node, record);
+    const { role, term, log } = at < 0 ? { role: "down", term: 0, log: 0 } : recording.state(at);
     const waits = role !== "down" && role !== "leader";
     const left = waits ? Math.min(Math.max((deadlines[at] - now_us) / timeout_us, 0), 1) : 0;
     const [, timer, body, ...texts] = server.children;
     const [fill, ink] = role === "down" ? ["", "currentColor"] : colourOf(term);
-    const standing = standingOf(past.membersOf(log), node);
+    const standing = standingOf(recording.membersOf(log), node);
     const isAside = role === "follower" && (standing === "learner" || standing === "non-member");
     timer.setAttribute("stroke-dasharray", `${left} 1`);
     body.setAttribute("fill", fill);
@@ -188,8 +188,8 @@ export class Cluster {
    *
    * @param {Frame} frame
    */
-  #showMessages({ past, index, now_us, flight_us }) {
-    const { messages, names, end_us } = past.run;
+  #showMessages({ recording, index, now_us, flight_us }) {
+    const { messages, names, end_us } = recording.run;
     /** @type {Element[]} */
     const dots = [];
     index.each(now_us - flight_us, now_us, (i) => {

@@ -151,7 +151,7 @@ class Playground {
     this.page = new Page(data);
     this.verdict = this.page.headline;
     this.page.headline = HINT;
-    this.timers = { deadlines: data.deadlines, timeout_us: timeoutOf(this.page.past, data.deadlines) };
+    this.timers = { deadlines: data.deadlines, timeout_us: timeoutOf(this.page.recording, data.deadlines) };
     this.page.start(false);
     this.page.window.axis = Axis.even(data.run.end_us);
     this.page.onChoice = (record) => {
@@ -173,9 +173,9 @@ class Playground {
   /** Shows now: what comes later is known, but has not happened. */
   show() {
     const page = /** @type {Page} */ (this.page);
-    const { past, scene, diagram, window } = page;
+    const { recording, scene, diagram, window } = page;
     const { isAtEnd } = this;
-    scene.record = Math.max(past.recordAt(this.now_us), 0);
+    scene.record = Math.max(recording.recordAt(this.now_us), 0);
     get("step").hidden = this.isPlaying;
     get("narrative").hidden = !isAtEnd;
     get("future").hidden = isAtEnd;
@@ -195,11 +195,11 @@ class Playground {
   }
 
   showRing() {
-    const { past, diagram } = /** @type {Page} */ (this.page);
+    const { recording, diagram } = /** @type {Page} */ (this.page);
     const { now_us } = this;
     const flight_us = FLIGHT_US * Math.min(this.speed, 0.05);
-    const record = Math.max(past.recordAt(now_us), 0);
-    this.cluster.show({ past, index: diagram.index, record, now_us, flight_us, ...this.timers });
+    const record = Math.max(recording.recordAt(now_us), 0);
+    this.cluster.show({ recording, index: diagram.index, record, now_us, flight_us, ...this.timers });
     get("now").textContent = `${(now_us / 1e6).toFixed(3)} s`;
   }
 
