@@ -1,84 +1,84 @@
 /**
- * A crowd is a time in which messages are too dense to be told apart, as in a stall. It
+ * A burst is a time in which messages are too dense to be told apart, as in a stall. It
  * is drawn as pale stripes, with a label that counts its messages.
  */
 
 import { durationOf } from "view/axis";
 
 /** @typedef {import("view/scene").Scene} Scene */
-/** @typedef {{left: number, right: number, messages: number[]}} Crowd */
+/** @typedef {{left: number, right: number, messages: number[]}} Burst */
 
 /** A stripe stands for the messages that leave in a column of this width, in pixels. */
 const COLUMN = 8;
 
-/** A crowd has at least so many columns, and so many messages in each. */
-const FEWEST_COLUMNS = 4;
-const FEWEST_IN_COLUMN = 16;
+/** A burst has at least so many columns, and so many messages in each. */
+const MIN_COLUMNS = 4;
+const MIN_IN_COLUMN = 16;
 
 /**
- * Returns the crowds among these messages.
+ * Returns the bursts among these messages.
  *
  * @param {Scene} scene
  * @param {number[]} messages
- * @returns {Crowd[]}
+ * @returns {Burst[]}
  */
-export function crowdsOf({ window, recording }, messages) {
+export function burstsOf({ window, recording }, messages) {
   /** @type {number[][]} */
   const columns = Array.from({ length: Math.ceil(window.width / COLUMN) + 2 }, () => []);
   for (const message of messages) {
     columns[Math.floor(window.x(recording.run.messages.left_us[message]) / COLUMN)]?.push(message);
   }
-  /** @type {Crowd[]} */
-  const crowds = [];
+  /** @type {Burst[]} */
+  const bursts = [];
   let first = 0;
   columns.forEach((column, end) => {
-    if (column.length < FEWEST_IN_COLUMN) {
-      if (end - first >= FEWEST_COLUMNS) {
-        crowds.push({ left: first * COLUMN, right: end * COLUMN, messages: columns.slice(first, end).flat() });
+    if (column.length < MIN_IN_COLUMN) {
+      if (end - first >= MIN_COLUMNS) {
+        bursts.push({ left: first * COLUMN, right: end * COLUMN, messages: columns.slice(first, end).flat() });
       }
       first = end + 1;
     }
   });
-  return crowds;
+  return bursts;
 }
 
 /**
  * Draws a stripe in each column, as far as its messages reach.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {Crowd} crowd
+ * @param {Burst} burst
  */
-export function paintCrowd(pen, { window, recording, theme, laneOf }, crowd) {
+export function paintBurst(ctx, { window, recording, theme, laneOf }, burst) {
   const { left_us, from, to } = recording.run.messages;
   /** @type {Map<number, number[]>} */
   const reach = new Map();
-  for (const message of crowd.messages) {
+  for (const message of burst.messages) {
     const column = Math.floor(window.x(left_us[message]) / COLUMN);
     const bars = [from[message], to[message]].flatMap((node) => laneOf[node]?.bar ?? []);
     const ys = [...bars, ...(reach.get(column) ?? [])];
     reach.set(column, [Math.min(...ys), Math.max(...ys)]);
   }
-  pen.fillStyle = theme.ink;
-  pen.globalAlpha = 0.14;
+  ctx.fillStyle = theme.ink;
+  ctx.globalAlpha = 0.14;
   for (const [column, [top, bottom]] of reach) {
-    pen.fillRect((column + 0.5) * COLUMN - 1, top, 2, bottom - top);
+    ctx.fillRect((column + 0.5) * COLUMN - 1, top, 2, bottom - top);
   }
-  pen.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }
 
 /**
  * Writes the label between two lanes, if it has room.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
- * @param {Crowd} crowd
+ * @param {Burst} burst
  */
-export function nameCrowd(pen, { recording, theme, lanes, labels }, { left, right, messages }) {
+export function nameBurst(ctx, { recording, theme, lanes, labels }, { left, right, messages }) {
   const { left_us } = recording.run.messages;
   const time_us = left_us[messages[messages.length - 1]] - left_us[messages[0]];
   const text = `${messages.length.toLocaleString("en")} messages in ${durationOf(time_us)}`;
-  pen.font = "600 11px system-ui, sans-serif";
-  const x = (left + right - pen.measureText(text).width) / 2;
-  labels.write(pen, text, lanes.slice(1).map(({ top }) => [x, top]), theme.ink, theme.paper);
+  ctx.font = "600 11px system-ui, sans-serif";
+  const x = (left + right - ctx.measureText(text).width) / 2;
+  labels.write(ctx, text, lanes.slice(1).map(({ top }) => [x, top]), theme.ink, theme.paper);
 }

@@ -123,7 +123,7 @@ function ofChange(recording, entry) {
  */
 function ofLog(recording, step, before, after) {
   const { index, term, kind } = recording.run.entries;
-  const shared = recording.shared(before.log, after.log);
+  const shared = recording.commonLength(before.log, after.log);
   const [had, has] = [index[before.log], index[after.log]];
   if (has === shared) {
     return had > shared ? [`deletes ${range(shared + 1, had)}`] : ofInput(step);

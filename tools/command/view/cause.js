@@ -10,10 +10,10 @@ import { get, make } from "view/dom";
 import { countedBy, indexesOf, inputOf, operationsOf } from "view/evidence";
 import { barsOf, factList } from "view/facts";
 import { logGrid } from "view/grid";
-import { sentenceOf, unmetOf } from "view/summary";
+import { headlineOf, unmetOf } from "view/summary";
 import { showSequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
-import { troublesIn } from "view/spans";
+import { faultsIn } from "view/spans";
 import { trafficOf } from "view/traffic";
 import { describeInput } from "view/descriptions";
 
@@ -26,7 +26,7 @@ import { describeInput } from "view/descriptions";
 /** @typedef {import("view/sequence").Row} Row */
 
 /** A reader can take in this many at a glance. */
-const [MOST_STEPS, MOST_FAULTS, MOST_LOGS] = [17, 4, 7];
+const [MAX_STEPS, MAX_FAULTS, MAX_LOGS] = [17, 4, 7];
 
 /** A card has this many pixels of padding, on both sides together. */
 const PADDING = 30;
@@ -54,7 +54,7 @@ function failedRow({ explanation, recording }, evidence, rows) {
     found.step = found.step.about.includes("role") ? { ...found.step, about: ["role"] } : found.step;
     return found;
   }
-  const caption = sentenceOf(explanation, evidence).text;
+  const caption = headlineOf(explanation, evidence).text;
   const time_us = Math.max(until_us ?? violation?.time_us ?? run_time_us,
     ...rows.map(({ step }) => step.time_us));
   const record = recording.stepRecords[run_steps] ?? -1;
@@ -115,8 +115,8 @@ function rowsOf(scene, evidence) {
     .filter((row) => endOf(row.step) >= since_us || worth(row) > 2)
     .filter(({ step }) => !step.about.includes("state") || step.after?.role === "leader");
   const faults = recent.filter((row) => worth(row) === 1);
-  const shown = recent.filter((row) => !faults.slice(0, -MOST_FAULTS).includes(row));
-  const spare = [...shown].sort((a, b) => worth(a) - worth(b)).slice(0, -MOST_STEPS);
+  const shown = recent.filter((row) => !faults.slice(0, -MAX_FAULTS).includes(row));
+  const spare = [...shown].sort((a, b) => worth(a) - worth(b)).slice(0, -MAX_STEPS);
   return shown.filter((row) => !spare.includes(row));
 }
 
@@ -141,7 +141,7 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
     above.push({ state: request, name: `request from ${received.from}`, first: received.log_index });
   }
   if (before && about.includes("log") && before.log !== state.log &&
-    (above.length > 0 || !recording.holds(state.log, before.log))) {
+    (above.length > 0 || !recording.contains(state.log, before.log))) {
     above.push({ state: before, name: `${state.node} before` });
   }
   const disk = { state: { ...state, log: state.disk }, name: `disk of ${state.node}` };
@@ -170,12 +170,12 @@ function logsOf(scene, finding, marked, step, width) {
   const isBrief = finding === failure && indexesOf(cause?.facts ?? []).length > 0;
   const shown = [...states]
     .sort((a, b) => Number(near.includes(b.node)) - Number(near.includes(a.node)))
-    .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MOST_LOGS).sort((a, b) => a.node - b.node);
+    .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MAX_LOGS).sort((a, b) => a.node - b.node);
   const conditions = step.node === 0 ? recording.conditionsAt(step.time_us) : null;
   const rows = shown.flatMap((state) => {
     if (state.node !== step.node) {
-      const troubles = conditions === null ? [] : troublesIn(conditions, state.node, recording.run.nodes);
-      const note = troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])).join("; ");
+      const faults = conditions === null ? [] : faultsIn(conditions, state.node, recording.run.nodes);
+      const note = faults.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])).join("; ");
       return [{ state, note: note || undefined }];
     }
     const { above, below } = extraLogs(scene, step, state);
@@ -263,7 +263,7 @@ function failureCard(scene, evidence, { step }, width) {
   const { violation, contract, in_the_way } = explanation;
   const { failure, cause } = evidence;
   const name = violation ? "violation" : "failure";
-  const headline = sentenceOf(explanation, evidence).text;
+  const headline = headlineOf(explanation, evidence).text;
   const what = violation
     ? `property: ${violation.property.replaceAll("_", " ")}`
     : secondsOf(step.time_us);

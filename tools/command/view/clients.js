@@ -65,13 +65,13 @@ function findSilences({ count, called_us, answered_us }) {
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Requests} requests
  * @param {number} top
  * @param {number} height
  */
-export function paintClients(pen, scene, requests, top, height) {
+export function paintClients(ctx, scene, requests, top, height) {
   const { window, theme } = scene;
   const { called_us, answered_us, count } = requests.operations;
   const first = lastUpTo(called_us, window.from_us - requests.longest_us, count) + 1;
@@ -82,8 +82,8 @@ export function paintClients(pen, scene, requests, top, height) {
     const from = Math.max(window.x(from_us), 0);
     const to = Math.min(window.x(to_us), window.width);
     if (to > from) {
-      pen.fillStyle = stripes(pen, theme.line, 6, 1);
-      pen.fillRect(from, top, to - from, height);
+      ctx.fillStyle = stripes(ctx, theme.line, 6, 1);
+      ctx.fillRect(from, top, to - from, height);
     }
   }
   for (let i = first; i <= last; i++) {
@@ -95,20 +95,20 @@ export function paintClients(pen, scene, requests, top, height) {
     if (at === ROWS || to - from < 0.5 || to < 0) {
       continue;
     }
-    pen.fillStyle = answered ? theme.accent : theme.wrong;
-    pen.globalAlpha = answered ? 0.6 : 0.35;
-    pen.fillRect(from, top + 2 + at * row, Math.max(to - from - 0.5, 0.5), row - 1);
+    ctx.fillStyle = answered ? theme.accent : theme.wrong;
+    ctx.globalAlpha = answered ? 0.6 : 0.35;
+    ctx.fillRect(from, top + 2 + at * row, Math.max(to - from - 0.5, 0.5), row - 1);
     drawn[at] = to;
   }
-  pen.globalAlpha = 1;
-  pen.font = FONT;
-  paintContradiction(pen, scene, top, height);
+  ctx.globalAlpha = 1;
+  ctx.font = FONT;
+  paintContradiction(ctx, scene, top, height);
   for (const { from_us, to_us } of requests.silences) {
     const from = Math.max(window.x(from_us), 0);
     const text = `no answer for ${durationOf(to_us - from_us)}`;
-    const size = pen.measureText(text).width;
+    const size = ctx.measureText(text).width;
     if (size + 10 < Math.min(window.x(to_us), window.width) - from) {
-      scene.labels.write(pen, text, [[from + 6, top + height / 2 + 4]], theme.ink, theme.paper);
+      scene.labels.write(ctx, text, [[from + 6, top + height / 2 + 4]], theme.ink, theme.paper);
     }
   }
 }
@@ -116,21 +116,21 @@ export function paintClients(pen, scene, requests, top, height) {
 /**
  * Draws the operations that contradict each other, with their values.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} top
  * @param {number} height
  */
-function paintContradiction(pen, { window, theme, evidence, labels }, top, height) {
+function paintContradiction(ctx, { window, theme, evidence, labels }, top, height) {
   operationsOf(evidence?.failure.facts ?? []).forEach((operation, i) => {
     const from = Math.max(window.x(operation.called_us), 0);
     const to = Math.min(window.x(operation.answered_us ?? window.to_us), window.width);
     const y = top + (i % 2) * (height / 2);
     const colour = i === 0 ? theme.wrong : theme.ink;
     if (to >= from) {
-      pen.fillStyle = colour;
-      pen.fillRect(from, y + 15, Math.max(to - from, 3), 8);
-      labels.write(pen, describeOperation(operation), [[from, y + 11]], colour, theme.paper);
+      ctx.fillStyle = colour;
+      ctx.fillRect(from, y + 15, Math.max(to - from, 3), 8);
+      labels.write(ctx, describeOperation(operation), [[from, y + 11]], colour, theme.paper);
     }
   });
 }

@@ -58,7 +58,7 @@ function changesOfRole(recording, record, previous) {
   const name = recording.run.names.role[role[record]];
   if (role[record] !== role[previous] || term[record] !== term[previous]) {
     if (name === "leader") {
-      const lacks = recording.lacks(record);
+      const lacks = recording.missingRange(record);
       const missing = lacks === null ? "" : ` without committed ${indexes(...lacks)}`;
       const votes = describeVotes(recording, record);
       changes.push({ text: `leads term ${term[record]}${votes}${missing}`, weight: MAJOR });
@@ -90,7 +90,7 @@ function changesOfLog(recording, record, previous) {
   const last = index[log[record]];
   const lastBefore = index[log[previous]];
   if (log[record] !== log[previous]) {
-    const grown = recording.holds(log[record], log[previous]);
+    const grown = recording.contains(log[record], log[previous]);
     const verb = role[record] === recording.LEADER ? "appends" : "stores";
     if (grown) {
       const members = recording.membersOf(log[record]);
@@ -99,7 +99,7 @@ function changesOfLog(recording, record, previous) {
       const weight = isChange && role[record] === recording.LEADER ? MAJOR : USEFUL;
       changes.push({ text: `${verb} ${indexes(lastBefore + 1, last)}${change}`, weight });
     } else {
-      const first = recording.shared(log[record], log[previous]) + 1;
+      const first = recording.commonLength(log[record], log[previous]) + 1;
       changes.push({ text: `replaces ${indexes(first, lastBefore)}`, weight: MAJOR });
     }
   }

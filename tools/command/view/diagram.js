@@ -3,10 +3,10 @@
 import { secondsOf, ticksOf } from "view/axis";
 import { captionOf } from "view/captions";
 import { paintClients, Requests } from "view/clients";
-import { nameCrowd } from "view/bursts";
+import { nameBurst } from "view/bursts";
 import { lateVotesOf } from "view/evidence";
 import { Labels } from "view/labels";
-import { FONT, nameTroubles, paintRoles, paintTroubles, paintChanges, paintWrites } from "view/lanes";
+import { FONT, nameFaults, paintRoles, paintFaults, paintChanges, paintWrites } from "view/lanes";
 import { paintLogs } from "view/logs";
 import { lineOf, MessageIndex, messagesOf, paintChosen, paintMessages } from "view/messages";
 import { paintOverview } from "view/overview";
@@ -29,10 +29,10 @@ export class Diagram {
   constructor(canvas, scene) {
     this.canvas = canvas;
     this.scene = scene;
-    this.pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+    this.ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     /** This canvas holds all that stays the same from step to step. */
-    this.still = document.createElement("canvas");
-    this.drawn = "";
+    this.background = document.createElement("canvas");
+    this.drawnKey = "";
     this.index = new MessageIndex(scene.recording);
     this.requests = new Requests(scene.recording.run);
     /**
@@ -40,7 +40,7 @@ export class Diagram {
      * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
      */
     this.badges = [];
-    this.waits = false;
+    this.isScheduled = false;
     this.lanesEnd = 0;
     this.clientsTop = 0;
     this.overviewTop = 0;
@@ -50,10 +50,10 @@ export class Diagram {
 
   /** Schedules a redraw, so that several changes cause only one. */
   refresh() {
-    if (!this.waits) {
-      this.waits = true;
+    if (!this.isScheduled) {
+      this.isScheduled = true;
       requestAnimationFrame(() => {
-        this.waits = false;
+        this.isScheduled = false;
         this.paint();
       });
     }
@@ -89,7 +89,7 @@ export class Diagram {
   }
 
   /** Returns all that decides how the picture looks, except the chosen step. */
-  #look() {
+  #cacheKey() {
     const { window, theme, hiddenNodes, hiddenKinds } = this.scene;
     const { width, height } = this.canvas;
     return [
@@ -99,150 +99,150 @@ export class Diagram {
   }
 
   paint() {
-    const { canvas, still, pen, scene } = this;
-    const look = this.#look();
-    if (look !== this.drawn) {
-      this.drawn = look;
-      still.width = canvas.width;
-      still.height = canvas.height;
-      this.#paintStill(/** @type {CanvasRenderingContext2D} */ (still.getContext("2d")));
+    const { canvas, background, ctx, scene } = this;
+    const key = this.#cacheKey();
+    if (key !== this.drawnKey) {
+      this.drawnKey = key;
+      background.width = canvas.width;
+      background.height = canvas.height;
+      this.#paintBackground(/** @type {CanvasRenderingContext2D} */ (background.getContext("2d")));
     }
-    pen.setTransform(1, 0, 0, 1, 0, 0);
-    pen.drawImage(still, 0, 0);
-    pen.setTransform(this.scale, 0, 0, this.scale, 0, 0);
+    ctx.setTransform(1, 0, 0, 1, 0, 0);
+    ctx.drawImage(background, 0, 0);
+    ctx.setTransform(this.scale, 0, 0, this.scale, 0, 0);
     this.#paintNames();
-    pen.save();
-    pen.translate(GUTTER, 0);
-    pen.beginPath();
-    pen.rect(0, 0, scene.window.width, canvas.height);
-    pen.clip();
+    ctx.save();
+    ctx.translate(GUTTER, 0);
+    ctx.beginPath();
+    ctx.rect(0, 0, scene.window.width, canvas.height);
+    ctx.clip();
     this.#paintCursor();
     this.#paintMarks();
-    pen.restore();
+    ctx.restore();
   }
 
-  /** @param {CanvasRenderingContext2D} pen */
-  #paintStill(pen) {
+  /** @param {CanvasRenderingContext2D} ctx */
+  #paintBackground(ctx) {
     const { scene } = this;
     const { window, theme, recording } = scene;
-    pen.setTransform(this.scale, 0, 0, this.scale, 0, 0);
-    pen.fillStyle = theme.paper;
-    pen.fillRect(0, 0, this.canvas.width, this.canvas.height);
-    pen.save();
-    pen.translate(GUTTER, 0);
-    pen.beginPath();
-    pen.rect(0, 0, window.width, this.canvas.height);
-    pen.clip();
+    ctx.setTransform(this.scale, 0, 0, this.scale, 0, 0);
+    ctx.fillStyle = theme.paper;
+    ctx.fillRect(0, 0, this.canvas.width, this.canvas.height);
+    ctx.save();
+    ctx.translate(GUTTER, 0);
+    ctx.beginPath();
+    ctx.rect(0, 0, window.width, this.canvas.height);
+    ctx.clip();
     scene.labels = new Labels(window.width);
     this.#layOutBadges();
-    this.#paintAxis(pen);
+    this.#paintAxis(ctx);
     for (const lane of scene.lanes) {
-      paintTroubles(pen, scene, lane);
+      paintFaults(ctx, scene, lane);
     }
-    this.#paintFailure(pen);
-    const crowds = paintMessages(pen, scene, this.index);
+    this.#paintFailure(ctx);
+    const bursts = paintMessages(ctx, scene, this.index);
     for (const lane of scene.lanes) {
-      paintRoles(pen, scene, lane);
-      paintWrites(pen, scene, lane);
+      paintRoles(ctx, scene, lane);
+      paintWrites(ctx, scene, lane);
     }
     const explained = scene.marks.flatMap((mark) => {
       const received = recording.received[recording.run.records.step[mark.record]];
       return mark.node > 0 && received >= 0 ? [received] : [];
     });
-    paintChosen(pen, scene, explained, 1.75);
-    this.#paintLateVotes(pen);
+    paintChosen(ctx, scene, explained, 1.75);
+    this.#paintLateVotes(ctx);
     for (const lane of scene.lanes) {
-      paintLogs(pen, scene, lane);
-      paintChanges(pen, scene, lane);
-      nameTroubles(pen, scene, lane);
+      paintLogs(ctx, scene, lane);
+      paintChanges(ctx, scene, lane);
+      nameFaults(ctx, scene, lane);
     }
-    this.#paintEvents(pen);
-    crowds.forEach((crowd) => nameCrowd(pen, scene, crowd));
+    this.#paintEvents(ctx);
+    bursts.forEach((burst) => nameBurst(ctx, scene, burst));
     if (this.requests.operations.count > 0) {
-      paintClients(pen, scene, this.requests, this.clientsTop, CLIENTS);
+      paintClients(ctx, scene, this.requests, this.clientsTop, CLIENTS);
     }
-    pen.restore();
-    pen.save();
-    pen.translate(GUTTER, this.overviewTop);
-    paintOverview(pen, scene, this.requests, OVERVIEW);
-    pen.restore();
+    ctx.restore();
+    ctx.save();
+    ctx.translate(GUTTER, this.overviewTop);
+    paintOverview(ctx, scene, this.requests, OVERVIEW);
+    ctx.restore();
   }
 
   #paintNames() {
-    const { pen, scene } = this;
+    const { ctx, scene } = this;
     const { recording, theme, record } = scene;
     const { records, names } = recording.run;
     for (const lane of scene.lanes) {
       const state = recording.stateAt(lane.node, record);
       const isUp = state >= 0 && recording.up[state] === 1;
-      pen.fillStyle = theme.ink;
-      pen.font = "600 15px system-ui, sans-serif";
-      pen.fillText(`${lane.node}`, 8, lane.bar + 5);
+      ctx.fillStyle = theme.ink;
+      ctx.font = "600 15px system-ui, sans-serif";
+      ctx.fillText(`${lane.node}`, 8, lane.bar + 5);
       if (lane.wide) {
         /* There is room for 12 characters. */
         const role = isUp
           ? names.role[records.role[state]].replace("pre-candidate", "asks first")
           : "down";
-        pen.font = "10px system-ui, sans-serif";
-        pen.fillStyle = theme.muted;
+        ctx.font = "10px system-ui, sans-serif";
+        ctx.fillStyle = theme.muted;
         const shows = !recording.run.hidesRoles;
-        pen.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
-        pen.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
+        ctx.fillText(isUp && !shows ? "up" : role, 8, lane.bar + 20);
+        ctx.fillText(shows && state >= 0 ? `term ${records.term[state]}` : "", 8, lane.bar + 32);
       }
     }
-    pen.font = "10px system-ui, sans-serif";
-    pen.fillStyle = theme.muted;
+    ctx.font = "10px system-ui, sans-serif";
+    ctx.fillStyle = theme.muted;
     if (this.requests.operations.count > 0) {
-      pen.fillText("clients", 8, this.clientsTop + 14);
+      ctx.fillText("clients", 8, this.clientsTop + 14);
     }
-    pen.fillText("whole run", 8, this.overviewTop + 14);
+    ctx.fillText("whole run", 8, this.overviewTop + 14);
   }
 
-  /** @param {CanvasRenderingContext2D} pen */
-  #paintAxis(pen) {
+  /** @param {CanvasRenderingContext2D} ctx */
+  #paintAxis(ctx) {
     const { scene } = this;
     const { window, theme } = scene;
-    pen.font = FONT;
+    ctx.font = FONT;
     for (const { x, time_us } of ticksOf(window, 84)) {
-      pen.fillStyle = theme.line;
-      pen.fillRect(Math.round(x), 4, 1, this.lanesEnd - 4);
-      scene.labels.write(pen, secondsOf(time_us), [[x + 3, 13]], theme.muted);
+      ctx.fillStyle = theme.line;
+      ctx.fillRect(Math.round(x), 4, 1, this.lanesEnd - 4);
+      scene.labels.write(ctx, secondsOf(time_us), [[x + 3, 13]], theme.muted);
     }
   }
 
   /**
    * Draws where the run went wrong.
    *
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    */
-  #paintFailure(pen) {
+  #paintFailure(ctx) {
     const { scene } = this;
     const { violation } = scene.explanation;
     if (violation) {
       const x = scene.window.x(violation.time_us);
-      pen.fillStyle = scene.theme.wrong;
-      pen.globalAlpha = 0.12;
-      pen.fillRect(x - 6, AXIS - 8, 12, this.lanesEnd - AXIS + 8);
-      pen.globalAlpha = 1;
-      pen.fillRect(x - 1, AXIS - 8, 2, this.lanesEnd - AXIS + 8);
+      ctx.fillStyle = scene.theme.wrong;
+      ctx.globalAlpha = 0.12;
+      ctx.fillRect(x - 6, AXIS - 8, 12, this.lanesEnd - AXIS + 8);
+      ctx.globalAlpha = 1;
+      ctx.fillRect(x - 1, AXIS - 8, 2, this.lanesEnd - AXIS + 8);
     }
   }
 
   /** Draws the chosen step, and what led there. */
   #paintCursor() {
-    const { pen, scene } = this;
+    const { ctx, scene } = this;
     const { records } = scene.recording.run;
     const x = scene.window.x(records.time_us[scene.record]);
     const lane = scene.laneOf[records.node[scene.record]];
-    paintChosen(pen, scene, messagesOf(scene, scene.record), 3);
-    pen.fillStyle = scene.theme.ink;
-    pen.fillRect(x - 0.5, AXIS - 8, 1.5, this.lanesEnd - AXIS + 8);
+    paintChosen(ctx, scene, messagesOf(scene, scene.record), 3);
+    ctx.fillStyle = scene.theme.ink;
+    ctx.fillRect(x - 0.5, AXIS - 8, 1.5, this.lanesEnd - AXIS + 8);
     if (lane !== undefined) {
-      pen.strokeStyle = scene.theme.ink;
-      pen.lineWidth = 2;
-      pen.beginPath();
-      pen.arc(x, lane.bar, 10.5, 0, 2 * Math.PI);
-      pen.stroke();
+      ctx.strokeStyle = scene.theme.ink;
+      ctx.lineWidth = 2;
+      ctx.beginPath();
+      ctx.arc(x, lane.bar, 10.5, 0, 2 * Math.PI);
+      ctx.stroke();
     }
   }
 
@@ -261,53 +261,53 @@ export class Diagram {
   }
 
   #paintMarks() {
-    const { pen, scene } = this;
-    pen.font = "600 10px system-ui, sans-serif";
-    pen.textAlign = "center";
+    const { ctx, scene } = this;
+    ctx.font = "600 10px system-ui, sans-serif";
+    ctx.textAlign = "center";
     for (const { mark, x, y } of this.badges) {
-      pen.fillStyle = mark.violates ? scene.theme.wrong : scene.theme.ink;
-      pen.beginPath();
-      pen.arc(x, y, BAR / 2, 0, 2 * Math.PI);
-      pen.fill();
-      pen.fillStyle = scene.theme.paper;
-      pen.fillText(`${mark.number}`, x, y + 3.5);
+      ctx.fillStyle = mark.violates ? scene.theme.wrong : scene.theme.ink;
+      ctx.beginPath();
+      ctx.arc(x, y, BAR / 2, 0, 2 * Math.PI);
+      ctx.fill();
+      ctx.fillStyle = scene.theme.paper;
+      ctx.fillText(`${mark.number}`, x, y + 3.5);
     }
-    pen.textAlign = "left";
+    ctx.textAlign = "left";
   }
 
   /**
    * Draws the faults and other events above the lanes.
    *
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    */
-  #paintEvents(pen) {
+  #paintEvents(ctx) {
     const { recording, labels, theme, evidence } = this.scene;
-    pen.font = FONT;
+    ctx.font = FONT;
     for (const { mark, x, y } of this.badges.filter((badge) => badge.mark.node === 0)) {
       const step = evidence?.steps[mark.number - 1];
       const text = step === undefined ? mark.text : captionOf(recording, step).join("");
-      labels.write(pen, text, [[x + 11, y + 4]], theme.ink, theme.paper);
+      labels.write(ctx, text, [[x + 11, y + 4]], theme.ink, theme.paper);
     }
   }
 
   /**
    * Draws the votes of an older term that a leader counted.
    *
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    */
-  #paintLateVotes(pen) {
+  #paintLateVotes(ctx) {
     const { scene } = this;
     const { messages } = scene.recording.run;
-    pen.font = FONT;
+    ctx.font = FONT;
     for (const vote of scene.evidence?.cause ? lateVotesOf(scene.evidence.cause.step) : []) {
       const message = messages.end_us.findIndex((end_us, i) =>
         end_us === vote.arrived_us && messages.from[i] === vote.from && messages.to[i] === vote.to);
       const line = message < 0 ? null : lineOf(scene, message);
       if (line !== null) {
-        paintChosen(pen, scene, [message], 3, true);
+        paintChosen(ctx, scene, [message], 3, true);
         /** @type {[number, number]} */
         const middle = [(line.x0 + line.x1) / 2 + 8, (line.y0 + line.y1) / 2];
-        scene.labels.write(pen, `vote of old term ${vote.term}`, [middle], scene.theme.wrong,
+        scene.labels.write(ctx, `vote of old term ${vote.term}`, [middle], scene.theme.wrong,
           scene.theme.paper);
       }
     }

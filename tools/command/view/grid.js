@@ -28,7 +28,7 @@ const [NAME, END] = [128, 60];
  * @param {Members} members
  * @param {number} node
  */
-export function standingOf({ voters, old_voters: old, learners, witnesses }, node) {
+export function membershipOf({ voters, old_voters: old, learners, witnesses }, node) {
   const [isNew, isOld] = [voters.includes(node), old.includes(node)];
   if (!isNew && !isOld) {
     return learners.includes(node) ? "learner" : "non-member";
@@ -67,7 +67,7 @@ function boxOf(recording, { state }, entry, used) {
   const box = tint(make("span.entry", `${term[entry]}`), term[entry]);
   const looks = [
     index[entry] <= state.commit ? "committed" : "open",
-    ...(recording.holds(state.disk, entry) ? [] : ["volatile"]),
+    ...(recording.contains(state.disk, entry) ? [] : ["volatile"]),
     ...(kind[entry] === recording.CONFIGURATION ? ["members"] : []),
   ];
   looks.forEach((look) => used.add(look));
@@ -102,7 +102,7 @@ function nameOf({ state, name, blamed }, members) {
     "div.name",
     nodeChip(state.node, blamed ? "blamed" : "plain"),
     make("span", make(state.role === "leader" ? "b" : "span", role),
-      make("small", standingOf(members, state.node))),
+      make("small", membershipOf(members, state.node))),
   );
 }
 

@@ -37,27 +37,27 @@ export class Labels {
   }
 
   /**
-   * Writes one line in the pen's font, at the first of these positions that has room.
+   * Writes one line in the current font, at the first of these positions that has room.
    *
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    * @param {string} text
    * @param {[number, number][]} candidates where its baseline begins
    * @param {string} colour
    * @param {string} [halo] keeps it readable where lines cross it
    */
-  write(pen, text, candidates, colour, halo) {
-    const { width } = pen.measureText(text);
+  write(ctx, text, candidates, colour, halo) {
+    const { width } = ctx.measureText(text);
     const box = this.take(...candidates.map(([x, y]) => ({ x, y: y - 10, width, height: 13 })));
     if (box === undefined) {
       return;
     }
     if (halo !== undefined) {
-      pen.lineJoin = "round";
-      pen.lineWidth = 3.5;
-      pen.strokeStyle = halo;
-      pen.strokeText(text, box.x, box.y + 10);
+      ctx.lineJoin = "round";
+      ctx.lineWidth = 3.5;
+      ctx.strokeStyle = halo;
+      ctx.strokeText(text, box.x, box.y + 10);
     }
-    pen.fillStyle = colour;
-    pen.fillText(text, box.x, box.y + 10);
+    ctx.fillStyle = colour;
+    ctx.fillText(text, box.x, box.y + 10);
   }
 }

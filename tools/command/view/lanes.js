@@ -1,4 +1,4 @@
-/** The lanes: roles and terms, troubles, writes, and what nodes did, as text. */
+/** The lanes: roles and terms, faults, writes, and what nodes did, as text. */
 
 import { BAR, HIGH_LANE } from "view/scene";
 import { lastUpTo } from "view/recording";
@@ -23,53 +23,53 @@ const MANY = [
 ];
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintTroubles(pen, scene, lane) {
+export function paintFaults(ctx, scene, lane) {
   const { window, theme } = scene;
-  for (const trouble of scene.troubles[lane.node]) {
-    const from = Math.max(window.x(trouble.from_us), -4);
-    const to = Math.min(window.x(trouble.to_us), window.width + 4);
+  for (const fault of scene.faults[lane.node]) {
+    const from = Math.max(window.x(fault.from_us), -4);
+    const to = Math.min(window.x(fault.to_us), window.width + 4);
     if (to < 0 || from > window.width) {
       continue;
     }
     const width = Math.max(to - from, 1);
-    const isDown = trouble.kind === "down";
-    const top = trouble.severe ? lane.top + 2 : lane.top + lane.height - 5;
+    const isDown = fault.kind === "down";
+    const top = fault.severe ? lane.top + 2 : lane.top + lane.height - 5;
     const height = lane.top + lane.height - 2 - top;
-    pen.fillStyle = theme.shade;
-    pen.fillRect(from, top, width, height);
-    pen.fillStyle = stripes(pen, theme.line, isDown || !trouble.severe ? 6 : 12, 1);
-    pen.fillRect(from, top, width, height);
+    ctx.fillStyle = theme.shade;
+    ctx.fillRect(from, top, width, height);
+    ctx.fillStyle = stripes(ctx, theme.line, isDown || !fault.severe ? 6 : 12, 1);
+    ctx.fillRect(from, top, width, height);
   }
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function nameTroubles(pen, { window, theme, troubles, labels }, lane) {
-  pen.font = FONT;
-  for (const { from_us, to_us, kind, text } of troubles[lane.node]) {
+export function nameFaults(ctx, { window, theme, faults, labels }, lane) {
+  ctx.font = FONT;
+  for (const { from_us, to_us, kind, text } of faults[lane.node]) {
     const x = Math.max(window.x(from_us), 0) + 6;
     const y = lane.wide ? lane.top + lane.height - 9 : lane.bar + 4;
-    if (pen.measureText(text).width + 10 < window.x(to_us) - x && (lane.wide || kind === "down")) {
-      labels.write(pen, text, [[x, y]], theme.muted);
+    if (ctx.measureText(text).width + 10 < window.x(to_us) - x && (lane.wide || kind === "down")) {
+      labels.write(ctx, text, [[x, y]], theme.muted);
     }
   }
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintRoles(pen, scene, lane) {
+export function paintRoles(ctx, scene, lane) {
   const { window, theme } = scene;
-  pen.font = `600 ${FONT}`;
+  ctx.font = `600 ${FONT}`;
   let drawn = -1;
   for (const span of scene.roleSpans[lane.node]) {
     const from = Math.max(window.x(span.from_us), -2);
@@ -85,18 +85,18 @@ export function paintRoles(pen, scene, lane) {
     const [fill, ink] = colourOf(span.term);
     const top = lane.bar - height / 2;
     const width = Math.max(to - from, 1);
-    pen.fillStyle = fill;
-    pen.globalAlpha = span.role === "follower" ? 0.55 : 1;
-    pen.fillRect(from, top, width, height);
-    pen.globalAlpha = 1;
+    ctx.fillStyle = fill;
+    ctx.globalAlpha = span.role === "follower" ? 0.55 : 1;
+    ctx.fillRect(from, top, width, height);
+    ctx.globalAlpha = 1;
     const seeks = span.role !== "leader" && span.role !== "follower";
     if (seeks) {
-      pen.fillStyle = stripes(pen, theme.paper, 6, 2);
-      pen.fillRect(from, top, width, height);
+      ctx.fillStyle = stripes(ctx, theme.paper, 6, 2);
+      ctx.fillRect(from, top, width, height);
     }
     const text = span.role === "leader" ? `leader, term ${span.term}` : "";
-    if (text !== "" && pen.measureText(text).width + 16 < to - Math.max(from, 0)) {
-      scene.labels.write(pen, text, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
+    if (text !== "" && ctx.measureText(text).width + 16 < to - Math.max(from, 0)) {
+      scene.labels.write(ctx, text, [[Math.max(from, 0) + 12, lane.bar + 4]], ink);
     }
   }
 }
@@ -104,11 +104,11 @@ export function paintRoles(pen, scene, lane) {
 /**
  * Draws a thin line under the bar where the disk has not caught up.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintWrites(pen, scene, lane) {
+export function paintWrites(ctx, scene, lane) {
   const writes = scene.writes[lane.node];
   const { window, theme } = scene;
   if (writes === null || !lane.wide) {
@@ -116,13 +116,13 @@ export function paintWrites(pen, scene, lane) {
   }
   const first = Math.max(lastUpTo(writes.from, window.from_us), 0);
   const last = lastUpTo(writes.from, window.to_us);
-  pen.fillStyle = theme.muted;
+  ctx.fillStyle = theme.muted;
   let drawn = -Infinity;
   for (let i = first; i <= last; i++) {
     const from = Math.max(window.x(writes.from[i]), drawn);
     const to = window.x(writes.to[i]);
     if (to - drawn >= 0.5) {
-      pen.fillRect(from, lane.bar + BAR / 2 + 2, Math.max(to - from, 1), 2);
+      ctx.fillRect(from, lane.bar + BAR / 2 + 2, Math.max(to - from, 1), 2);
       drawn = Math.max(to, from + 1);
     }
   }
@@ -151,11 +151,11 @@ function inSight(scene, node) {
 /**
  * Draws what the node did, above its bar: the explained steps first, then what matters.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintChanges(pen, scene, lane) {
+export function paintChanges(ctx, scene, lane) {
   const { recording, window, theme } = scene;
   if (!lane.wide) {
     return;
@@ -164,13 +164,13 @@ export function paintChanges(pen, scene, lane) {
   const { records } = recording.nodes[lane.node];
   const [first, last] = inSight(scene, lane.node);
   const ys = (lane.height < HIGH_LANE ? [0] : [0, 14]).map((up) => lane.bar - BAR / 2 - 6 - up);
-  pen.font = FONT;
+  ctx.font = FONT;
   /** @param {number} record @param {string} text @param {string} colour */
   const label = (record, text, colour) => {
     const at = window.x(time_us[record]) + 4;
     if (text !== "" && at < window.width) {
-      const x = Math.min(at, window.width - pen.measureText(text).width - 4);
-      scene.labels.write(pen, text, ys.map((y) => [x, y]), colour, theme.paper);
+      const x = Math.min(at, window.width - ctx.measureText(text).width - 4);
+      scene.labels.write(ctx, text, ys.map((y) => [x, y]), colour, theme.paper);
     }
   };
   const marks = scene.marks.filter((mark) => mark.node === lane.node).reverse();

@@ -31,63 +31,63 @@ function entriesAt(scene, record) {
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number} record
  * @param {number} x
  * @param {number} y of the boxes
  */
-function paintLog(pen, scene, record, x, y) {
+function paintLog(ctx, scene, record, x, y) {
   const { recording, theme } = scene;
   const { log, disk, commit, role } = recording.run.records;
   const { index, term } = recording.run.entries;
   const entries = entriesAt(scene, record);
-  const lacks = role[record] === recording.LEADER ? recording.lacks(record) : null;
-  pen.textAlign = "center";
+  const lacks = role[record] === recording.LEADER ? recording.missingRange(record) : null;
+  ctx.textAlign = "center";
   entries.forEach((entry, i) => {
     const left = x + i * BOX;
     const [fill, ink] = colourOf(term[entry]);
     const isCommitted = index[entry] <= commit[record];
-    const isDurable = recording.holds(disk[record], entry);
-    pen.fillStyle = theme.paper;
-    pen.fillRect(left, y, BOX, BOX);
-    pen.globalAlpha = isCommitted ? 1 : 0.22;
-    pen.fillStyle = fill;
-    pen.fillRect(left + 1, y + 1, BOX - 2, BOX - 2);
-    pen.globalAlpha = 1;
-    pen.setLineDash(isDurable ? [] : [3, 2]);
-    pen.strokeStyle = fill;
-    pen.lineWidth = 1.5;
-    pen.strokeRect(left + 1.25, y + 1.25, BOX - 2.5, BOX - 2.5);
-    pen.setLineDash([]);
-    pen.font = "600 10px system-ui, sans-serif";
-    pen.fillStyle = isCommitted ? ink : theme.ink;
-    pen.fillText(`${term[entry]}`, left + BOX / 2, y + BOX - 4.5, BOX - 3);
-    pen.font = "8px system-ui, sans-serif";
-    pen.fillStyle = theme.muted;
+    const isDurable = recording.contains(disk[record], entry);
+    ctx.fillStyle = theme.paper;
+    ctx.fillRect(left, y, BOX, BOX);
+    ctx.globalAlpha = isCommitted ? 1 : 0.22;
+    ctx.fillStyle = fill;
+    ctx.fillRect(left + 1, y + 1, BOX - 2, BOX - 2);
+    ctx.globalAlpha = 1;
+    ctx.setLineDash(isDurable ? [] : [3, 2]);
+    ctx.strokeStyle = fill;
+    ctx.lineWidth = 1.5;
+    ctx.strokeRect(left + 1.25, y + 1.25, BOX - 2.5, BOX - 2.5);
+    ctx.setLineDash([]);
+    ctx.font = "600 10px system-ui, sans-serif";
+    ctx.fillStyle = isCommitted ? ink : theme.ink;
+    ctx.fillText(`${term[entry]}`, left + BOX / 2, y + BOX - 4.5, BOX - 3);
+    ctx.font = "8px system-ui, sans-serif";
+    ctx.fillStyle = theme.muted;
     if (index[entry] < 100 || i === 0 || i === entries.length - 1) {
-      pen.fillText(`${index[entry]}`, left + BOX / 2, y - 2, BOX - 1);
+      ctx.fillText(`${index[entry]}`, left + BOX / 2, y - 2, BOX - 1);
     }
   });
   if (lacks !== null) {
     const last = index[log[record]];
     const column = Math.max(entries.length - (last - lacks[0] + 1), 0);
-    pen.strokeStyle = theme.wrong;
-    pen.lineWidth = 2.5;
-    pen.strokeRect(x + column * BOX, y - 0.5, BOX, BOX + 1);
+    ctx.strokeStyle = theme.wrong;
+    ctx.lineWidth = 2.5;
+    ctx.strokeRect(x + column * BOX, y - 0.5, BOX, BOX + 1);
   }
-  pen.textAlign = "left";
+  ctx.textAlign = "left";
 }
 
 /**
  * Draws the log each time that it changed, as far as there is room: at the failure first,
  * then at the explained steps, then from the right.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Lane} lane
  */
-export function paintLogs(pen, scene, lane) {
+export function paintLogs(ctx, scene, lane) {
   const { recording, window, marks, failed } = scene;
   const { time_us } = recording.run.records;
   const { changes } = recording.nodes[lane.node];
@@ -96,7 +96,7 @@ export function paintLogs(pen, scene, lane) {
   const paintIfFree = (x, record, gap) => {
     const width = Math.max(entriesAt(scene, record).length, 1) * BOX;
     if (scene.labels.take({ x: x - gap, y: y - 11, width: width + 2 * gap, height: BOX + 11 })) {
-      paintLog(pen, scene, record, x, y);
+      paintLog(ctx, scene, record, x, y);
     }
   };
   if (!lane.wide) {

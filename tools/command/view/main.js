@@ -6,7 +6,7 @@ import { Diagram } from "view/diagram";
 import { get, make } from "view/dom";
 import { findText } from "view/find";
 import { buildHelp, listen } from "view/keys";
-import { axisOf, marksOf, omissionOf, recordOf, sentenceOf, showHeadline, frameNarrative } from "view/summary";
+import { axisOf, marksOf, omissionOf, recordOf, headlineOf, showHeadline, frameNarrative } from "view/summary";
 import { buildNarrative, markRepeated, markNarrative, showLogs, showStep } from "view/panels";
 import { Recording } from "view/recording";
 import { follow } from "view/pointer";
@@ -31,8 +31,8 @@ export class Page {
     this.scene = new Scene(recording, this.window, marks, data);
     const canvas = /** @type {HTMLCanvasElement} */ (get("diagram"));
     this.diagram = new Diagram(canvas, this.scene);
-    this.left = new AbortController();
-    const { good, text } = sentenceOf(data.explanation, data.evidence);
+    this.listeners = new AbortController();
+    const { good, text } = headlineOf(data.explanation, data.evidence);
     this.headline = { text, look: good ? "good" : "wrong" };
     /** Whether the timeline has been given its first view. */
     this.isFramed = false;
@@ -42,7 +42,7 @@ export class Page {
 
   /** Releases the page's parts for another run. */
   leave() {
-    this.left.abort();
+    this.listeners.abort();
   }
 
   /** @param {boolean} [showsEnd] false: its end is not to be given away */
@@ -64,7 +64,7 @@ export class Page {
     this.buildFilter();
     scene.record = this.recordOfAddress() ?? this.firstRecord();
     this.showView(!get("view").hidden && this.recordOfAddress() === null ? "cause" : "timeline");
-    const { signal } = this.left;
+    const { signal } = this.listeners;
     const resized = new ResizeObserver(() => this.layOut());
     resized.observe(get("picture"));
     resized.observe(get("width"));

@@ -4,7 +4,7 @@
  * overtaken by a later one is dashed.
  */
 
-import { crowdsOf, paintCrowd } from "view/bursts";
+import { burstsOf, paintBurst } from "view/bursts";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -113,38 +113,38 @@ export function lineOf(scene, message) {
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {number} x
  * @param {number} y
  */
-function cross(pen, x, y) {
-  pen.moveTo(x - 3, y - 3);
-  pen.lineTo(x + 3, y + 3);
-  pen.moveTo(x - 3, y + 3);
-  pen.lineTo(x + 3, y - 3);
+function cross(ctx, x, y) {
+  ctx.moveTo(x - 3, y - 3);
+  ctx.lineTo(x + 3, y + 3);
+  ctx.moveTo(x - 3, y + 3);
+  ctx.lineTo(x + 3, y - 3);
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {{x0: number, y0: number, x1: number, y1: number}} line
  * @param {number} size
  */
-function arrow(pen, { x0, y0, x1, y1 }, size) {
+function arrow(ctx, { x0, y0, x1, y1 }, size) {
   const angle = Math.atan2(y1 - y0, x1 - x0);
-  pen.moveTo(x1 - size * Math.cos(angle - 0.4), y1 - size * Math.sin(angle - 0.4));
-  pen.lineTo(x1, y1);
-  pen.lineTo(x1 - size * Math.cos(angle + 0.4), y1 - size * Math.sin(angle + 0.4));
+  ctx.moveTo(x1 - size * Math.cos(angle - 0.4), y1 - size * Math.sin(angle - 0.4));
+  ctx.lineTo(x1, y1);
+  ctx.lineTo(x1 - size * Math.cos(angle + 0.4), y1 - size * Math.sin(angle + 0.4));
 }
 
 /**
- * Returns the crowds that it has drawn. Votes form their own, so that an election is not
+ * Returns the bursts that it has drawn. Votes form their own, so that an election is not
  * lost among other messages.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {MessageIndex} index
  */
-export function paintMessages(pen, scene, index) {
+export function paintMessages(ctx, scene, index) {
   const { window, recording, theme } = scene;
   const { messages, names, nodes } = recording.run;
   /** @type {number[]} */
@@ -157,14 +157,14 @@ export function paintMessages(pen, scene, index) {
       shown.push(message);
     }
   });
-  const crowds = [true, false].flatMap((areVotes) =>
-    crowdsOf(scene, shown.filter((message) => (index.style[message] === VOTE) === areVotes)));
-  const isCrowded = new Uint8Array(messages.count);
-  for (const crowd of crowds) {
-    paintCrowd(pen, scene, crowd);
-    crowd.messages.forEach((message) => (isCrowded[message] = 1));
+  const bursts = [true, false].flatMap((areVotes) =>
+    burstsOf(scene, shown.filter((message) => (index.style[message] === VOTE) === areVotes)));
+  const isInBurst = new Uint8Array(messages.count);
+  for (const burst of bursts) {
+    paintBurst(ctx, scene, burst);
+    burst.messages.forEach((message) => (isInBurst[message] = 1));
   }
-  const seen = shown.filter((message) => !isCrowded[message] || messages.arrived[message] === 0);
+  const seen = shown.filter((message) => !isInBurst[message] || messages.arrived[message] === 0);
   const routine = seen.filter((message) => STYLES[index.style[message]].routine).length;
   /** @type {Set<number>} */
   const drawn = new Set();
@@ -203,48 +203,48 @@ export function paintMessages(pen, scene, index) {
       arrow(/** @type {any} */ (path), line, 6);
     }
   }
-  pen.strokeStyle = theme.ink;
+  ctx.strokeStyle = theme.ink;
   paths.forEach(({ plain, dashed }, style) => {
-    pen.globalAlpha = STYLES[style].alpha * (style === VOTE ? 1 : weight);
-    pen.lineWidth = STYLES[style].width;
-    pen.stroke(plain);
-    pen.setLineDash([6, 3]);
-    pen.stroke(dashed);
-    pen.setLineDash([]);
+    ctx.globalAlpha = STYLES[style].alpha * (style === VOTE ? 1 : weight);
+    ctx.lineWidth = STYLES[style].width;
+    ctx.stroke(plain);
+    ctx.setLineDash([6, 3]);
+    ctx.stroke(dashed);
+    ctx.setLineDash([]);
   });
-  pen.globalAlpha = 0.8;
-  pen.lineWidth = 1.2;
-  pen.strokeStyle = theme.wrong;
-  pen.stroke(lostOnes);
-  pen.globalAlpha = weight;
-  paintRepeats(pen, scene, drawn);
-  pen.globalAlpha = 1;
-  return crowds;
+  ctx.globalAlpha = 0.8;
+  ctx.lineWidth = 1.2;
+  ctx.strokeStyle = theme.wrong;
+  ctx.stroke(lostOnes);
+  ctx.globalAlpha = weight;
+  paintRepeats(ctx, scene, drawn);
+  ctx.globalAlpha = 1;
+  return bursts;
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {Set<number>} drawn Only these messages get their twins, besides earlier ones.
  */
-function paintRepeats(pen, scene, drawn) {
+function paintRepeats(ctx, scene, drawn) {
   const { window, recording, theme } = scene;
   const { repeats, messages, records } = recording.run;
-  pen.strokeStyle = theme.ink;
-  pen.setLineDash([1, 3]);
-  pen.beginPath();
+  ctx.strokeStyle = theme.ink;
+  ctx.setLineDash([1, 3]);
+  ctx.beginPath();
   for (let i = 0; i < repeats.count; i++) {
     const time_us = records.time_us[recording.stepRecords[repeats.step[i]]];
     const message = repeats.message[i];
     const isEarlier = messages.end_us[message] < window.from_us;
     const line = drawn.has(message) || isEarlier ? lineOf(scene, message) : null;
     if (line !== null && time_us >= window.from_us) {
-      pen.moveTo(line.x0, line.y0);
-      pen.lineTo(window.x(time_us), line.y1);
+      ctx.moveTo(line.x0, line.y0);
+      ctx.lineTo(window.x(time_us), line.y1);
     }
   }
-  pen.stroke();
-  pen.setLineDash([]);
+  ctx.stroke();
+  ctx.setLineDash([]);
 }
 
 /**
@@ -281,13 +281,13 @@ export function messagesOf(scene, record) {
 /**
  * Draws messages that matter now, in the colour of their term.
  *
- * @param {CanvasRenderingContext2D} pen
+ * @param {CanvasRenderingContext2D} ctx
  * @param {Scene} scene
  * @param {number[]} chosen
  * @param {number} width
  * @param {boolean} [areWrong]
  */
-export function paintChosen(pen, scene, chosen, width, areWrong = false) {
+export function paintChosen(ctx, scene, chosen, width, areWrong = false) {
   for (const message of chosen) {
     const line = lineOf(scene, message);
     const isUnderWay = scene.recording.run.messages.end_us[message] === 0;
@@ -295,16 +295,16 @@ export function paintChosen(pen, scene, chosen, width, areWrong = false) {
       continue;
     }
     const colour = colourOf(scene.recording.run.messages.term[message])[0];
-    pen.strokeStyle = line.lost || areWrong ? scene.theme.wrong : colour;
-    pen.lineWidth = width;
-    pen.beginPath();
-    pen.moveTo(line.x0, line.y0);
-    pen.lineTo(line.x1, line.y1);
+    ctx.strokeStyle = line.lost || areWrong ? scene.theme.wrong : colour;
+    ctx.lineWidth = width;
+    ctx.beginPath();
+    ctx.moveTo(line.x0, line.y0);
+    ctx.lineTo(line.x1, line.y1);
     if (line.lost) {
-      cross(pen, line.x1, line.y1);
+      cross(ctx, line.x1, line.y1);
     } else {
-      arrow(pen, line, 8);
+      arrow(ctx, line, 8);
     }
-    pen.stroke();
+    ctx.stroke();
   }
 }

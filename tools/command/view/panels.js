@@ -7,7 +7,7 @@ import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
 import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
-import { troublesIn } from "view/spans";
+import { faultsIn } from "view/spans";
 import { changesOf, describeOutcome, describeInput, describeMessage } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -65,9 +65,9 @@ export function showLogs(scene) {
     .map((_, node) => (node === 0 ? -1 : recording.stateAt(node, record)))
     .flatMap((at) => (at < 0 ? [] : [recording.state(at)]));
   const rows = states.map((state) => {
-    const troubles = conditions === null ? [] : troublesIn(conditions, state.node, recording.run.nodes);
+    const faults = conditions === null ? [] : faultsIn(conditions, state.node, recording.run.nodes);
     const parts = [
-      ...troubles.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
+      ...faults.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
       state.vote > 0 ? `vote ${state.vote}` : "no vote",
       `committed ${state.commit}`,
       `applied ${state.applied}`,

@@ -219,7 +219,7 @@ export class Recording {
    * @param {number} log
    * @param {number} entry
    */
-  holds(log, entry) {
+  contains(log, entry) {
     return entry === 0 || this.entryAt(log, this.run.entries.index[entry]) === entry;
   }
 
@@ -229,7 +229,7 @@ export class Recording {
    * @param {number} one
    * @param {number} other
    */
-  shared(one, other) {
+  commonLength(one, other) {
     const { index, parent } = this.run.entries;
     while (one !== other) {
       [one, other] = index[one] < index[other] ? [one, parent[other]] : [parent[one], other];
@@ -259,7 +259,7 @@ export class Recording {
    * @param {number} record of the leader
    * @returns {[number, number] | null}
    */
-  lacks(record) {
+  missingRange(record) {
     const { entries, records } = this.run;
     const log = records.log[record];
     let last = lastUpTo(this.committedIn, record);

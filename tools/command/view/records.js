@@ -169,7 +169,7 @@ const LARGE = new Set([
  * @param {Record<string, number[]>} columns
  * @returns {any}
  */
-export function sumUp(columns) {
+export function decodeDeltas(columns) {
   /** @type {Record<string, any>} */
   const table = { count: 0 };
   for (const [name, differences] of Object.entries(columns)) {
@@ -200,11 +200,11 @@ export function readRun(data) {
     hidesRoles: isOpaque,
     hidesLogs: isOpaque,
     hidesMessages: isOpaque,
-    records: sumUp(data.records),
-    messages: sumUp(data.messages),
-    repeats: sumUp(data.repeats),
-    entries: sumUp(data.entries),
-    operations: sumUp(data.operations),
+    records: decodeDeltas(data.records),
+    messages: decodeDeltas(data.messages),
+    repeats: decodeDeltas(data.repeats),
+    entries: decodeDeltas(data.entries),
+    operations: decodeDeltas(data.operations),
   };
 }
 

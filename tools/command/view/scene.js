@@ -1,7 +1,7 @@
 /** What all parts of the diagram share: the run, what is seen of it, and where. */
 
 import { Labels } from "view/labels";
-import { roleSpansOf, troublesOf, writesOf } from "view/spans";
+import { roleSpansOf, faultsOf, writesOf } from "view/spans";
 
 /** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {import("view/axis").Window} Window */
@@ -76,7 +76,7 @@ export class Scene {
 
     const nodes = Array.from({ length: recording.run.nodes }, (_, i) => i + 1);
     this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(recording, node))];
-    this.troubles = [[], ...nodes.map((node) => troublesOf(recording, node))];
+    this.faults = [[], ...nodes.map((node) => faultsOf(recording, node))];
     this.writes = [null, ...nodes.map((node) => writesOf(recording, node))];
     /** The record of the violation; -1: there is none. */
     this.failed = explanation.violation

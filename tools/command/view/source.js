@@ -12,14 +12,14 @@ import { make } from "view/dom";
  */
 
 /** @typedef {Frame & {text: string, callers?: Frame[]}} Location */
-/** @typedef {Location & {decision?: Location}} Decided */
+/** @typedef {Location & {decision?: Location}} Statement */
 /** @typedef {Location & {what: string, nodes: number[], stuck: boolean, suspect: boolean, holder?: Location}} Thread */
 
 /**
  * As in `raftsim help explain`.
  *
  * @typedef {Object} Diagnosis
- * @property {Decided & {what?: string, earlier?: Location, reply?: Decided, write?: Location, read?: Location}} [statement]
+ * @property {Statement & {what?: string, earlier?: Location, reply?: Statement, write?: Location, read?: Location}} [statement]
  * @property {Thread[]} [threads]
  * @property {{node: number, lines: string[]}[]} [printed]
  */

@@ -11,7 +11,7 @@
  */
 
 /**
- * @typedef {Object} Trouble
+ * @typedef {Object} Fault
  * @property {number} from_us
  * @property {number} to_us
  * @property {"down" | "paused" | "cut" | "disk" | "clock" | "clients"} kind
@@ -109,65 +109,65 @@ function describeCuts(blocked, node) {
  * @param {import("view/records").Conditions} conditions
  * @param {number} node
  * @param {number} nodes of the cluster
- * @returns {{kind: Trouble["kind"], text: string, severe: boolean}[]}
+ * @returns {{kind: Fault["kind"], text: string, severe: boolean}[]}
  */
-export function troublesIn(conditions, node, nodes) {
+export function faultsIn(conditions, node, nodes) {
   if (conditions.down.includes(node)) {
     return [{ kind: "down", text: "down", severe: true }];
   }
-  /** @type {{kind: Trouble["kind"], text: string, severe: boolean}[]} */
-  const troubles = [];
+  /** @type {{kind: Fault["kind"], text: string, severe: boolean}[]} */
+  const faults = [];
   if (conditions.paused.includes(node)) {
-    troubles.push({ kind: "paused", text: "paused", severe: true });
+    faults.push({ kind: "paused", text: "paused", severe: true });
   }
   const cuts = describeCuts(conditions.blocked, node);
   if (cuts !== "") {
     const lost = new Set(conditions.blocked.filter((link) => link.includes(node)).flat());
-    troubles.push({ kind: "cut", text: cuts, severe: 2 * (lost.size - 1) >= nodes });
+    faults.push({ kind: "cut", text: cuts, severe: 2 * (lost.size - 1) >= nodes });
   }
   if (conditions.hung.includes(node)) {
-    troubles.push({ kind: "disk", text: "disk hangs", severe: true });
+    faults.push({ kind: "disk", text: "disk hangs", severe: true });
   } else if (conditions.disks.includes(node)) {
-    troubles.push({ kind: "disk", text: "disk slow or failing", severe: false });
+    faults.push({ kind: "disk", text: "disk slow or failing", severe: false });
   }
   if (conditions.clocks.includes(node)) {
-    troubles.push({ kind: "clock", text: "clock runs wrong", severe: false });
+    faults.push({ kind: "clock", text: "clock runs wrong", severe: false });
   }
   if (conditions.no_clients.includes(node)) {
-    troubles.push({ kind: "clients", text: "no clients", severe: false });
+    faults.push({ kind: "clients", text: "no clients", severe: false });
   }
-  return troubles;
+  return faults;
 }
 
 /**
  * @param {Recording} recording
  * @param {number} node
- * @returns {Trouble[]}
+ * @returns {Fault[]}
  */
-export function troublesOf(recording, node) {
+export function faultsOf(recording, node) {
   const { conditions, end_us } = recording.run;
-  /** @type {Trouble[]} */
-  const troubles = [];
-  /** @type {Map<string, Trouble>} */
+  /** @type {Fault[]} */
+  const faults = [];
+  /** @type {Map<string, Fault>} */
   let open = new Map();
   for (const next of conditions) {
-    /** @type {Map<string, Trouble>} */
+    /** @type {Map<string, Fault>} */
     const now = new Map();
-    for (const found of troublesIn(next, node, recording.run.nodes)) {
+    for (const found of faultsIn(next, node, recording.run.nodes)) {
       const key = `${found.kind} ${found.text}`;
       const known = open.get(key);
-      const trouble = known ?? { from_us: next.time_us, to_us: end_us, ...found };
+      const fault = known ?? { from_us: next.time_us, to_us: end_us, ...found };
       if (known === undefined) {
-        troubles.push(trouble);
+        faults.push(fault);
       }
-      now.set(key, trouble);
+      now.set(key, fault);
     }
-    for (const [key, trouble] of open) {
+    for (const [key, fault] of open) {
       if (!now.has(key)) {
-        trouble.to_us = next.time_us;
+        fault.to_us = next.time_us;
       }
     }
     open = now;
   }
-  return troubles.filter((trouble) => trouble.to_us > trouble.from_us);
+  return faults.filter((fault) => fault.to_us > fault.from_us);
 }

@@ -65,7 +65,7 @@ export function unmetOf({ unmet = [] }) {
  * @param {import("view/evidence").Evidence} [evidence]
  * @returns {{good: boolean, text: string}}
  */
-export function sentenceOf(explanation, evidence) {
+export function headlineOf(explanation, evidence) {
   const { violation, contract, verdict, run_steps: steps, run_time_us: end_us } = explanation;
   const [first] = unmetOf(explanation);
   if (violation) {

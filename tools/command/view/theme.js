@@ -111,15 +111,15 @@ export function stripes(context, colour, gap, width) {
     const tile = document.createElement("canvas");
     tile.width = gap;
     tile.height = gap;
-    const pen = /** @type {CanvasRenderingContext2D} */ (tile.getContext("2d"));
-    pen.strokeStyle = colour;
-    pen.lineWidth = width;
-    pen.beginPath();
+    const ctx = /** @type {CanvasRenderingContext2D} */ (tile.getContext("2d"));
+    ctx.strokeStyle = colour;
+    ctx.lineWidth = width;
+    ctx.beginPath();
     for (const shift of [-gap, 0, gap]) {
-      pen.moveTo(shift - 1, gap + 1);
-      pen.lineTo(shift + gap + 1, -1);
+      ctx.moveTo(shift - 1, gap + 1);
+      ctx.lineTo(shift + gap + 1, -1);
     }
-    pen.stroke();
+    ctx.stroke();
     pattern = context.createPattern(tile, "repeat");
     patterns.set(key, pattern);
   }

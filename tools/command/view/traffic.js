@@ -7,7 +7,7 @@ import { make } from "view/dom";
 /** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
 
 /** This many can be taken in at a glance. */
-const MOST_LINKS = 8;
+const MAX_LINKS = 8;
 
 /**
  * Counts each arrival, duplicates too, as the explanation does; and each lost message.
@@ -56,7 +56,7 @@ export function trafficOf(recording, facts, from_us, until_us) {
     Math.max(a.from, a.to) - Math.max(b.from, b.to) || a.from - b.from;
   const links = linksOf(recording, from_us, until_us)
     .sort((a, b) => nearness(b) - nearness(a) || b.count - a.count);
-  const rows = links.slice(0, MOST_LINKS).sort(byPair).flatMap(({ from, to, kinds }) => [
+  const rows = links.slice(0, MAX_LINKS).sort(byPair).flatMap(({ from, to, kinds }) => [
     make("span.link", `${from} \u2192 ${to}`),
     make("span.kinds", ...[...kinds].sort(([, a], [, b]) => b - a).map(
       ([name, count]) => make("span", `${count.toLocaleString("en")} \u00d7 ${name}`),
@@ -65,7 +65,7 @@ export function trafficOf(recording, facts, from_us, until_us) {
   const isCut = recording.run.from_us > from_us || recording.run.end_us < until_us;
   const notes = [
     rows.length > 0 && recording.run.repeats.count > 0 ? "a duplicated message counts each time it arrives" : "",
-    links.length > MOST_LINKS ? `${MOST_LINKS} of ${links.length} links` : "",
+    links.length > MAX_LINKS ? `${MAX_LINKS} of ${links.length} links` : "",
     isCut ? "counted in the part of the run that this page has" : rows.length > 0 ? "" : "no messages",
   ].filter((note) => note !== "");
   return make("div.traffic", ...rows, notes.length > 0 ? make("small", notes.join("; ")) : "");

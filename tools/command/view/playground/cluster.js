@@ -4,7 +4,7 @@
  */
 
 import { draw } from "view/dom";
-import { standingOf } from "view/grid";
+import { membershipOf } from "view/grid";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/recording").Recording} Recording */
@@ -15,7 +15,7 @@ const [LARGEST, WITH_TEXT] = [54, 35];
 /** From a server to its timer, in pixels. */
 const TIMER = 7;
 
-const MOST_MESSAGES = 200;
+const MAX_MESSAGES = 200;
 
 /**
  * @typedef {Object} Frame
@@ -171,14 +171,14 @@ export class Cluster {
     const left = waits ? Math.min(Math.max((deadlines[at] - now_us) / timeout_us, 0), 1) : 0;
     const [, timer, body, ...texts] = server.children;
     const [fill, ink] = role === "down" ? ["", "currentColor"] : colourOf(term);
-    const standing = standingOf(recording.membersOf(log), node);
-    const isAside = role === "follower" && (standing === "learner" || standing === "non-member");
+    const membership = membershipOf(recording.membersOf(log), node);
+    const isAside = role === "follower" && (membership === "learner" || membership === "non-member");
     timer.setAttribute("stroke-dasharray", `${left} 1`);
     body.setAttribute("fill", fill);
     server.setAttribute("fill", ink);
     server.classList.toggle("leads", role === "leader");
     server.classList.toggle("down", role === "down");
-    texts[1].textContent = isAside ? standing : role.replace("pre-candidate", "pre-vote");
+    texts[1].textContent = isAside ? membership : role.replace("pre-candidate", "pre-vote");
     texts[2].textContent = `term ${term}`;
   }
 
@@ -196,7 +196,7 @@ export class Cluster {
       const isLost = messages.arrived[i] === 0;
       const span = Math.max((messages.end_us[i] || end_us) - messages.left_us[i], flight_us);
       const share = (now_us - messages.left_us[i]) / span;
-      if (share > 1 || dots.length >= MOST_MESSAGES || names.outcome[messages.outcome[i]] === "never_left") {
+      if (share > 1 || dots.length >= MAX_MESSAGES || names.outcome[messages.outcome[i]] === "never_left") {
         return;
       }
       const [from, to] = [this.#positionOf(messages.from[i]), this.#positionOf(messages.to[i])];

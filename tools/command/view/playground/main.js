@@ -6,7 +6,7 @@
 
 import { Simulator } from "play/simulator";
 import { add, toggle } from "play/script";
-import { CHOSEN, OWN } from "play/presets";
+import { PRESETS, OWN_CLUSTER } from "play/presets";
 import { Cluster, timeoutOf } from "play/cluster";
 import { Axis } from "view/axis";
 import { get, make } from "view/dom";
@@ -43,7 +43,7 @@ class Playground {
     this.simulator = simulator;
     this.shipped = shipped;
     /** @type {Scenario} */
-    this.scenario = OWN;
+    this.scenario = OWN_CLUSTER;
     this.now_us = 0;
     this.horizon_us = 0;
     this.isOver = false;
@@ -65,7 +65,7 @@ class Playground {
 
   start() {
     get("beside").append(get("logs"));
-    get("chosen").append(...CHOSEN.map(({ name, title, hint }) => {
+    get("chosen").append(...PRESETS.map(({ name, title, hint }) => {
       const button = make("button", make("b", title), make("small", hint));
       button.addEventListener("click", () => this.open(name));
       return button;
@@ -90,13 +90,13 @@ class Playground {
 
   /** @param {string} name of a shipped scenario; "": the cluster of your own */
   open(name) {
-    const choice = CHOSEN.find((one) => one.name === name);
+    const choice = PRESETS.find((one) => one.name === name);
     [...get("chosen").children].forEach((button, i) =>
-      button.setAttribute("aria-pressed", `${CHOSEN[i] === choice}`));
+      button.setAttribute("aria-pressed", `${PRESETS[i] === choice}`));
     /** @type {HTMLSelectElement} */ (get("scenarios")).value = choice === undefined ? name : "";
     /** @type {HTMLSelectElement} */ (get("speed")).value = `${choice?.speed ?? 0.2}`;
     this.now_us = choice?.from_us ?? 0;
-    this.edit(this.shipped[name] ?? this.simulator.pretty(OWN));
+    this.edit(this.shipped[name] ?? this.simulator.pretty(OWN_CLUSTER));
     this.play(true);
     scrollTo(0, 0);
   }

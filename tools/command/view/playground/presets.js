@@ -1,7 +1,7 @@
 /** The scenarios that the playground offers first. */
 
 /**
- * @typedef {Object} Choice
+ * @typedef {Object} Preset
  * @property {string} name   of a shipped scenario; "" is the cluster of your own
  * @property {string} title
  * @property {string} hint
@@ -9,8 +9,8 @@
  * @property {number} from_us where it begins to be shown: shortly before its first fault
  */
 
-/** @type {Choice[]} */
-export const CHOSEN = [
+/** @type {Preset[]} */
+export const PRESETS = [
   { name: "", title: "Your own cluster", hint: "five servers, no faults yet", speed: 0.05, from_us: 0 },
   { name: "leader-crash", title: "The leader crashes", hint: "a timer runs out, and wins",
     speed: 0.05, from_us: 1.9e6 },
@@ -24,7 +24,7 @@ export const CHOSEN = [
 ];
 
 /** A cluster in which nothing goes wrong by itself, with messages slow enough to see. */
-export const OWN = {
+export const OWN_CLUSTER = {
   description: "A cluster of your own.",
   nodes: 5,
   duration: "10m",

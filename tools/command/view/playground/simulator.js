@@ -1,6 +1,6 @@
 /** The simulator, as WebAssembly: simulator.c says what each function does. */
 
-import { readRun, sumUp } from "view/records";
+import { readRun, decodeDeltas } from "view/records";
 
 /**
  * @typedef {Object} Exports
@@ -109,7 +109,7 @@ export class Simulator {
   /** @returns {HashedRunData} */
   runData() {
     const data = JSON.parse(this.#take(this.exports.play_data()));
-    return { ...data, run: readRun(data.run), deadlines: sumUp(data.timers).deadline_us };
+    return { ...data, run: readRun(data.run), deadlines: decodeDeltas(data.timers).deadline_us };
   }
 
   /**
