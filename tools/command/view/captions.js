@@ -212,7 +212,7 @@ function phrasesOf(recording, step, after) {
 function ofCuts(recording, { cuts = [], until_us }) {
   const end = until_us === undefined ? "" : `, until ${(until_us / 1e6).toFixed(3)} s`;
   const cut = new Set(cuts.map((link) => `${link}`));
-  const nodes = Array.from({ length: recording.run.nodes }, (_, i) => i + 1);
+  const nodes = recording.nodeIds;
   const reached = nodes.map((from) => nodes.filter((to) => !cut.has(`${from},${to}`)));
   const sides = [...new Set(reached.map((side) => side.join(" ")))];
   if (sides.join(" ").split(" ").length === nodes.length) {

@@ -13,7 +13,7 @@ import { logGrid } from "view/grid";
 import { headlineOf, unmetOf } from "view/summary";
 import { showSequence } from "view/sequence";
 import { printedOf, statementOf, threadsOf } from "view/source";
-import { faultsIn } from "view/spans";
+import { faultNotes } from "view/spans";
 import { trafficOf } from "view/traffic";
 import { describeInput } from "view/descriptions";
 
@@ -171,11 +171,9 @@ function logsOf(scene, finding, marked, step, width) {
   const shown = [...states]
     .sort((a, b) => Number(near.includes(b.node)) - Number(near.includes(a.node)))
     .slice(0, isBrief ? new Set(near.filter(Boolean)).size : MAX_LOGS).sort((a, b) => a.node - b.node);
-  const conditions = step.node === 0 ? recording.conditionsAt(step.time_us) : null;
   const rows = shown.flatMap((state) => {
     if (state.node !== step.node) {
-      const faults = conditions === null ? [] : faultsIn(conditions, state.node, recording.run.nodes);
-      const note = faults.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])).join("; ");
+      const note = step.node === 0 ? faultNotes(recording, step.time_us, state.node).join("; ") : "";
       return [{ state, note: note || undefined }];
     }
     const { above, below } = extraLogs(scene, step, state);

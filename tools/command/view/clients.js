@@ -19,7 +19,6 @@ export class Requests {
   constructor(run) {
     const { operations, end_us } = run;
     this.operations = operations;
-    this.end_us = end_us;
     /** The row of each operation; ROWS: there was no row left. */
     this.row = new Uint8Array(operations.count);
     this.longest_us = 0;
@@ -73,9 +72,9 @@ function findSilences({ count, called_us, answered_us }) {
  */
 export function paintClients(ctx, scene, requests, top, height) {
   const { window, theme } = scene;
-  const { called_us, answered_us, count } = requests.operations;
-  const first = lastUpTo(called_us, window.from_us - requests.longest_us, count) + 1;
-  const last = lastUpTo(called_us, window.to_us, count);
+  const { called_us, answered_us } = requests.operations;
+  const first = lastUpTo(called_us, window.from_us - requests.longest_us) + 1;
+  const last = lastUpTo(called_us, window.to_us);
   const row = (height - 4) / ROWS;
   const drawn = new Float64Array(ROWS + 1).fill(-Infinity);
   for (const { from_us, to_us } of requests.silences) {

@@ -5,7 +5,7 @@
 /** These weights decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
 export const USEFUL = 2;
-export const ROUTINE = 1;
+const ROUTINE = 1;
 
 /**
  * Returns "3", "3 to 5"
@@ -154,7 +154,7 @@ export function changesOf(recording, record) {
  * @param {Recording} recording
  * @param {number} message
  */
-export function describeMessage(recording, message) {
+function describeMessage(recording, message) {
   const { messages, names } = recording.run;
   const kind = names.message[messages.kind[message]];
   if (recording.run.hidesMessages) {
@@ -188,19 +188,20 @@ const OUTCOMES = {
 };
 
 /**
- * Returns what became of a message; "" if it arrived.
+ * Returns a message, and what became of it unless it arrived.
  *
  * @param {Recording} recording
  * @param {number} message
  */
-export function describeOutcome(recording, message) {
+export function describeDelivery(recording, message) {
   const { messages, names, records } = recording.run;
   const outcome = names.outcome[messages.outcome[message]];
   const made = recording.stepRecords[messages.made[message]];
   const waits = outcome === "never_left" && !recording.nodes[messages.from[message]].changes.some(
     (record) => record > made && records.kind[record] === recording.CRASH,
   );
-  return waits ? "waited for the disk when the run ended" : OUTCOMES[outcome] ?? "";
+  const text = waits ? "waited for the disk when the run ended" : OUTCOMES[outcome];
+  return describeMessage(recording, message) + (text ? ` (${text})` : "");
 }
 
 /**

@@ -15,7 +15,8 @@ import { readTheme } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
 
-const GUTTER = 62;
+/** Pixels: the width of the names at the left, then the heights of the parts. */
+export const GUTTER = 62;
 const AXIS = 46;
 const CLIENTS = 54;
 const OVERVIEW = 46;
@@ -45,7 +46,6 @@ export class Diagram {
     this.clientsTop = 0;
     this.overviewTop = 0;
     this.scale = 1;
-    scene.theme = readTheme();
   }
 
   /** Schedules a redraw, so that several changes cause only one. */
@@ -99,7 +99,7 @@ export class Diagram {
   }
 
   paint() {
-    const { canvas, background, ctx, scene } = this;
+    const { canvas, background, ctx } = this;
     const key = this.#cacheKey();
     if (key !== this.drawnKey) {
       this.drawnKey = key;
@@ -111,14 +111,19 @@ export class Diagram {
     ctx.drawImage(background, 0, 0);
     ctx.setTransform(this.scale, 0, 0, this.scale, 0, 0);
     this.#paintNames();
-    ctx.save();
-    ctx.translate(GUTTER, 0);
-    ctx.beginPath();
-    ctx.rect(0, 0, scene.window.width, canvas.height);
-    ctx.clip();
+    this.#clipToLanes(ctx);
     this.#paintCursor();
     this.#paintMarks();
     ctx.restore();
+  }
+
+  /** @param {CanvasRenderingContext2D} ctx */
+  #clipToLanes(ctx) {
+    ctx.save();
+    ctx.translate(GUTTER, 0);
+    ctx.beginPath();
+    ctx.rect(0, 0, this.scene.window.width, this.canvas.height);
+    ctx.clip();
   }
 
   /** @param {CanvasRenderingContext2D} ctx */
@@ -128,11 +133,7 @@ export class Diagram {
     ctx.setTransform(this.scale, 0, 0, this.scale, 0, 0);
     ctx.fillStyle = theme.paper;
     ctx.fillRect(0, 0, this.canvas.width, this.canvas.height);
-    ctx.save();
-    ctx.translate(GUTTER, 0);
-    ctx.beginPath();
-    ctx.rect(0, 0, window.width, this.canvas.height);
-    ctx.clip();
+    this.#clipToLanes(ctx);
     scene.labels = new Labels(window.width);
     this.#layOutBadges();
     this.#paintAxis(ctx);

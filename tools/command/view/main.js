@@ -303,11 +303,10 @@ export class Page {
       box.addEventListener("change", change);
       return make("label", box, ` ${text}`);
     };
-    const nodes = Array.from({ length: this.recording.run.nodes }, (_, i) => i + 1);
     const kinds = this.recording.run.names.message;
     get("choices").replaceChildren(
       make("h2", "Nodes"),
-      ...nodes.map((node) =>
+      ...this.recording.nodeIds.map((node) =>
         choice(`${node}`, !scene.hiddenNodes.has(node), () => this.toggleNode(node))),
       make("h2", "Messages"),
       ...kinds.map((kind) =>

@@ -5,6 +5,7 @@
  */
 
 import { burstsOf, paintBurst } from "view/bursts";
+import { lastUpTo } from "view/recording";
 import { colourOf } from "view/theme";
 
 /** @typedef {import("view/scene").Scene} Scene */
@@ -17,7 +18,6 @@ const MANY = 2500;
 
 /**
  * @typedef {Object} Style
- * @property {string} name
  * @property {number} width
  * @property {number} alpha
  * @property {boolean} routine
@@ -25,10 +25,10 @@ const MANY = 2500;
 
 /** @type {Style[]} */
 const STYLES = [
-  { name: "heartbeat", width: 1, alpha: 0.22, routine: true },
-  { name: "response", width: 1, alpha: 0.3, routine: true },
-  { name: "entries", width: 1.4, alpha: 0.65, routine: false },
-  { name: "vote", width: 1.5, alpha: 0.85, routine: false },
+  { width: 1, alpha: 0.22, routine: true }, /* heartbeat */
+  { width: 1, alpha: 0.3, routine: true }, /* response */
+  { width: 1.4, alpha: 0.65, routine: false }, /* entries */
+  { width: 1.5, alpha: 0.85, routine: false }, /* vote */
 ];
 const [HEARTBEAT, RESPONSE, ENTRIES, VOTE] = [0, 1, 2, 3];
 
@@ -113,27 +113,26 @@ export function lineOf(scene, message) {
 }
 
 /**
- * @param {CanvasRenderingContext2D} ctx
- * @param {number} x
- * @param {number} y
+ * Adds the line of a message, which ends with a cross if it was lost, or else an arrow.
+ *
+ * @param {CanvasPath} path
+ * @param {NonNullable<ReturnType<typeof lineOf>>} line
+ * @param {number} size The length of the arrow's head, or 0 for none.
  */
-function cross(ctx, x, y) {
-  ctx.moveTo(x - 3, y - 3);
-  ctx.lineTo(x + 3, y + 3);
-  ctx.moveTo(x - 3, y + 3);
-  ctx.lineTo(x + 3, y - 3);
-}
-
-/**
- * @param {CanvasRenderingContext2D} ctx
- * @param {{x0: number, y0: number, x1: number, y1: number}} line
- * @param {number} size
- */
-function arrow(ctx, { x0, y0, x1, y1 }, size) {
-  const angle = Math.atan2(y1 - y0, x1 - x0);
-  ctx.moveTo(x1 - size * Math.cos(angle - 0.4), y1 - size * Math.sin(angle - 0.4));
-  ctx.lineTo(x1, y1);
-  ctx.lineTo(x1 - size * Math.cos(angle + 0.4), y1 - size * Math.sin(angle + 0.4));
+function addLine(path, { x0, y0, x1, y1, lost }, size) {
+  path.moveTo(x0, y0);
+  path.lineTo(x1, y1);
+  if (lost) {
+    path.moveTo(x1 - 3, y1 - 3);
+    path.lineTo(x1 + 3, y1 + 3);
+    path.moveTo(x1 - 3, y1 + 3);
+    path.lineTo(x1 + 3, y1 - 3);
+  } else if (size > 0) {
+    const angle = Math.atan2(y1 - y0, x1 - x0);
+    path.moveTo(x1 - size * Math.cos(angle - 0.4), y1 - size * Math.sin(angle - 0.4));
+    path.lineTo(x1, y1);
+    path.lineTo(x1 - size * Math.cos(angle + 0.4), y1 - size * Math.sin(angle + 0.4));
+  }
 }
 
 /**
@@ -175,7 +174,6 @@ export function paintMessages(ctx, scene, index) {
   const last = new Float64Array((nodes + 1) * (nodes + 1) * STYLES.length).fill(-Infinity);
   const paths = STYLES.map(() => ({ plain: new Path2D(), dashed: new Path2D() }));
   const lostOnes = new Path2D();
-  const pair = /** @type {any} */ (lostOnes);
   for (const message of seen) {
     const style = index.style[message];
     const line = lineOf(scene, message);
@@ -195,13 +193,7 @@ export function paintMessages(ctx, scene, index) {
       : index.late[message] && seen.length <= MANY
         ? paths[style].dashed
         : paths[style].plain;
-    path.moveTo(line.x0, line.y0);
-    path.lineTo(line.x1, line.y1);
-    if (line.lost) {
-      cross(pair, line.x1, line.y1);
-    } else if (seen.length < 400) {
-      arrow(/** @type {any} */ (path), line, 6);
-    }
+    addLine(path, line, seen.length < 400 ? 6 : 0);
   }
   ctx.strokeStyle = theme.ink;
   paths.forEach(({ plain, dashed }, style) => {
@@ -262,17 +254,7 @@ export function messagesOf(scene, record) {
   }
   const step = records.step[record];
   const found = recording.received[step] >= 0 ? [recording.received[step]] : [];
-  let low = 0;
-  let high = messages.count;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (messages.made[middle] < step) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  for (let i = low; i < messages.count && messages.made[i] === step; i++) {
+  for (let i = lastUpTo(messages.made, step - 1) + 1; messages.made[i] === step; i++) {
     found.push(i);
   }
   return found;
@@ -298,13 +280,7 @@ export function paintChosen(ctx, scene, chosen, width, areWrong = false) {
     ctx.strokeStyle = line.lost || areWrong ? scene.theme.wrong : colour;
     ctx.lineWidth = width;
     ctx.beginPath();
-    ctx.moveTo(line.x0, line.y0);
-    ctx.lineTo(line.x1, line.y1);
-    if (line.lost) {
-      cross(ctx, line.x1, line.y1);
-    } else {
-      arrow(ctx, line, 8);
-    }
+    addLine(ctx, line, 8);
     ctx.stroke();
   }
 }

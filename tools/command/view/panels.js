@@ -7,8 +7,8 @@ import { logGrid } from "view/grid";
 import { messagesOf } from "view/messages";
 import { unmetOf } from "view/summary";
 import { WHY_HIDDEN } from "view/records";
-import { faultsIn } from "view/spans";
-import { changesOf, describeOutcome, describeInput, describeMessage } from "view/descriptions";
+import { faultNotes } from "view/spans";
+import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 
 /** @typedef {import("view/scene").Scene} Scene */
 
@@ -25,8 +25,7 @@ export function showStep(scene) {
   const sent = new Map();
   for (const message of messagesOf(scene, record)) {
     if (message !== step) {
-      const outcome = describeOutcome(recording, message);
-      const text = `${describeMessage(recording, message)}${outcome === "" ? "" : ` (${outcome})`}`;
+      const text = describeDelivery(recording, message);
       sent.set(text, [...(sent.get(text) ?? []), messages.to[message]]);
     }
   }
@@ -60,14 +59,13 @@ export function showLogs(scene) {
     get("logs").replaceChildren(make("p", WHY_HIDDEN));
     return;
   }
-  const conditions = recording.conditionsAt(recording.run.records.time_us[record]);
+  const time_us = recording.run.records.time_us[record];
   const states = recording.nodes
     .map((_, node) => (node === 0 ? -1 : recording.stateAt(node, record)))
     .flatMap((at) => (at < 0 ? [] : [recording.state(at)]));
   const rows = states.map((state) => {
-    const faults = conditions === null ? [] : faultsIn(conditions, state.node, recording.run.nodes);
     const parts = [
-      ...faults.flatMap(({ kind, text }) => (kind === "down" ? [] : [text])),
+      ...faultNotes(recording, time_us, state.node),
       state.vote > 0 ? `vote ${state.vote}` : "no vote",
       `committed ${state.commit}`,
       `applied ${state.applied}`,
@@ -89,7 +87,7 @@ export function showLogs(scene) {
  */
 export function buildNarrative(scene, choose) {
   const { explanation, marks } = scene;
-  const { violation, property, rule, contract, steps, decided, repeat } = explanation;
+  const { violation, property, rule, contract, decided, repeat } = explanation;
   /** @type {(string | Node)[]} */
   const parts = [];
   if (rule) {
@@ -119,13 +117,12 @@ export function buildNarrative(scene, choose) {
     parts.push(make("h2", title), make("p", contract));
   }
   if (marks.length > 0) {
-    const items = marks.map((mark, i) => {
-      const line = /** @type {import("view/records").NarrativeLine} */ ((steps ?? [])[i]);
+    const items = marks.map((mark) => {
       const who = mark.node === 0 ? "" : `node ${mark.node} `;
       const button = make(
         "button",
         make("span.number", `${mark.number}`),
-        make("span", make("time", `${secondsOf(mark.time_us)} `), make("b", who), line.text),
+        make("span", make("time", `${secondsOf(mark.time_us)} `), make("b", who), mark.text),
       );
       button.classList.toggle("violation", mark.violates);
       button.dataset.record = `${mark.record}`;

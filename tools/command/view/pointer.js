@@ -2,7 +2,8 @@
 
 import { get } from "view/dom";
 import { lineOf } from "view/messages";
-import { changesOf, describeOutcome, describeInput, describeMessage } from "view/descriptions";
+import { lastUpTo } from "view/recording";
+import { changesOf, describeDelivery, describeInput } from "view/descriptions";
 
 /** @typedef {import("view/diagram").Diagram} Diagram */
 
@@ -36,8 +37,7 @@ function recordNear({ scene }, x, node) {
     return best < 0 ? Math.max(after, 0) : best;
   }
   const { records } = recording.nodes[node];
-  let position = records.findIndex((record) => record > after);
-  position = position < 0 ? records.length : position;
+  const position = lastUpTo(records, after) + 1;
   for (let i = Math.max(position - 60, 0); i < Math.min(position + 60, records.length); i++) {
     weigh(records[i]);
   }
@@ -94,9 +94,7 @@ function hintAt(diagram, x, y, node) {
     return "";
   }
   const { from, to } = recording.run.messages;
-  const outcome = describeOutcome(recording, message);
-  const text = `${from[message]} to ${to[message]}: ${describeMessage(recording, message)}`;
-  return outcome === "" ? text : `${text} (${outcome})`;
+  return `${from[message]} to ${to[message]}: ${describeDelivery(recording, message)}`;
 }
 
 /**

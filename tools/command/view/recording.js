@@ -10,11 +10,10 @@
  *
  * @param {ArrayLike<number>} list
  * @param {number} value
- * @param {number} [count]
  */
-export function lastUpTo(list, value, count = list.length) {
+export function lastUpTo(list, value) {
   let low = 0;
-  let high = count;
+  let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (list[middle] <= value) {
@@ -39,6 +38,7 @@ export class Recording {
   /** @param {Run} run */
   constructor(run) {
     this.run = run;
+    this.nodeIds = Array.from({ length: run.nodes }, (_, i) => i + 1);
     const { records, names } = run;
     this.START = names.record.indexOf("life");
     this.CRASH = names.record.indexOf("crash");
@@ -47,7 +47,6 @@ export class Recording {
     this.EVENT = names.record.indexOf("event");
     this.LEADER = names.role.indexOf("leader");
     this.FOLLOWER = names.role.indexOf("follower");
-    this.MESSAGE = names.input.indexOf("message");
     this.CONFIGURATION = names.entry.indexOf("configuration");
     this.COMMAND = names.entry.indexOf("command");
 
@@ -168,8 +167,7 @@ export class Recording {
    */
   stateAt(node, record) {
     const list = this.nodes[node].records;
-    const position = lastUpTo(list, record);
-    return position < 0 ? -1 : list[position];
+    return list[lastUpTo(list, record)] ?? -1;
   }
 
   /**
@@ -295,13 +293,6 @@ export class Recording {
    */
   conditionsAt(time_us) {
     const { conditions } = this.run;
-    let found = null;
-    for (const next of conditions) {
-      if (next.time_us > time_us) {
-        break;
-      }
-      found = next;
-    }
-    return found;
+    return conditions.filter((next) => next.time_us <= time_us).at(-1) ?? null;
   }
 }

@@ -2,10 +2,10 @@
 
 import { Labels } from "view/labels";
 import { roleSpansOf, faultsOf, writesOf } from "view/spans";
+import { readTheme } from "view/theme";
 
 /** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {import("view/axis").Window} Window */
-/** @typedef {import("view/theme").Theme} Theme */
 
 /**
  * @typedef {Object} Lane
@@ -52,8 +52,7 @@ export class Scene {
     this.diagnosis = diagnosis;
     /** What is written in the diagram. */
     this.labels = new Labels(0);
-    /** @type {Theme} */
-    this.theme = /** @type {any} */ ({});
+    this.theme = readTheme();
     /** The chosen record. */
     this.record = 0;
     /**
@@ -74,7 +73,7 @@ export class Scene {
      */
     this.laneOf = [];
 
-    const nodes = Array.from({ length: recording.run.nodes }, (_, i) => i + 1);
+    const nodes = recording.nodeIds;
     this.roleSpans = [[], ...nodes.map((node) => roleSpansOf(recording, node))];
     this.faults = [[], ...nodes.map((node) => faultsOf(recording, node))];
     this.writes = [null, ...nodes.map((node) => writesOf(recording, node))];
@@ -86,11 +85,6 @@ export class Scene {
     this.explained = new Set(marks.map((mark) => mark.record));
   }
 
-  /** @param {number} node */
-  #isExplained(node) {
-    return this.marks.some((mark) => mark.node === node);
-  }
-
   /**
    * Gives the nodes that are shown their lanes.
    *
@@ -98,16 +92,12 @@ export class Scene {
    * @param {number} height
    */
   layOut(top, height) {
-    const shown = [];
-    for (let node = 1; node <= this.recording.run.nodes; node++) {
-      if (!this.hiddenNodes.has(node)) {
-        shown.push(node);
-      }
-    }
+    const shown = this.recording.nodeIds.filter((node) => !this.hiddenNodes.has(node));
     const even = height / Math.max(shown.length, 1);
     /* Where room is scarce, nodes that the explanation does not mention get
      * little. */
-    const chosen = even >= WIDE_LANE ? shown : shown.filter((node) => this.#isExplained(node));
+    const chosen = shown.filter((node) =>
+      even >= WIDE_LANE || this.marks.some((mark) => mark.node === node));
     const rest = height - (shown.length - chosen.length) * NARROW_LANE;
     const most = Math.min(Math.max(rest / Math.max(chosen.length, 1), WIDE_LANE), 180);
     const least = chosen.length === 0 ? Math.max(even, NARROW_LANE) : NARROW_LANE;

@@ -70,12 +70,12 @@ class Sequence {
     this.rows = rows;
     this.width = container.clientWidth;
     this.gutter = this.width < 480 ? 24 : 88;
-    const { nodes } = scene.recording.run;
+    const { nodeIds } = scene.recording;
     const steps = [...rows].reverse().sort((a, b) => b.tags.length - a.tags.length).map((row) => row.step);
     const wanted = new Set([
       ...steps.map(nodeOf),
       ...steps.flatMap(messagesOf).flatMap(({ from, to }) => [from, to]),
-      ...Array.from({ length: nodes <= ALL_NODES ? nodes : 0 }, (_, i) => i + 1),
+      ...(nodeIds.length <= ALL_NODES ? nodeIds : []),
     ]);
     wanted.delete(0);
     const room = Math.floor((this.width - this.gutter) / NARROWEST_LANE) - 1;
@@ -108,7 +108,7 @@ class Sequence {
    */
   y(time_us, node = 0, about = "") {
     const times = this.rows.map(({ step }) => step.time_us);
-    const own = this.rows.findIndex(({ step }) => 
+    const own = this.rows.findIndex(({ step }) =>
       step.time_us === time_us && step.node === node && (about === "" || step.about.includes(about)));
     const next = own >= 0 ? own : times.findIndex((time) => time >= time_us);
     if (next < 0 || times[next] === time_us) {

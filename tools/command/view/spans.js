@@ -111,7 +111,7 @@ function describeCuts(blocked, node) {
  * @param {number} nodes of the cluster
  * @returns {{kind: Fault["kind"], text: string, severe: boolean}[]}
  */
-export function faultsIn(conditions, node, nodes) {
+function faultsIn(conditions, node, nodes) {
   if (conditions.down.includes(node)) {
     return [{ kind: "down", text: "down", severe: true }];
   }
@@ -137,6 +137,19 @@ export function faultsIn(conditions, node, nodes) {
     faults.push({ kind: "clients", text: "no clients", severe: false });
   }
   return faults;
+}
+
+/**
+ * Returns the texts of the faults of a node that is up.
+ *
+ * @param {Recording} recording
+ * @param {number} time_us
+ * @param {number} node
+ */
+export function faultNotes(recording, time_us, node) {
+  const conditions = recording.conditionsAt(time_us);
+  const faults = conditions === null ? [] : faultsIn(conditions, node, recording.run.nodes);
+  return faults.flatMap(({ kind, text }) => (kind === "down" ? [] : [text]));
 }
 
 /**

@@ -59,37 +59,17 @@ export function colourOf(term) {
   return term === 0 ? ["#8a8f98", "#000000"] : TERMS[positionOf(term)];
 }
 
-/**
- * @typedef {Object} Theme
- * @property {string} paper
- * @property {string} panel
- * @property {string} ink
- * @property {string} muted
- * @property {string} line
- * @property {string} wrong
- * @property {string} accent
- * @property {string} shade
- */
+/** The variables of the style sheet that the canvas uses. */
+const VARIABLES = /** @type {const} */ (
+  ["paper", "panel", "ink", "muted", "line", "wrong", "accent", "shade"]);
 
-/**
- * Returns the colours of the style sheet, for the canvas.
- *
- * @returns {Theme}
- */
+/** @typedef {Record<(typeof VARIABLES)[number], string>} Theme */
+
+/** Returns the colours of the style sheet, for the canvas. */
 export function readTheme() {
   const style = getComputedStyle(document.documentElement);
-  /** @param {string} name */
-  const colour = (name) => style.getPropertyValue(`--${name}`).trim();
-  return {
-    paper: colour("paper"),
-    panel: colour("panel"),
-    ink: colour("ink"),
-    muted: colour("muted"),
-    line: colour("line"),
-    wrong: colour("wrong"),
-    accent: colour("accent"),
-    shade: colour("shade"),
-  };
+  return /** @type {Theme} */ (Object.fromEntries(
+    VARIABLES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])));
 }
 
 /** @type {Map<string, CanvasPattern | null>} */

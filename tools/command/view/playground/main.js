@@ -9,6 +9,7 @@ import { add, toggle } from "play/script";
 import { PRESETS, OWN_CLUSTER } from "play/presets";
 import { Cluster, timeoutOf } from "play/cluster";
 import { Axis } from "view/axis";
+import { GUTTER } from "view/diagram";
 import { get, make } from "view/dom";
 import { Page } from "view/main";
 import { showHeadline } from "view/summary";
@@ -22,9 +23,6 @@ const AHEAD_US = 3e6;
 
 /** This much time is seen while it runs. */
 const SEEN_US = 1e6;
-
-/** The left part of the diagram, where the names stand. */
-const GUTTER = 62;
 
 /** A message is in sight for at least this much wall-clock time. */
 const FLIGHT_US = 3e5;

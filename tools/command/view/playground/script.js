@@ -40,7 +40,7 @@ function endOf(step) {
  * @param {number} now_us
  * @returns {Scenario}
  */
-export function cutOff(scenario, now_us) {
+function cutOff(scenario, now_us) {
   const faults = (scenario.faults ?? [])
     .filter((step) => startOf(step) <= now_us)
     .map((step) => {
@@ -66,8 +66,7 @@ export function toggle(scenario, now_us, action) {
     return comment === BY_HAND && JSON.stringify(what) === same;
   });
   if (open < 0) {
-    const step = { at: durationOf(now_us), ...action, comment: BY_HAND };
-    return { ...rest, faults: [...faults, step] };
+    return add(scenario, now_us, action);
   }
   const ended = faults.map((step, i) => {
     const { comment, ...begun } = step;
