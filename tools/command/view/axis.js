@@ -1,5 +1,5 @@
 /**
- * Where instants lie from left to right.
+ * The time axis of the diagram, and the window through which it is seen.
  *
  * The position of an instant grows with time, but not always evenly: an axis that is
  * folded gives each of its instants some room, however close they are, and long
@@ -9,7 +9,7 @@
 
 import { lastUpTo } from "view/recording";
 
-/** The room between two instants of a folded axis: 1 if they are very close. */
+/** The room that a folded axis adds for each tenfold of the time between two instants. */
 const ROOM_OF_TENFOLD = 0.45;
 
 export class Axis {

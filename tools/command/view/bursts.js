@@ -11,7 +11,7 @@ import { durationOf } from "view/axis";
 /** A stripe stands for the messages that leave in a column of this width, in pixels. */
 const COLUMN = 8;
 
-/** A burst has at least so many columns, and so many messages in each. */
+/** A burst has at least this many columns, with this many messages in each. */
 const MIN_COLUMNS = 4;
 const MIN_IN_COLUMN = 16;
 

@@ -102,7 +102,7 @@ function ofRole(before, after) {
  * Returns " (voters 1 2 3 \u2192 1 2)"
  *
  * @param {Recording} recording
- * @param {number} entry It holds a configuration.
+ * @param {number} entry An entry with a configuration.
  */
 function ofChange(recording, entry) {
   const { voters, old_voters: old, learners } = recording.membersOf(entry);

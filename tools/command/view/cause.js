@@ -25,7 +25,7 @@ import { describeInput } from "view/descriptions";
 /** @typedef {import("view/scene").Scene} Scene */
 /** @typedef {import("view/sequence").Row} Row */
 
-/** A reader can take in this many at a glance. */
+/** The most that a reader can take in at a glance. */
 const [MAX_STEPS, MAX_FAULTS, MAX_LOGS] = [17, 4, 7];
 
 /** A card has this many pixels of padding, on both sides together. */
@@ -127,7 +127,7 @@ function rowsOf(scene, evidence) {
  *
  * @param {Scene} scene
  * @param {Step} step
- * @param {State} state It is that of the step's node.
+ * @param {State} state The state of the step's node.
  * @returns {{above: LogRow[], below: LogRow[]}}
  */
 function extraLogs(scene, { before, received, sent, about, violates }, state) {
@@ -152,8 +152,8 @@ function extraLogs(scene, { before, received, sent, about, violates }, state) {
 /**
  * @param {Scene} scene
  * @param {Finding} finding
- * @param {number[]} marked These indexes are marked.
- * @param {Step} step The finding was made in it.
+ * @param {number[]} marked The log indexes to highlight.
+ * @param {Step} step The step of the finding.
  * @param {number} width
  */
 function logsOf(scene, finding, marked, step, width) {
@@ -253,7 +253,7 @@ function causeCard(scene, cause, width) {
 /**
  * @param {Scene} scene
  * @param {Evidence} evidence
- * @param {Row} row The run failed at it.
+ * @param {Row} row The row at which the run failed.
  * @param {number} width
  */
 function failureCard(scene, evidence, { step }, width) {

@@ -1,4 +1,4 @@
-/** The small signs that all pictures of a failure share. */
+/** Makes the small coloured labels for terms, nodes and guilty steps. */
 
 import { make } from "view/dom";
 import { colourOf } from "view/theme";

@@ -1,8 +1,8 @@
-/** Describes in a few words what happened. */
+/** Describes the steps and messages of the timeline in short texts. */
 
 /** @typedef {import("view/recording").Recording} Recording */
 
-/** These weights decide which changes are shown if there is no room for all. */
+/** The weights that decide which changes are shown if there is no room for all. */
 export const MAJOR = 3;
 export const USEFUL = 2;
 const ROUTINE = 1;

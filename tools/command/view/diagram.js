@@ -31,13 +31,13 @@ export class Diagram {
     this.canvas = canvas;
     this.scene = scene;
     this.ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
-    /** This canvas holds all that stays the same from step to step. */
+    /** A cached canvas with all that stays the same from step to step. */
     this.background = document.createElement("canvas");
     this.drawnKey = "";
     this.index = new MessageIndex(scene.recording);
     this.requests = new Requests(scene.recording.run);
     /**
-     * These steps of the explanation are in sight.
+     * The numbered steps of the explanation that are in sight.
      * @type {{mark: import("view/scene").Mark, x: number, y: number}[]}
      */
     this.badges = [];

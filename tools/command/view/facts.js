@@ -1,4 +1,4 @@
-/** The facts of a check or a rule, each drawn as what it is. */
+/** Draws the facts in a failure's evidence: entries, terms, vote tallies and operations. */
 
 import { durationOf } from "view/axis";
 import { describeOperation } from "view/captions";

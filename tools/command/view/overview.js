@@ -1,4 +1,4 @@
-/** The whole run at a glance, and which part of it is in sight. */
+/** Draws the strip below the diagram: the whole run, with a frame around the visible part. */
 
 import { colourOf } from "view/theme";
 

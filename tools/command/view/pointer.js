@@ -1,4 +1,4 @@
-/** The mouse, or a finger, on the diagram. */
+/** Handles the pointer on the diagram: hints, clicks, dragging and zooming. */
 
 import { get } from "view/dom";
 import { lineOf } from "view/messages";

@@ -1,6 +1,6 @@
 /**
- * Questions about a run: how a node was at an instant, what its log held, what a step
- * changed. Each is answered in O(log n).
+ * Indexes the records of a run, to look up a node's state, its log and the faults at any
+ * time. A log is given by the number of its last entry.
  */
 
 /** @typedef {import("view/records").Run} Run */
@@ -26,12 +26,11 @@ export function lastUpTo(list, value) {
 }
 
 /**
- * What a run did to one node.
+ * The records of one node.
  *
  * @typedef {Object} NodeRecords
- * @property {Int32Array} records  its records
- * @property {Int32Array} changes  those after which its log or commit index is
- *   another
+ * @property {Int32Array} records  all of them
+ * @property {Int32Array} changes  those that change its log or commit index
  */
 
 export class Recording {

@@ -1,5 +1,5 @@
 /**
- * These types describe a run as plain data. All that the page draws comes from here, wherever
+ * The types of a run's data, and their decoding. All that the page draws comes from here, wherever
  * the run took place. sim/explain/columns.h and sim/run/records.h say what each
  * field means.
  */
@@ -7,21 +7,21 @@
 /**
  * @typedef {Object} Records
  * @property {number} count
- * @property {Int32Array} kind      It indexes names.record.
- * @property {Int32Array} node      0 stands for the world.
+ * @property {Int32Array} kind      An index into names.record.
+ * @property {Int32Array} node      The node, or 0 for an event of the whole cluster.
  * @property {Float64Array} step
  * @property {Float64Array} time_us
- * @property {Int32Array} input     It indexes names.input.
- * @property {Int32Array} client    It is the asking client plus one, or 0 for none.
- * @property {Int32Array} role      It indexes names.role.
+ * @property {Int32Array} input     An index into names.input.
+ * @property {Int32Array} client    The asking client plus one, or 0 for none.
+ * @property {Int32Array} role      An index into names.role.
  * @property {Float64Array} term
  * @property {Int32Array} vote
  * @property {Int32Array} leader
  * @property {Float64Array} commit
  * @property {Float64Array} applied
  * @property {Float64Array} snapshot
- * @property {Int32Array} log       It is the last entry in memory.
- * @property {Int32Array} disk      It is the last entry on disk.
+ * @property {Int32Array} log       The last entry in memory.
+ * @property {Int32Array} disk      The last entry on disk.
  * @property {Float64Array} disk_term
  * @property {Int32Array} disk_vote
  */
@@ -31,19 +31,19 @@
  * @property {number} count
  * @property {Int32Array} from
  * @property {Int32Array} to
- * @property {Float64Array} made     This step made the message.
+ * @property {Float64Array} made     The step that made the message.
  * @property {Float64Array} left_us
- * @property {Float64Array} arrived  It arrived in this step; 0 means in none.
- * @property {Float64Array} end_us   It is 0 if the message neither arrived nor was lost.
- * @property {Int32Array} outcome       It indexes names.outcome.
- * @property {Int32Array} kind       It indexes names.message.
+ * @property {Float64Array} arrived  The step in which it arrived, or 0.
+ * @property {Float64Array} end_us   The time of its arrival or loss, or 0.
+ * @property {Int32Array} outcome       An index into names.outcome.
+ * @property {Int32Array} kind       An index into names.message.
  * @property {Float64Array} term
  * @property {Int32Array} granted
  * @property {Float64Array} match
  * @property {Float64Array} entries
  * @property {Float64Array} commit
  * @property {Float64Array} log_term
- * @property {Float64Array} log_index
+ * @property {Float64Array} log_index The previous entry in an append, or the last one in a vote request.
  */
 
 /**
@@ -52,7 +52,7 @@
  * @property {Int32Array} parent
  * @property {Float64Array} index
  * @property {Float64Array} term
- * @property {Int32Array} kind       It indexes names.entry.
+ * @property {Int32Array} kind       An index into names.entry.
  */
 
 /**
@@ -60,7 +60,7 @@
  * @property {number} count
  * @property {Int32Array} client
  * @property {Float64Array} called_us
- * @property {Float64Array} answered_us  It is 0 if no answer came.
+ * @property {Float64Array} answered_us  The time of the response, or 0.
  * @property {Int32Array} node
  */
 
@@ -73,10 +73,10 @@
  * @property {number[]} witnesses
  */
 
-/** @typedef {{voters: number[], count: number, needed: number}} Share */
+/** @typedef {{voters: number[], count: number, needed: number}} Share A count against one quorum. */
 
 /**
- * @typedef {Object} Conditions
+ * @typedef {Object} Conditions The faults that hold from a time on, as lists of nodes.
  * @property {number} time_us
  * @property {number[]} down
  * @property {number[]} paused
@@ -92,12 +92,12 @@
  * @property {{record: string[], outcome: string[], entry: string[], input: string[],
  *   role: string[], message: string[]}} names
  * @property {number} nodes
- * @property {boolean} hidesRoles     The nodes show neither roles nor terms.
- * @property {boolean} hidesLogs      They show neither logs nor commits.
- * @property {boolean} hidesMessages  Their messages cannot be read.
- * @property {number} from_us   The records begin here.
- * @property {number} end_us    They end here.
- * @property {number} whole_us  The whole run took this long.
+ * @property {boolean} hidesRoles     Whether the nodes hide their roles and terms.
+ * @property {boolean} hidesLogs      Whether they hide their logs and commit indexes.
+ * @property {boolean} hidesMessages  Whether their messages are opaque.
+ * @property {number} from_us   The time of the first record.
+ * @property {number} end_us    The time at which the records end.
+ * @property {number} whole_us  The length of the whole run.
  * @property {Records} records
  * @property {string[]} events
  * @property {Messages} messages
@@ -148,15 +148,15 @@
  * @typedef {Object} RunData
  * @property {string} version
  * @property {string} description
- * @property {string} [implementation] It names what ran; the playground has only one.
- * @property {string} [note] Its whole lines remark on the implementation.
+ * @property {string} [implementation] The name of the Raft, except in the playground.
+ * @property {string} [note] Lines of remarks on the implementation.
  * @property {Explanation} explanation
- * @property {import("view/evidence").Evidence} [evidence] Only a run that failed has it.
+ * @property {import("view/evidence").Evidence} [evidence] The evidence of a failure.
  * @property {import("view/source").Diagnosis} [diagnosis]
  * @property {Run} run
  */
 
-/** These columns may need more than 32 bits. */
+/** The columns that may need more than 32 bits. */
 const LARGE = new Set([
   "step", "time_us", "term", "commit", "applied", "snapshot", "disk_term", "made",
   "left_us", "arrived", "end_us", "match", "entries", "log_term", "log_index",
@@ -190,7 +190,7 @@ export function decodeDeltas(columns) {
 export const WHY_HIDDEN = "A black box does not show its roles, terms and logs.";
 
 /**
- * @param {any} data The simulator wrote this object.
+ * @param {any} data The object that the simulator wrote.
  * @returns {Run}
  */
 export function readRun(data) {
@@ -209,7 +209,7 @@ export function readRun(data) {
 }
 
 /**
- * @param {string} text It is zlib in base64.
+ * @param {string} text Data from zlib, in base64.
  * @returns {Promise<ArrayBuffer>}
  */
 export async function unpack(text) {
@@ -220,7 +220,7 @@ export async function unpack(text) {
 }
 
 /**
- * @param {string} text The command put it into the page.
+ * @param {string} text The packed run that the command put into the page.
  * @returns {Promise<RunData>}
  */
 export async function readRunData(text) {

@@ -1,4 +1,4 @@
-/** What all parts of the diagram share: the run, what is seen of it, and where. */
+/** The state that all parts of the page share: the run, the visible part, and the lanes. */
 
 import { Labels } from "view/labels";
 import { roleSpansOf, faultsOf, writesOf } from "view/spans";
@@ -13,7 +13,7 @@ import { readTheme } from "view/theme";
  * @property {number} top
  * @property {number} height
  * @property {number} bar    the middle of the bar, from which messages leave
- * @property {boolean} wide  there is room for text and logs
+ * @property {boolean} wide  whether there is room for text and logs
  */
 
 /**

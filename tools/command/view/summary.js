@@ -1,4 +1,4 @@
-/** How the page opens: with a sentence that says how the run ended, at that instant. */
+/** The headline that says how the run ended, and the part of the run that is shown first. */
 
 import { Axis, secondsOf } from "view/axis";
 import { get } from "view/dom";

@@ -6,7 +6,7 @@ import { make } from "view/dom";
 /** @typedef {import("view/recording").Recording} Recording */
 /** @typedef {{from: number, to: number, count: number, kinds: Map<string, number>}} Link */
 
-/** This many can be taken in at a glance. */
+/** The most that a reader can take in at a glance. */
 const MAX_LINKS = 8;
 
 /**

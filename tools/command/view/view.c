@@ -24,10 +24,11 @@
 #include "tools/command/report/report.h"
 #include "tools/command/view/page.h"
 
-/* This many lines are read at a glance, as in 'raftsim explain'. */
+/* The most lines that are read at a glance, as in 'raftsim explain'. */
 #define NARRATIVE_LINES 24u
 
-/* They take the built-in nodes a few seconds, and others ten times as long. */
+/* The budget of the search for when a failure became inevitable. It takes the
+ * built-in nodes a few seconds, and others ten times as long. */
 #define STEPS_TO_DECIDE UINT64_C(6000000)
 
 const char *const cmd_view_lacks = NULL;
@@ -51,12 +52,12 @@ static char *usual_output(const struct subject *subject)
 
 /* --- what is in it -------------------------------------------------------- */
 
-/* These records fit into a page. */
+/* The part of a run that fits into a page. */
 struct excerpt {
     struct runner_inspector base;
     struct sim_json_writer records;
-    struct sim_json_writer evidence; /* It is empty without an explanation. */
-    uint64_t limit;                  /* The page may have so many bytes. */
+    struct sim_json_writer evidence; /* Empty without an explanation. */
+    uint64_t limit;                  /* The largest size of the page. */
     uint64_t from_us, to_us, whole_us;
 };
 

@@ -1,4 +1,4 @@
-/* Makes the page of one run: from what is run to the file. */
+/* Runs a scenario or a saved failure, and writes the run as an HTML page. */
 #ifndef TOOLS_VIEW_H
 #define TOOLS_VIEW_H
 

@@ -22,8 +22,8 @@ const MAX_MESSAGES = 200;
  * @property {Recording} recording
  * @property {import("view/messages").MessageIndex} index
  * @property {Float64Array} deadlines of the records
- * @property {number} timeout_us a full ring
- * @property {number} flight_us a message that takes less is shown for so long
+ * @property {number} timeout_us the time that a full ring stands for
+ * @property {number} flight_us the shortest time for which a message is shown
  * @property {number} record
  * @property {number} now_us
  */

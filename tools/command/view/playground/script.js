@@ -1,5 +1,5 @@
 /**
- * What is done by hand, as steps of the scenario: the simulator does only what the
+ * Turns the user's clicks into steps of the scenario: the simulator does only what the
  * scenario says, so a saved one gives the same run.
  */
 

@@ -15,8 +15,8 @@ char *play_input(size_t size);
  * returned. */
 const char *play_output(void);
 
-/* Begins the run of the scenario in the input, with its own seed, and returns 0.
- * Otherwise the run before goes on, and the output lists what is wrong. */
+/* Begins the run of the scenario in the input, with its own seed, and returns
+ * 0. Otherwise the run before goes on, and the output lists what is wrong. */
 size_t play_open(size_t size);
 
 /* Lets the run go on up to this virtual time, or to its end. */
