@@ -63,11 +63,10 @@ struct saver {
 static void take_last_steps(struct plan *self, const struct plan_batch *batch,
                             struct driver *driver)
 {
-    const struct failed_run *failure = batch->outcomes[0].failure;
     (void)driver;
-    if (batch->n_outcomes > 0 && failure != NULL) {
+    if (batch->n_outcomes > 0 && batch->outcomes[0].failure != NULL) {
         failed_run_set(&((struct saver *)self)->run->last_steps,
-                       sim_strdup(failure->last_steps));
+                       sim_strdup(batch->outcomes[0].failure->last_steps));
     }
 }
 
