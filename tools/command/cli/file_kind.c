@@ -22,10 +22,9 @@ static const struct form {
     /* A file that is not JSON begins with lines that match one of these. */
     const char *begins[MAX_PATTERNS];
 } forms[] = {
-    [FILE_OTHER] = {"a scenario", "; use 'raftsim run'", {NULL}},
+    [FILE_OTHER] = {"a scenario", .advice = "; use 'raftsim run'"},
     [FILE_SWEEP_REPORT] = {"a report of 'raftsim sweep'",
-                           "; use 'raftsim merge'",
-                           {NULL}},
+                           .advice = "; use 'raftsim merge'"},
     [FILE_JUNIT] = {"a JUnit report",
                     "",
                     {"<[?]xml *\n<testsuites name=\"raftsim *"}},
@@ -35,8 +34,7 @@ static const struct form {
                      /* The trace of a replay has no title. */
                      "[[] *.[0-9][0-9][0-9][0-9][0-9][0-9]] *"}},
     [FILE_SHRUNK] = {"a scenario that was shrunk",
-                     "; use 'raftsim run'",
-                     {NULL}},
+                     .advice = "; use 'raftsim run'"},
     [FILE_HUNT] = {"a table of 'raftsim hunt'",
                    "",
                    {"# What the hunt found\n\n    raftsim hunt *"}},
@@ -44,17 +42,15 @@ static const struct form {
                          "",
                          {"# Comparison\n\n    raftsim compare *",
                           "# Side by side\n\n    raftsim compare *"}},
-    [FILE_FAILURE] = {"a saved failure", "; use 'raftsim replay'", {NULL}},
-    [FILE_RUNS] = {"the output of 'raftsim run --json'", "", {NULL}},
+    [FILE_FAILURE] = {"a saved failure", .advice = "; use 'raftsim replay'"},
+    [FILE_RUNS] = {"the output of 'raftsim run --json'", .advice = ""},
     [FILE_VIEW] = {"a page of 'raftsim view'",
                    "; open it in a browser",
                    {"<!doctype html>\n<!-- raftsim view*"}},
     [FILE_VERDICT] = {"a report of 'raftsim test'",
-                      "; use 'raftsim merge'",
-                      {NULL}},
+                      .advice = "; use 'raftsim merge'"},
     [FILE_MEASURED] = {"a report of 'raftsim measure'",
-                       "; use 'raftsim measure --beside'",
-                       {NULL}},
+                       .advice = "; use 'raftsim measure --beside'"},
     [FILE_MEASURED_CSV] = {"a table of 'raftsim measure'",
                            "",
                            {"scenario,node,*runs,failed,unrecovered,*"}},
@@ -66,8 +62,7 @@ static const struct form {
                            {"<!doctype html>\n<!-- raftsim test*"}},
     [FILE_LCOV] = {"an LCOV tracefile of 'raftsim test'", "", {"TN:raftsim"}},
     [FILE_NATIVE] = {"a server's file for the native kit",
-                     "; use 'raftsim test --node FILE'",
-                     {NULL}},
+                     .advice = "; use 'raftsim test --node FILE'"},
 };
 
 /* A file of JSON has the kind of the first row that its first object matches.

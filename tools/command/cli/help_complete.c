@@ -105,18 +105,9 @@ static void offer_pages(const struct completion *at, bool commands_only)
 static const struct option_row *find_option(const struct option_table *table,
                                             const char *word, size_t size)
 {
-    for (size_t i = 0; i < table->count; i++) {
-        const struct option_row *option = &table->rows[i];
-        bool is_short =
-            size == 2 && word[0] == '-' && word[1] == option->letter;
-        bool is_long = size == strlen(option->name) + 2 &&
-                       strncmp(word, "--", 2) == 0 &&
-                       strncmp(word + 2, option->name, size - 2) == 0;
-        if (option->value != NULL && (is_short || is_long)) {
-            return option;
-        }
-    }
-    return NULL;
+    const struct option_row *option =
+        options_find_spelled(table, sim_phrase("%.*s", (int)size, word).text);
+    return option != NULL && option->value != NULL ? option : NULL;
 }
 
 static void offer_operand(struct completion *at, enum help_operands operands)

@@ -65,7 +65,7 @@ void input_print_problems(const char *path,
     }
 }
 
-bool input_is_json(const char *path, const char *text, size_t size)
+cJSON *input_tree(const char *path, const char *text, size_t size)
 {
     struct sim_json json;
     struct sim_scenario_problems problems;
@@ -73,12 +73,7 @@ bool input_is_json(const char *path, const char *text, size_t size)
     sim_json_close(&json, &problems);
     input_print_problems(path, &problems, stderr);
     sim_scenario_problems_free(&problems);
-    return good;
-}
-
-cJSON *input_tree(const char *path, const char *text, size_t size)
-{
-    if (!input_is_json(path, text, size)) {
+    if (!good) {
         return NULL;
     }
     /* cJSON overlooks a byte order mark before a very short text. */

@@ -48,10 +48,7 @@ void input_print_problems(const char *path,
 /* Returns the bytes of any file, as input_read() does for a scenario. */
 char *input_read_any(const char *path, size_t *size);
 
-/* Returns whether the file's text is JSON, and prints the mistake if not. */
-bool input_is_json(const char *path, const char *text, size_t size);
-
-/* Returns the text as a tree, to be deleted, or NULL after that message. */
+/* Returns JSON as a tree, to be deleted, or NULL after printing its mistake. */
 cJSON *input_tree(const char *path, const char *text, size_t size);
 
 /* How messages call the file: the path, or "standard input". */

@@ -61,14 +61,6 @@ static struct sim_phrase form_of(const struct option_row *row)
                               : sim_phrase("%s", row->name);
 }
 
-/* Returns the row that "--seed" or "-s" names, or NULL. */
-static const struct option_row *find(const struct option_table *table,
-                                     const char *spelling)
-{
-    return spelling[1] == '-' ? options_find(table, spelling + 2)
-                              : options_find_letter(table, spelling[1]);
-}
-
 /* --- notes ---------------------------------------------------------------- */
 
 static void note_advice(struct search *search, const char *wanted)
@@ -93,8 +85,9 @@ static bool differs_in(const struct search *search,
 {
     struct option_table table;
     options_list(&table, page->options, page->name);
-    const struct option_row *here = find(&search->table, spelling);
-    const struct option_row *there = find(&table, spelling);
+    const struct option_row *here =
+        options_find_spelled(&search->table, spelling);
+    const struct option_row *there = options_find_spelled(&table, spelling);
     if (page->run == NULL || there == NULL) {
         return false;
     }
@@ -136,19 +129,15 @@ static bool note_meaning(struct search *search, const char *spelling,
         return false;
     }
     if (spelling[1] != '-') {
-        sim_text_add(&search->notes, "%s means --%s in", spelling,
+        sim_text_add(&search->notes, "%s means --%s in ", spelling,
                      form_of(&first).text);
-    } else if (find(&search->table, spelling) == NULL) {
-        sim_text_add(&search->notes, "%s is an option of", spelling);
+    } else if (options_find_spelled(&search->table, spelling) == NULL) {
+        sim_text_add(&search->notes, "%s is an option of ", spelling);
     } else {
-        sim_text_add(&search->notes, "%s takes %s in", spelling,
+        sim_text_add(&search->notes, "%s takes %s in ", spelling,
                      first.value != NULL ? first.value : "no argument");
     }
-    for (size_t i = 0; i < commands.count; i++) {
-        const char *gap = i + 1 < commands.count ? "," : " and";
-        sim_text_add(&search->notes, "%s %s", i > 0 ? gap : "",
-                     commands.items[i]);
-    }
+    strvec_enumerate(&search->notes, &commands);
     sim_text_put(&search->notes, ".\n");
     strvec_free(&commands);
     note_advice(search, first.name);
@@ -340,7 +329,8 @@ static bool lacks_value(const struct search *search,
     if (value[0] == '-') {
         int size = (int)strcspn(value, "=");
         return (value[1] == '-' || size == 2) &&
-               find(&search->table, sim_phrase("%.*s", size, value).text);
+               options_find_spelled(&search->table,
+                                    sim_phrase("%.*s", size, value).text);
     }
     return (is_path(use->row)
                 ? search->n_operands == 0 && search->command->needs != NULL

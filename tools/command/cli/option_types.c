@@ -65,8 +65,7 @@ static bool read_list(const struct option_row *row, const char *text,
 
 void option_write_list(const void *field, struct strvec *values)
 {
-    const struct strvec *list = field;
-    strvec_add_all(values, list);
+    strvec_add_all(values, field);
 }
 
 void option_release_list(void *field)

@@ -79,8 +79,8 @@ const struct option_row *options_find(const struct option_table *table,
     return NULL;
 }
 
-const struct option_row *options_find_letter(const struct option_table *table,
-                                             int letter)
+static const struct option_row *find_short(const struct option_table *table,
+                                           int letter)
 {
     for (size_t i = 0; i < table->count && letter != 0; i++) {
         if (table->rows[i].letter == letter) {
@@ -90,6 +90,16 @@ const struct option_row *options_find_letter(const struct option_table *table,
     return NULL;
 }
 
+const struct option_row *options_find_spelled(const struct option_table *table,
+                                              const char *word)
+{
+    if (strncmp(word, "--", 2) == 0) {
+        return options_find(table, word + 2);
+    }
+    return word[0] == '-' && strlen(word) == 2 ? find_short(table, word[1])
+                                               : NULL;
+}
+
 /* --- reading -------------------------------------------------------------- */
 
 /* Returns the row for a result of getopt_long(), or NULL if there is none. */
@@ -97,7 +107,7 @@ static const struct option_row *find_row(const struct option_table *table,
                                          int key)
 {
     return key >= FIRST_ROW ? &table->rows[key - FIRST_ROW]
-                            : options_find_letter(table, key);
+                            : find_short(table, key);
 }
 
 /* Explains a word with "--" that is not an option, or is ambiguous. */

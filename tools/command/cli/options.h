@@ -80,11 +80,11 @@ struct option_table {
 void options_list(struct option_table *table, const struct option_row *rows,
                   const char *command);
 
-/* These return the row with this name, such as "seed", or letter, or NULL. */
+/* These return the row for "seed", and that for "--seed" or "-s"; or NULL. */
 const struct option_row *options_find(const struct option_table *table,
                                       const char *name);
-const struct option_row *options_find_letter(const struct option_table *table,
-                                             int letter);
+const struct option_row *options_find_spelled(const struct option_table *table,
+                                              const char *word);
 
 /* A command line has this option or operand. */
 struct option_use {

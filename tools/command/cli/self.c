@@ -9,32 +9,18 @@
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 
-/* Returns the program's path in the directory, or NULL. An empty item of PATH
- * is the current directory. */
-static char *in_directory(const char *directory, size_t size,
-                          const char *program)
-{
-    char *path = sim_format("%.*s/%s", size > 0 ? (int)size : 1,
-                            size > 0 ? directory : ".", program);
-    if (access(path, X_OK) == 0) {
-        return path;
-    }
-    free(path);
-    return NULL;
-}
-
 char *self_path(const char *program)
 {
-    const char *at = getenv("PATH");
-    if (strchr(program, '/') != NULL) {
-        return sim_strdup(program);
-    }
+    const char *at = strchr(program, '/') == NULL ? getenv("PATH") : NULL;
     while (at != NULL) {
+        /* An empty item of PATH is the current directory. */
         size_t size = strcspn(at, ":");
-        char *path = in_directory(at, size, program);
-        if (path != NULL) {
+        char *path = sim_format("%.*s/%s", size > 0 ? (int)size : 1,
+                                size > 0 ? at : ".", program);
+        if (access(path, X_OK) == 0) {
             return path;
         }
+        free(path);
         at = at[size] == ':' ? at + size + 1 : NULL;
     }
     return sim_strdup(program);

@@ -78,15 +78,6 @@ char *shipped_find(const char *operand)
     return path != NULL ? path : sim_strdup(operand);
 }
 
-/* Returns the length of a file's name without the ending ".json". */
-static size_t stem_size(const char *name)
-{
-    size_t size = strlen(name);
-    size_t end = sizeof ending - 1;
-    return size > end && strcmp(name + size - end, ending) == 0 ? size - end
-                                                                : size;
-}
-
 struct strvec shipped_names(void)
 {
     struct strvec names;
@@ -141,7 +132,9 @@ void shipped_suggest(const char *path)
 {
     struct strvec names = shipped_names();
     struct strvec all = shipped_all_names();
-    char *stem = sim_format("%.*s", (int)stem_size(path), path);
+    const char *dot = strrchr(path, '.');
+    bool has_ending = dot != NULL && dot > path && strcmp(dot, ending) == 0;
+    char *stem = sim_format("%.*s", has_ending ? (int)(dot - path) : -1, path);
     const char *nearest = NULL;
     /* The very name in a subfolder is nearer than one with a typo. */
     for (size_t i = 0; i < all.count && !strvec_has(&names, stem); i++) {

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/base/memory.h"
-#include "sim/base/text.h"
 
 void strvec_add(struct strvec *list, const char *format, ...)
 {
@@ -23,6 +22,14 @@ void strvec_add_all(struct strvec *list, const struct strvec *other)
 {
     for (size_t i = 0; i < other->count; i++) {
         strvec_add(list, "%s", other->items[i]);
+    }
+}
+
+void strvec_enumerate(struct sim_text *text, const struct strvec *list)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        const char *gap = i + 1 < list->count ? ", " : " and ";
+        sim_text_add(text, "%s%s", i > 0 ? gap : "", list->items[i]);
     }
 }
 

@@ -2,8 +2,7 @@
 #ifndef TOOLS_STRVEC_H
 #define TOOLS_STRVEC_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "sim/base/text.h"
 
 /* A zeroed list is empty. */
 struct strvec {
@@ -17,6 +16,9 @@ void strvec_add(struct strvec *list, const char *format, ...)
 
 /* Appends copies of the strings of another list. */
 void strvec_add_all(struct strvec *list, const struct strvec *other);
+
+/* Appends "A, B and C". */
+void strvec_enumerate(struct sim_text *text, const struct strvec *list);
 
 bool strvec_has(const struct strvec *list, const char *string);
 
